@@ -1,12 +1,12 @@
-/** Formats figures for readers: three significant digits and a unit, as in `31.2 ms`, `97.3 %`, `1,640`. */
+/** Formats values for display with three significant digits and a unit, as in `31.2 ms`, `97.3 %`, `1,640`. */
 
 import { inPercent, inThousands } from '../kernel/text.js';
 import type { Duration, Instant } from '../kernel/time.js';
 
 const DIGITS = 3;
-/** Maximum number of digits to distinguish two different figures. */
+/** Maximum number of digits used to distinguish two different values. */
 const DIGITS_MAX = 15;
-/** A sum of shares that is this close to 1 is the whole. */
+/** A sum of shares that is this close to 1 counts as 100 %. */
 const ROUNDING_ERROR = 1e-9;
 const UNITS = [
   { name: 'ns', size: 1, from: 1 },
@@ -29,7 +29,7 @@ export function formatNumber(value: number, digits: number = DIGITS): string {
   return tail === undefined ? grouped : `${grouped}.${tail}`;
 }
 
-/** Drops the zeros at the end of a formatted figure's decimals, for labels and names: `1.5 s` for `1.50 s`. */
+/** Removes trailing decimal zeros from a formatted value, for labels and names: `1.50 s` becomes `1.5 s`. */
 export const trimZeros = (metric: string): string => metric.replace(/\.0+(?!\d)|(?<=\.\d*[1-9])0+(?!\d)/, '');
 
 /** Formats a duration in ns, which may be fractional: `850 ns`, `2.10 ms`, `31.2 s`, `15.8 h`. */
@@ -67,7 +67,7 @@ export function formatRate(perS: number, digits: number = DIGITS): string {
   return `${formatNumber(perS, digits)}/s`;
 }
 
-/** Formats a size: `512 B`, `1.5 GiB`; in decimal units if it is round in these alone: `10 MB`. */
+/** Formats a size: `512 B`, `1.5 GiB`. Uses decimal units if the size is round only in those: `10 MB`. */
 export function formatBytes(bytes: number): string {
   const base =
     bytes % 1000 === 0 && bytes % 2 ** 20 !== 0 && Number(bytes.toPrecision(DIGITS)) === bytes ? 1000 : 1024;
@@ -125,8 +125,8 @@ function leadingZeros(value: number): number {
 }
 
 /**
- * Text in place of a missing figure: `too few`, `over 1.00 s (timeout)`, `not answered`; or brief: `> 1.00 s`, `no
- * answer`.
+ * The text shown in place of a missing value, such as `too few` or `over 1.00 s (timeout)`. With `little room`, returns
+ * a short form such as `> 1.00 s`.
  */
 export function formatMissing(
   { missing, at_least_ms: atLeast = 0 }: { readonly missing?: string; readonly at_least_ms?: number },
@@ -136,7 +136,7 @@ export function formatMissing(
     const least = formatDuration(atLeast * 1e6);
     return room === 'room' ? `over ${least} (timeout)` : `> ${least}`;
   }
-  return missing === 'not answered' && room === 'little room' ? 'no answer' : missing;
+  return missing === 'not answered' && room === 'little room' ? 'failed' : missing;
 }
 
 /** A condition as named in scenarios: `db: a snapshot is installed`. */

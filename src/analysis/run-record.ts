@@ -72,7 +72,7 @@ export interface FaultRecord {
   readonly affected: number;
   /** Unit of `affected`: `messages dropped`, `nodes crashed`, … */
   readonly unit: string;
-  /** Why it touched nothing, if that is known. */
+  /** Why the fault affected nothing, if known. */
   readonly whyIdle?: string;
   /** When a request of the administrator was carried out. */
   readonly doneAt?: Instant;
@@ -138,7 +138,7 @@ export interface ContentsRecord {
   readonly requestedAt: Instant;
   readonly members: readonly {
     readonly node: string;
-    /** A hash of its contents, from this sample on; `undefined` if it was down or holds no copy. */
+    /** A hash of its contents, from this sample on; `undefined` if it was down or stores no replica. */
     readonly series: readonly { readonly at: Instant; readonly digest: string | undefined }[];
     /** Why it may lag behind at the end of the run. */
     readonly out: 'down' | 'paused' | 'cut off' | 'no replica' | undefined;

@@ -1,6 +1,6 @@
 /** Verdicts with three values, so that an incomplete check never counts as passed. */
 
-/** `inconclusive`: the check crashed, exceeded its budget or had nothing to judge. */
+/** `inconclusive`: the check crashed, exceeded its budget or had nothing to check. */
 export type Verdict = 'pass' | 'fail' | 'inconclusive';
 
 /** As in Jepsen and Elle: `valid?`. */

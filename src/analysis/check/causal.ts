@@ -1,15 +1,15 @@
 /**
- * Causal consistency: each answer must be explained by the operations in its causal past.
+ * Causal consistency: each result must be explained by the operations in its causal past.
  *
  * The causal order combines the order within sessions with which reads saw which writes (M. Ahamad et al., "Causal
- * memory", 1995). A history is causally consistent if, for each answer, the operations in its past have an order that
- * respects causality and explains the answer: CC of A. Bouajjani, C. Enea, R. Guerraoui and J. Hamza, "On verifying
+ * memory", 1995). A history is causally consistent if, for each result, the operations in its past have an order that
+ * respects causality and explains the result: CC of A. Bouajjani, C. Enea, R. Guerraoui and J. Hamza, "On verifying
  * causal consistency", POPL 2017. It is the weakest of the three models there, so its violations violate the others too
  * (causal memory and causal convergence). Real time does not matter.
  *
  * Exact for registers (read, write, cas) and lists (append, read) whose written values are unique; other operations are
- * ignored, which can hide violations but never invents one. An operation without an answer took effect if a read saw
- * its version. Time and memory: operations times sessions; beyond a limit the result is `unknown`.
+ * ignored, which can hide violations but never causes a false one. An operation with an unknown outcome took effect if
+ * a read saw its version. Time and memory are O(operations × sessions); beyond a limit the result is `inconclusive`.
  */
 import type { Operation } from '../history/history.js';
 import { type Causes, explainFinding } from './causes/explain.js';
@@ -19,7 +19,7 @@ import { findInRegisters, registersOf } from './causes/registers.js';
 import { broken, type GuaranteeOptions, type SessionResult, undecided } from './guarantee.js';
 import { NONE, overlapping, readHistory, type SessionHistory } from './sessions/history.js';
 
-/** Judges operations, which must be sorted by invocation. */
+/** Checks operations, which must be sorted by invocation. */
 export function checkCausal(operations: readonly Operation[], options: GuaranteeOptions): SessionResult {
   const { object, of = () => true } = options;
   const isList = object === 'list-append';
@@ -31,7 +31,7 @@ export function checkCausal(operations: readonly Operation[], options: Guarantee
     : evaluateRegisters(history, isChecked, object);
   if (found === 'too large')
     return undecided(
-      `there are too many sessions for so many operations; nothing is said of ${checked} answers, of which none shows what nobody wrote`,
+      `the history has too many sessions and operations to check the causal order of ${checked} reads; all of them returned values that were written`,
     );
   if (found === 'nothing') return { verdict: 'pass', checked };
   return broken(checked, explainFinding(causes, found));

@@ -1,5 +1,5 @@
 /**
- * Judges recorded histories, given as text, for `foretell check`.
+ * Checks recorded histories, given as text, for `foretell check`.
  *
  * Also reports how failed and incomplete operations were treated.
  */
@@ -76,7 +76,7 @@ interface CheckOutcome {
 }
 
 /**
- * Judges a history, given as text or already parsed. Rejects it if any event is invalid, because a verdict on the rest
+ * Checks a history, given as text or already parsed. Rejects it if any event is invalid, because a verdict on the rest
  * would be about another history. Never throws because of the text or the options.
  */
 export function checkHistory(text: string | ReadHistory, options: CheckHistoryOptions): CheckedHistory {
@@ -98,11 +98,11 @@ export type Guarantee =
 
 export type GuaranteeResult = SessionResult & {
   readonly observed?: string;
-  /** Why it holds although no operation tested it. */
+  /** Set if the guarantee passes only because no operation tested it; contains the reason. */
   readonly idle?: string;
 };
 
-/** Judges whether the history has a guarantee. */
+/** Checks whether the history has a guarantee. */
 export function checkHistoryGuarantee(
   text: string | ReadHistory,
   guarantee: Guarantee,
@@ -123,7 +123,7 @@ export function checkHistoryGuarantee(
         const { verdict, checked } = result;
         const idle = verdict === 'pass' && checked === 0 && isUsed(history);
         return idle
-          ? { ...result, idle: `no session did anything of which ${guarantee.name} demands something` }
+          ? { ...result, idle: `no session performed operations to which ${guarantee.name} applies` }
           : result;
       }
       case 'consistency':
@@ -142,7 +142,7 @@ const isUsed = (history: readonly Operation[]): boolean =>
 
 type Checker<R> = (spec: Specification, history: readonly Operation[], events: readonly HistoryEvent[]) => R;
 
-/** Parses a history, and judges it if all events are valid. */
+/** Parses a history, and checks it if all events are valid. */
 function readAndEvaluate<R extends CheckOutcome>(
   text: string | ReadHistory,
   options: CheckHistoryOptions,
@@ -163,20 +163,20 @@ function readAndEvaluate<R extends CheckOutcome>(
   if (spec.initial(options.initial) === ILLEGAL) {
     const what = FIRST_STATES[name] ?? 'a list, such as [1, 2]';
     const received = JSON.stringify(options.initial ?? null);
-    return rejected(`what ${name} held at first to be ${what}`, received, '--initial');
+    return rejected(`the initial state of ${name} to be ${what}`, received, '--initial');
   }
-  const told = paired.operations.filter((operation) => !isUnknownRead(operation, nullReads));
-  const failObserved = told.filter(
+  const known = paired.operations.filter((operation) => !isUnknownRead(operation, nullReads));
+  const failObserved = known.filter(
     (one) => one.outcome === 'fail' && failed === 'observed' && spec.informativeWhenFailed?.(one) === true,
   );
-  const tells = new Set(failObserved);
-  const explainSomething = told.filter((one) => one.outcome !== 'fail' || tells.has(one));
+  const informative = new Set(failObserved);
+  const explainSomething = known.filter((one) => one.outcome !== 'fail' || informative.has(one));
   const isOpenBefore =
     options.initialUnknown === true || (paired.beginsInTheMiddle && options.initial === undefined);
   const revealsState = GUARANTEE_OBJECTS.some((each) => each === name);
-  const before = isOpenBefore && revealsState ? heldBefore(name, told) : [];
-  const evaluated = evaluate(spec, before.length === 0 ? told : [...before, ...told], read.events);
-  const reason = warningsOf(evaluated, { spec, told, paired, isOpenBefore: isOpenBefore && !revealsState });
+  const before = isOpenBefore && revealsState ? heldBefore(name, known) : [];
+  const evaluated = evaluate(spec, before.length === 0 ? known : [...before, ...known], read.events);
+  const reason = warningsOf(evaluated, { spec, known, paired, isOpenBefore: isOpenBefore && !revealsState });
   const counts = {
     format: read.format,
     events: read.events.length,
@@ -185,7 +185,7 @@ function readAndEvaluate<R extends CheckOutcome>(
     failObserved: failObserved.length,
     keyed,
     keys: keyed ? new Set(explainSomething.map(({ key }) => jsonKey(key ?? null))).size : 0,
-    unknownReads: paired.operations.length - told.length,
+    unknownReads: paired.operations.length - known.length,
   };
   const notes = [...read.notes, ...paired.notes, ...notesOnFirst(isOpenBefore, before), ...notesOn(counts)];
   return { kind: 'checked', result: { ...evaluated, ...reason }, summary: { ...counts, notes } };
@@ -196,7 +196,7 @@ const rejected = (expected: string, received: string, hint = '') =>
 
 interface SuspectOperations {
   readonly spec: Specification;
-  readonly told: readonly Operation[];
+  readonly known: readonly Operation[];
   readonly paired: PairedHistory;
   /** Whether the initial state is unknown. */
   readonly isOpenBefore: boolean;
@@ -205,9 +205,9 @@ interface SuspectOperations {
 /** Warnings about a verdict that may mean less than it seems, or that is probably caused by the recorder. */
 function warningsOf(
   { verdict }: CheckOutcome,
-  { spec, told, paired, isOpenBefore }: SuspectOperations,
+  { spec, known, paired, isOpenBefore }: SuspectOperations,
 ): Partial<Pick<CheckOutcome, 'verdict' | 'reason'>> {
-  const counted = told.filter(({ outcome }) => outcome !== 'fail');
+  const counted = known.filter(({ outcome }) => outcome !== 'fail');
   if (verdict === 'pass' && counted.length > 0 && counted.every((one) => spec.isRead?.(one) === true))
     return { verdict: 'inconclusive', reason: NOTHING_WRITTEN };
   if (verdict !== 'fail') return {};
@@ -216,14 +216,14 @@ function warningsOf(
   return reason === undefined ? {} : { reason };
 }
 
-export const NOTHING_WRITTEN = 'nothing was ever written, so that there is nothing to judge';
+export const NOTHING_WRITTEN = 'the history contains no writes, so there is nothing to check';
 
 const BEGINS_IN_THE_MIDDLE =
-  'an operation was under way when the file begins, so that nobody knows the state it begins with: no order explains the answers from an empty one; --initial says another';
+  'the file starts in the middle of an operation, so the initial state is unknown, and no order explains the results from an empty state; set the initial state with --initial';
 
-/** Initial states of objects that do not accept any value. */
+/** The form of the initial state, for objects that restrict it. */
 const FIRST_STATES: { readonly [object: string]: string } = {
   'multi-register': 'a map from keys to values, such as {"x": 7}',
   counter: 'a number',
-  mutex: 'true if it was held, or false',
+  mutex: 'true (locked) or false (unlocked)',
 };

@@ -33,7 +33,7 @@ export interface BoundedStaleness extends SessionResult {
   readonly value: number;
 }
 
-/** Judges whether all reads are within the bound. */
+/** Checks whether all reads are within the bound. */
 export function checkStaleness(
   operations: readonly Operation[],
   { unit, limit, inclusive }: StalenessBound,
@@ -50,7 +50,7 @@ export function checkStaleness(
   if (unit === 'time' && stale.length > 0 && !operations.some(({ invokedAt }) => invokedAt !== 0))
     return {
       verdict: 'inconclusive',
-      reason: 'the history has no times; staleness in versions can be judged',
+      reason: 'the history has no timestamps, so staleness can be checked only in versions',
       checked,
       ...seen,
     };
@@ -92,6 +92,6 @@ export function explainStale({ read, missed, time, versions }: StaleRead, object
   const far = behind === '' ? ` by ${count}` : `${behind} (${count})`;
   return (
     `${words(read)} is stale${far}: ${words(missed)} had been acknowledged ` +
-    'before it was asked for, and comes after what it shows.'
+    'before the read began, and is newer than the value that the read returned.'
   );
 }

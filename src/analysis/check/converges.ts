@@ -28,26 +28,26 @@ export function evaluateConvergence(
 ): Evaluation {
   const { record } = evidence;
   const contents = record.contents.find((each) => each.group === group);
-  if (contents === undefined) return nothingChecked(`nobody looked at what ${group} holds`);
+  if (contents === undefined) return nothingChecked(`the contents of ${group} were not recorded`);
   const { at, after } = settled(group, evidence);
   if (at + within > record.endedAt) {
     const left = formatDuration(Math.max(0, record.endedAt - at));
     return nothingChecked(
-      `the run ends ${left} after ${after}, and ${formatDuration(within)} are allowed; a longer duration, or ` +
-        `clients that stop asking (until) and faults that end sooner would leave time to see`,
+      `the run ends ${left} after ${after}, but convergence may take ${formatDuration(within)}; increase the duration, ` +
+        'stop the clients earlier (until), or end the faults earlier',
     );
   }
   const members = contents.members.filter((each) => counts(each, record));
   if (members.length < 2 || 2 * members.length <= contents.members.filter(holds).length)
     return nothingChecked(
-      `only ${formatCount(members.length, 'member')} of ${group} could talk to each other at the end`,
+      `only ${formatCount(members.length, 'member')} of ${group} could reach each other at the end`,
     );
   const looks = looksFrom(at + within, contents, members, record.endedAt);
   const apart = looks.find((look) => differing(members, look).length > 0);
   const compared = formatCount(members.length, 'member');
   if (apart === undefined) {
     const value = equalSince(members) - at;
-    const observed = `${compared} equal ${value <= 0 ? 'at once' : `within ${formatDuration(value)}`}`;
+    const observed = `${compared} equal ${value <= 0 ? 'immediately' : `within ${formatDuration(value)}`}`;
     return evaluation('pass', observed, members.length, { value: Math.max(0, value) });
   }
   const reason = explain(members, apart, { at, after, within });
@@ -129,11 +129,11 @@ function explain(
   const who = firstFew(names, 3);
   const since = one.series.findLast((each) => each.at <= apart)!;
   const now =
-    isStill(one, apart) && isStill(other, apart) ? ` ${difference(one, other)}` : ' They changed after that.';
+    isStill(one, apart) && isStill(other, apart) ? ` ${difference(one, other)}` : ' Their contents changed later.';
   return (
-    `at ${formatInstant(apart)}, ${formatDuration(apart - at)} after ${after} (${formatInstant(at)}), ${who} did not hold ` +
-    `what ${other.node}${others.length > 1 ? ` and ${formatCount(others.length - 1, 'other')}` : ''} held; ` +
-    `${formatDuration(within)} are allowed. ${one.node} had not been seen to change since ${formatInstant(since.at)}.${now}`
+    `at ${formatInstant(apart)}, ${formatDuration(apart - at)} after ${after} (${formatInstant(at)}), ${who} still differed ` +
+    `from ${other.node}${others.length > 1 ? ` and ${formatCount(others.length - 1, 'other')}` : ''}; ` +
+    `the limit is ${formatDuration(within)}. No change of ${one.node} was observed after ${formatInstant(since.at)}.${now}`
   );
 }
 
@@ -143,7 +143,7 @@ const isStill = ({ series }: Member, at: Instant): boolean => series.at(-1)!.at 
 function difference(one: Member, other: Member): string {
   const [path, a, b] = firstDifference(one.last, other.last, '');
   const where = path === '' ? '' : ` at ${path.replace(/^\./, '')}`;
-  return `${one.node} holds ${shown(a)}${where}, where ${other.node} holds ${shown(b)}.`;
+  return `${one.node} has ${shown(a)}${where}, but ${other.node} has ${shown(b)}.`;
 }
 
 const shown = (value: Json | undefined): string => (value === undefined ? 'nothing' : showJson(value));

@@ -58,7 +58,7 @@ export function checkCounting(
   const checker = countingCheckerOf(name);
   const refused = operations.find(({ f }) => checker.refuses?.[f] !== undefined);
   if (refused !== undefined) {
-    const reason = `there is a ${refused.f} (event ${refused.start}): ${checker.refuses?.[refused.f]}`;
+    const reason = `the history contains a ${refused.f} (event ${refused.start}): ${checker.refuses?.[refused.f]}`;
     return { verdict: 'inconclusive', reason, checked: 0, map: { error: reason }, failures: [] };
   }
   const known = operations.filter(({ f }) => COUNTING_FUNCTIONS[name].includes(f));

@@ -88,6 +88,6 @@ export function evaluation(
 
 /** The judgement of an expectation without anything to judge. */
 export function nothingChecked(why: string): Evaluation {
-  const reason = `judged nothing: ${why}`;
+  const reason = `nothing was checked: ${why}`;
   return evaluation('fail', reason, 0, { reason });
 }

@@ -134,7 +134,7 @@ function lastChance(spec: Specification, prefix: Prefix, call: Call): Chance | u
 
 function opening(spec: Specification, key: Json | undefined, operation: Operation, timed: boolean): string {
   const where = key === undefined ? '' : ` on key ${showJson(key)}`;
-  const by = operation.node === undefined ? '' : `, answered by ${operation.node},`;
+  const by = operation.node === undefined ? '' : `, served by ${operation.node},`;
   return `No order of the operations${where} explains ${nameOf(spec, operation)}${by} which completed ${when(operation.completedAt, operation.end, timed)}.`;
 }
 
@@ -145,10 +145,10 @@ function statesSentence(spec: Specification, { prefixes, operation }: Stuck): st
   const compared =
     nearest === undefined
       ? ''
-      : ` Compared with ${prefixes.length === 1 ? 'that' : 'the nearest of them'}, this answer ${nearest.text}.`;
+      : ` Compared with ${prefixes.length === 1 ? 'that state' : 'the closest of these states'}, the result ${nearest.text}.`;
   const states = prefixes.slice(0, STATES_SHOWN).map(({ state }) => spec.describeState(state));
-  const more = prefixes.length > STATES_SHOWN ? ' or another' : '';
-  return `Every order that explains all that completed before leaves the ${spec.name} as ${states.join(' or ')}${more}.${compared}`;
+  const more = prefixes.length > STATES_SHOWN ? ' or another state' : '';
+  return `Every valid order of the earlier operations leaves the ${spec.name} as ${states.join(' or ')}${more}.${compared}`;
 }
 
 function chanceSentence(
@@ -160,18 +160,18 @@ function chanceSentence(
 ): string {
   if (missed === undefined) {
     const all = operations[0] !== undefined && since <= operations[0].start;
-    return all ? 'It would not have been legal at any point of the longest of them.' : '';
+    return all ? 'The operation is not possible at any point of the longest valid order.' : '';
   }
   if (missed.ended === undefined) return '';
   const { ended, excluded } = missed;
   const after = missed.made === undefined ? '' : ` after ${nameOf(spec, missed.made)}`;
   const over =
     ended.end < operation.start
-      ? `, which completed ${when(ended.completedAt, ended.end, timed)}, before this one was even invoked (${when(operation.invokedAt, operation.start, timed)})`
+      ? `, which completed ${when(ended.completedAt, ended.end, timed)}, before this operation was invoked (${when(operation.invokedAt, operation.start, timed)})`
       : excluded
-        ? ', which went on at the same time: whichever of the two came first, the other cannot have succeeded'
-        : ', which went on at the same time';
-  return `In the longest of them it would last have been legal${after}, until ${nameOf(spec, ended)}${over}.`;
+        ? ', which ran concurrently; only one of the two can have succeeded'
+        : ', which ran concurrently';
+  return `In the longest valid order, the operation was last possible${after}, until ${nameOf(spec, ended)}${over}.`;
 }
 
 /** Whether it is a read without an answer, which needs no explanation. */
@@ -188,18 +188,18 @@ function openSentence(
   if (beside.length === 0) {
     const isBeside = ({ id, start, end }: Operation) =>
       id !== operation.id && start < operation.end && end > operation.start;
-    return operations.some(isBeside) ? '' : 'Nothing else was going on at that time.';
+    return operations.some(isBeside) ? '' : 'No other operation was in progress at that time.';
   }
   const others = beside.filter((other) => !isIdle(spec, other));
-  if (others.length === 0) return 'Nothing else was open at that time but reads that were never answered.';
+  if (others.length === 0) return 'The only concurrent operations were reads that never completed.';
   const unfinished = others.filter(({ outcome }) => outcome === 'info');
   const shown = others.slice(0, STATES_SHOWN).map((other) => {
     const since = `since ${when(other.invokedAt, other.start, timed).replace(/^at /, '')}`;
     return `${nameOf(spec, other)} (${other.outcome === 'info' ? 'never completed, ' : ''}${since})`;
   });
   const more = others.length > STATES_SHOWN ? ` and ${others.length - STATES_SHOWN} more` : '';
-  const count = unfinished.length > 0 ? `, ${unfinished.length} of them unfinished for ever` : '';
-  return `Open beside it: ${shown.join(', ')}${more}${count}; none of them helps.`;
+  const count = unfinished.length > 0 ? `, ${unfinished.length} of which never completed` : '';
+  return `Concurrent operations: ${shown.join(', ')}${more}${count}. None of them explains the result.`;
 }
 
 /** An operation in a sentence: `"read 3" of process 5 (event 12)`. */

@@ -33,7 +33,7 @@ export function explainFailedEffect(spec: Specification, all: Unexplained): Cont
     : [
         ', which had been reported as failed ',
         { completionOf: cause },
-        '. So it did happen: what may have happened has to be recorded as info, not as fail.',
+        '. The operation therefore took effect. An operation that may have taken effect must be recorded as info, not as fail.',
       ];
   return {
     window: [cause, answer].sort(byStart),

@@ -183,16 +183,16 @@ function evaluateHistory(
 ): Evaluation {
   const group = scenario.clients.find(({ name }) => name === client);
   const own = record.clients.find(({ name }) => name === client);
-  if (group === undefined || own === undefined) return nothingChecked(`there are no clients ${client}`);
-  if (own.operations.length === 0) return nothingChecked(`${client} did no operation`);
+  if (group === undefined || own === undefined) return nothingChecked(`there is no client group ${client}`);
+  if (own.operations.length === 0) return nothingChecked(`${client} performed no operations`);
   const history = sharedHistory(group, { scenario, record });
   try {
     const outcome = check(group, history);
     if (outcome.checked === 0 && outcome.verdict === 'pass')
-      return nothingChecked(outcome.explanation || `no operation of ${client} could be judged`);
+      return nothingChecked(outcome.explanation || `no operation of ${client} could be checked`);
     // Without answers, any order explains the history.
     if (outcome.verdict === 'pass' && !history.some(({ operation }) => operation.outcome === 'ok'))
-      return nothingChecked(`no operation of ${client} was answered ok`);
+      return nothingChecked(`no operation of ${client} succeeded`);
     const window = outcome.window.map((id): OperationRef => {
       const { client: owner, operation } = history[id]!;
       return { client: owner, id: operation.id };

@@ -103,7 +103,7 @@ function searchAll(
 ): LinearizabilityResult {
   const initial = spec.initial(options.initial);
   if (initial === ILLEGAL) {
-    const reason = `${showJson(options.initial ?? null)} cannot be the first state of a ${spec.name}`;
+    const reason = `${showJson(options.initial ?? null)} cannot be the initial state of a ${spec.name}`;
     return result(progress, 'inconclusive', { reason });
   }
   const decided = decideAll(spec, initial, progress);
@@ -190,7 +190,7 @@ function ranOut({ partitions }: Progressing, spent: string, undecided: number, p
   const reached = part.search?.explained();
   const far = reached === undefined ? '' : `: explained ${reached.events} of ${reached.of} events${where}`;
   const others = partitions.length > 1 ? `, ${undecided} of ${partitions.length} keys inconclusive` : '';
-  return `the budget of ${spent} ran out${far}${others}; nothing wrong was found so far`;
+  return `the budget of ${spent} ran out${far}${others}; no violation was found up to that point`;
 }
 
 function failureOf(

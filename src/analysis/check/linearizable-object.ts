@@ -27,7 +27,7 @@ function fitting(operations: readonly Operation[]): string {
   );
   return fit.length === 0
     ? ''
-    : `; clients say which it is: ${fit.map((name) => `object: ${name}`).join(' or ')}`;
+    : `; set the type in the client group with ${fit.map((name) => `object: ${name}`).join(' or ')}`;
 }
 
 const unknown = (explanation: string): LinearizabilityOutcome => ({

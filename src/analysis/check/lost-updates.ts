@@ -70,8 +70,8 @@ function replacedTwice({ history, vocabulary, of }: CheckContext): Explanation[]
     if (other === undefined) by.set(version, i);
     else if (of(i) || of(other)) {
       const text =
-        `${vocabulary.answered(i)} and ${vocabulary.answered(other)} both took the place of ${vocabulary.value(version)}: ` +
-        'the one that came first is lost, for the other had not seen it.';
+        `${vocabulary.answered(i)} and ${vocabulary.answered(other)} both replaced ${vocabulary.value(version)}. ` +
+        'The earlier update is lost, because the later one had not seen it.';
       lost.push(told({ history }, capital(text), [version, other, i]));
     }
   }
@@ -88,7 +88,7 @@ function goneForGood(
   return last
     .filter((i) => of(i) && !held(writtenBy(history.operations[i]!)!))
     .map((i) => {
-      const text = `${vocabulary.answered(i)} is lost: nothing can have overwritten it, and nobody holds it at the end.`;
+      const text = `${vocabulary.answered(i)} is lost: no write can have overwritten it, and no replica has it at the end.`;
       return told({ history }, capital(text), [i]);
     });
 }
@@ -106,8 +106,8 @@ function goneFromAnswers(last: readonly number[], { history, vocabulary, of }: C
     .map((i) => {
       const read = answers[key[i]!]!.at(-1)!;
       const text =
-        `${vocabulary.answered(i)} is lost: nothing can have overwritten it, and no answer shows it that was asked for ` +
-        `after all writes${vocabulary.on(i)}, the last being ${vocabulary.answered(read).replace(/,$/, '')}.`;
+        `${vocabulary.answered(i)} is lost: no write can have overwritten it, yet it is missing from every read that began ` +
+        `after all writes${vocabulary.on(i)}. The last such read is ${vocabulary.answered(read).replace(/,$/, '')}.`;
       return told({ history }, capital(text), [i, read]);
     });
 }

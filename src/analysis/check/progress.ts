@@ -24,7 +24,7 @@ export function evaluateProgress(
 ): Evaluation {
   const group = scenario.clients.find(({ name }) => name === client);
   const operations = record.clients.find(({ name }) => name === client)?.operations ?? [];
-  if (group === undefined || operations.length === 0) return nothingChecked(`${client} did no operation`);
+  if (group === undefined || operations.length === 0) return nothingChecked(`${client} performed no operations`);
   const healing = healingOf(record);
   const told = ({ completedAt }: Operation) => completedAt ?? record.endedAt;
   const after = operations.filter((each) => told(each) >= healing.at);
@@ -53,7 +53,7 @@ export function evaluateProgress(
     const since =
       healing.last === undefined ? '' : ` after the last fault had ended (${formatInstant(healing.at)})`;
     return nothingChecked(
-      `${client} asked for ${formatDuration(left)}${since}, and ${formatDuration(within)} are allowed`,
+      `${client} sent requests for only ${formatDuration(left)}${since}, but the allowed wait is ${formatDuration(within)}`,
     );
   }
   return evaluation('pass', longestWait, asked.length, { value: wait });
@@ -81,16 +81,16 @@ function explain(
   const lost = waiting.filter(({ outcome }) => outcome === 'info').length;
   const outcomes = [
     failed === 0 ? '' : `${formatCount(failed)} failed`,
-    lost === 0 ? '' : `${formatCount(lost)} never answered`,
+    lost === 0 ? '' : `${formatCount(lost)} got no response`,
   ].filter((text) => text !== '');
   const came = outcomes.length === 0 ? '' : ` (${outcomes.join(', ')})`;
   const since =
     healing.last === undefined
-      ? 'No fault had ended before'
+      ? 'No fault ended before this period'
       : `The last fault, ${healing.last}, had ended at ${formatInstant(healing.at)}`;
   return (
-    `nobody was answered ok for ${formatDuration(to - from)}, from ${formatInstant(from)} to ${formatInstant(to)}, ` +
-    `though ${group.name} asked ${group.target} for ${formatCount(waiting.length, 'operation')} meanwhile${came}. ` +
-    `${since}; from then on somebody was to be answered every ${formatDuration(within)}.`
+    `no operation succeeded for ${formatDuration(to - from)}, from ${formatInstant(from)} to ${formatInstant(to)}, ` +
+    `although ${group.name} sent ${formatCount(waiting.length, 'operation')} to ${group.target} in that time${came}. ` +
+    `${since}. An operation was expected to succeed at least every ${formatDuration(within)}.`
   );
 }

@@ -40,32 +40,32 @@ export function evaluateRecovery(
   { scenario, record, disturbance }: RecoveryEvidence,
 ): Evaluation {
   if (disturbance === undefined)
-    return untold('nothing to judge', 'no fault and no peak of load, so nothing to recover from');
+    return inconclusiveBecause('nothing to judge', 'the run has no fault or load spike to recover from');
   const { duration, warmUp } = scenario;
   const from = Math.max(disturbance.over + within, warmUp);
   const later = `${formatDuration(within)} after ${disturbance.what}`;
   const enough = from + (OPERATIONS_MIN * duration) / latenciesOf(record, client, 0, duration).length;
-  const longer = enough < Infinity ? `; a run of ${formatDuration(1.1 * enough, 2)} would tell` : '';
-  if (from >= duration) return untold('too short', `the run ends sooner than ${later}${longer}`);
+  const longer = enough < Infinity ? `; a run of ${formatDuration(1.1 * enough, 2)} would be long enough` : '';
+  if (from >= duration) return inconclusiveBecause('too short', `the run ends less than ${later}${longer}`);
   const without = disturbance.without();
   const stopped = record.stopped ?? without.stopped;
   if (stopped !== undefined) return evaluation('inconclusive', stopped, 0, { reason: stopped });
   const now = latenciesOf(record, client, from, duration);
   const usual = latenciesOf(without, client, from, duration);
-  const observed = `${answeredText(now)} answered, p99 ${p99Text(now)}`;
+  const observed = `${successText(now)} succeeded, p99 ${p99Text(now)}`;
   if (isWorse(now, usual)) {
     const reason =
-      `${later} and later, ${answeredText(now)} of the operations of ${client} were answered, ` +
-      `${answeredText(usual)} without it; p99 ${p99Text(now)} instead of ${p99Text(usual)}`;
+      `from ${later} onwards, ${successText(now)} of the operations of ${client} succeeded, ` +
+      `compared with ${successText(usual)} in an undisturbed run; p99 was ${p99Text(now)} instead of ${p99Text(usual)}`;
     return evaluation('fail', observed, now.length, { reason });
   }
   const count = Math.min(now.length, usual.length);
   if (count >= OPERATIONS_MIN) return evaluation('pass', observed, now.length);
-  return untold('too short', `only ${formatCount(count, 'operation')} ${later} and later${longer}`);
+  return inconclusiveBecause('too short', `only ${formatCount(count, 'operation')} ran from ${later} onwards${longer}`);
 }
 
 /** The judgement if there is no evidence in either direction. */
-const untold = (idle: Evaluation['idle'] & string, reason: string): Evaluation =>
+const inconclusiveBecause = (idle: Evaluation['idle'] & string, reason: string): Evaluation =>
   evaluation('inconclusive', reason, 0, { reason, idle });
 
 /** Latencies of the operations that should have started in that time, in order; `Infinity` without an answer. */
@@ -90,7 +90,7 @@ function isWorse(now: readonly Duration[], usual: readonly Duration[]): boolean 
   return usual.length >= OPERATIONS_MIN && hasMore(beyond(now, SLOWER * p99), beyond(usual, p99));
 }
 
-const answeredText = (latencies: readonly Duration[]): string =>
+const successText = (latencies: readonly Duration[]): string =>
   formatRatio(latencies.filter((latency) => latency < Infinity).length / latencies.length);
 
 const p99Of = (latencies: readonly Duration[]): Duration =>
@@ -98,5 +98,5 @@ const p99Of = (latencies: readonly Duration[]): Duration =>
 
 function p99Text(latencies: readonly Duration[]): string {
   const p99 = p99Of(latencies);
-  return p99 < Infinity ? formatDuration(p99) : 'not answered';
+  return p99 < Infinity ? formatDuration(p99) : 'unbounded';
 }

@@ -74,7 +74,7 @@ function evaluate(
   const { object, checked, initial } = options;
   const first = spec.initial(initial);
   if (first === ILLEGAL)
-    return undecided(`${showJson(initial ?? null)} cannot be the first value of a ${object}`);
+    return undecided(`${showJson(initial ?? null)} cannot be the initial value of a ${object}`);
   const isList = object === 'list-append';
   const stranger = operations.find(({ f }) => !spec.functions.includes(f));
   if (stranger !== undefined)
@@ -100,7 +100,7 @@ function evaluate(
   if (found.kind === 'found') return { verdict: 'pass', checked };
   const { deadEnd } = found;
   if (found.kind === 'none') return broken(checked, explainDeadEnd(deadEnd, ordering));
-  const what = known.length > 0 ? ', and nothing that follows from who saw what contradicts itself' : '';
+  const what = known.length > 0 ? ', and the observed dependencies contain no contradiction' : '';
   return undecided(
     `the budget of ${options.stepsMax ?? STEPS_MAX} steps ran out: the longest order explains ${deadEnd.explained} of ${deadEnd.of} operations${what}`,
   );

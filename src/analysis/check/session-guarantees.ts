@@ -58,7 +58,7 @@ export function checkSessionGuarantee(
   const circle = graph.contradiction((operation) => operations[operation]!.end);
   if (circle !== undefined) return broken(checked, explainCircle(explaining, circle));
   const missing = lists === undefined ? 'nothing' : findMissing(history, lists, guarantee, evaluatedOf);
-  if (missing === 'ran out') return undecided('too many answers that do not begin as others do');
+  if (missing === 'ran out') return undecided('too many reads are not prefixes of the longest read');
   if (missing !== 'nothing') return broken(checked, explainMissing(explaining, missing));
   if (ownOrder) return { verdict: 'pass', checked };
   const gap = gapOfServer(history, order, guarantee, {

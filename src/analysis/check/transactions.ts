@@ -190,10 +190,10 @@ function whatIsUnknown(
 }
 
 const BECAUSE: Readonly<Record<string, string>> = {
-  'empty-transaction-graph': 'no transaction depends on another, so nothing could be judged',
-  'duplicate-writes': 'a value was written more than once to a key, so its reads tell nothing',
+  'empty-transaction-graph': 'no transaction depends on another, so nothing could be checked',
+  'duplicate-writes': 'a value was written to the same key more than once, so reads of it do not identify a write',
   'dependencies-omitted': 'there were too many anti-dependencies to keep them all',
-  'cycle-search-timeout': 'the budget did not suffice to look for all kinds of cycles',
+  'cycle-search-timeout': 'the search budget ran out before all kinds of cycles were checked',
 };
 
 function reasonOf(

@@ -110,7 +110,7 @@ function toEvents(drafts: readonly Draft[], complain: (problem: HistoryProblem) 
     const time = timeIn(fields);
     if (type === undefined) wrong('type', 'invoke, ok, fail or info', 'every event is one of these four');
     if (process === undefined)
-      wrong('process', 'a number or a name', 'without it a completion finds no invocation');
+      wrong('process', 'a number or a name', 'the process is needed to match a completion with its invocation');
     if (typeof f !== 'string') wrong('f', 'the name of an operation', 'such as read, write or cas');
     if (time === undefined)
       wrong('time', 'a number, a date such as 2026-12-18T17:35:24.123Z, or absent', 'see --time-unit');

@@ -5,19 +5,19 @@ import type { HistoryEvent } from './history.js';
 /** For each kind, a sentence about `n` events that names the first. */
 const SENTENCES = {
   'late answer': (n: number) =>
-    `${formatCount(n, 'operation')} ${n === 1 ? 'was' : 'were'} answered after an info: the answer counts, the info does not`,
+    `${formatCount(n, 'operation')} completed after an info event: the completion is used and the info event is ignored`,
   'repeated answer': (n: number) =>
-    `${formatCount(n, 'completion')} without an open invocation ${n === 1 ? 'repeats' : 'repeat'} an earlier answer of the same process and ${n === 1 ? 'was' : 'were'} left out`,
+    `${formatCount(n, 'completion')} without an open invocation ${n === 1 ? 'repeats' : 'repeat'} an earlier completion of the same process and ${n === 1 ? 'was' : 'were'} left out`,
   'no invocation': (n: number) =>
-    `${formatCount(n, 'completion')} ${n === 1 ? 'has' : 'have'} no invocation in the file: the operation may have begun at any time since the process's one before`,
+    `${formatCount(n, 'completion')} ${n === 1 ? 'has' : 'have'} no invocation in the file: the operation may have begun at any time after the previous operation of its process`,
   'repeated invocation': (n: number) =>
     `${formatCount(n, 'line')} ${n === 1 ? 'repeats' : 'repeat'} an invocation and ${n === 1 ? 'was' : 'were'} left out`,
   'several open': (n: number) =>
-    `${formatCount(n, 'invocation')} came while the same process was still waiting for an answer: answers were matched by what was asked; give concurrent clients different processes`,
+    `${formatCount(n, 'invocation')} occurred while the same process had an operation in progress: completions were matched by operation and value; give each concurrent client its own process`,
   'other answer': (n: number) =>
-    `${formatCount(n, 'completion')} ${n === 1 ? 'does' : 'do'} not answer what was asked`,
+    `${formatCount(n, 'completion')} ${n === 1 ? 'does' : 'do'} not match the invocation`,
   'went on after info': (n: number) =>
-    `${formatCount(n, 'time')} a process went on after an info: its unfinished operation stays open beside the new ones`,
+    `a process continued after an info event ${formatCount(n, 'time')}: its unfinished operation is treated as concurrent with the later ones`,
 } as const;
 
 export type HistoryWarning = keyof typeof SENTENCES;

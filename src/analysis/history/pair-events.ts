@@ -91,19 +91,19 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
       if (pair !== undefined) pairs.push(pair);
       continue;
     }
-    const asked = takeAsked(session, event, warnings);
-    if (asked === undefined && isRepeated(session, event)) {
+    const invoked = takeAsked(session, event, warnings);
+    if (invoked === undefined && isRepeated(session, event)) {
       warnings.add('repeated answer', event);
       continue;
     }
-    const pair = asked ?? takeAlike(session, event, warnings);
+    const pair = invoked ?? takeAlike(session, event, warnings);
     if (pair !== undefined) {
       pair.completion = event;
       pair.end = endOf(event);
       if (event.type === 'info') session.unknown.push(pair);
       // A duplicate answer has the same value, or belongs to the same request.
       if (pair.invocation !== undefined) answered.push(pair.invocation);
-      if (asked !== undefined) answered.push(event);
+      if (invoked !== undefined) answered.push(event);
     } else if (session.open.length > 0) {
       if (problems.length < PROBLEMS_MAX) problems.push(otherOperation(event, session.open[0]!));
     } else {
@@ -154,16 +154,16 @@ function takeAsked(
   event: HistoryEvent,
   warnings: HistoryWarnings,
 ): Draft | undefined {
-  const asked = (pair: Draft) =>
+  const invoked = (pair: Draft) =>
     pair.invocation?.f === event.f && answers(pair.invocation.value, event.value);
-  const at = open.findIndex(asked);
+  const at = open.findIndex(invoked);
   if (at !== -1) {
     const [pair] = open.splice(at, 1) as [Draft];
     // If several equal invocations are open, the answer may belong to any, so the earliest start is used.
-    for (const other of open) if (asked(other)) other.start = pair.start;
+    for (const other of open) if (invoked(other)) other.start = pair.start;
     return pair;
   }
-  const late = event.type === 'info' ? -1 : unknown.findLastIndex(asked);
+  const late = event.type === 'info' ? -1 : unknown.findLastIndex(invoked);
   if (late !== -1) {
     warnings.add('late answer', event);
     return unknown.splice(late, 1)[0];
@@ -177,7 +177,7 @@ function takeAlike({ open }: Session, event: HistoryEvent, warnings: HistoryWarn
   if (at === -1) return undefined;
   const [pair] = open.splice(at, 1) as [Draft];
   const show = (value: Json) => `${event.f} ${excerptOf(value)}`;
-  warnings.add('other answer', event, `asked ${show(pair.invocation!.value)}, answered ${show(event.value)}`);
+  warnings.add('other answer', event, `invoked ${show(pair.invocation!.value)}, completed ${show(event.value)}`);
   return pair;
 }
 
@@ -187,12 +187,12 @@ const excerptOf = (value: Json): string => {
 };
 
 /** Whether a completion's value is compatible with the invocation's: `null` in the latter stands for any value. */
-function answers(asked: Json, told: Json): boolean {
-  if (asked === null || told === null || asked === told) return true;
-  if (typeof asked !== 'object' || typeof told !== 'object') return false;
-  if (Array.isArray(asked) && Array.isArray(told) && asked.length > told.length) return false;
+function answers(invoked: Json, told: Json): boolean {
+  if (invoked === null || told === null || invoked === told) return true;
+  if (typeof invoked !== 'object' || typeof told !== 'object') return false;
+  if (Array.isArray(invoked) && Array.isArray(told) && invoked.length > told.length) return false;
   const answer = told as { readonly [key: string]: Json };
-  return Object.entries(asked).every(([name, each]) => answers(each as Json, answer[name] ?? null));
+  return Object.entries(invoked).every(([name, each]) => answers(each as Json, answer[name] ?? null));
 }
 
 const isSame = (a: Json, b: Json): boolean =>

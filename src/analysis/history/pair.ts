@@ -108,6 +108,6 @@ function noKey(event: HistoryEvent): HistoryProblem {
     index: event.index,
     expected: 'a value [key, value], or a field key',
     received: JSON.stringify(event.value),
-    hint: 'every operation of this model touches one key',
+    hint: 'every operation of this model applies to one key',
   };
 }

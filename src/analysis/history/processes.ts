@@ -26,7 +26,7 @@ export function readProcesses(records: readonly Fields[]): Processes {
   const notes =
     twice === undefined
       ? []
-      : [`process ${JSON.stringify(twice)} and process ${twice} were taken for the same`];
+      : [`process ${JSON.stringify(twice)} and process ${twice} were treated as the same process`];
   return {
     notes,
     of({ process, type, f }) {

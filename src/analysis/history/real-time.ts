@@ -23,7 +23,7 @@ export function inRealTime(events: readonly HistoryEvent[], isTimed: readonly bo
   if (indices.size === events.length && events.every(({ index }) => Number.isSafeInteger(index)))
     return byIndex(events, isTimed);
   const unused = events.some(({ index }) => !Number.isNaN(index))
-    ? ['indices are missing or repeated, so that they were not used']
+    ? ['indices are missing or repeated, so they were ignored']
     : [];
   const isClient = findClients(events);
   const complete = events.every(({ process }, at) => isTimed[at] || !isClient(process));
@@ -36,7 +36,7 @@ export function inRealTime(events: readonly HistoryEvent[], isTimed: readonly bo
     const notes = isFalling
       ? [
           ...unused,
-          'some events have no time, so that the order of the lines counts, though times fall from line to line',
+          'some events have no time, so the order of the lines is used, although some times decrease from one line to the next',
         ]
       : unused;
     return { events: events.map((event, index) => ({ ...event, index })), notes };
@@ -45,12 +45,12 @@ export function inRealTime(events: readonly HistoryEvent[], isTimed: readonly bo
 }
 
 const SORTED =
-  'lines are not in the order of their times, which counts: the clocks of all clients must agree, or else events need an index';
+  'the lines are not in time order and were sorted by time: the clocks of all clients must agree, or else each event needs an index';
 
 function byIndex(events: readonly HistoryEvent[], isTimed: readonly boolean[]): Ordered {
   const isRising = events.every(({ index }, at) => at === 0 || index > events[at - 1]!.index);
   const ordered = isRising ? events : events.toSorted((a, b) => a.index - b.index);
-  const notes = isRising ? [] : ['lines are not in the order of their indices, which counts'];
+  const notes = isRising ? [] : ['the lines are not in index order and were sorted by index'];
   if (!isTimed.every((timed) => timed)) return { events: ordered, notes };
   let [first, latest, fall] = [Infinity, -Infinity, 0];
   for (const { time } of ordered) {
@@ -60,7 +60,7 @@ function byIndex(events: readonly HistoryEvent[], isTimed: readonly boolean[]): 
   }
   // Small inversions are normal, because a recorder reads the clock just before it writes the line.
   const isOdd = fall > 0 && fall > (latest - first) / 20;
-  const why = `times fall by up to ${formatDuration(fall)} from one index to the next; the order of the indices counts`;
+  const why = `times decrease by up to ${formatDuration(fall)} from one index to the next; the order of the indices is used`;
   return { events: ordered, notes: isOdd ? [...notes, why] : notes };
 }
 

@@ -82,7 +82,7 @@ export function readTimes(raws: readonly (RawTime | undefined)[], stated: TimeUn
     last = Math.max(last, instant.seconds);
   }
   if (isEpoch(last) && !isEpoch(first)) {
-    const why = 'some times are since 1970 and others are not: none of them was used';
+    const why = 'some times are Unix timestamps and others are not, so all times were ignored';
     return { at: raws.map(() => 0), notes: [why], warning: why };
   }
   const start = isEpoch(first) ? first : 0;
@@ -92,14 +92,14 @@ export function readTimes(raws: readonly (RawTime | undefined)[], stated: TimeUn
     const units = TIME_UNITS.filter((unit) => open.some((raw) => epochUnitOf(raw!.value) === unit));
     return {
       at,
-      notes: [`times were taken for ${units.map((unit) => NAMES[unit]).join(' and ')} since 1970`],
+      notes: [`times were interpreted as ${units.map((unit) => NAMES[unit]).join(' and ')} since 1970`],
     };
   }
   return fractions ? { at, ...guessed('seconds, as they have fractions') } : { at, notes: [] };
 }
 
 const guessed = (what: string) => {
-  const warning = `times were taken for ${what}; if they are not, say so with --time-unit`;
+  const warning = `times were interpreted as ${what}; if that is wrong, set --time-unit`;
   return { notes: [warning], warning };
 };
 
@@ -140,5 +140,5 @@ export function warnOfNanoseconds(events: readonly HistoryEvent[]): Pick<Times, 
   }
   const median = took.sort((a, b) => a - b)[took.length >> 1];
   if (median === undefined || median >= QUICKEST || took.at(-1) === 0) return { notes: [] };
-  return guessed(`nanoseconds, by which half of the operations took ${formatDuration(median)} at most`);
+  return guessed(`nanoseconds, which makes the median latency only ${formatDuration(median)}`);
 }

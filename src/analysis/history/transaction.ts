@@ -112,7 +112,7 @@ function whatIsWrong(
   }
   for (const step of value as readonly Json[]) {
     if (!Array.isArray(step) || step.length < 2 || step.length > 3) {
-      return { expected, received: show(step), hint: 'each step of a transaction is a list of three' };
+      return { expected, received: show(step), hint: 'each step of a transaction is a list of three elements' };
     }
     const [f, , told = null] = step as readonly Json[];
     if (f !== 'r' && f !== writeFunction) {
@@ -130,7 +130,7 @@ function whatIsWrong(
       told !== null &&
       !Array.isArray(told)
     ) {
-      return { expected: 'a read to have seen a list, or null', received: show(told), hint: '' };
+      return { expected: 'a list or null as the result of a read', received: show(told), hint: '' };
     }
   }
   return undefined;

@@ -7,7 +7,7 @@
  * most 47 KiB. Up to 64 values are kept in a list instead, because short runs have many nearly empty histograms (the row
  * `sweep` of `bench/beside.ts`).
  *
- * A value may also be infinite, such as the latency of a request without an answer. Infinite values count in quantiles,
+ * A value may also be infinite, such as the latency of a request without a response. Infinite values count in quantiles,
  * but not in the mean and the maximum.
  *
  * Count, minimum, maximum and sum are exact, so merging is associative and commutative to the last bit. Plain data that
@@ -19,7 +19,7 @@ import { invariant } from '../../kernel/invariant.js';
 /** Use only the functions of this file to access it. */
 export interface Histogram {
   /**
-   * Of finite values: count, minimum, maximum, and the sum as `high * 2^52 + low`; then the number of infinite ones.
+   * Count, minimum, maximum and sum (`high * 2^52 + low`) of the finite values, then the number of infinite values.
    */
   readonly totals: Float64Array;
   /** Block 0 counts the values 0..127, block b > 0 those of the octave that starts at 2^(b + 6). */
@@ -97,7 +97,7 @@ function useBlocks({ blocks, few }: Pick<Histogram, 'blocks' | 'few'>): Blocks {
   return blocks;
 }
 
-/** The counters to read; leaves the histogram as it is. */
+/** Returns the bucket counters without modifying the histogram. */
 const blocksOf = ({ blocks, few }: Histogram): Blocks =>
   blocks.length > 0 ? blocks : useBlocks({ blocks: objectList(), few: few.slice() });
 
@@ -213,7 +213,7 @@ export function tooFew(histogram: Histogram, q: number): boolean {
   return countOf(histogram) < valuesNeeded(q);
 }
 
-/** The number of values that are not {@link tooFew}. Allows for rounding: 1 - 0.9 is slightly below 0.1. */
+/** The minimum number of values for the quantile `q`. Allows for rounding: 1 - 0.9 is slightly below 0.1. */
 export const valuesNeeded = (q: number): number =>
   Math.ceil((BEYOND_MIN * (1 - 8 * Number.EPSILON)) / Math.min(q, 1 - q));
 
@@ -226,7 +226,7 @@ export function quantileOf(histogram: Histogram, q: number): number | undefined 
   return bucket && (bucket.low + bucket.high) / 2;
 }
 
-/** The bucket that contains the quantile `q`, which shows the precision of the figure. */
+/** The bucket that contains the quantile `q`, which shows the precision of the value. */
 export function quantileBucket(histogram: Histogram, q: number): Bucket | undefined {
   if (tooFew(histogram, q)) return undefined;
   // The inverse of the empirical distribution. Allows for rounding: 0.07 * 100 is slightly above 7, but means the 7th

@@ -41,19 +41,19 @@ export type Measure =
       readonly checked: number;
       /** For a ratio: number of operations in the numerator. */
       readonly part: number | undefined;
-      /** For a mean or maximum over answered operations: their share of all. */
+      /** For a mean or maximum, which covers only successful operations: the share of operations that succeeded. */
       readonly answered: number | undefined;
     }
-  /** The quantile falls on an operation without an answer, and so violates any bound. */
+  /** The quantile falls on a failed or timed-out operation, so it violates any bound. */
   | {
       readonly kind: 'unanswered';
       readonly checked: number;
       /** Lower bound of its latency, in ns. */
       readonly atLeast: Duration;
       readonly why: 'timeout' | 'not answered';
-      /** Share of all operations that were answered. */
+      /** Share of all operations that succeeded. */
       readonly answered: number;
-      /** The same quantile of the answered operations, in ns; `undefined` if they are too few. */
+      /** The same quantile of the successful operations, in ns; `undefined` if they are too few. */
       readonly successful: Duration | undefined;
     }
   /** There are operations, but too few for this quantity. */
@@ -64,11 +64,11 @@ export type Measure =
 
 /** A quantity that can be computed from metrics. */
 export type Measurable =
-  /** Latency of all operations in ns, where those without an answer count as slowest; `quantile` in (0, 1). */
+  /** Latency of all operations in ns; failed operations count as slowest. `quantile` is in (0, 1). */
   | { readonly kind: 'quantile'; readonly quantile: number }
-  /** Latency of answered operations in ns. */
+  /** Latency of successful operations in ns. */
   | { readonly kind: 'mean' | 'max' }
-  /** Shares of operations: answered, not answered, answered with a substitute. */
+  /** Shares of operations that succeeded, failed, or got a fallback response. */
   | { readonly kind: 'availability' | 'errors' | 'degraded' }
   /** Shares of the transactions that were started, restarts included. */
   | { readonly kind: 'aborted' | 'deadlocks' }
@@ -115,11 +115,11 @@ export function momentsOf(metrics: Metrics, { metric, of, station }: What): numb
 function ifItExists(measured: Measure, moments: number): Measure {
   if (measured.kind !== 'measured' || moments > 1) return measured;
   const reason =
-    'it has no mean: some services take so long that the average grows with the length of the run; a percentile tells more';
+    'the mean does not exist: service times are so heavy-tailed that the average grows with the length of the run; use a percentile instead';
   return { kind: 'no mean', checked: measured.checked, reason };
 }
 
-/** Like `measure`, from a tally that was merged already. `timeNs`: see {@link timeOf}. */
+/** Like `measure`, for statistics that are already merged. `timeNs`: see {@link timeOf}. */
 export function measureStats(
   stats: OperationStats,
   timeNs: Duration,
@@ -145,8 +145,8 @@ export function measureStats(
       return exact(stats.responses / (timeNs / 1e9), Math.max(total, stats.responses), undefined);
     case 'mean':
     case 'max': {
-      const measured = measureTimes(stats.latency, what, `no answered operation of ${nameOf(what)}`);
-      // Latencies limited by a timeout have a mean, if enough of them are limited.
+      const measured = measureTimes(stats.latency, what, `no successful operation of ${nameOf(what)}`);
+      // A timeout bounds the latency, so the mean exists if enough operations timed out.
       if (metric.kind === 'mean' && stats.timedOut < BEYOND_MIN && moments <= 1)
         return ifItExists(measured, moments);
       return measured.kind === 'measured' ? { ...measured, answered: answered / total } : measured;
@@ -154,27 +154,27 @@ export function measureStats(
     case 'quantile':
       return measureQuantile(stats, metric.quantile, what);
     default:
-      return { kind: 'nothing', reason: `${what.of} is no station` };
+      return { kind: 'nothing', reason: `${what.of} is not a queueing station` };
   }
 }
 
-/** A quantile of latency. Needs no counts, because those of a time window are of other operations. */
-export function measureQuantile(tally: Latencies, quantile: number, what: What): Measure {
-  const measured = measureTimes(tally.latency, what, '');
-  const total = countOf(tally.latency);
-  const open = total - finiteCountOf(tally.latency);
-  // If many operations have no answer, the quantile certainly falls on one of them, even with too few operations for an
+/** A latency quantile. Uses only the histogram, because a time window's counts cover different operations. */
+export function measureQuantile(latencies: Latencies, quantile: number, what: What): Measure {
+  const measured = measureTimes(latencies.latency, what, '');
+  const total = countOf(latencies.latency);
+  const open = total - finiteCountOf(latencies.latency);
+  // If many operations failed, the quantile certainly falls on one of them, even if the sample is too small for an
   // estimate.
   const beyond =
     measured.kind === 'too few'
       ? open >= BEYOND_MIN && open > total * (1 - quantile)
       : measured.kind === 'measured' && measured.value === Infinity;
-  return beyond ? unanswered(tally, quantile) : measured;
+  return beyond ? unanswered(latencies, quantile) : measured;
 }
 
 type Latencies = Pick<OperationStats, 'latency' | 'timedOut' | 'patience'>;
 
-/** The quantile of an operation without an answer. Timed-out ones rank before refused ones. */
+/** The result for a quantile that falls on a failed operation. Timeouts rank before rejections. */
 function unanswered({ timedOut, patience, latency }: Latencies, quantile: number): Measure {
   const [total, answered] = [countOf(latency), finiteCountOf(latency)];
   return {
@@ -187,30 +187,30 @@ function unanswered({ timedOut, patience, latency }: Latencies, quantile: number
   };
 }
 
-/** Adds the share of answered operations, if below one: `12 ms, of 99.2 % answered`. */
+/** Appends the success rate if it is below 100 %: `12 ms (99.2 % succeeded)`. */
 export const ofAnswered = (text: string, answered: number | undefined): string =>
-  answered === undefined || answered === 1 ? text : `${text}, of ${formatRatio(answered)} answered`;
+  answered === undefined || answered === 1 ? text : `${text} (${formatRatio(answered)} succeeded)`;
 
 function measureStation(metrics: Metrics, what: What, { resource, statistic: metric }: StationOf): Measure {
   const station = metrics.stations.get(stationKey(what.of, resource));
-  const nobody = `no customer of ${nameOf(what)}`;
+  const noCustomers = `no customer of ${nameOf(what)}`;
   const visits = what.operation === undefined ? station?.all : station?.classes.get(what.operation);
   if (station === undefined || visits === undefined || station.time === 0)
-    return { kind: 'nothing', reason: nobody };
+    return { kind: 'nothing', reason: noCustomers };
   const { areas, time, servers, arrivals, served } = station;
   switch (what.metric.kind) {
     case 'quantile':
     case 'mean':
     case 'max':
-      return measureTimes(visits[metric], what, nobody);
+      return measureTimes(visits[metric], what, noCustomers);
     case 'delayed': {
       const customers = countOf(visits.sojourn) + visits.unserved;
-      if (customers === 0) return { kind: 'nothing', reason: nobody };
+      if (customers === 0) return { kind: 'nothing', reason: noCustomers };
       return exact(visits.delayed / customers, customers, visits.delayed);
     }
     case 'utilisation':
       if (servers === Infinity)
-        return { kind: 'nothing', reason: `${nameOf(what)} has servers without limit` };
+        return { kind: 'nothing', reason: `${nameOf(what)} has an unlimited number of servers` };
       return exact(areas.busy / (time * servers), arrivals, undefined);
     case 'queue':
       return exact(areas.waiting / time, arrivals, undefined);
@@ -219,12 +219,12 @@ function measureStation(metrics: Metrics, what: What, { resource, statistic: met
     case 'throughput':
       return exact(served / (time / 1e9), arrivals, undefined);
     case 'dropped': {
-      if (arrivals === 0) return { kind: 'nothing', reason: nobody };
+      if (arrivals === 0) return { kind: 'nothing', reason: noCustomers };
       const dropped = [...station.dropped.values()].reduce((sum, each) => sum + each, 0);
       return exact(dropped / arrivals, arrivals, dropped);
     }
     default:
-      return { kind: 'nothing', reason: `${nameOf(what)} is a station, not a group of clients` };
+      return { kind: 'nothing', reason: `${nameOf(what)} is a queueing station, not a client group` };
   }
 }
 

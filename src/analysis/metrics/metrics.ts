@@ -2,13 +2,13 @@
  * Metrics: histograms and counts of a run's operations, which can be merged over runs.
  *
  * Each operation is counted once by whether a fault was active, and once by its time window; totals are computed by
- * merging, so figures are always consistent. Plain data (Maps, typed arrays) that can be sent between threads.
+ * merging, so the values are always consistent. Plain data (Maps, typed arrays) that can be sent between threads.
  *
  * Definitions:
  * - Operations count if they should have started between the end of the warm-up and the scenario's duration. The run
  *   continues until they have ended.
- * - Latency is the time from the intended start (`intendedAt`, else `invokedAt`) to the answer. `no` is an answer.
- *   Refused and timed-out operations count as slower than all answered ones.
+ * - Latency is the time from the intended start (`intendedAt`, else `invokedAt`) to the response. `no` is a response.
+ *   Rejected and timed-out operations count as slower than all successful ones.
  * - An operation is "during faults" if the time from its intended start to its end overlaps a fault, ends included.
  * - Throughput counts responses by the time at which they arrive, whenever their operations started.
  * - An operation that is cut off by the end of the run counts as timed out.
@@ -25,29 +25,29 @@ import { windowCount, windowOf, windowStep } from './windows.js';
 
 /** Outcomes and latencies of operations. */
 export interface OperationStats {
-  /** Latency of all operations; infinite for those without an answer. */
+  /** Latency of all operations; infinite for failed and timed-out operations. */
   readonly latency: Histogram;
   ok: number;
-  /** Number answered with `no`. */
+  /** Number of negative responses (`no`), such as a failed compare-and-set. */
   no: number;
-  /** Number answered with a substitute. */
+  /** Number of fallback responses. */
   degraded: number;
   fail: number;
   info: number;
   /** Successful responses that arrived in this time, while their client group was active. */
   responses: number;
-  /** Aborts of transactions; of them, those for a deadlock, and those with a restart, which count nowhere else. */
+  /** Aborted transactions, and how many of them were deadlocks or were restarted. A restart is not counted elsewhere. */
   aborted: number;
   deadlocks: number;
   restarted: number;
-  /** Of `info`: number of timeouts, and the shortest time after which one occurred, in ns. */
+  /** The number of `info` outcomes that were timeouts, and the shortest such timeout in ns. */
   timedOut: number;
   patience: Duration;
   /** The first error of an operation that failed without a timeout. */
   error: string | undefined;
 }
 
-/** The outcomes of operations, apart from substitutes; the counts of a {@link Tally}. */
+/** The outcomes that {@link OperationStats} counts, except `degraded`. */
 export const ENDINGS = ['ok', 'no', 'fail', 'info'] as const;
 
 /**
@@ -58,7 +58,7 @@ export const BUSIEST = 'in busiest node';
 export const NO_ROOM = 'tries that found no room';
 /** Name of the row with a station's utilisation in its busiest time window. */
 export const AT_PEAK = 'utilisation at peak';
-/** Name of the rows with the time until operations without an answer ended. */
+/** Name of the rows with the latency of failed operations. */
 export const FAILURE_LATENCY = 'failure latency';
 
 export const requestsOf = ({ ok, no, degraded, fail, info }: OperationStats): number =>
@@ -71,11 +71,11 @@ export const succeededOf = ({ ok, no, degraded }: OperationStats): number => ok 
 export interface OperationMetrics {
   readonly outside: OperationStats;
   readonly during: OperationStats;
-  /** Latency of operations that ended without an answer: how long clients waited for the error. */
+  /** Latency of failed operations: how long clients waited for the error. */
   readonly failures: Histogram;
   /**
-   * By time window: latency by intended start, counts by the time of the answer, if that was within the duration.
-   * Sparse.
+   * Statistics by time window, as a sparse array. Latency is assigned by intended start. Counts are assigned by
+   * completion time, if that is within the duration.
    */
   readonly windows: (OperationStats | undefined)[];
 }
@@ -95,7 +95,7 @@ export interface Metrics {
   /** Measured time, summed over runs. */
   readonly time: MeasuredTime;
   /** By client group: the part of that time in which the group was active. */
-  readonly asking: Map<string, MeasuredTime>;
+  readonly activeTime: Map<string, MeasuredTime>;
   /** By client group, then by operation name, in order of first appearance. */
   readonly clients: Map<string, Map<string, OperationMetrics>>;
   /** By client group: the order below which moments of latencies exist, if limited. */
@@ -143,7 +143,7 @@ export function emptyMetrics(options: { readonly duration: Instant; readonly war
     warmUp,
     step: windowStep(duration),
     time,
-    asking: new Map(),
+    activeTime: new Map(),
     clients: new Map(),
     moments: new Map(),
     stations: new Map(),
@@ -163,7 +163,7 @@ export function createMetrics(options: MetricsOptions): MetricsRecorder {
   };
   metrics.runs = 1;
   Object.assign(metrics.time, measured(warmUp, duration));
-  for (const { name, from, until } of clients) metrics.asking.set(name, measured(from, until));
+  for (const { name, from, until } of clients) metrics.activeTime.set(name, measured(from, until));
   const during = (from: Instant, to: Instant) => overlaps(spans, from, to);
   const ends = new Map(clients.map(({ name, until }) => [name, until]));
   return {
@@ -204,7 +204,7 @@ export function count(
   stats[ending]++;
   if (to <= metrics.duration) windowAt(entry, windowOf(metrics, to))[ending]++;
   if (ending !== 'fail' && ending !== 'info') {
-    invariant(completedAt !== undefined, 'an operation that was answered has completed');
+    invariant(completedAt !== undefined, 'a successful operation has a completion time');
     recordValue(stats.latency, to - from);
     recordValue(began.latency, to - from);
     return;
@@ -212,7 +212,7 @@ export function count(
   if (completedAt !== undefined) recordValue(entry.failures, to - from);
   recordBeyond(stats.latency);
   recordBeyond(began.latency);
-  // A server's answer about a timeout of its own is not a timeout of the client.
+  // A timeout error that a server returns does not count as a client timeout.
   const gaveUp = completedAt === undefined || (operation.code === 'timeout' && operation.node === undefined);
   if (outcome !== 'info' || !gaveUp) {
     if (typeof operation.error === 'string') stats.error ??= operation.error;
@@ -230,7 +230,7 @@ function countAbort(stats: OperationStats, { code, restarted }: Observed): void 
   if (restarted) stats.restarted++;
 }
 
-/** Adds `source` to `target`. Counts are exact, so the order of merges does not affect figures. */
+/** Adds `source` to `target`. Counts are exact, so the order of merges does not affect the result. */
 export function mergeMetrics(target: Metrics, source: Metrics): void {
   invariant(
     target.duration === source.duration && target.warmUp === source.warmUp,
@@ -238,9 +238,9 @@ export function mergeMetrics(target: Metrics, source: Metrics): void {
   );
   target.runs += source.runs;
   addTime(target.time, source.time);
-  for (const [client, time] of source.asking) {
-    const sum = target.asking.get(client) ?? { outside: 0, during: 0 };
-    target.asking.set(client, sum);
+  for (const [client, time] of source.activeTime) {
+    const sum = target.activeTime.get(client) ?? { outside: 0, during: 0 };
+    target.activeTime.set(client, sum);
     addTime(sum, time);
   }
   for (const [client, operations] of source.clients)
@@ -263,7 +263,7 @@ export function mergeMetrics(target: Metrics, source: Metrics): void {
     mergeResource(target.meters.get(key) ?? put(target.meters, key, emptyResource(from)), from);
 }
 
-/** Outcomes of a client group's operations of one name, or of all if `undefined`, outside or during faults or both. */
+/** Statistics of a client group's operations with this name (all if `undefined`), in the selected part of the run. */
 export function statsOf(
   metrics: Metrics,
   client: string,
@@ -278,7 +278,7 @@ export function statsOf(
   return total;
 }
 
-/** Latencies of a client group's operations without an answer, of one name, or of all if `undefined`. */
+/** Latencies of a client group's failed operations with this name, or with any name if `undefined`. */
 export function failuresOf(metrics: Metrics, client: string, operation: string | undefined): Histogram {
   const total = createHistogram();
   for (const { failures } of entriesOf(metrics, client, operation)) mergeHistogram(total, failures);
@@ -305,10 +305,11 @@ function addTime(target: MeasuredTime, { outside, during }: MeasuredTime): void 
 }
 
 /**
- * Time in which a client group was active, or all measured time, outside or during faults or both; summed over runs.
+ * How long a client group was active in the selected part of the run, summed over runs. Without a client group, returns
+ * all measured time.
  */
 export function timeOf(metrics: Metrics, share: Share, client?: string): Duration {
-  const { outside, during } = metrics.asking.get(client ?? '') ?? metrics.time;
+  const { outside, during } = metrics.activeTime.get(client ?? '') ?? metrics.time;
   if (share === 'always') return outside + during;
   return share === 'outside faults' ? outside : during;
 }

@@ -1,17 +1,17 @@
 /**
- * Outages: times in which no operation was answered although some were in progress.
+ * Outages: periods in which operations were in progress but none succeeded.
  *
  * Computed from the whole history of a run. Instants and durations in ns.
  *
  * Definitions:
- * - An answer is `ok`, `no` or a substitute. An outage lies between two consecutive answers. It begins with the first
- *   one, or when an operation is next started, if that is later; it ends with the second one, or with the run.
- * - An operation is in progress from its intended start (`intendedAt`, else `invokedAt`) until its client receives an
- *   answer or gives up. An outage continues between two failed attempts.
- * - An operation is ignored if one that started later was answered before it: it may have been lost alone while others
- *   were served.
- * - The time before the first answer is start-up, and counts only from the first fault on. If there is no answer at all,
- *   the outage lasts from the first operation to the end.
+ * - A success is `ok`, `no` or a fallback response. An outage lies between two consecutive successes. It begins at the
+ *   first success or at the start of the next operation, whichever is later. It ends at the second success or at the
+ *   end of the run.
+ * - An operation is in progress from its intended start (`intendedAt`, else `invokedAt`) until its client receives a
+ *   response or gives up. An outage continues between two failed attempts.
+ * - An operation is ignored if a later operation succeeded before it, because it may have been an isolated loss.
+ * - The time before the first success is start-up and counts only after the first fault. If no operation succeeds, the
+ *   outage lasts from the first operation to the end.
  * - Only the time between the end of the warm-up and the scenario's duration counts.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -39,7 +39,7 @@ const NOTABLE_MAX = 20;
 /** A notable outage is at least this many median latencies long. */
 const MEDIAN_LATENCIES = 10;
 /**
- * Random answers have long gaps too: half of a Poisson process's gaps exceed the median, so one in 2^m exceeds m
+ * Random responses also have long gaps: half of a Poisson process's gaps exceed the median, so one in 2^m exceeds m
  * medians, and of n gaps the longest exceeds log2(n) + 7 medians in one run of 128.
  */
 const RARE_DOUBLINGS = 7;
@@ -50,7 +50,7 @@ export function outagesOf(
   { warmUp, duration }: { readonly warmUp: Instant; readonly duration: Instant },
 ): readonly Outages[] {
   const { endedAt, faults } = record;
-  const struck = faults.reduce(
+  const firstFaultAt = faults.reduce(
     (first, fault) => (isIdle(fault) ? first : Math.min(first, fault.from)),
     Infinity,
   );
@@ -58,11 +58,11 @@ export function outagesOf(
     const names = [...new Set(operations.map(({ f }) => f))];
     return [undefined, ...names].map((operation): Outages => {
       const own = operation === undefined ? operations : operations.filter(({ f }) => f === operation);
-      const asked = own.some((each) => endOf(each, endedAt) > warmUp && startOf(each) < duration);
-      const outages = findOutages(own, endedAt, struck)
+      const hasOperations = own.some((each) => endOf(each, endedAt) > warmUp && startOf(each) < duration);
+      const outages = findOutages(own, endedAt, firstFaultAt)
         .map(({ from, to }): Outage => ({ from: Math.max(from, warmUp), to: Math.min(to, duration) }))
         .filter(({ from, to }) => from < to);
-      return { client, operation, outages: asked ? outages : undefined, operations: own };
+      return { client, operation, outages: hasOperations ? outages : undefined, operations: own };
     });
   });
 }
@@ -72,7 +72,7 @@ export function longestOutage({ outages }: Pick<Outages, 'outages'>): Duration |
   return outages?.reduce((max, each) => Math.max(max, lengthOf(each)), 0);
 }
 
-/** All outages of these operations, sorted by time. The wait for the first answer counts from `startUpUntil` on. */
+/** All outages of these operations, sorted by time. The wait for the first success counts from `startUpUntil` on. */
 export function findOutages(
   operations: readonly Operation[],
   endedAt: Instant,
@@ -81,7 +81,7 @@ export function findOutages(
   const from = Float64Array.from(operations, (operation) => startOf(operation));
   const to = Float64Array.from(operations, (operation) => endOf(operation, endedAt));
   const witnesses = orderBy(from);
-  const answers = orderBy(to).filter((i) => isAnswered(operations[i]!));
+  const successes = orderBy(to).filter((i) => isAnswered(operations[i]!));
   const outages: Outage[] = [];
   let last = -1;
   let overtaken = -1;
@@ -89,7 +89,7 @@ export function findOutages(
   const upTo = (end: Instant, earliest = last) => {
     while (next < witnesses.length) {
       const i = witnesses[next]!;
-      // Both have been overtaken for good, because the time of answers only increases.
+      // An operation that is skipped here stays irrelevant, because completion times only increase.
       if (from[i]! >= overtaken && to[i]! > last) break;
       next++;
     }
@@ -97,7 +97,7 @@ export function findOutages(
     const start = Math.max(first, earliest);
     if (start < end) outages.push({ from: start, to: end });
   };
-  for (const i of answers) {
+  for (const i of successes) {
     upTo(to[i]!, last < 0 ? startUpUntil : last);
     last = to[i]!;
     overtaken = Math.max(overtaken, from[i]!);
@@ -114,15 +114,15 @@ function orderBy(values: Float64Array): number[] {
 /** When the operation should have started. */
 const startOf = ({ intendedAt, invokedAt }: Operation): Instant => intendedAt ?? invokedAt;
 
-/** When the operation was answered or given up, or the run ended. */
+/** When the operation completed or was abandoned, or else when the run ended. */
 const endOf = (operation: Operation, endedAt: Instant): Instant =>
   Math.max(operation.completedAt ?? endedAt, startOf(operation));
 
 const lengthOf = ({ from, to }: Outage): Duration => to - from;
 
 /**
- * Notable outages, sorted by time: much longer than usual gaps between answers and usual latencies. At most the longest
- * ones.
+ * The outages that are much longer than the usual latency and the usual gap between responses, sorted by time. If there
+ * are too many, only the longest are kept.
  */
 export function notableOutages({ outages = [], operations }: Outages): readonly Outage[] {
   const answered = operations

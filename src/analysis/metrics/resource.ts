@@ -12,7 +12,7 @@ export interface ResourceWindow {
 }
 
 export interface ResourceMetrics {
-  /** The node group or client group that has it. */
+  /** The node group or client group that owns the resource. */
   readonly group: string;
   readonly name: string;
   /** Units of one node or key, or completions per second for a rate limit; `Infinity` for a plain queue. */
@@ -23,9 +23,9 @@ export interface ResourceMetrics {
   offered: number;
   completed: number;
   rejected: number;
-  /** Area of the work that waited, at all nodes together. */
+  /** Time integral of the queue length, summed over nodes. */
   waiting: number;
-  /** Area of the busy share of the capacity: on average over the nodes, and at the busiest node or key of each run. */
+  /** Time integral of utilisation: averaged over the nodes, and for the busiest node or key of each run. */
   busy: number;
   busiest: number;
   /** Areas by time window from the start of the run, the warm-up included. `busy` has no particular scale. */
@@ -73,7 +73,7 @@ function ofStation(station: StationMetrics): ResourceMetrics {
   };
 }
 
-/** Some node is always a little busier by chance. From this factor on, it counts in place of the mean of its group. */
+/** The busiest node replaces the group's mean only if it is busier by this factor; smaller differences are noise. */
 const APART = 1.1;
 
 /** The busy share of the capacity, from 0 to 1; `undefined` for a plain queue. */

@@ -86,7 +86,7 @@ export function orderStatistic(ascending: Sample, q: number): number {
 
 /**
  * Whether the quantile `q` falls on work that never finished. With too few values for an estimate, that is certain only
- * if there is much of such work.
+ * if many values are unfinished.
  */
 export function isUnfinished(sample: Sample, q: number): boolean {
   const [size, { unfinished = 0 }] = [sizeOf(sample), sample];

@@ -52,7 +52,7 @@ export interface StationMetrics {
   time: Duration;
   /** Number of arrivals, including dropped ones. */
   arrivals: number;
-  /** Times of customers who arrived in the measured time and were served completely. */
+  /** Number of customers who arrived in the measured time and were served completely. */
   completed: number;
   /** Number of customers served completely within the measured time, whenever they arrived. */
   served: number;
@@ -100,7 +100,7 @@ export interface StationAudit {
   readonly dropped: number;
   /** Number of customers present, counted directly and not by subtraction. */
   readonly inSystem: number;
-  /** Their mean number. */
+  /** Mean number of customers present. */
   readonly present: number;
   /** Mean number of busy servers. */
   readonly busy: number;
@@ -222,7 +222,7 @@ export function auditProblems(audit: StationAudit): readonly string[] {
   const problems: string[] = [];
   if (arrivals !== completed + dropped + inSystem)
     problems.push(
-      `${station}: ${arrivals} came, but ${completed} were served, ${dropped} dropped and ${inSystem} are there`,
+      `${station}: ${arrivals} arrived, but ${completed} completed, ${dropped} were dropped and ${inSystem} are still present`,
     );
   const apart = Math.abs(numberInSystem - lambdaTimesW);
   // Negated so that NaN counts as a problem.

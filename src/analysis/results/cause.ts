@@ -2,17 +2,17 @@
 import { count, flag, record, type TypeOf, text, texts } from './definition.js';
 
 export const cause = record(
-  'A smallest set of faults whose removal removes the symptom with the same seed. Left out without faults or without a symptom.',
+  'A minimal set of faults without which the same seed no longer shows the symptom. Absent if there are no faults or no symptom.',
   {
     seed: text('Seed of the run.'),
-    symptom: text('The failed expectation or broken invariant; if there is none, an event of the story.'),
-    faults: texts('In the order of the plan. Empty if the symptom also occurs without any fault.'),
+    symptom: text('The failed expectation or violated invariant. If there is none, an event from the timeline.'),
+    faults: texts('The faults that cause the symptom, in plan order. Empty if the symptom also occurs without faults.'),
     alternatives: texts(
-      'If the cause is one fault: other faults whose removal alone also removes the symptom.',
+      'If a single fault is the cause, the other faults whose removal would also remove the symptom.',
     ),
     complete: flag('False if the search was cut short, so that a smaller set may exist.'),
     runs: count('Number of runs that the search took.'),
-    text: text('In words.'),
+    text: text('The cause as a sentence.'),
   },
 );
 

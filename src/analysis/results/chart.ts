@@ -17,12 +17,12 @@ export interface Chart<Data = ReportData> {
   readonly title: string;
   /** The question that it answers. */
   readonly question: string;
-  /** Instructions for first-time readers, about exactly what is drawn. */
+  /** Explains how to read this chart. Mentions only elements that are actually drawn. */
   readonly howToRead: (data: Data) => string;
   /** What the data must contain, to complete "not drawn, because there are no …". */
   readonly needs: string;
   readonly applies: (data: Data) => boolean;
-  /** The main finding as a sentence, if there is one: title of the chart, and answer in the report. */
+  /** The main finding as a sentence, if there is one. Used as the chart's title and in the report. */
   readonly finding?: (data: Data) => string;
   /** Called only if the chart is applicable. */
   readonly spec: (data: Data) => Spec;

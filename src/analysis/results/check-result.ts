@@ -16,10 +16,10 @@ import {
 /** Any JSON value. */
 const json = (description: string) => z.unknown().describe(description);
 
-const history = text('The file of the history.');
-const asked = {
+const history = text('Path of the history file.');
+const conclusion = {
   verdict,
-  reason: textOrNull('Why the verdict is inconclusive; else null.'),
+  reason: textOrNull('Why the verdict is inconclusive, or null if it is not.'),
 };
 
 const operation = record('An operation of the history.', {
@@ -28,37 +28,37 @@ const operation = record('An operation of the history.', {
   f: text('Name of the operation: read, write, cas, …'),
   key: json('Key of the operation; absent if the history has a single object.').optional(),
   input: json('Arguments of the operation.'),
-  output: json('The answer; null unless ok.'),
+  output: json('The result of the operation. Null unless the outcome is ok.'),
   outcome: z.enum(['ok', 'fail', 'info']),
   no: z
     .literal(true)
-    .describe('Whether the answer was negative, such as that of a compare-and-set that found another value.')
+    .describe('Present if the response was negative, as when a compare-and-set finds a different value.')
     .optional(),
-  start: number('Position of its invocation in the history; negative if it was before the first.'),
+  start: number('Position of the invocation in the history. Negative if the operation was invoked before the first event.'),
   end: number('Position of its completion.')
     .nullable()
     .describe('Position of its completion; null if it has none.'),
-  invokedAt: number('ns since the start.'),
+  invokedAt: number('Time of the invocation, in ns since the start.'),
   intendedAt: number('Intended start, where known.').optional(),
-  completedAt: number('When the client got the answer or gave up.').optional(),
+  completedAt: number('Time at which the client received the response or gave up.').optional(),
   error: json('The error, as in the history.').optional(),
-  node: text('The node that answered, where known.').optional(),
+  node: text('The node that responded, if known.').optional(),
   final: z.literal(true).describe('Whether it is a final read, after all other operations.').optional(),
 });
 
 const failure = record('Evidence of a violation.', {
   explanation: text('An explanation in one paragraph.'),
-  window: list('The fewest operations that show it, in the order of their invocations.', operation),
+  window: list('The smallest set of operations that shows the violation, in invocation order.', operation),
 });
 
-const skippedEvents = count('Events of processes that are no clients, such as the nemesis.');
-const notes = texts('Doubts, omissions and assumptions.');
+const skippedEvents = count('Number of events of non-client processes, such as the nemesis.');
+const notes = texts('Warnings and assumptions about how the history was read.');
 const outcomes = {
   operations: count('Number of operations of clients.'),
   ok: count('Operations that succeeded.'),
   fail: count('Operations that certainly did not happen.'),
   info: count('Operations with an unknown outcome: they may have taken effect at any time since, or never.'),
-  keyed: flag('Whether values are [key, value], so that each key is judged alone.'),
+  keyed: flag('Whether values are [key, value] pairs, so that each key is checked separately.'),
   skippedEvents,
 };
 
@@ -66,18 +66,18 @@ const historySummary = record('How the lines of the history were interpreted.', 
   format: z.enum(['edn', 'jsonl']),
   events: count('Lines of the history.'),
   ...outcomes,
-  failObserved: count('Failed operations that were taken for an observation of the state.'),
-  keys: count('Keys that were judged.'),
-  unknownReads: count('Reads answered null whose result was treated as unknown.'),
+  failObserved: count('Number of failed operations that were treated as observations of the state.'),
+  keys: count('Number of keys that were checked.'),
+  unknownReads: count('Number of reads that returned null and whose result was treated as unknown.'),
   notes,
 });
 
-const ofModel = record('The judgement of single operations by a model or a guarantee.', {
+const ofModel = record('The result of checking single-object operations against a model or a guarantee.', {
   history,
   model: text('The model of the objects.'),
   guarantee: text('The guarantee that was checked; linearizability if absent.').exactOptional(),
-  ...asked,
-  checked: count('Number of operations judged.'),
+  ...conclusion,
+  checked: count('Number of operations that were checked.'),
   summary: historySummary,
   partitions: list(
     'For linearizability: the result for each key.',
@@ -93,11 +93,11 @@ const ofModel = record('The judgement of single operations by a model or a guara
     .extend({
       key: json('The key.').optional(),
       stuckAt: operation
-        .describe('The first operation to complete that cannot be explained.')
+        .describe('The first operation, in completion order, that cannot be linearized.')
         .exactOptional(),
       since: count('Position in the history from which the orders are listed.').exactOptional(),
       longestPrefixes: list(
-        'The longest orders that explain everything before, one for each state that they lead to.',
+        'The longest valid orders of the earlier operations, one for each resulting state.',
         record('An order.', {
           from: text('The initial state.'),
           order: list('Ids of the operations.', count('An id.')),
@@ -121,8 +121,8 @@ const byChecker = z
     history,
     checker: text('Name of the checker.'),
     'valid?': valid,
-    ...asked,
-    checked: count('Number of operations that the verdict rests on.'),
+    ...conclusion,
+    checked: count('Number of operations on which the verdict is based.'),
     failure: failure.nullable().describe('The first violation; null if there is none.'),
     otherFailures: list('Further violations.', failure),
     summary: countingSummary,
@@ -138,13 +138,13 @@ const ofTransactions = record('Anomalies of transactions, named as in Elle.', {
   ),
   anomalies: z
     .record(z.string(), z.union([z.literal(true), z.array(z.looseObject({ explanation: z.string() }))]))
-    .describe('A few examples by type; true if there are none to show.'),
-  not: texts('The weakest isolation levels that cannot hold.'),
-  'also-not': texts('The stronger levels, which cannot hold either.'),
-  ...asked,
+    .describe('A few examples of each type of anomaly, or true if no example is available.'),
+  not: texts('The weakest isolation levels that the history violates.'),
+  'also-not': texts('The stronger isolation levels, which the history therefore also violates.'),
+  ...conclusion,
   'consistency-models': texts('The requested isolation levels.'),
   counts: z.record(z.string(), z.number()).describe('Number of anomalies by type.'),
-  notSearched: texts('Types of anomalies that were not searched for, as the budget was used up.'),
+  notSearched: texts('Types of anomalies that were not searched for because the search budget ran out.'),
   summary: record('How the transactions were interpreted.', {
     transactions: count('Number of transactions.'),
     committed: count('Number of committed transactions.'),
@@ -160,13 +160,13 @@ export const checkResult = z
     ofModel,
     byChecker,
     ofTransactions,
-    record('Several answers.', {
+    record('The results of several checks.', {
       history,
-      verdict: verdict.describe('The worst verdict of the answers.'),
-      answers: list('Each as it is printed alone, in order.', z.looseObject({ history, verdict })),
+      verdict: verdict.describe('The worst verdict of all checks.'),
+      answers: list('The result of each check, in order, in the same format as a single result.', z.looseObject({ history, verdict })),
     }),
   ])
-  .describe('What foretell check prints: one answer, or several.');
+  .describe('Output of foretell check: the result of one check or of several.');
 
 export type HistorySummary = TypeOf<typeof historySummary>;
 export type CountingSummary = Omit<CheckerOutcome['summary'], 'notes'>;

@@ -3,27 +3,27 @@ import * as z from 'zod';
 import { count, flag, list, number, record, type TypeOf, text, texts } from './definition.js';
 import { row } from './result.js';
 
-export const theoryResult = record('What foretell theory prints.', {
+export const theoryResult = record('Output of foretell theory.', {
   theory: text('Name of the theory.'),
   exact: flag('False for a limit, a bound or an approximation.'),
-  limit: text('The value whose limit it is, where it is one.').exactOptional(),
+  limit: text('The limiting case that the theory describes, if any.').exactOptional(),
   source: text('Its source in the literature.'),
   assumes: text('The assumptions under which it holds.'),
   warnings: texts('Warnings.'),
-  rows: list('Its figures, in the form of a simulation’s metrics, with runs 0.', row),
+  rows: list('The predicted metrics, in the same format as simulated metrics, with runs set to 0.', row),
 });
 
-const id = z.union([z.string(), z.number()]).describe('A node; a number if only their count was given.');
+const id = z.union([z.string(), z.number()]).describe('The name of a node, or its number if only a node count was specified.');
 const ids = z.array(id);
-const tooLong = 'null if it is too long.';
+const tooLong = 'null if the list is too long.';
 
-const balance = record('Loads as multiples of fair shares.', {
+const balance = record('Node loads as multiples of each node’s fair share.', {
   mean: number('The mean load.'),
   maxOverMean: number('Largest load relative to the mean.'),
   minOverMean: number('Smallest load relative to the mean.'),
   standardError: number('Coefficient of variation: population standard deviation divided by the mean.'),
-  low99: number('99 % of the nodes have at least this.'),
-  high99: number('99 % of the nodes have at most this.'),
+  low99: number('99 % of the nodes have at least this load.'),
+  high99: number('99 % of the nodes have at most this load.'),
 });
 
 const node = record('A node.', {
@@ -41,7 +41,7 @@ const spread = {
   balance: balance.describe('Keys of each node relative to its fair share.'),
   space: balance
     .nullable()
-    .describe('The same for all possible hashes; null where that is not known exactly.'),
+    .describe('The balance of the hash space, or null if it is not known exactly.'),
   nodes: z.array(node).nullable().describe(tooLong),
   owners: ids.nullable().describe(`Owner of each key, in the order of the keys; ${tooLong}`),
   replicas: z
@@ -53,7 +53,7 @@ const spread = {
 const points = z
   .array(z.tuple([z.string(), id]))
   .nullable()
-  .describe(`The ring: place and node of each point; ${tooLong}`)
+  .describe(`The ring: position and node of each point; ${tooLong}`)
   .exactOptional();
 
 const change = record('A change.', {
@@ -63,13 +63,13 @@ const change = record('A change.', {
   zone: text('Zone of an added node.').exactOptional(),
 });
 
-const moved = record('What moved after all changes.', {
+const moved = record('The keys that moved as a result of all changes.', {
   keys: count('Number of all keys.'),
-  moved: count('Number of keys with another owner than before.'),
+  moved: count('Number of keys whose owner changed.'),
   movedRatio: number('Share of all keys that moved.'),
   leastRatio: number('The smallest share that must move to give every node its fair share.'),
   strays: count(
-    'Keys that moved without need: not from a node with a shrinking fair share to one with a growing.',
+    'Number of keys that moved unnecessarily. A move is necessary only from a node whose fair share shrank to a node whose fair share grew.',
   ),
   flows: list(
     'Moves between pairs of nodes, most keys first; the smallest are left out if there are very many.',
@@ -78,7 +78,7 @@ const moved = record('What moved after all changes.', {
   flowCount: count('Number of flows, including those left out.'),
 });
 
-export const partitionResult = record('What foretell partition prints.', {
+export const partitionResult = record('Output of foretell partition.', {
   algorithm: text('Name of the algorithm.'),
   source: text('Its source in the literature.'),
   settings: z
@@ -132,21 +132,21 @@ const modelDescription = record('A model.', {
     .describe('Its measures, by the names that expectations use: max(db.rto) < 5s.'),
 });
 
-const programDescription = record('A client library, for like in a call policy.', {
+const programDescription = record('A client library that a call policy can name with like.', {
   name: text('Its name in scenarios, with the version.'),
   version: text('Its version.'),
   about: text('A short description.'),
   source: text('What was measured, and when.'),
-  leavesOut: text('Habits of the library that are not modelled.'),
-  policy: z.record(z.string(), z.string()).describe('The policy that it stands for.'),
+  leavesOut: text('Behaviour of the library that is not modelled.'),
+  policy: z.record(z.string(), z.string()).describe('The equivalent call policy.'),
   options: z
     .record(z.string(), z.string())
-    .describe('Examples of its options, each with the words for it in a scenario.'),
+    .describe('Examples of the library’s options, each with its equivalent in a scenario.'),
 });
 
 export const modelsResult = z
   .union([modelDescription, programDescription, z.array(z.union([modelDescription, programDescription]))])
-  .describe('What foretell models prints: the named model or library, or all.');
+  .describe('Output of foretell models: the named model or library, or a list of all of them.');
 
 export type TheoryResult = TypeOf<typeof theoryResult>;
 export type PartitionResult = TypeOf<typeof partitionResult>;

@@ -16,20 +16,20 @@ import {
 } from './definition.js';
 
 export const cacheRow = record(
-  'One policy at one size. Figures of bytes are null if requests have no sizes.',
+  'The result for one policy at one cache size. Byte metrics are null if requests have no sizes.',
   {
     policy: text('The eviction policy.'),
     size: count('The capacity of the cache, in the unit of the result.'),
-    requests: count('Requests that count: the reads after the warm-up.'),
-    misses: count('Those that missed; an estimate if sample is below 1.'),
-    missRatio: number('Misses over requests.'),
-    low: numberOrNull('Lower end of its 95 % confidence interval; null if it is exact.'),
-    high: numberOrNull('Upper end.'),
+    requests: count('Number of measured requests, which are the reads after the warm-up.'),
+    misses: count('Number of misses. This is an estimate if sample is below 1.'),
+    missRatio: number('Misses divided by requests.'),
+    low: numberOrNull('Lower end of the 95 % confidence interval of the miss ratio, or null if the ratio is exact.'),
+    high: numberOrNull('Upper end of the confidence interval of the miss ratio.'),
     bytes: numberOrNull('The sum of the sizes of the requests.'),
     bytesMissed: numberOrNull('The sum of the sizes of the misses.'),
-    byteMissRatio: numberOrNull('Bytes missed over bytes.'),
-    byteLow: numberOrNull('Lower end of its 95 % confidence interval; null if it is exact.'),
-    byteHigh: numberOrNull('Upper end.'),
+    byteMissRatio: numberOrNull('Missed bytes divided by requested bytes.'),
+    byteLow: numberOrNull('Lower end of the 95 % confidence interval of the byte miss ratio, or null if the ratio is exact.'),
+    byteHigh: numberOrNull('Upper end of the confidence interval of the byte miss ratio.'),
     refused: count(
       'Entries that were not stored, mostly because they are too large for a part of the cache.',
     ),
@@ -40,33 +40,33 @@ export const cacheRow = record(
   },
 );
 
-export const cacheResult = record('What foretell cache prints.', {
+export const cacheResult = record('Output of foretell cache.', {
   kind: z.literal('cache'),
   trace: text('The file, or the expression that generates keys.'),
   version: text('Version of foretell.'),
   seed: text('The seed of generated keys, samples and random policies.'),
   format: text('csv, twitter, oracleGeneral, keys or generated.'),
   columns: textOrNull(
-    'The columns that were used, as --columns takes them; null for formats without columns.',
+    'The columns that were used, in the syntax of --columns. Null for formats without columns.',
   ),
-  requests: count('Requests that were replayed, with the warm-up.'),
-  workingSet: record('The different keys among them.', {
-    keys: count('Their number.'),
-    bytes: numberOrNull('The sum of their sizes; null if requests have none.'),
-    exact: flag('False if both are estimated from a sample of about a million keys.'),
+  requests: count('Number of replayed requests, including the warm-up.'),
+  workingSet: record('The distinct keys in the replayed requests.', {
+    keys: count('Number of distinct keys.'),
+    bytes: numberOrNull('Total size of the distinct keys, or null if requests have no sizes.'),
+    exact: flag('False if keys and bytes are estimated from a sample of about a million keys.'),
   }),
-  unit: oneOf('What sizes of caches count.', ['entries', 'bytes']),
-  rows: list('By policy, then by size.', cacheRow),
-  stopped: record('Why the figures are of the first requests only; null if the trace was read to its end.', {
-    reason: oneOf('A broken trace, Ctrl-C, or caches that fill the memory.', [
+  unit: oneOf('The unit of cache sizes.', ['entries', 'bytes']),
+  rows: list('The results, sorted by policy and then by size.', cacheRow),
+  stopped: record('Why the replay stopped early, or null if the whole trace was read.', {
+    reason: oneOf('The trace is malformed (broken), the user pressed Ctrl-C (interrupted), or memory ran out (memory).', [
       'broken',
       'interrupted',
       'memory',
     ]),
-    line: numberOrNull('The line or record that is broken, from 1.'),
+    line: numberOrNull('Number of the malformed line or record, starting at 1.'),
     message: text('What happened, and where.'),
   }).nullable(),
-  notes: texts('What to know before using the figures.'),
+  notes: texts('Warnings about the results.'),
   ...outcome,
 });
 

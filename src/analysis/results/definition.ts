@@ -27,13 +27,13 @@ export const textOrNull = (description: string) => z.string().nullable().describ
 /** An optional key whose only value is `true`. */
 export const mark = (description: string) => z.literal(true).describe(description).exactOptional();
 
-export const verdict = oneOf('inconclusive: the check could not finish, or had nothing to judge.', [
+export const verdict = oneOf('The verdict. It is inconclusive if the check could not finish or had nothing to check.', [
   'pass',
   'fail',
   'inconclusive',
 ]);
 /** Reasons for a verdict. */
-export const reasons = texts('Reasons for the verdict, worst first; empty if it is pass.');
+export const reasons = texts('Reasons for the verdict, worst first. Empty if the verdict is pass.');
 export const digest = (description: string) =>
   z
     .string()
@@ -43,9 +43,9 @@ export const digest = (description: string) =>
 /** Where a result comes from; printed on every chart. */
 export const provenance = {
   scenario: text('The name of the scenario.'),
-  question: text('The question that it answers.'),
+  question: text('The question that the scenario answers.'),
   version: text('Version of foretell.'),
-  seeds: texts('Seeds of the runs that count, in order.'),
+  seeds: texts('Seeds of the runs included in the result, in order.'),
 };
 
 export const files = z
@@ -53,7 +53,7 @@ export const files = z
   .describe('Files written, by kind: report, rows, … Relative to the working directory.');
 
 /** How to repeat the command, and which files were written. */
-export const outcome = { rerun: text('The command that runs it again.'), files };
+export const outcome = { rerun: text('The command that reproduces this result.'), files };
 
 type List = z.ZodArray | z.ZodObject;
 type ColumnOf<S> = { [K in keyof S]: S[K] extends List ? never : K }[keyof S] & string;

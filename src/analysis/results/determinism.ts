@@ -1,14 +1,14 @@
 /**
  * The result of a determinism check: whether runs are equal, and their first difference.
  *
- * Plain JSON, as printed by `foretell determinism --json`. Instants in ns, because runs may differ by one.
+ * Plain JSON, as printed by `foretell determinism --json`. Instants in ns, because runs may differ by 1 ns.
  */
 import * as z from 'zod';
 import { count, digest, flag, list, oneOf, record, type TypeOf, text, textOrNull } from './definition.js';
 
 const seen = {
-  number: count('Its number, from 1.'),
-  at: count('Its instant in ns.'),
+  number: count('Sequence number of the event, starting at 1.'),
+  at: count('Time of the event in ns.'),
   text: text('What happened: delivery of append from db/1 to db/2.'),
 };
 const eventSeen = record('An event.', seen);
@@ -23,21 +23,21 @@ const eventDifference = record('The first event that differs.', {
   kind: z.literal('event'),
   number: count('Its number, from 1.'),
   differs: list(
-    'time, kind, node (or operation or fault): the event itself. content: that of its message. effects: the event is the same, but its effects differ. end: one of the runs had ended.',
+    'What differs. time, kind, node: that property of the event (node also covers its operation or fault). content: the message. effects: the events are equal but their effects differ. end: one run had already ended.',
     z.enum(['time', 'kind', 'node', 'content', 'effects', 'end']),
   ),
-  first: eventCaused.nullable().describe('The event in the first run; null if that had ended.'),
-  second: eventCaused.nullable().describe('The event in the other run; null if that had ended.'),
+  first: eventCaused.nullable().describe('The event in the first run, or null if that run had ended.'),
+  second: eventCaused.nullable().describe('The event in the second run, or null if that run had ended.'),
   before: eventSeen
     .nullable()
     .describe('The last event that both runs have in common; null if there is none.'),
-  ended: textOrNull('Why one run had ended early; else null.'),
+  ended: textOrNull('Why one run ended early, or null if neither did.'),
 });
 
 const stretchDifference = record('The difference lies between these events, counted from 1, both included.', {
   kind: z.literal('stretch'),
-  from: count('The first.'),
-  to: count('The last.'),
+  from: count('Number of the first event of the range.'),
+  to: count('Number of the last event of the range.'),
 });
 
 const recordDifference = record('All events are the same, but the results differ.', {
@@ -50,24 +50,24 @@ const recordDifference = record('All events are the same, but the results differ
 
 const comparison = record('A comparison with the first run.', {
   against: oneOf(
-    'again: the same run repeated. heap: with the other event queue. freeze: with frozen messages and records, so that a model that changes them after sending or storing throws. All must give identical results.',
+    'How the second run differs. again: it is an exact repeat. heap: it uses the other event queue implementation. freeze: messages and records are frozen, so a model that modifies one after sending or storing it throws an error. All variants must produce identical results.',
     ['again', 'heap', 'freeze'],
   ),
   difference: z
     .union([eventDifference, stretchDifference, recordDifference])
     .nullable()
-    .describe('null if the runs are the same.'),
+    .describe('The first difference, or null if the runs are identical.'),
 });
 
-export const determinismResult = record('What foretell determinism prints.', {
+export const determinismResult = record('Output of foretell determinism.', {
   kind: z.literal('determinism'),
   scenario: text('The name of the scenario.'),
   seed: text('The seed of all runs.'),
   same: flag('Whether all runs were the same.'),
   digest: digest('Digest of the first run.'),
   events: count('Number of events of the first run.'),
-  eventsKept: count('Number of events recorded in full; later ones have only a digest per thousand.'),
-  comparisons: list('In the order of the request.', comparison),
+  eventsKept: count('Number of events recorded in full. For later events, only one digest per 1,000 events is kept.'),
+  comparisons: list('The comparisons, in the order in which they were requested.', comparison),
 });
 
 export type Determinism = TypeOf<typeof determinismResult>;

@@ -1,4 +1,4 @@
-/** Finds what gave way first in the story of a system. */
+/** Finds the first component that saturated or failed in the timeline of a run. */
 import type { TimelineEvent } from './system.js';
 
 /** The kinds of events that clients notice, the worst first. */
@@ -6,7 +6,9 @@ export const OF_CLIENTS: readonly TimelineEvent['kind'][] = ['unanswered', 'degr
 
 export const GIVING: readonly TimelineEvent['kind'][] = ['full', 'backlog', 'failing', 'breaker'];
 
-/** The first resource that ran out, backlog, edge that failed or breaker that opened; without any, what clients saw first. */
+/**
+ * The first saturated resource, backlog, failing edge or open breaker. If there is none, the first effect on clients.
+ */
 export const firstToFail = (timeline: readonly TimelineEvent[]): TimelineEvent | undefined =>
   firstOf(timeline, GIVING) ?? firstOf(timeline, OF_CLIENTS);
 

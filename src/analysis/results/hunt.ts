@@ -30,7 +30,7 @@ const size = record('Size of a case.', {
   operations: count('Number of operations of its clients.'),
   clients: count('Number of clients.'),
   nodes: count('Number of nodes.'),
-  duration_s: number('Its length.'),
+  duration_s: number('Duration of the run.'),
 });
 
 const minimal = record('The smallest scenario found that still fails in the same way.', {
@@ -38,7 +38,7 @@ const minimal = record('The smallest scenario found that still fails in the same
   digest: digest('Digest of its run, as printed when its file is run.'),
   explanation: text('Why it fails.'),
   context: text(
-    'The circumstances of the failure: how stale a read was, which node answered, which nodes were leaders, which faults were active.',
+    'The circumstances of the failure, such as how stale a read was, which node responded, which nodes were leaders and which faults were active.',
   ),
   before: size,
   after: size,
@@ -51,7 +51,7 @@ const minimal = record('The smallest scenario found that still fails in the same
 
 const failure = record('All seeds that failed in the same way.', {
   signature: text('Identifies the kind of failure: linearizable(app), invariant(db): one-leader.'),
-  explanation: text('The explanation from the first of these seeds.'),
+  explanation: text('The explanation for the first of these seeds.'),
   seeds: texts('The seeds, in order.'),
   minimal: minimal.nullable().describe('The shrunk case; null if shrinking was turned off.'),
 });
@@ -60,9 +60,9 @@ const condition = record('A condition that some runs should reach.', {
   group: text('Node group.'),
   condition: text('The condition as the model states it.'),
   seeds: count('Number of runs that reached it.'),
-  first: textOrNull('Seed of the first of them; null if none did.'),
+  first: textOrNull('Seed of the first run that reached the condition, or null if none did.'),
   during: list(
-    'By the kind of fault that was active at that time, sorted by name.',
+    'The number of runs by the kind of fault that was active when the condition was reached, sorted by kind.',
     record('A kind.', { kind: text('partition, crash, …'), seeds: count('Number of runs.') }),
   ),
 });
@@ -70,37 +70,37 @@ const condition = record('A condition that some runs should reach.', {
 const faultKind = record('Statistics on all faults of one kind.', {
   kind: text('partition, crash, …'),
   drawn: count('Number of runs with such a fault.'),
-  hit: count('Number of runs in which one hit a node.'),
+  hit: count('Number of runs in which such a fault affected a node.'),
   count: count('Number of faults over all runs.'),
   longest_s: number('The longest duration, or the largest jump of a clock; 0 for instantaneous faults.'),
 });
 
-export const huntResult = record('What foretell hunt and merge print.', {
+export const huntResult = record('Output of foretell hunt and foretell merge.', {
   kind: z.literal('hunt'),
   ...source,
   file: text('The scenario file.'),
-  source: text('Digest of the scenario with all options; the same for all parts of a hunt.'),
-  shard: record('A part.', { index: count('Number of the part, from 1.'), of: count('Number of parts.') })
+  source: text('Digest of the scenario and all options. It is the same for all shards of a hunt.'),
+  shard: record('A shard.', { index: count('Number of the shard, from 1.'), of: count('Number of shards.') })
     .nullable()
-    .describe('Which part of a hunt this is; null if it is the whole.'),
+    .describe('The shard that this result covers, or null if it covers the whole hunt.'),
   verdict: verdict.describe(
-    'fail if a run failed or a required condition was never reached; inconclusive if a run could not be judged, or a claim had nothing to be judged by.',
+    'The verdict is fail if a run failed or a required condition was never reached. It is inconclusive if a run could not be checked or an expectation had nothing to check.',
   ),
   reasons,
   seeds: record('The seeds that were run.', {
     first: text('The first seed of the whole hunt.'),
-    done: count('Number of completed runs of this part.'),
+    done: count('Number of completed runs in this shard.'),
     asked: count('Seeds of the whole hunt.')
       .nullable()
       .describe('Number of seeds of the whole hunt; null if limited by time.'),
   }),
-  interrupted: mark('Whether it was interrupted before all seeds were run.'),
+  interrupted: mark('Present if the hunt was interrupted before all seeds were run.'),
   digest: digest('Digest of all runs, independent of their order.'),
   expectations: list(
     'The expectations of every run, in the order of the file.',
-    record('A claim.', {
-      expectation: text('As the scenario states it, or invariant(group).'),
-      checked: count('Number of operations or checks that it rests on.'),
+    record('An expectation.', {
+      expectation: text('The expectation as written in the scenario, or invariant(group).'),
+      checked: count('Number of operations or checks on which the verdict is based.'),
     }),
   ),
   failures: list('Different kinds of failure, in the order in which seeds found them.', failure),
@@ -112,21 +112,21 @@ export const huntResult = record('What foretell hunt and merge print.', {
   required: list(
     'Conditions that at least one run had to reach.',
     record('A condition.', {
-      condition: text('As the file names it: db: a snapshot is installed during partition.'),
+      condition: text('The condition as written in the file, such as db: a snapshot is installed during partition.'),
       seeds: count('Number of runs that reached it.'),
     }),
   ),
   faults: list('The injected faults by kind, sorted by name.', faultKind),
   ownTimes: list(
-    'Durations among the models’ parameters, such as a lease: the longest first, equal ones only once.',
+    'Model parameters that are durations, such as a lease, longest first. Equal durations are listed once.',
     record('A parameter.', {
-      name: text('locks.lease'),
-      length_s: number('Its length.'),
-      outlasted: count('Number of faults at least as long, or clock jumps at least as far, over all runs.'),
+      name: text('Name of the parameter, such as locks.lease.'),
+      length_s: number('Value of the parameter.'),
+      outlasted: count('Number of faults that lasted at least this long, or moved a clock at least this far, over all runs.'),
     }),
   ),
   inconclusive: list(
-    'Runs without verdict.',
+    'Runs whose verdict is inconclusive.',
     record('A run.', { seed: text('Its seed.'), why: text('The reason.') }),
   ),
   operations: count('Number of operations over all runs.'),

@@ -1,4 +1,4 @@
-/** The result of `foretell limit`: a search, the resources at its answer, and what overloads do. */
+/** The result of `foretell limit`: the search, resource utilisation at the limit, and the behaviour under overload. */
 
 import * as z from 'zod';
 import {
@@ -17,60 +17,60 @@ import { circumstances } from './result.js';
 import { sizingResult } from './sweep.js';
 
 const resource = record('A resource that can saturate.', {
-  group: text('The group that has it.'),
+  group: text('The group that owns the resource.'),
   resource: text('Its name: threads, cores, connections to db, rate limit, …'),
-  size: numberOrNull('How many of it each node or key has; null for a plain queue.'),
-  isRate: mark('The size is a rate per second.'),
+  size: numberOrNull('Capacity per node or key, or null for a plain queue.'),
+  isRate: mark('Present if the size is a rate per second.'),
   utilisation: number(
-    'Busy share at the limit, 0 to 1: of the busiest node if nodes differ, and at the peak if the load changes.',
+    'Utilisation at the limit, from 0 to 1. If nodes differ, this is the busiest node. If the load varies, this is the peak.',
   ),
-  waitsForFirst: mark('It is about as busy as the bottleneck, and its work waits for that.'),
-  fullAt: numberOrNull('The load that fills it if its use grows in proportion; null if the load is unknown.'),
+  waitsForFirst: mark('Present if the resource is about as busy as the bottleneck because its work waits for the bottleneck.'),
+  fullAt: numberOrNull('The load at which the resource saturates if utilisation is proportional to load. Null if the load is unknown.'),
 });
 
-const overload = record('A peak of load, and the time after it. Figures are of all clients together.', {
+const overload = record('A load spike and the recovery from it. Metrics cover all clients together.', {
   factor: number('The load of the peak relative to the limit.'),
   load: number('The load of the peak.'),
-  usual: number('The load before and after it.'),
+  usual: number('The load before and after the peak.'),
   from_s: number('Start of the peak.'),
   to_s: number('End of the peak.'),
   runs: count('Number of runs.'),
-  answered: numberOrNull('Share of the operations of the peak that were answered.'),
-  p99: record('Their p99 latency.', { value: numberOrNull('In ms.'), ...circumstances }),
+  answered: numberOrNull('Share of the operations during the peak that succeeded.'),
+  p99: record('The p99 latency of the operations during the peak.', { value: numberOrNull('In ms.'), ...circumstances }),
   after: oneOf(
-    'By the expectation recovers, the backlogs, and the bounds on other metrics. collapses: some run has not recovered after within_s.',
+    'Whether the system recovers after the peak, based on the expectation recovers, the backlogs and the bounds on other metrics. collapses: at least one run has not recovered after within_s.',
     ['recovers', 'collapses', 'unknown'],
   ),
-  within_s: number('The shortest time checked within which every run recovers; else the longest checked.'),
-  why: textOrNull('What was seen if it does not recover.'),
+  within_s: number('The shortest checked time within which every run recovers. If there is none, the longest checked time.'),
+  why: textOrNull('The evidence, if the system does not recover.'),
   windows: list(
     'Operations by the time at which they started, as means over the runs.',
     record('A time window.', {
       time_s: number('Its start.'),
       offered_per_s: number('All operations.'),
-      good_per_s: number('Those answered within the latency bound of the SLO, if it has one.'),
+      good_per_s: number('Operations that succeeded within the latency bound of the SLO, if it has one.'),
     }),
   ),
 });
 
-const needs = record('What the highest load that the file names needs, if it is above the limit.', {
-  name: textOrNull('The name of that load in the section sweep, if it has one.'),
-  load: number('That load.'),
-  group: text('The node group whose resource gives first.'),
-  count: numberOrNull('The fewest nodes of it that meet the SLO; null if no number tried does.'),
-  most: count('The largest number tried.'),
+const needs = record('The size required for the highest load in the file, if that load exceeds the limit.', {
+  name: textOrNull('The name of that load under sweep, if it has one.'),
+  load: number('The highest load in the file.'),
+  group: text('The node group that contains the bottleneck.'),
+  count: numberOrNull('The smallest node count that meets the SLO, or null if no tested count does.'),
+  most: count('The largest node count tested.'),
 });
 
-export const limitResult = record('What foretell limit prints. Loads are in the unit of load.', {
+export const limitResult = record('Output of foretell limit. All loads are in the unit given by load.unit.', {
   ...sizingResult.omit({ sensitivity: true }).shape,
   kind: z.literal('limit'),
   load: record('The load of all client groups together; null if it cannot be scaled.', {
     unit: oneOf('Operations per second, or the number of closed-loop clients.', ['1/s', 'count']),
     stated: number('The load in the file.'),
-    held: numberOrNull('The load at the answer; null without one.'),
+    held: numberOrNull('The highest sustainable load, or null if none was found.'),
   }).nullable(),
-  resources: list('At the answer: the bottleneck, then the busiest.', resource),
-  overloads: list('Empty if no limit was found.', overload),
+  resources: list('The resources at the limit: the bottleneck first, then the others by utilisation.', resource),
+  overloads: list('The overload tests. Empty if no limit was found.', overload),
   needs: needs.exactOptional(),
 });
 

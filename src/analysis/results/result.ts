@@ -32,34 +32,34 @@ import { yearly } from './yearly.js';
 /** Columns that accompany a value in rows, comparisons and sizings. */
 export const circumstances = {
   missing: oneOf(
-    'Why there is no value although there were operations. too few: not enough operations. too short: the runs are too short for an estimate of the long-run value. growing: a backlog grows, and the figure with it. no mean: the distribution is so heavy-tailed that an average grows with the length of the run. timeout, not answered: the percentile is that of an operation without an answer. not finished: it is that of work that never finished, such as an expired message.',
+    'Why there is no value although operations ran. too few: there are not enough operations. too short: the runs are too short to estimate the steady-state value. growing: a backlog grows, so the metric grows too. no mean: the distribution is so heavy-tailed that the average grows with the length of the run. timeout, not answered: the percentile falls on an operation that timed out or failed. not finished: the percentile falls on work that never finished, such as an expired message.',
     ['too few', 'too short', 'growing', 'no mean', 'timeout', 'not answered', 'not finished'],
   ).exactOptional(),
-  at_least_ms: number('Lower bound of a percentile that falls on an unanswered operation.').exactOptional(),
+  at_least_ms: number('Lower bound of a percentile that falls on a failed or timed-out operation.').exactOptional(),
   answered: number(
-    'For a mean or maximum, which covers answered operations only: their share, if not all were answered.',
+    'Share of operations that succeeded. Present for a mean or maximum if some operations failed, because these statistics cover only successful operations.',
   ).exactOptional(),
 };
 
-/** Columns that identify a figure. */
+/** Columns that identify a statistic. */
 export const statistic = {
   metric: text('What was measured.'),
   of: text('Client group, node group or node.'),
   operation: text('The name of an operation, or all.'),
-  quantile: number('Of quantiles only.').min(0).max(1).exactOptional(),
+  quantile: number('The quantile, if the statistic is one.').min(0).max(1).exactOptional(),
 };
 
 export const row = record('One measurement. Its keys are the columns of rows.csv.', {
   ...statistic,
-  value: numberOrNull('null if there was nothing to measure.'),
+  value: numberOrNull('The measured value, or null if there was nothing to measure.'),
   unit: text('ms, 1/s, ratio, count, …'),
   ciLow: numberOrNull(
     'Lower end of the 95 % confidence interval over the runs; null with fewer than two runs.',
   ),
-  ciHigh: numberOrNull('Upper end of it.'),
+  ciHigh: numberOrNull('Upper end of the confidence interval.'),
   runs: count('Number of runs with a value.'),
   theory: number('The theoretical value, where there is a closed form.').exactOptional(),
-  theory_is: oneOf('Its exactness; a limit is that of infinitely many servers.', [
+  theory_is: oneOf('Whether the theoretical value is exact, the limit for infinitely many servers, or an approximation.', [
     'exact',
     'limit',
     'approximation',
@@ -68,7 +68,7 @@ export const row = record('One measurement. Its keys are the columns of rows.csv
   after_ms: number('For a point of a curve over time: time since the event.').exactOptional(),
   measured: text('For a measure of a model: its name in the model.').exactOptional(),
   successful_ms: number(
-    'For a percentile that falls on unanswered or unfinished work: the same percentile of the successful work only.',
+    'If the percentile falls on failed or unfinished work, the same percentile of the successful work only.',
   ).exactOptional(),
   unfinished: count('For a measure of a model: how much work never finished, over all runs.').exactOptional(),
 });
@@ -78,48 +78,48 @@ const metric = record('The metric that an expectation bounds, over all runs.', {
   unit: text('ms, 1/s, ratio or count.'),
   better: oneOf('Which values are better.', ['lower', 'higher']),
   bound: number('The bound, in that unit.'),
-  value: numberOrNull('null if there is none, or if it is infinite.'),
-  ciLow: numberOrNull('Lower end of the 95 % confidence interval; null if the runs give none.'),
-  ciHigh: numberOrNull('Upper end of it.'),
+  value: numberOrNull('The value, or null if it is missing or infinite.'),
+  ciLow: numberOrNull('Lower end of the 95 % confidence interval, or null if no interval can be computed.'),
+  ciHigh: numberOrNull('Upper end of the confidence interval.'),
   ...circumstances,
   maximum: flag(
-    'Whether it is the worst case, which describes these runs only. The interval then covers the value and the mean worst case of a run.',
+    'Whether the metric is a worst case, which describes only these runs. The interval then spans the value and the mean of the per-run worst cases.',
   ),
-  population: count('Number of operations, messages or values that it is taken from.'),
+  population: count('Number of operations, messages or values from which the metric is computed.'),
   row: record('Identifies its row in rows.', statistic),
-  chart: text('Name of a chart of run that shows it.').exactOptional(),
+  chart: text('Name of the chart in the run report that shows the metric.').exactOptional(),
 });
 
 export const expectation = record('One expectation, over all runs.', {
-  text: text('As the scenario states it.'),
+  text: text('The expectation as written in the scenario.'),
   verdict,
   observed: text('What was observed, such as 31.2 ms or 4820 of 4821, or why there is no verdict.'),
-  reason: text('Why it does not pass.').exactOptional(),
-  checked: count('Number of operations or checks that the verdict rests on.'),
+  reason: text('Why the expectation does not pass.').exactOptional(),
+  checked: count('Number of operations or checks on which the verdict is based.'),
   seeds: texts('Seeds of the runs that do not pass.'),
   metric: metric.exactOptional(),
 });
 
 export const evaluated = record(
-  'A condition under judge, which does not affect the verdict, over all runs.',
+  'The result of one condition under observe, over all runs. It does not affect the verdict.',
   {
-    text: text('As the scenario states it.'),
+    text: text('The condition as written in the scenario.'),
     finding: oneOf(
-      'not asked: in no run was there anything to judge, which is no reason to think that it holds.',
+      'The result of the check. not asked: no run had anything to check, which is not evidence that the condition is met.',
       ['holds', 'violated', 'unknown', 'not asked'],
     ),
-    observed: text('What was seen, or why nobody knows.'),
+    observed: text('What was observed, or why the check is inconclusive.'),
     checked: count(
-      'Operations or checks that it rests on, over all runs in which there was anything to judge.',
+      'Number of operations or checks on which the result is based, over all runs.',
     ),
-    seeds: texts('Seeds of the runs that violate it, or of which nobody knows; empty if it holds.'),
-    replay: text('Of a violation in a sweep: the command that shows the first of them.').exactOptional(),
+    seeds: texts('Seeds of the runs that fail the condition or are inconclusive. Empty if it passes.'),
+    replay: text('For a violation in a sweep, the command that replays the first failing run.').exactOptional(),
   },
 );
 
-export const steadiness = record('Whether the figures describe a steady state.', {
+export const steadiness = record('Whether the metrics describe a steady state.', {
   kind: oneOf(
-    'growing: a backlog grows. too short: the runs are too short. changing: load or faults change, so the figures describe only such runs.',
+    'growing: a backlog grows. too short: the runs are too short. changing: the load or the faults vary over time, so the metrics apply only to runs like these.',
     ['steady', 'growing', 'too short', 'changing'],
   ),
   text: text('The reason, in one or two sentences; empty if steady.'),
@@ -127,42 +127,42 @@ export const steadiness = record('Whether the figures describe a steady state.',
 });
 
 const resource = record(
-  'Something that makes work wait or rejects it. Numbers are totals of the group, over all runs.',
+  'A resource that queues or rejects work. Values are totals for the group, over all runs.',
   {
-    group: text('The node group or client group that has it.'),
+    group: text('The node group or client group that owns the resource.'),
     resource: text('Its name: threads, connections to db, rate limit, queue, …'),
-    isStation: flag('Whether rows has its waiting times too.'),
-    offered_per_s: number('Work that arrived.'),
-    completed_per_s: number('Work that passed.'),
-    rejected_per_s: number('Work that was refused or dropped, or expired.'),
-    queue: number('Mean amount of waiting work.'),
+    isStation: flag('Whether rows also contains the waiting times of this resource.'),
+    offered_per_s: number('Rate at which work arrived.'),
+    completed_per_s: number('Rate at which work completed.'),
+    rejected_per_s: number('Rate at which work was rejected, was dropped or expired.'),
+    queue: number('Mean queue length.'),
     utilisation: numberOrNull(
-      'Busy share, 0 to 1, of the busiest node or key if they differ; null for a plain queue.',
+      'Utilisation, from 0 to 1. If nodes or keys differ, this is the busiest one. Null for a plain queue.',
     ),
   },
 );
 
-export const result = record('What foretell run and replay print.', {
+export const result = record('Output of foretell run and foretell replay.', {
   ...provenance,
   settings: texts(
-    'What was set on the command line beside what the file says: path=value; left out if nothing was.',
+    'Overrides from the command line, as path=value. Absent if there are none.',
   ).exactOptional(),
   verdict,
   reasons,
   digest: digest('Digest of the events and histories of all runs.'),
-  expectations: list('In the order of the scenario.', expectation),
-  informational: list('The conditions under judge, in the order of the scenario.', evaluated),
+  expectations: list('The expectations, in scenario order.', expectation),
+  informational: list('The conditions under observe, in scenario order.', evaluated),
   rows: list('Measurements.', row),
-  resources: list('Those that were used, the busiest first.', resource).exactOptional(),
+  resources: list('The resources that were used, busiest first.', resource).exactOptional(),
   steadiness,
   extended: text(
     'Present if runs continued noticeably after their duration: how long, and why.',
   ).exactOptional(),
   faults: list(
-    'In the order of the plan.',
+    'The faults, in plan order.',
     record('One fault of the plan, over all runs.', {
-      text: text('As text: partition isolate(leader(db)) at 10s for 10s.'),
-      affected: number('Number of things that it affected, in the unit below.'),
+      text: text('The fault as text, such as partition isolate(leader(db)) at 10s for 10s.'),
+      affected: number('How many messages, nodes or other items the fault affected. See unit.'),
       unit: text('What was counted: messages dropped, nodes crashed, …'),
       idleSeeds: texts('Seeds of the runs in which it had no effect.'),
     }),
@@ -180,12 +180,12 @@ export type ExpectationResult = Result['expectations'][number];
 export type ResourceResult = TypeOf<typeof resource>;
 export type MetricResult = TypeOf<typeof metric>;
 export type FaultResult = Result['faults'][number];
-/** Result of a claim that was judged but not demanded. */
+/** Result of a condition under `observe`, which does not affect the verdict. */
 export type InformationalResult = TypeOf<typeof evaluated>;
 export type Finding = InformationalResult['finding'];
-/** Whether figures describe the steady state, and why not. */
+/** Whether the metrics describe a steady state and, if not, why. */
 export type SteadinessResult = TypeOf<typeof steadiness>;
-/** Why a figure has no value, although there were operations. */
+/** Why a metric has no value, although there were operations. */
 export type NoValue = NonNullable<Row['missing']>;
 /** Why a percentile has no value: the operation timed out, was refused or failed, or the work never finished. */
 export type Unanswered = Extract<NoValue, 'timeout' | 'not answered' | 'not finished'>;
@@ -229,10 +229,10 @@ export interface ReportData {
     readonly waiting: number;
     readonly inSystem: number;
   }[];
-  /** The busiest node of each station where it differs much from the mean of the group. */
+  /** The busiest node of each station, if it differs markedly from the mean of its group. */
   readonly busiestNodes?: readonly {
     readonly station: string;
-    /** `null` if it was another one in some runs. */
+    /** `null` if the busiest node differs between runs. */
     readonly node: string | null;
     /** Share of its busy servers, 0..1, without the warm-up; `null` if there is no limit. */
     readonly utilisation: number | null;
@@ -338,7 +338,7 @@ export interface RunDetail {
     | undefined;
   /** Explanation of the failure, if there is one. The operations that are marked as failing belong to it. */
   readonly failure: Failure | undefined;
-  /** Further claims that this run violates, each with its own operations. */
+  /** Further expectations that this run violates, each with its own operations. */
   readonly violated?: readonly (Failure & { readonly rows: readonly OperationRow[] })[];
 }
 
@@ -348,11 +348,11 @@ export interface Failure {
   readonly expectation?: string;
   /** The cause, in one paragraph. */
   readonly explanation: string;
-  /** Context: which node answered, which one led, which faults were active. May be empty. */
+  /** Context: which node responded, which node was leader, which faults were active. May be empty. */
   readonly context: string;
   /** Ids of the operations in the smallest failing window. */
   readonly operations: readonly number[];
-  /** What happened to the messages that show it, in order of time. */
+  /** The events of the messages involved in the failure, in time order. */
   readonly steps?: readonly { readonly time_s: number; readonly text: string }[];
   /** The command that reproduces it. */
   readonly replay: string;
@@ -374,7 +374,7 @@ export interface OperationRow {
   readonly input: Json;
   readonly output: Json;
   readonly outcome: 'ok' | 'fail' | 'info';
-  /** Whether it ended as `fail` because of a negative answer that the operation provides for. */
+  /** Whether it ended as `fail` because of a regular negative response, such as a failed compare-and-set. */
   readonly no?: true;
   readonly from_s: number;
   readonly to_s: number;

@@ -1,29 +1,29 @@
-/** The result of `--sensitivity`: what each number of a file does to the answer of a command. */
+/** The result of `--sensitivity`: how each number in a scenario file affects the result of a command. */
 import { flag, list, numberOrNull, record, type TypeOf, text, texts } from './definition.js';
 
-const answer = record('An answer.', {
-  value: numberOrNull('The figure, in its unit; null if there is none.'),
-  text: text('The figure as text, or why there is none.'),
+const answer = record('The result of the command.', {
+  value: numberOrNull('The value of the metric, in its unit, or null if there is none.'),
+  text: text('The value as text, or the reason why there is none.'),
   verdict: text('For run: pass, fail, inconclusive. For compare: B is lower, … For size: empty.'),
 });
 
-const end = record('The answer with one other value.', {
-  to: text('The number with its unit: 96ms.'),
-  settings: texts('The same as path=value, for --set.'),
+const end = record('The result with one number changed.', {
+  to: text('The new value with its unit, such as 96ms.'),
+  settings: texts('The change as path=value, for use with --set.'),
   ...answer.shape,
-  shown: flag('Whether the answer changes by more than chance or the precision of a search explains.'),
+  shown: flag('Whether the result changes by more than random variation or the precision of the search can explain.'),
 });
 
-const guess = record('A number of the file.', {
+const guess = record('A number in the scenario file.', {
   path: text('Path of the value that contains it.'),
   label: text('A short name that includes the number: api threads 32.'),
-  ends: list('Lower, then higher; only one if the other is not valid.', end),
+  ends: list('The results for the lower and the higher value. A value that is not allowed is omitted.', end),
 });
 
-export const sensitivity = record('With --sensitivity: each number varied alone, with the same seeds.', {
-  statistic: text('What the answer is: p99(users), api count.'),
+export const sensitivity = record('The result of --sensitivity, which varies one number at a time with the same seeds.', {
+  statistic: text('The metric or size that is reported, such as p99(users) or api count.'),
   unit: text('Its unit: ms, 1/s, ratio, count, …'),
-  base: answer.nullable().describe('The answer with the numbers as they are; null if interrupted.'),
+  base: answer.nullable().describe('The result with unchanged numbers, or null if the command was interrupted.'),
   guesses: list('All numbers that were varied, the most important first.', guess),
   notes: texts('Warnings, such as numbers that were not varied.'),
 });

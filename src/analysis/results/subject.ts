@@ -4,8 +4,8 @@ import type { ExpectationResult, MetricResult } from './result.js';
 type Variants = readonly (readonly ExpectationResult[])[];
 
 /**
- * The first expectation whose verdict differs between the variants; else the first that is not valid; else the bound
- * whose metric differs most; else the first bound.
+ * Returns, in order of preference: the first expectation whose verdict differs between the variants, the first that
+ * fails, the bound whose metric differs most, or the first bound.
  *
  * @param variants the expectations of each design or point
  * @param differs whether a metric differs by more than chance; by default, if two of its intervals do not overlap
@@ -29,7 +29,7 @@ export function subjectOf(
   );
 }
 
-/** The same choice among the expectations that have a metric. */
+/** Like {@link subjectOf}, but considers only expectations that have a metric. */
 export const boundedSubjectOf = (variants: Variants, differs?: (metric: MetricResult) => boolean) =>
   subjectOf(
     variants.map((own) => own.filter(({ metric }) => metric !== undefined)),
@@ -44,7 +44,7 @@ export const counterpart = (
   others.find((each) => each.text === text) ??
   others.find((each) => metric !== undefined && each.metric?.name === metric.name);
 
-/** Whether this row of results holds the metric. */
+/** Whether this row of results contains the metric. */
 export const isRowOf = ({ row: key }: Pick<MetricResult, 'row'>, row: MetricResult['row']): boolean =>
   row.metric === key.metric &&
   row.of === key.of &&

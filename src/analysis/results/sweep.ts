@@ -30,20 +30,20 @@ import { system } from './system.js';
 
 const notes = texts('Warnings, such as an interruption or operations that were left out.').exactOptional();
 
-const expectations = list('In the order of the scenario.', expectation).exactOptional();
+const expectations = list('The expectations, in scenario order.', expectation).exactOptional();
 
 const parameter = {
-  path: text('As given: nodes.server.params.servers.'),
+  path: text('Path of the parameter, such as nodes.server.params.servers.'),
   label: text('Short unique name for axes and columns, without a unit: servers, users arrivals.'),
-  unit: textOrNull('Unit of the numbers: 1/s, ms, ratio, count, bytes; null if the values are words.'),
+  unit: textOrNull('Unit of the values: 1/s, ms, ratio, count or bytes. Null if the values are not numeric.'),
 };
 
 const sweepParameter = record('A parameter.', {
   ...parameter,
   values: list(
-    'In order.',
+    'The values, in order.',
     record('A value.', {
-      text: text('As it was set.'),
+      text: text('The value as written.'),
       number: numberOrNull('The number that varies, in the parameter’s unit; null if there is none.'),
     }),
   ),
@@ -57,7 +57,7 @@ const point = record('A point of the grid.', {
   seeds: texts('Seeds of the runs that finished.'),
   lost: list('Crashed runs.', record('A run.', { seed: text('Its seed.'), why: text('The reason.') })),
   expectations,
-  informational: list('The conditions under judge, in the order of the scenario.', evaluated),
+  informational: list('The conditions under observe, in scenario order.', evaluated),
   rows: list('Every measurement, with theory where there is a closed form.', row),
   steadiness: steadiness.exactOptional(),
   system: system.exactOptional(),
@@ -66,8 +66,8 @@ const point = record('A point of the grid.', {
     record('One outcome in one time window.', {
       client: text('Client group.'),
       time_s: number('Start of the window.'),
-      outcome: oneOf('Answered, failed, or unknown.', ['ok', 'fail', 'info']),
-      rate_per_s: number('Operations that ended so, as a mean over the runs.'),
+      outcome: oneOf('ok: succeeded. fail: failed. info: the outcome is unknown.', ['ok', 'fail', 'info']),
+      rate_per_s: number('Rate of operations with this outcome, averaged over the runs.'),
     }),
   ).exactOptional(),
 });
@@ -79,22 +79,22 @@ const fit = record('X(n) = lambda n / (1 + sigma (n - 1) + kappa n (n - 1)).', {
   sigma: number('Contention.'),
   kappa: number('Crosstalk.'),
   rSquared: number('Coefficient of determination, R².'),
-  peak: numberOrNull('Where throughput is highest; null if it never falls.'),
+  peak: numberOrNull('The n at which throughput peaks, or null if throughput never falls.'),
   curve: list(
     'The fitted curve.',
     record('A point.', { n: number('Number of clients.'), throughput_per_s: number('Fitted throughput.') }),
   ),
 });
 
-export const sweepResult = record('What foretell sweep prints.', {
+export const sweepResult = record('Output of foretell sweep.', {
   kind: z.literal('sweep'),
   ...provenance,
   file: text('The scenario file.'),
   parameters: list('The swept parameters, in order.', sweepParameter),
-  points: list('Points in the order of the grid, the last parameter varying fastest, as far as run.', point),
+  points: list('The points that were run, in grid order. The last parameter varies fastest.', point),
   pointsAll: count('Number of points of the whole grid.'),
   unlisted: record(
-    'Above 10,000 points, points lists a coarser grid. The others are in points.jsonl and rows.csv.',
+    'Summary of the points that are not listed. Above 10,000 points, points contains only a coarser grid, and the rest is in points.jsonl and rows.csv.',
     {
       points: count('Number of points that were run, but are not listed.'),
       runs: count('Number of their runs.'),
@@ -111,7 +111,7 @@ export const sweepResult = record('What foretell sweep prints.', {
   ),
   limits: list(
     'The strictest bound on the p99 latency of each client group, such as p99(app) < 60ms.',
-    record('A bound.', { client: text('The client group.'), limit_ms: number('What p99 must stay below.') }),
+    record('A bound.', { client: text('The client group.'), limit_ms: number('The upper bound on the p99 latency.') }),
   ).exactOptional(),
   ...outcome,
 });
@@ -124,7 +124,7 @@ const side = record('One of the two designs.', {
   reasons: reasons.exactOptional(),
   expectations,
   borrowed: texts(
-    'Those of the expectations that only the other design states. They do not count towards the verdict.',
+    'Expectations that only the other design states. They do not affect this design’s verdict.',
   ).exactOptional(),
   digest: digest('Digest of all its runs.'),
   system: system.exactOptional(),
@@ -132,14 +132,14 @@ const side = record('One of the two designs.', {
 
 const { missing, at_least_ms, answered } = circumstances;
 
-export const comparedRow = record('One measurement of both. Its keys are the columns of rows.csv.', {
+export const comparedRow = record('One measurement of both designs. Its keys are the columns of rows.csv.', {
   ...statistic,
   unit: text('ms, 1/s, ratio, count, …'),
   a: numberOrNull('Value of the first design.'),
   b: numberOrNull('Value of the second design.'),
   difference: numberOrNull('b - a.'),
   ciLow: numberOrNull('Lower end of the 95 % confidence interval of the difference, runs paired by seed.'),
-  ciHigh: numberOrNull('Upper end of it.'),
+  ciHigh: numberOrNull('Upper end of the confidence interval.'),
   verdict: oneOf('How b compares with a.', ['lower', 'higher', 'no difference shown', 'too few']),
   a_missing: missing,
   a_at_least_ms: at_least_ms,
@@ -157,7 +157,7 @@ export const comparedRow = record('One measurement of both. Its keys are the col
   ),
 });
 
-export const comparisonResult = record('What foretell compare prints.', {
+export const comparisonResult = record('Output of foretell compare.', {
   kind: z.literal('comparison'),
   ...provenance,
   a: side,
@@ -169,42 +169,42 @@ export const comparisonResult = record('What foretell compare prints.', {
 });
 
 export const sizingStep = record('A value that was tried.', {
-  text: text('As it was set.'),
+  text: text('The value as written.'),
   number: number('Its number, in the unit of the parameter.'),
   verdict: oneOf('Verdict at the stated confidence.', ['pass', 'fail', 'inconclusive']),
   value: numberOrNull('Value of the SLO’s metric, in its unit; null if unknown.'),
   ciLow: numberOrNull('Lower end of its 95 % confidence interval.'),
-  ciHigh: numberOrNull('Upper end of it.'),
+  ciHigh: numberOrNull('Upper end of the confidence interval.'),
   confidenceReached: numberOrNull('The highest one-sided confidence at which the verdict holds, 0.5 to 1.'),
   load: numberOrNull(
     'Offered load of the busiest resource relative to its capacity: above 1 if a backlog grows or work is rejected; null if no resource is limited.',
   ),
-  resource: text('That resource: api threads.').exactOptional(),
+  resource: text('Name of the busiest resource, such as api threads.').exactOptional(),
   runs: count('Number of runs.'),
-  runsNeeded: count('If undecided for too few operations: an estimate of the runs needed.').exactOptional(),
+  runsNeeded: count('An estimate of the number of runs needed, if there were too few operations for a verdict.').exactOptional(),
   duration_s: number('Length of each run, if longer than in the scenario.').exactOptional(),
   observed: text('The value as text.'),
   violated: text(
-    'Why it fails, if it violates an invariant or an expectation without a metric.',
+    'Why the value fails, if it violates an invariant or an expectation that has no metric.',
   ).exactOptional(),
   ...circumstances,
 });
 
-export const sizingResult = record('What foretell size prints.', {
+export const sizingResult = record('Output of foretell size.', {
   kind: z.literal('sizing'),
   ...provenance,
   file: text('The scenario file.'),
   parameter: record('What was varied.', parameter),
-  slo: text('What must hold.'),
-  expected: texts('The other expectations of the file, which must hold too.').exactOptional(),
+  slo: text('The SLO that must be met.'),
+  expected: texts('The other expectations in the file, which must also pass.').exactOptional(),
   unevaluated: texts(
     'Expectations of the file that could not be evaluated, each with the reason.',
   ).exactOptional(),
   surviving: texts('Faults that were in effect for the whole of every run.').exactOptional(),
   unit: text('Unit of the SLO’s metric and bound: ms, ratio, 1/s.'),
   bound: number('The bound of the SLO.'),
-  maximum: mark('The metric is the worst value of all runs.'),
-  deciding: text('If there are several bounds: the one whose figures are shown.').exactOptional(),
+  maximum: mark('Present if the metric is the worst value over all runs.'),
+  deciding: text('If there are several bounds, the bound whose values are shown.').exactOptional(),
   confidence: number('Confidence of each verdict, one-sided.'),
   goal: oneOf('Whether the smallest or the largest value is searched for.', ['smallest', 'largest']),
   answer: sizingStep.nullable().describe('The value found; null if none in the range meets the SLO.'),

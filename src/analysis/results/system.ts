@@ -1,4 +1,4 @@
-/** What one run tells about a system: figures of edges and nodes, critical paths, single operations, and the story. */
+/** The analysis of one run of a system: metrics of edges and nodes, critical paths, traces and the timeline. */
 import {
   count,
   flag,
@@ -13,45 +13,45 @@ import {
 } from './definition.js';
 
 const part = oneOf(
-  'queue: waiting at a node. pool: waiting for a connection. backoff: a pause before an attempt. silence: waiting for an answer that no node works on.',
+  'Where the time is spent. queue: waiting at a node. pool: waiting for a connection. backoff: pausing before an attempt. silence: waiting for a response that no node is working on.',
   ['work', 'queue', 'pool', 'backoff', 'network', 'silence'],
 );
 
 const percentile = (name: string) =>
   record(`The ${name} of the latency. Failures count as slowest.`, {
-    value_ms: numberOrNull('null if it is missing.'),
+    value_ms: numberOrNull('The latency, or null if it is missing.'),
     missing: oneOf('Why there is no value.', ['too few', 'not answered']).exactOptional(),
   });
 
 const metrics = {
   rate_per_s: number(
-    'Calls of an edge, without the retries of its policy; requests that reach a node, with them.',
+    'For an edge, calls per second excluding retries. For a node, arriving requests per second including retries.',
   ),
   failed: number(
-    'Share that failed or got no answer, 0..1. Those that were cancelled, or still in progress at the end, are not failures.',
+    'Share of requests that failed or got no response, from 0 to 1. Requests that were cancelled or still in progress at the end do not count as failures.',
   ),
-  degraded: number('Share that was answered by a fallback, here or further down.'),
+  degraded: number('Share of requests that were served by a fallback, here or in a dependency.'),
   errors: list(
-    'The most frequent errors first.',
+    'The errors, most frequent first.',
     record('An error.', { error: text('Its text.'), count: count('How often it occurred.') }),
   ),
   p50: percentile('median'),
   p99: percentile('99th percentile'),
-  mean_ms: number('Mean time until the end, whatever the outcome: the sum of the next four.'),
-  waiting_ms: number('In queues of the node; for an edge also for a connection, and before retries.'),
-  working_ms: number('At the node, outside its queues and calls.'),
-  calling_ms: number('In calls that the node makes, and in fallbacks.'),
-  network_ms: number('On the network, or waiting for an answer that was lost. 0 for a node.'),
+  mean_ms: number('Mean duration regardless of outcome. It is the sum of waiting_ms, working_ms, calling_ms and network_ms.'),
+  waiting_ms: number('Mean time in the node’s queues. For an edge, this includes connection waits and retry backoff.'),
+  working_ms: number('Mean processing time at the node, excluding queues and calls.'),
+  calling_ms: number('Mean time in the node’s own calls and fallbacks.'),
+  network_ms: number('Mean time on the network or waiting for a lost response. Always 0 for a node.'),
 };
 
 const resource = record('Threads, cores, servers or connections, if their number is limited.', {
   name: text('Its name in the model, connections, or adaptive limit.'),
   size: count(
-    'How many each node has, for an adaptive limit on average; 0 for a queue that the model keeps itself.',
+    'Capacity per node, averaged over time for an adaptive limit. It is 0 for a queue that the model manages itself.',
   ),
   utilisation: number('Mean share in use, 0..1.'),
-  saturation: number('Share of the time in which all were in use, as a mean over the nodes.'),
-  queue: number('Mean number waiting, at all nodes together.'),
+  saturation: number('Share of the time in which the resource was fully used, averaged over the nodes.'),
+  queue: number('Mean queue length, summed over the nodes.'),
   queueMax: count('The longest queue at one node.'),
 });
 
@@ -59,27 +59,27 @@ const edge = record('The calls from one group to another.', {
   from: text('Client group or node group.'),
   to: text('Node group.'),
   ...metrics,
-  oneWay_per_s: number('Requests that are passed on, or sent without waiting for an answer.'),
-  attempts_per_s: number('Attempts that were sent, with retries and hedges.'),
+  oneWay_per_s: number('Rate of requests that are forwarded, or sent without waiting for a response.'),
+  attempts_per_s: number('Rate of attempts, including retries and hedges.'),
   attemptsFailed: number('Share of all attempts that failed, timed out, or were refused by breaker or pool.'),
   retriesPerCall: number('Mean number of retries, including calls that a model repeats after a failure.'),
   hedgesPerCall: number('Mean number of hedged requests.'),
-  breakerOpen_s: numberOrNull('Time open or half-open, as a mean over the callers; null without a breaker.'),
+  breakerOpen_s: numberOrNull('Time for which the breaker was open or half-open, averaged over the callers. Null if there is no breaker.'),
   pool: resource.exactOptional(),
 });
 
 const served = {
-  name: text('Of the group, or of the node.'),
+  name: text('Name of the group or node.'),
   ...metrics,
-  abandoned: number('Share of the working time for requests that a caller had given up when they ended.'),
+  abandoned: number('Share of the processing time spent on requests whose caller gave up before they finished.'),
   resources: list('Its limited resources.', resource),
 };
 
-const node = record('A node group that got requests or made calls.', {
+const node = record('A node group that received requests or made calls.', {
   ...served,
   count: count('Number of its nodes.'),
   members: list(
-    'Its nodes if there are several; of more than 12, those in which requests spent the most time.',
+    'The individual nodes, if the group has several. Only the 12 in which requests spent the most time are listed.',
     record('A node.', served),
   ),
 });
@@ -87,13 +87,13 @@ const node = record('A node group that got requests or made calls.', {
 const path = record('The critical path of some operations: what their clients were waiting for.', {
   client: text('Client group.'),
   operation: text('The name of an operation, or all.'),
-  among: oneOf('slowest: the slowest 1 % of the answered ones.', ['all', 'slowest', 'unanswered']),
-  operations: count('Their number.'),
-  mean_ms: number('Their mean duration, which is the sum of the hops.'),
+  among: oneOf('Which operations the path covers. slowest: the slowest 1 % of the successful operations.', ['all', 'slowest', 'unanswered']),
+  operations: count('Number of operations.'),
+  mean_ms: number('Mean duration of the operations, which is the sum of the hops.'),
   hops: list(
-    'The longest first.',
+    'The hops, longest first.',
     record('A hop.', {
-      hop: text('Such as: queue for threads at shop.'),
+      hop: text('Description of the hop, such as queue for threads at shop.'),
       at: text('A node group, or an edge: shop → payments.'),
       part,
       mean_ms: number('Mean time on the critical path.'),
@@ -103,17 +103,17 @@ const path = record('The critical path of some operations: what their clients we
 
 const span = record('A span.', {
   parent: count('Index of its parent; missing for the first.').exactOptional(),
-  kind: oneOf('A call has attempts, an attempt visits to nodes, a visit steps and calls.', [
+  kind: oneOf('A call consists of attempts, an attempt of visits to nodes, and a visit of steps and further calls.', [
     'call',
     'attempt',
     'visit',
     'step',
   ]),
-  name: text('What happens.'),
-  node: text('Where it happens.'),
-  start_ms: number('Since the start of the operation.'),
-  duration_ms: number('Abandoned work can outlast its parent.'),
-  outcome: oneOf('unfinished: it had no answer when the run ended.', [
+  name: text('Name of the span.'),
+  node: text('The node on which the span runs.'),
+  start_ms: number('Start time, relative to the start of the operation.'),
+  duration_ms: number('Duration of the span. Abandoned work can outlast its parent.'),
+  outcome: oneOf('The outcome of the span. unfinished: there was no response by the end of the run.', [
     'ok',
     'degraded',
     'failed',
@@ -124,7 +124,7 @@ const span = record('A span.', {
   error: text('Why it failed.').exactOptional(),
   critical: list(
     'When the span itself, and none of its children, was on the critical path.',
-    record('A period.', { part, start_ms: number('As above.'), duration_ms: number('Its length.') }),
+    record('A period.', { part, start_ms: number('As above.'), duration_ms: number('Start time, relative to the start of the operation.') }),
   ),
   omitted: count('Number of children that are left out.').exactOptional(),
 });
@@ -133,7 +133,7 @@ const trace = record('One operation, hop by hop.', {
   client: text('Client group.'),
   operation: text('Its name.'),
   roles: list(
-    'Why it was chosen. Median and p99 are within 0.8 % of that latency; unanswered operations rank last.',
+    'Why the operation was chosen. A median or p99 trace is within 0.8 % of that latency. Failed operations rank as slowest.',
     oneOf('A role.', ['median', 'p99', 'slowest', 'first failed']),
   ),
   start_s: number('When it began.'),
@@ -141,10 +141,10 @@ const trace = record('One operation, hop by hop.', {
 });
 
 const event = record('An event.', {
-  time_s: number('When it began; a state is dated to about 1/240 of the run.'),
-  until_s: number('When it ended, for a state that ended before the run did.').exactOptional(),
+  time_s: number('Start of the event. The start of a state is accurate to about 1/240 of the run.'),
+  until_s: number('End of the state, if it ended before the run did.').exactOptional(),
   kind: oneOf(
-    'slow: the work of a node. full: a resource or pool. backlog: work that waits at a resource of a model. failing: the attempts of an edge. unanswered, degraded, delayed: the operations of clients.',
+    'The kind of event. slow: a node processes slowly. full: a resource or pool is saturated. backlog: work queues up at a model’s resource. failing: attempts on an edge fail. unanswered, degraded, delayed: client operations fail, get a fallback or slow down.',
     [
       'fault',
       'load',
@@ -162,23 +162,23 @@ const event = record('An event.', {
       'not recovered',
     ],
   ),
-  at: text('The group or edge; the nodes of a fault.'),
-  text: text('In words.'),
+  at: text('The affected group or edge. For a fault, the affected nodes.'),
+  text: text('The event as a sentence.'),
   incidental: flag(
-    'Present if it does not explain the symptom: a fault that is not the cause, or a resource that is merely busy.',
+    'Present if the event does not explain the symptom, such as a fault that is not the cause or a resource that is merely busy.',
   ).exactOptional(),
 });
 
 export const system = record(
-  'What foretell run, sweep and compare print about one run of a system. Figures leave out the warm-up, and have no intervals.',
+  'The analysis of one run of a system, as printed by foretell run, sweep and compare. Metrics exclude the warm-up and have no confidence intervals.',
   {
     seed: text('Seed of the run.'),
-    findings: texts('What struck, what gave first, whether the system came back, and where the time goes.'),
-    timeline: list('In order of time.', event),
-    edges: list('In order of first use.', edge),
-    nodes: list('In the order of the scenario.', node),
-    paths: list('By client group and operation.', path),
-    traces: list('By client group.', trace),
+    findings: texts('Summary sentences: which faults occurred, what saturated or failed first, whether the system recovered, and where time is spent.'),
+    timeline: list('The events, in time order.', event),
+    edges: list('The edges, in order of first use.', edge),
+    nodes: list('The node groups, in scenario order.', node),
+    paths: list('The critical paths, by client group and operation.', path),
+    traces: list('Example traces, by client group.', trace),
   },
 );
 

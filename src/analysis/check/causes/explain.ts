@@ -1,4 +1,4 @@
-/** Explains a contradiction in the causal order: the answer, what it should have been, and why. */
+/** Explains a contradiction in the causal order: the result that was returned, the expected result, and why. */
 import { pushTo } from '../../../kernel/collect.js';
 import type { Explanation } from '../evaluation.js';
 import { isList } from '../objects/value.js';
@@ -34,10 +34,10 @@ function explainUnheardOf(
   vocabulary: Vocabulary,
 ): string {
   const write = failedWriteSeen(read, { operations, key, failedWrite });
-  if (write === NONE) return `${vocabulary.answered(read)} shows what nobody wrote.`;
+  if (write === NONE) return `${vocabulary.answered(read)} returned a value that was never written.`;
   const undone = operations[write]!.end > operations[read]!.end;
-  const what = undone ? 'a dirty read' : 'the write that was reported as failed did happen';
-  return `${vocabulary.answered(read)} shows ${vocabulary.value(write)}, but ${vocabulary.answered(write).replace(/,$/, '')}: ${what}.`;
+  const what = undone ? 'a dirty read' : 'the write was reported as failed, but it took effect';
+  return `${vocabulary.answered(read)} returned ${vocabulary.value(write)}, but ${vocabulary.answered(write).replace(/,$/, '')}: ${what}.`;
 }
 
 /** The failed write whose value a read returned; {@link NONE} if there is none. */
@@ -79,7 +79,7 @@ function wordsOn(
     case 'circle': {
       const { nodes } = finding;
       return {
-        sentence: 'what was seen goes round in a circle, so that no effect has its cause before it.',
+        sentence: 'the reads form a causal cycle.',
         chains: [[...nodes, nodes[0]!]],
       };
     }
@@ -89,32 +89,32 @@ function wordsOn(
       const { read, version, by } = finding;
       const from = version < causes.history.operations.length ? pathTo(by, version, causes) : [by];
       return {
-        sentence: `${vocabulary.answered(read)} shows ${vocabulary.value(version)}, although ${vocabulary.value(by)}, which came after that, is in its past.`,
+        sentence: `${vocabulary.answered(read)} returned ${vocabulary.value(version)}, although the newer value ${vocabulary.value(by)} is in its causal past.`,
         chains: [from, pathTo(read, by, causes)],
       };
     }
     case 'lacking': {
       const { read, version } = finding;
       return {
-        sentence: `${vocabulary.answered(read)} lacks ${vocabulary.value(version)}, which is in its past.`,
+        sentence: `${vocabulary.answered(read)} lacks ${vocabulary.value(version)}, which is in its causal past.`,
         chains: [pathTo(read, version, causes)],
       };
     }
     case 'order': {
       const { read, first, then } = finding;
       return {
-        sentence: `${vocabulary.answered(read)} shows ${vocabulary.value(first)} before ${vocabulary.value(then)}, although that is in the past of ${vocabulary.value(first)}.`,
+        sentence: `${vocabulary.answered(read)} returned ${vocabulary.value(first)} before ${vocabulary.value(then)}, although ${vocabulary.value(then)} causally precedes ${vocabulary.value(first)}.`,
         chains: [pathTo(first, then, causes)],
       };
     }
     case 'apart':
       return {
-        sentence: `${vocabulary.answered(finding.read)} and ${vocabulary.answered(finding.other).replace(/,$/, '')} do not begin in the same way, as all do of one list that grows.`,
+        sentence: `${vocabulary.answered(finding.read)} and ${vocabulary.answered(finding.other).replace(/,$/, '')} are incompatible: neither list is a prefix of the other.`,
         chains: [],
       };
     case 'twice':
       return {
-        sentence: `${vocabulary.answered(finding.read)} shows ${vocabulary.value(finding.version)} twice.`,
+        sentence: `${vocabulary.answered(finding.read)} returned ${vocabulary.value(finding.version)} twice.`,
         chains: [],
       };
   }

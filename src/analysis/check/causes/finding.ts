@@ -1,4 +1,4 @@
-/** Contradictions in the causal order; `tell.ts` explains them. Numbers are operations or versions. */
+/** Contradictions in the causal order; `explain.ts` explains them. Numbers are operations or versions. */
 export type Finding =
   /** A cycle of operations, each before the next. */
   | { readonly kind: 'circle'; readonly nodes: readonly number[] }

@@ -1,12 +1,13 @@
 /**
  * Arranges operations in lanes: sequences of operations of one session that certainly took effect.
  *
- * An operation without an answer took effect only if another one saw its result, and at any time after its invocation.
- * So nothing in its session follows from it: it ends its lane, and the session continues in another one.
+ * An operation with an unknown outcome counts only if another operation saw its result. It may have taken effect at any
+ * time after its invocation, so it is not ordered before the rest of its session. It therefore ends its lane, and the
+ * session continues in a new lane.
  */
 import { NONE, type SessionHistory } from '../sessions/history.js';
 
-/** One operation comes before another, for a reason other than the session's order. */
+/** An ordering constraint between two operations that does not come from session order. */
 export interface Link {
   readonly from: number;
   readonly to: number;
@@ -72,7 +73,7 @@ export function withSilentLanes(all: Lanes, lengths: readonly number[]): Lanes {
   return { ...all, nodes, lane, place, lanes };
 }
 
-/** The operations that took effect: those that were answered, and those whose version another one saw or replaced. */
+/** The operations that took effect: those that succeeded, and those whose version another operation saw or replaced. */
 export function happenedIn({ operations, key, writes, seen, replaces }: SessionHistory): Uint8Array {
   const happened = new Uint8Array(operations.length);
   const pending: number[] = [];

@@ -96,7 +96,7 @@ function isForwards({ from, starts }: Incoming): boolean {
   return true;
 }
 
-/** In that case, operations can be visited in order of invocation. */
+/** Visits operations in invocation order, which is topological if all links point forwards. */
 function walkForwards({ nodes, lane, place, lanes }: Lanes, _: Incoming, visit: Visit): 'done' | 'stopped' {
   for (let node = 0; node < nodes; node++) {
     if (lane[node] === NONE) continue;
@@ -150,7 +150,7 @@ function walkLanes(
   const stuck = lanes.findIndex((own, l) => next[l]! < own.length);
   return stuck === NONE ? 'done' : circleFrom(stuck);
 
-  /** Follows from each waiting lane the one that it waits for, until a lane repeats. */
+  /** Follows the wait-for relation between lanes until a lane repeats. */
   function circleFrom(first: number): readonly number[] {
     const seen: number[] = [];
     let l = first;

@@ -14,7 +14,7 @@ export function heldBefore(model: string, operations: readonly Operation[]): rea
   return eachKey(operations, (own) => (isOfLists ? beginning(own) : firstValue(own)), isOfLists);
 }
 
-/** The same for a known initial state, for every key. */
+/** Like {@link heldBefore}, for a known initial state that applies to every key. */
 export function heldBeforeAs(
   elements: readonly Json[],
   operations: readonly Operation[],

@@ -25,7 +25,7 @@ export function misfits(spec: Specification, operations: readonly Operation[]): 
         received: `${names}${count}`,
         hint:
           fitting === undefined
-            ? 'no model has all of them'
+            ? 'no model supports all of these operations'
             : `the history looks like --model ${fitting}${or}`,
       },
     ];
@@ -47,7 +47,7 @@ export const malformed = (
     return [{ index: start, expected: `${f} to have ${wanted}`, received: showJson([input, output]), hint }];
   });
 
-/** Combines problems with the same expectation into the first, with the number of others. */
+/** Combines problems that have the same `expected` text into the first one, and adds their count. */
 export function oneOfEach(problems: readonly HistoryProblem[]): HistoryProblem[] {
   const first = new Map<string, { readonly problem: HistoryProblem; others: number }>();
   for (const problem of problems) {

@@ -1,4 +1,4 @@
-/** Interprets reads whose answer is `null`: the value `null`, or an unknown one. */
+/** Decides whether a read that returns `null` saw the value `null` or has an unknown result. */
 import type { HistoryEvent, Json, Operation } from '../../history/history.js';
 import { isRead } from '../sessions/history.js';
 

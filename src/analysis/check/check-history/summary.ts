@@ -13,8 +13,8 @@ export function notesOnFirst(isOpenBefore: boolean, before: readonly Operation[]
   const more = before.length > 3 ? ', …' : '';
   return [
     before.length === 0
-      ? 'nobody knows what the store held at first'
-      : `what the store held at first was taken from the first answers: ${values.join(', ')}${more}`,
+      ? 'the initial state of the store is unknown'
+      : `the initial state of the store was inferred from the first reads: ${values.join(', ')}${more}`,
   ];
 }
 
@@ -25,20 +25,20 @@ export function notesOn(counts: Omit<HistorySummary, 'notes'>): string[] {
   if (info > 0) {
     const each = info === 1 ? 'it' : 'each';
     notes.push(
-      `${formatCount(info, 'operation')} never completed (info): ${each} may have taken effect at any time since, or not at all`,
+      `${formatCount(info, 'operation')} never completed (info): ${each} may have taken effect at any time after its invocation, or not at all`,
     );
   }
   if (failObserved > 0)
-    notes.push(`${were(failObserved, 'failed operation')} taken for an observation of the state`);
+    notes.push(`${were(failObserved, 'failed operation')} treated as an observation of the state`);
   if (fail > failObserved)
     notes.push(
-      `${formatCount(fail - failObserved, 'failed operation')} did not happen and ${fail - failObserved === 1 ? 'was' : 'were'} dropped`,
+      `${formatCount(fail - failObserved, 'failed operation')} had no effect and ${fail - failObserved === 1 ? 'was' : 'were'} dropped`,
     );
   if (unknownReads > 0)
     notes.push(
-      `${were(unknownReads, 'read')} answered null, which is neither the first value nor ever written: not judged`,
+      `${were(unknownReads, 'read')} skipped for returning null, which is not the initial value and was never written`,
     );
   if (skippedEvents > 0)
-    notes.push(`${were(skippedEvents, 'event')} of processes that are no clients, and skipped`);
+    notes.push(`${were(skippedEvents, 'event')} skipped for coming from non-client processes`);
   return notes;
 }

@@ -1,5 +1,5 @@
 /**
- * Explains reads of values that were never written by a difference in type: a number was written and a string read, or
+ * Detects reads that return an unwritten value only because of its type: a number was written and a string was read, or
  * vice versa.
  */
 import type { Json, Operation } from '../../history/history.js';
@@ -25,8 +25,8 @@ export function whyUnwritten(operations: readonly Operation[]): string | undefin
       typeof output === 'number' ? String(output) : typeof output === 'string' ? Number(output) : null;
     if (twin === null || output === '' || !written.has(nameOf(operation, twin))) continue;
     return (
-      `Process ${process} read ${showJson(output)} (event ${start}), where ${showJson(twin)} was written: a number and ` +
-      'a text are different values. The history must have both as they were written.'
+      `Process ${process} read ${showJson(output)} (event ${start}), but ${showJson(twin)} was written. A number and ` +
+      'a string are different values, so the history must record reads and writes with the same type.'
     );
   }
   return undefined;

@@ -19,7 +19,7 @@ export const bank: CountingChecker = {
         ? Object.values(output ?? {})
         : [''];
     const isRight = balances.every((balance) => balance === null || typeof balance === 'number');
-    return isRight ? undefined : 'a map from accounts to balances as its answer';
+    return isRight ? undefined : 'a map from accounts to balances as its result';
   },
   check(operations, options): CountingResult {
     const reads = operations
@@ -32,7 +32,7 @@ export const bank: CountingChecker = {
     return {
       verdict: errors.length > 0 ? 'fail' : unsure || reads.length === 0 ? 'inconclusive' : 'pass',
       ...(unsure && { reason: unsureOf(expected, reads) }),
-      ...(reads.length === 0 && { reason: 'no read was answered' }),
+      ...(reads.length === 0 && { reason: 'no read succeeded' }),
       checked: reads.length,
       map: {
         'read-count': reads.length,
@@ -46,7 +46,7 @@ export const bank: CountingChecker = {
 };
 
 const unsureOf = ({ total }: Expected, { length }: readonly Operation[]): string =>
-  `${length === 1 ? 'the only read shows' : `each of ${length} reads shows`} a total of ${total}; if that is what the accounts held at first, say so: --total-amount ${total}`;
+  `${length === 1 ? 'the only read shows' : `each of ${length} reads shows`} a total of ${total}; if that is the initial total, pass --total-amount ${total}`;
 
 /** The first problem of a read. */
 function errorOf(op: Operation, { accounts, total }: Expected, negative: boolean): BankError | undefined {

@@ -109,6 +109,6 @@ function explainWrong({ read, latest, missing }: Wrong, operations: readonly Ope
     .reduce((a, b) => (b.end < a.end ? b : a));
   const [later, lacking] = [showJson(latest.input), showJson(first)];
   const more = missing.length > 1 ? `, nor ${missing.length - 1} more` : '';
-  const explanation = `process ${read.process} read ${later} (event ${read.end}) but not ${lacking}${more}, although ${lacking} had been acknowledged (event ${earlier.end}) before ${later} began to be written (event ${latest.start})`;
+  const explanation = `process ${read.process} read ${later} (event ${read.end}) but not ${lacking}${more}, although ${lacking} had been acknowledged (event ${earlier.end}) before the write of ${later} began (event ${latest.start})`;
   return { explanation, window: [earlier, latest, read].sort(byStart) };
 }

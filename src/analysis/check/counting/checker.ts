@@ -86,7 +86,7 @@ export function reportOnce<T>(
   }
   return explainSome([...counts.values()], ({ first, count }) => {
     const { explanation, window } = explain(first);
-    const more = count === 1 ? '' : `. The same shows in ${count - 1} more ${count === 2 ? 'case' : 'cases'}`;
+    const more = count === 1 ? '' : `. The same violation occurs in ${count - 1} more ${count === 2 ? 'case' : 'cases'}`;
     return { explanation: `${explanation}${more}`, window };
   });
 }

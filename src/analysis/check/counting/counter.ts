@@ -75,7 +75,7 @@ const tripleOf = ({ operation, lower, upper }: Read) => [lower, answerOf(operati
 export function malformedAmount(operation: Operation): string | undefined {
   const { f, outcome, output } = operation;
   if (f !== 'read') return Number.isSafeInteger(amountOf(operation)) ? undefined : 'a whole number to add';
-  return outcome !== 'ok' || Number.isSafeInteger(output) ? undefined : 'a whole number as its answer';
+  return outcome !== 'ok' || Number.isSafeInteger(output) ? undefined : 'a whole number as its result';
 }
 
 /** The last read that ended before this one began, and was right. */
@@ -101,8 +101,8 @@ function explainError(
   );
   const bound =
     answerOf(operation) < lower
-      ? `what had been acknowledged when it began (event ${start}) leaves ${lower} at least`
-      : `what had been tried until then comes to ${upper} at most`;
+      ? `the changes acknowledged before the read began (event ${start}) make the counter at least ${lower}`
+      : `the changes attempted by then make the counter at most ${upper}`;
   const explanation = `process ${process} read ${answerOf(operation)} (event ${end}), but ${bound}`;
   return {
     explanation,

@@ -19,7 +19,7 @@ import { malformedDrain, takenBy } from './queue.js';
 export const delivery = (name: DeliveryName | 'lag'): CountingChecker => ({
   malformed: malformedDrain,
   knowsKeys: true,
-  hint: 'a run with a claim about deliveries writes them to the folder messages, beside its history.jsonl',
+  hint: 'a run with an expectation about delivery writes such histories to the folder messages, next to history.jsonl',
   check(operations, options): CountingResult {
     const { lagMax = Infinity } = options;
     const end = operations.reduce((last, each) => Math.max(last, each.completedAt ?? each.invokedAt), 0);
@@ -35,7 +35,7 @@ export const delivery = (name: DeliveryName | 'lag'): CountingChecker => ({
       failures: [],
     });
     if (name === 'lag' && lagMax === Infinity) return unknown('lag needs a bound');
-    if (name === 'lag' && end === 0) return unknown('the history has no times');
+    if (name === 'lag' && end === 0) return unknown('the history has no timestamps');
     if (name === 'duplicates-flagged' && operations.every((each) => flagOf(each, options) === undefined))
       return unknown('no dequeue has the field redelivered');
     const values = sorted(violations.map((each) => each.messages[0]!.value!));
@@ -51,7 +51,7 @@ export const delivery = (name: DeliveryName | 'lag'): CountingChecker => ({
     );
     if (name === 'at-least-once' && open.length > 0)
       return unknown(
-        `${formatCount(open.length, 'message')} never came out, but may still be in the queue: end the history with an answered drain, or use --checker total-queue if the queue was empty`,
+        `${formatCount(open.length, 'message')} never left the queue, but may still be in it: end the history with a successful drain, or use --checker total-queue if the queue was empty`,
       );
     return checked === 0 ? unknown(checker.nothing) : { verdict: 'pass', checked, map, failures: [] };
   },
@@ -86,7 +86,7 @@ function messagesOf(
         publishes: puts.map((each) => transferOf(each, options)),
         deliveries: takes.map((each) => transferOf(each, options)),
         dead,
-        dropped: drop && { ...drop, node: 'the queue', why: 'the history has a drop' },
+        dropped: drop && { ...drop, node: 'the queue', why: 'the history records a drop' },
         held: !isGone || all.some(isListing),
       };
       return [message, all];

@@ -88,6 +88,6 @@ function explainFork([a, b]: readonly [Read, Read]): Explanation {
   const [first, second] = [a, b].map(
     ({ operation: { process, end } }) => `process ${process} (event ${end})`,
   );
-  const explanation = `${first} saw the write of key ${x} but not that of ${y}; ${second} saw that of ${y} but not that of ${x}: no order of the two writes explains both`;
+  const explanation = `${first} saw the write of key ${x} but not of key ${y}, while ${second} saw the write of key ${y} but not of key ${x}; no order of the two writes explains both reads`;
   return { explanation, window: [a.operation, b.operation].sort((one, other) => one.start - other.start) };
 }

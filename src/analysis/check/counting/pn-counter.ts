@@ -24,7 +24,7 @@ export const pnCounter: CountingChecker = {
     const open = changes.filter(({ outcome }) => outcome === 'info');
     const acceptable = sumsOf(definite, open.map(amountOf));
     if (acceptable === undefined) {
-      const reason = `what ${open.length} unfinished changes can come to was too much to count`;
+      const reason = `${open.length} unfinished changes have too many possible sums to check`;
       return { verdict: 'inconclusive', reason, checked, map: { 'final-reads': values }, failures: [] };
     }
     const errors = reads.filter(({ output }) => !holds(acceptable, output as number));
@@ -36,8 +36,8 @@ export const pnCounter: CountingChecker = {
         explainSome(errors, (read: Operation) => {
           const sums = acceptable.map(([from, to]) => (from === to ? `${from}` : `${from} to ${to}`));
           const some = sums.length > 8 ? [...sums.slice(0, 8), '…'] : sums;
-          const unsure = open.length === 0 ? '' : ` (${open.length} of its changes were never answered)`;
-          const explanation = `process ${read.process} read ${read.output} at last (event ${read.end}), but the counter can only be ${some.join(', ')}${unsure}`;
+          const unsure = open.length === 0 ? '' : ` (${open.length} of its changes have an unknown outcome)`;
+          const explanation = `process ${read.process} read ${read.output} in a final read (event ${read.end}), but the counter can only be ${some.join(', ')}${unsure}`;
           return { explanation, window: [...open, read].sort(byStart) };
         }),
       ),

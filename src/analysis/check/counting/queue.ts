@@ -46,7 +46,7 @@ export function takenBy({ f, outcome, output }: Operation): readonly Json[] {
 export function malformedDrain({ f, outcome, output }: Operation): string | undefined {
   const isWrong =
     (f === 'drain' || f === 'remaining') && outcome === 'ok' && output !== null && !isList(output);
-  return isWrong ? 'a list of what came out' : undefined;
+  return isWrong ? 'a list of the removed values' : undefined;
 }
 
 /** Explains an element that was dequeued more often than enqueued, with all its operations until then. */
@@ -61,8 +61,8 @@ function fromNowhere(value: Json, by: Operation, operations: readonly Operation[
   );
   const puts = window.filter(({ f }) => f === 'enqueue').length;
   const times = puts === 1 ? 'once' : `${puts} times`;
-  const had = puts === 0 ? 'nobody had begun to enqueue it' : `it had been enqueued ${times} at most`;
-  const more = puts === 0 ? '' : `, and came out ${puts} ${puts === 1 ? 'time' : 'times'} before`;
-  const what = `process ${by.process} took ${showJson(value)} out (event ${by.end})`;
-  return { explanation: `${what}, but until then ${had}${more}`, window };
+  const had = puts === 0 ? 'no enqueue of it had begun' : `it had been enqueued ${times} at most`;
+  const more = puts === 0 ? '' : `, and had already been dequeued ${puts} ${puts === 1 ? 'time' : 'times'}`;
+  const what = `process ${by.process} dequeued ${showJson(value)} (event ${by.end})`;
+  return { explanation: `${what}, but by then ${had}${more}`, window };
 }

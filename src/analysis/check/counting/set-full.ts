@@ -51,7 +51,7 @@ export const setFull: CountingChecker = {
     const byLatency = [...stale].sort((a, b) => b.latencyMs - a.latencyMs);
     return {
       verdict: isWrong ? 'fail' : stable.length === 0 ? 'inconclusive' : 'pass',
-      ...(stable.length === 0 && { reason: 'no read showed an element for good' }),
+      ...(stable.length === 0 && { reason: 'no element was stable, that is, present in all reads from some point on' }),
       checked: stable.length + lost.length,
       map: {
         'attempt-count': elements.length,

@@ -10,7 +10,7 @@ import { jsonKey, listOf, showJson } from '../objects/value.js';
 import { type CountingChecker, type CountingResult, explainSome, someOf, sorted } from './checker.js';
 import { explainTogether } from './together.js';
 
-export const REMOVED = 'what was removed is not lost';
+export const REMOVED = 'the checker cannot distinguish a removed element from a lost one';
 
 export const set: CountingChecker = {
   malformed: malformedRead,
@@ -66,7 +66,7 @@ export const set: CountingChecker = {
           options,
         ),
         explainSome(unexpected, (element) => ({
-          explanation: `the last read (process ${last.process}, event ${last.end}) has ${showJson(element)}, which nobody ever tried to add`,
+          explanation: `the last read (process ${last.process}, event ${last.end}) contains ${showJson(element)}, which no process tried to add`,
           window: [last],
         })),
       ),
@@ -78,12 +78,12 @@ const byKey = (values: readonly Json[]): ReadonlyMap<string | number, Json> =>
   new Map(values.map((value) => [jsonKey(value), value]));
 
 export function malformedRead(operation: Operation): string | undefined {
-  return isMalformedRead(operation) ? 'a list of all elements as its answer' : undefined;
+  return isMalformedRead(operation) ? 'a list of all elements as its result' : undefined;
 }
 
 function explainLost(element: Json, acknowledged: readonly Operation[], last: Operation): Explanation {
   const key = jsonKey(element);
   const add = acknowledged.find(({ input }) => jsonKey(input) === key)!;
-  const explanation = `process ${add.process} was told that ${showJson(element)} is added (event ${add.end}), but the last read (process ${last.process}, event ${last.end}) lacks it`;
+  const explanation = `the add of ${showJson(element)} by process ${add.process} was acknowledged (event ${add.end}), but the last read (process ${last.process}, event ${last.end}) lacks it`;
   return { explanation, window: [add, last] };
 }

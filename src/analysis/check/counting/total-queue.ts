@@ -17,7 +17,7 @@ export const totalQueue: CountingChecker = {
     // The elements of a `drain` without an answer are unknown, so all might seem lost.
     const crashed = operations.find(({ f, outcome }) => f === 'drain' && outcome === 'info');
     if (crashed !== undefined) {
-      const reason = `a drain was never answered (event ${crashed.start}): nobody knows what it took out`;
+      const reason = `a drain never completed (event ${crashed.start}), so the values that it removed are unknown`;
       return { verdict: 'inconclusive', reason, checked, map: { error: eventOf(crashed) }, failures: [] };
     }
     const puts = operations.filter(({ f }) => f === 'enqueue');
@@ -74,8 +74,8 @@ function explainLost(value: Json, count: number, operations: readonly Operation[
   const put = window.find(({ f }) => f === 'enqueue')!;
   const never =
     count === window.length
-      ? 'never came out'
-      : `came out ${count} ${count === 1 ? 'time' : 'times'} too rarely`;
+      ? 'it was never dequeued'
+      : `${count} of its copies ${count === 1 ? 'was' : 'were'} never dequeued`;
   const explanation = `${showJson(value)} was enqueued by process ${put.process} and acknowledged (event ${put.end}), but ${never}`;
   return { explanation, window };
 }
@@ -83,6 +83,6 @@ function explainLost(value: Json, count: number, operations: readonly Operation[
 function explainUnexpected(value: Json, operations: readonly Operation[]): Explanation {
   const key = jsonKey(value);
   const by = operations.find((one) => takenBy(one).some((taken) => jsonKey(taken) === key))!;
-  const explanation = `process ${by.process} took ${showJson(value)} out (event ${by.end}), which nobody ever tried to enqueue`;
+  const explanation = `process ${by.process} dequeued ${showJson(value)} (event ${by.end}), which no process tried to enqueue`;
   return { explanation, window: [by] };
 }

@@ -44,5 +44,5 @@ function explainTwice(value: Json, count: number, answered: readonly Operation[]
   const [first, second] = window as [Operation, Operation];
   const who = `process ${first.process} (event ${first.end}) and process ${second.process} (event ${second.end})`;
   const more = count > 2 ? `, ${count} times in all` : '';
-  return { explanation: `${showJson(value)} was handed out to ${who}${more}`, window };
+  return { explanation: `${showJson(value)} was issued to both ${who}${more}`, window };
 }

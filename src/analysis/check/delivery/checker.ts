@@ -46,8 +46,8 @@ export const faultSentence = (fault: string | undefined): string =>
 
 /** What became of a delivery, after the consumer's name. */
 export function outcomeOf({ receipts, status, answered, error }: Transfer, { when }: Setting): string {
-  if (receipts === 0) return error === undefined ? 'never got it' : `never got it (${error})`;
-  if (answered === undefined) return 'got it and never answered';
+  if (receipts === 0) return error === undefined ? 'never received it' : `never received it (${error})`;
+  if (answered === undefined) return 'received it and never responded';
   if (status === 'ok') return `acknowledged it ${when(answered)}`;
   return `${status === 'no' ? 'rejected it' : 'failed'} ${when(answered)}${error ? ` (${error})` : ''}`;
 }

@@ -35,7 +35,7 @@ export function describeWait(wait: Wait, setting: Setting): string {
 
 function endOf({ message, to }: Wait): string {
   const { dead, dropped } = message;
-  if (to === Infinity) return 'still waited at the end';
+  if (to === Infinity) return 'was still waiting at the end of the run';
   if (fateOf(message) === 'acknowledged') return `waited until ${formatInstant(to)}`;
   if (dead !== undefined) return `became a dead letter at ${formatInstant(to)}`;
   return dropped === undefined ? 'was lost' : `was dropped at ${formatInstant(to)}: ${dropped.why}`;

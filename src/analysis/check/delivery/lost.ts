@@ -48,12 +48,12 @@ function loss(message: MessageHistory, setting: Setting): Violation {
   const cause = () => {
     if (dropped !== undefined) return `${dropped.node} dropped it ${setting.when(dropped)}: ${dropped.why}`;
     if (onward !== undefined)
-      return `it went to ${onward.last.to} as a dead letter ${setting.when(moment)}, and no broker holds it`;
+      return `it went to ${onward.last.to} as a dead letter ${setting.when(moment)}, and no broker has it`;
     if (last === undefined)
       return unpublished
         ? 'it was never published'
-        : 'it was never delivered, and the broker no longer holds it';
-    return `it was last sent ${setting.when(last.sent)}, to ${last.to}, which ${outcomeOf(last, setting)}. No broker holds it`;
+        : 'it was never delivered, and the broker no longer has it';
+    return `it was last sent ${setting.when(last.sent)}, to ${last.to}, which ${outcomeOf(last, setting)}. No broker has it any more`;
   };
   const explain = () =>
     `${broker} confirmed ${nameOf(message)} to ${producer} ${setting.when(answered!)}, but ${cause()}.` +

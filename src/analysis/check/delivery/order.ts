@@ -26,7 +26,7 @@ interface Done {
 
 export const inOrder: DeliveryChecker = {
   offence: 'overtaken',
-  nothing: 'no two messages of one key were published one after the other and acknowledged',
+  nothing: 'no two acknowledged messages with the same key were published one after the other',
   check(messages, setting) {
     const all = messages.flatMap((message) => doneOf(message, setting));
     const violations: Violation[] = [];
@@ -72,7 +72,7 @@ function overtaken({ message, ack }: Done, by: Done, setting: Setting): Violatio
     const first = message.deliveries[0]!;
     const confirmed = firstOk(message.publishes)!.answered!;
     const overlap =
-      ack.sent.position < by.latest ? 'Both were in progress at once' : 'The broker sent them in that order';
+      ack.sent.position < by.latest ? 'Both were processed concurrently' : 'The broker sent them in that order';
     const cause =
       first === ack
         ? overlap

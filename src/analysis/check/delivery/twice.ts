@@ -48,7 +48,7 @@ export const noDuplicates: DeliveryChecker = {
 };
 
 export const duplicatesFlagged: DeliveryChecker = {
-  offence: 'repeated without the flag redelivered',
+  offence: 'redelivered without the redelivered flag',
   nothing: 'no message was delivered twice, except for copies that were published again',
   check: repeats(
     ([, ...later], { publishes }) =>
@@ -103,12 +103,12 @@ function causeOf({ publishes, dead }: MessageHistory, { first, second }: Repeat,
     first.sent.position < dead.position &&
     dead.position < second.sent.position
   )
-    return `It had become a dead letter ${setting.when(dead)}, and came back.`;
+    return `It had become a dead letter ${setting.when(dead)}, and was then requeued.`;
   if (!second.redelivered && one !== undefined && one.receipts > 1)
-    return 'The network had duplicated its publish.';
+    return 'The network had duplicated the publish request.';
   if (!second.redelivered && again !== undefined && again.sent.position < second.sent.position) {
     const fault = setting.fault(one!.sent, again.sent, [one!.from, one!.to]);
-    return `${again.from} had published it again ${setting.when(again.sent)}${fault === undefined ? ', as after a timeout' : ''}.${faultSentence(fault)}`;
+    return `${again.from} had published it again ${setting.when(again.sent)}${fault === undefined ? ', probably after a timeout' : ''}.${faultSentence(fault)}`;
   }
   const fault = faultSentence(
     setting.fault(first.sent, second.answered ?? second.sent, [first.to, first.from]),
@@ -116,6 +116,6 @@ function causeOf({ publishes, dead }: MessageHistory, { first, second }: Repeat,
   const outcome = `The first time, ${first.to} ${outcomeOf(first, setting)}`;
   const isLate = (first.answered?.position ?? Infinity) > second.sent.position;
   if (fault !== '') return `${outcome}.${fault}`;
-  if (isLate) return `${outcome}: the broker did not wait that long (a timeout).`;
-  return first.status === 'ok' ? `${outcome}; that was lost, or arrived after a timeout.` : `${outcome}.`;
+  if (isLate) return `${outcome}, but the broker had already timed out.`;
+  return first.status === 'ok' ? `${outcome}, but the acknowledgement was lost or arrived after a timeout.` : `${outcome}.`;
 }

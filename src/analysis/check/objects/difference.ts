@@ -16,12 +16,12 @@ export function differenceOf(state: readonly Json[], answer: readonly Json[], or
   const strange = answer.filter((value) => !held.has(jsonKey(value)));
   const parts = [
     ...(lacking.length > 0 ? [`lacks ${showList(lacking)}`] : []),
-    ...(strange.length > 0 ? [`shows ${showList(strange)} beyond that`] : []),
+    ...(strange.length > 0 ? [`also contains ${showList(strange)}`] : []),
   ];
   const size = lacking.length + strange.length;
   if (size > 0 || !ordered) return { size, text: parts.join(' and ') };
   const at = answer.findIndex((value, i) => state[i] === undefined || jsonKey(value) !== jsonKey(state[i]));
   if (at === -1) return { size: 1, text: 'is shorter' };
   const instead = state[at] === undefined ? 'the end' : showJson(state[at]);
-  return { size: 1, text: `has ${showJson(answer[at]!)} where ${instead} comes` };
+  return { size: 1, text: `has ${showJson(answer[at]!)} in place of ${instead}` };
 }

@@ -18,14 +18,14 @@ export function listAppend(): Specification<string> {
     },
     key: (state) => state,
     describeState: (state) =>
-      state === LOST ? 'a list that nobody reads any more' : showJson(codes.values(state)),
+      state === LOST ? 'a list that is never read again' : showJson(codes.values(state)),
     describeCall: (call) => {
       if (call.f === 'append') return `append ${showJson(call.input)}`;
       return call.outcome === 'ok' ? `read ${showJson(call.output)}` : 'read';
     },
     difference: (state, call) =>
       state === LOST ? undefined : differenceOf(codes.values(state), listOf(call.output), true),
-    malformed: (call) => (isMalformedRead(call) ? 'a list as the answer of a read' : undefined),
+    malformed: (call) => (isMalformedRead(call) ? 'a list as the result of a read' : undefined),
     isRead: (call) => call.f !== 'append',
     foresee: (operations) => {
       const reads = operations.filter((call) => call.f !== 'append' && call.outcome === 'ok');

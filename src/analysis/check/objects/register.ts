@@ -25,7 +25,7 @@ function registerLike(name: string, functions: readonly string[]): Specification
     initial: (option) => option ?? null,
     step,
     key: jsonKey,
-    describeState: (state) => (state === FADED ? 'a value that nobody reads any more' : showJson(state)),
+    describeState: (state) => (state === FADED ? 'a value that is never read again' : showJson(state)),
     describeCall,
     malformed: (call) =>
       call.f === 'cas' && pairOf(call) === undefined ? 'a value [expected, new]' : undefined,

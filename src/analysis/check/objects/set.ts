@@ -40,14 +40,14 @@ export function set(): Specification<string> {
     key: (state) => state,
     describeState: (state) =>
       state === LOST
-        ? 'a set that nobody reads any more'
+        ? 'a set that is never read again'
         : `{${bothEnds(codes.values(state).sort(compareJson), ', ')}}`,
     describeCall,
     difference: (state, call) =>
       call.f === 'read' && state !== LOST
         ? differenceOf(codes.values(state).sort(compareJson), listOf(call.output), false)
         : undefined,
-    malformed: (call) => (isMalformedRead(call) ? 'a list of elements as the answer of a read' : undefined),
+    malformed: (call) => (isMalformedRead(call) ? 'a list of elements as the result of a read' : undefined),
     isRead: (call) => call.f === 'read' || call.f === 'contains',
     foresee: (operations) => foresee(operations, codes, setOf),
   };

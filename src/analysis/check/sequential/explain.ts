@@ -12,17 +12,17 @@ export function explainDeadEnd(
   { explained, of, next, states }: DeadEnd,
   { operations, spec, key }: { operations: readonly Operation[]; spec: Specification; key: Int32Array },
 ): Explanation {
-  const told = next.slice(0, SHOWN).map((i) => {
+  const reasons = next.slice(0, SHOWN).map((i) => {
     const on = operations[i]!.key === undefined ? '' : ` on key ${showJson(operations[i]!.key!)}`;
     const [name, state] = [`${nameOf(spec, operations[i]!)}${on}`, states[key[i]!]!];
     const held = spec.describeState(state);
     return spec.step(state, operations[i]!) === ILLEGAL
-      ? `${name} cannot follow where it holds ${held}`
-      : `${name} would end ${held}, which others are still to see`;
+      ? `${name} is not possible in the state ${held}`
+      : `${name} would overwrite ${held}, which other operations have yet to read`;
   });
-  const more = next.length > SHOWN ? `; nor can ${next.length - SHOWN} others` : '';
+  const more = next.length > SHOWN ? `; ${next.length - SHOWN} other operations cannot come next either` : '';
   const explanation =
-    `No single order of all operations, each session's own kept, explains every answer. ` +
-    `The longest explains ${explained} of ${of}; after it ${told.join('; ')}${more}.`;
+    "No total order that preserves each session's order explains all results. " +
+    `The longest valid order covers ${explained} of ${of} operations. After it, ${reasons.join('; ')}${more}.`;
   return { explanation, window: [...next].sort((a, b) => a - b).map((i) => operations[i]!) };
 }

@@ -25,7 +25,7 @@ const REASONS_SHOWN = 3;
 export function inOneSentence(reasons: readonly string[]): string {
   const left = reasons.length - 2 * REASONS_SHOWN;
   const shown = reasons.flatMap((reason, i) => {
-    if (i === REASONS_SHOWN && left > 0) return [`and so on over ${left} more`];
+    if (i === REASONS_SHOWN && left > 0) return [`and so on for ${left} more steps`];
     return i < REASONS_SHOWN || i >= REASONS_SHOWN + left ? [reason] : [];
   });
   return shown.length === 0 ? '' : ` ${capital(shown.join('; '))}.`;
@@ -38,8 +38,8 @@ export function vocabularyForOperation(object: string, timed: boolean): (operati
     const { key, node, completedAt, end, outcome } = operation;
     const name = `${nameOf(model, operation)}${key === undefined ? '' : ` on key ${showJson(key)}`}`;
     if (outcome === 'fail') return `${name}, which failed ${when(completedAt, end, timed)},`;
-    if (outcome !== 'ok') return `${name}, which was never answered,`;
-    return `${name}, answered ${node === undefined ? '' : `by ${node} `}${when(completedAt, end, timed)},`;
+    if (outcome !== 'ok') return `${name}, which never completed,`;
+    return `${name}, completed ${node === undefined ? '' : `by ${node} `}${when(completedAt, end, timed)},`;
   };
 }
 
@@ -66,7 +66,7 @@ export function vocabularyFor({ history, object }: Pick<Explaining, 'history' | 
     on,
     answered: (i) => answered(operations[i]!),
     value: (version) =>
-      version >= operations.length ? 'the first value' : showJson(writtenBy(operations[version]!)!),
+      version >= operations.length ? 'the initial value' : showJson(writtenBy(operations[version]!)!),
     process: (i) => `process ${operations[i]!.process}`,
   };
 }
@@ -89,13 +89,13 @@ export function explainCircle(explaining: Explaining, circle: readonly Edge[]): 
   const { from, to, by } = wanted!;
   const opening = {
     'read-your-writes': () =>
-      `${vocabulary.answered(by)} does not see what its own session had written: ${vocabulary.answered(from)} came before it, and ${vocabulary.value(to)} is older than ${vocabulary.value(from)}.`,
+      `${vocabulary.answered(by)} misses a write of its own session: ${vocabulary.answered(from)} came before it, and ${vocabulary.value(to)} is older than ${vocabulary.value(from)}.`,
     'monotonic-reads': () =>
-      `${vocabulary.answered(by)} goes back in time: its session had seen ${vocabulary.value(from)} before (${vocabulary.answered(sawBefore(history, by, from)).replace(/,$/, '')}), and ${vocabulary.value(to)} is older than that.`,
+      `${vocabulary.answered(by)} goes back in time: its session had seen ${vocabulary.value(from)} before (${vocabulary.answered(sawBefore(history, by, from)).replace(/,$/, '')}), and ${vocabulary.value(to)} is older.`,
     'monotonic-writes': () =>
-      `The writes of ${vocabulary.process(to)} took effect out of its order: ${vocabulary.answered(from)} came before ${vocabulary.name(to)}, yet ${vocabulary.value(to)} is older than ${vocabulary.value(from)}.`,
+      `The writes of ${vocabulary.process(to)} took effect out of order: ${vocabulary.answered(from)} came before ${vocabulary.name(to)}, yet ${vocabulary.value(to)} is older than ${vocabulary.value(from)}.`,
     'writes-follow-reads': () =>
-      `${vocabulary.name(to)} took effect before what its session had seen: it had been told of ${vocabulary.value(from)}${vocabulary.on(by)}, yet ${vocabulary.value(to)} is older than that.`,
+      `${vocabulary.name(to)} took effect before a write that its session had seen: the session had read ${vocabulary.value(from)}${vocabulary.on(by)}, yet ${vocabulary.value(to)} is older than that.`,
   }[guarantee]();
   // The initial value needs no reason for being the first.
   const path = to >= history.operations.length ? [] : rest;
@@ -151,17 +151,17 @@ function reasonFor(
   const [a, b] = [vocabulary.value(from), vocabulary.value(to)];
   switch (reason) {
     case 'first':
-      return `nothing is older than ${a}`;
+      return `${a} precedes all writes`;
     case 'wrote both':
       return `${vocabulary.process(by)} wrote ${a} before it wrote ${b}`;
     case 'saw before writing':
       return `${vocabulary.process(by)} had read ${a} before it wrote ${b}`;
     case 'replaced':
-      return `${vocabulary.name(by)} put ${b} in the place of ${a}`;
+      return `${vocabulary.name(by)} replaced ${a} with ${b}`;
     case 'listed':
       return `${vocabulary.answered(by)} shows ${a} before ${b}`;
     case 'lacking':
-      return `${vocabulary.answered(by)} is the longest answer and lacks ${b}`;
+      return `${vocabulary.answered(by)} is the longest read and lacks ${b}`;
     case 'known':
       return `${a} took effect before ${b}`;
     case 'wanted':
@@ -185,13 +185,13 @@ export function explainMissing(
   const lacks = late ? `shows ${value} too late` : `lacks ${value}`;
   const why = {
     'read-your-writes': () =>
-      `its own session had written that before: ${vocabulary.answered(because)} came earlier`,
+      `its own session had written that value: ${vocabulary.answered(because)} came earlier`,
     'monotonic-reads': () =>
-      `its own session had seen that before: ${vocabulary.answered(because)} came earlier`,
+      `its own session had seen that value: ${vocabulary.answered(because)} came earlier`,
     'monotonic-writes': () =>
-      `it shows ${vocabulary.value(because)}, which ${vocabulary.process(because)} appended after that`,
+      `it shows ${vocabulary.value(because)}, which ${vocabulary.process(because)} appended later`,
     'writes-follow-reads': () =>
-      `it shows ${vocabulary.value(because)}, which ${vocabulary.process(because)} appended after it had seen that`,
+      `it shows ${vocabulary.value(because)}, which ${vocabulary.process(because)} appended after seeing that value`,
   }[guarantee]();
   const text = `${capital(vocabulary.answered(answer))} ${lacks}, although ${why.replace(/, came/, ' came')}.`;
   return told(explaining, text, [answer, version, because]);
@@ -208,7 +208,7 @@ export function explainGap(explaining: Explaining, { showed, lacked, earlier, be
       ? `${writer} had written ${vocabulary.value(earlier)}${vocabulary.on(earlier)} before it wrote ${vocabulary.value(later)}${vocabulary.on(later)}: ${vocabulary.answered(earlier)} came before ${vocabulary.name(later)}`
       : `${writer} had seen ${vocabulary.value(earlier)}${vocabulary.on(earlier)} before it wrote ${vocabulary.value(later)}${vocabulary.on(later)}: ${vocabulary.answered(because)} came before ${vocabulary.name(later)}`;
   const text =
-    `${capital(vocabulary.answered(showed))} shows a write, and ${vocabulary.answered(lacked)} after it lacks an earlier one. ` +
+    `${capital(vocabulary.answered(showed))} shows a write, but the later ${vocabulary.answered(lacked)} lacks an earlier write. ` +
     `${capital(before)}. A server that has the later write must have the earlier one.`;
   return told(explaining, text, [showed, lacked, later, earlier, because]);
 }

@@ -205,5 +205,5 @@ function numberOf<T>(numbers: Map<T, number>, name: T): number {
 /** Explains that a history cannot be judged because a session has overlapping operations. */
 export function overlapping({ operations }: SessionHistory, operation: number): string {
   const { process, start } = operations[operation]!;
-  return `process ${process} invokes another operation (event ${start}) before it was answered: it is no session`;
+  return `process ${process} invokes another operation (event ${start}) before the previous one completed, so it is not a sequential session`;
 }

@@ -34,11 +34,11 @@ export function explainStalest(
   if (first === undefined) return '';
   const worst = stale.reduce((a, b) => (b.time > a.time ? b : a), first);
   const { read } = worst;
-  const by = read.node === undefined ? '' : `, answered by ${read.node}`;
+  const by = read.node === undefined ? '' : `, served by ${read.node}`;
   const what = read.output === null ? 'nothing' : JSON.stringify(read.output);
   const fault = faultOn(read.node, faults, worst);
   if (isReported)
-    return `${fault && `The answer came from ${read.node ?? 'a node'}${fault}.`}${causesOf(worst)}`.trim();
+    return `${fault && `The response came from ${read.node ?? 'a node'}${fault}.`}${causesOf(worst)}`.trim();
   return (
     `The read of ${what.length > 40 ? `${what.slice(0, 39)}…` : what} at ${formatInstant(read.invokedAt)} was stale by ` +
     `${formatDuration(worst.time)} (${formatCount(worst.versions, 'version')})${by}${fault}.${causesOf(worst)}`
@@ -66,7 +66,7 @@ const WORDS: ReadonlyMap<string, string> = new Map([
   ['pause', 'paused'],
   ['crash', 'down'],
   ['slow', 'slowed down'],
-  ['delay', 'late with everything'],
+  ['delay', 'delayed'],
 ]);
 
 function befell({ kind, text, from, to }: FaultRecord, at: Instant): string {

@@ -37,7 +37,7 @@ export function explainSteps({ links }: FoundCycle, history: History): readonly 
 /** "T1 < T2, because …; T2 < T1, because …: each comes before the other". */
 export function explainCycle(cycle: FoundCycle, steps: readonly CycleStep[]): string {
   if (steps.length === 0) {
-    return `there is a cycle among ${cycle.componentSize} transactions; it was not looked for which`;
+    return `there is a cycle among ${cycle.componentSize} transactions; its exact path was not searched for`;
   }
   const sentences = steps.map(({ because }, at) => {
     const next = at + 1 === steps.length ? 1 : at + 2;

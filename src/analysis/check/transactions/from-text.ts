@@ -52,7 +52,7 @@ export function checkTransactionHistory(
     : evaluated;
   const first = isKnown
     ? []
-    : ['nobody knows what the store held at first: values that were never written may have been there'];
+    : ['the initial state of the store is unknown, so values that were never written may be initial values'];
   const refused = 'G1a' in result.counts ? [FAILED_BUT_SEEN] : [];
   return {
     kind: 'checked',
@@ -64,4 +64,4 @@ export function checkTransactionHistory(
 }
 
 const FAILED_BUT_SEEN =
-  'what a failed transaction wrote was read: where a client cannot know whether it happened, as after a timeout, the history must say info, not fail';
+  'a write of a failed transaction was read; if a client cannot know the outcome, as after a timeout, the history must record info, not fail';

@@ -26,7 +26,7 @@ export function findInside(
       const { step, expected } = internal;
       out.add('internal', () => ({
         ...{ transactions: [id], key: step[1], seen: step[2], expected },
-        explanation: `it read ${show(step[1])} as ${show(step[2])}, but by its own earlier steps it had to be ${show(expected)}`,
+        explanation: `it read ${show(step[1])} as ${show(step[2])}, but its own earlier steps imply ${show(expected)}`,
       }));
     }
     const future = futureRead(steps);
@@ -34,7 +34,7 @@ export function findInside(
     const { step, value } = future;
     out.add('future-read', () => ({
       ...{ transactions: [id], key: step[1], seen: step[2], expected: value },
-      explanation: `it read ${show(step[1])} as ${show(step[2])}, with ${show(value)}, which it wrote only afterwards`,
+      explanation: `it read ${show(step[1])} as ${show(step[2])}, including ${show(value)}, which it wrote only later`,
     }));
   }
 }

@@ -41,7 +41,7 @@ export function inspectReads(
     if (list.length === 0) continue;
     const last = written.writes.get(identityOf(list.at(-1)!));
     if (isCertain(last) && last.intermediate && last.transaction !== transaction) {
-      const why = `up to ${show(last.value)}, after which the transaction that appended it appended more`;
+      const why = `ending in ${show(last.value)}, which is not the last value that its writer appended`;
       readReporter(out, { transaction, key: written.key, seen: list })('G1b', why, last.transaction);
     }
     // Nearly every read is a prefix of the longest one, which is examined only once.
@@ -61,7 +61,7 @@ function inspectBeginnings(
     if (held.every((value, at) => at < list.length && identityOf(value) === identityOf(list[at]!))) continue;
     out.add('incompatible-order', () => ({
       ...{ transactions: [transaction], key, seen: list, expected: held },
-      explanation: `it read ${show(key)} as ${show(list)}, though it held ${show(held)} from the first`,
+      explanation: `it read ${show(key)} as ${show(list)}, although the list initially contained ${show(held)}`,
     }));
   }
 }
@@ -94,9 +94,9 @@ function inspectElements(
     const identity = identityOf(value);
     const write = writes.get(identity);
     if (isCertain(write) && write.outcome === 'fail')
-      report('G1a', `with ${show(value)}, whose transaction failed`, write.transaction);
+      report('G1a', `including ${show(value)}, whose transaction failed`, write.transaction);
     if (write === undefined && at >= since)
-      report('garbage-read', `with ${show(value)}, which nobody ever appended`);
+      report('garbage-read', `including ${show(value)}, which was never appended`);
     if (identity !== identityOf(longest.list[at]!)) incompatible = true;
     if (seen.has(identity) && write?.ambiguous !== true) repeated = value;
     seen.add(identity);
@@ -106,7 +106,7 @@ function inspectElements(
   if (!incompatible) return;
   out.add('incompatible-order', () => ({
     ...{ transactions: [transaction, longest.transaction], key, seen: list, expected: longest.list },
-    explanation: `${show(key)} was read as ${show(list)} and as ${show(longest.list)}: neither is the beginning of the other`,
+    explanation: `${show(key)} was read as ${show(list)} and as ${show(longest.list)}: neither is a prefix of the other`,
   }));
 }
 

@@ -47,7 +47,7 @@ export function findLostUpdates(
   const areLists = transactions.some(({ steps }) => steps.some(([f]) => f === 'append'));
   // For lists, both elements may be there.
   const wrote = (count: number) => {
-    if (!areLists) return 'then wrote it: whichever wrote later overwrote an update that it had not seen';
+    if (!areLists) return 'then wrote it, so the later write overwrote an update that it had not seen';
     return count === 2
       ? 'both appended to it, without having seen the other'
       : 'each appended to it, without having seen the others';

@@ -21,7 +21,7 @@ export interface Sent {
   readonly of: NonNullable<CheckedClients['transactions']>[string];
 }
 
-export const MALFORMED = 'a malformed answer';
+export const MALFORMED = 'a malformed response';
 
 type Steps = readonly (readonly [f: string, key: Json, value: Json])[];
 
@@ -58,7 +58,7 @@ export function evaluateSent(
 
 export function malformed(sent: Sent, expected: string): Evaluation {
   const { node, input, output } = sent.operation;
-  const reason = `${node} answered ${show(input)} with ${show(output)}; expected ${expected}`;
+  const reason = `${node} responded to ${show(input)} with ${show(output)}; expected ${expected}`;
   return evaluation('fail', MALFORMED, 1, { reason, window: [refOf(sent)] });
 }
 

@@ -88,12 +88,12 @@ function inspectReads(
     if (write === undefined && held !== undefined)
       report(
         'garbage-read',
-        `which nobody ever wrote${held === null ? '' : `; at first it held ${show(held)}`}`,
+        `which was never written${held === null ? '' : `; the initial value was ${show(held)}`}`,
       );
     if (!isCertain(write) || write.transaction === id) continue;
     if (write.outcome === 'fail') report('G1a', 'whose transaction failed', write.transaction);
     if (write.intermediate)
-      report('G1b', 'which the transaction that wrote it replaced itself', write.transaction);
+      report('G1b', 'an intermediate value that its writer later overwrote', write.transaction);
   }
 }
 

@@ -171,6 +171,6 @@ function cyclic(
     transactions: accesses.filter(touches).map(({ transaction }) => transaction),
     key: name,
     seen: values,
-    explanation: `the versions ${values.map(show).join(', ')} of ${show(name)} would each have to come before the others, by ${used.join(' and ')}`,
+    explanation: `the versions ${values.map(show).join(', ')} of ${show(name)} form a cycle in the version order implied by ${used.join(' and ')}`,
   };
 }

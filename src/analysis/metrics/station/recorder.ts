@@ -196,7 +196,9 @@ export class StationRecorder {
     recordValues(metrics.all.sojourn, sojourns, batched);
   }
 
-  /** A customer was not served, came in an earlier window, or came or left outside the measured time. */
+  /**
+   * Handles a customer who was not served, arrived in an earlier window, or arrived or left outside the measured time.
+   */
   private leftOtherwise(visit: Visit, why: string | undefined): void {
     if (!visit.counted && visit.arrivedAt >= this.until) return;
     const sojourn = this.clock.now - visit.arrivedAt;

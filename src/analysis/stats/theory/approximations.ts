@@ -31,7 +31,7 @@ export function kingman(queue: Omit<TwoMoments, 'servers'>): Steady {
   return twoMoments({ ...queue, servers: 1 }, wait, {
     name: 'GI/G/1 (Kingman)',
     source: 'Kingman, Math. Proc. Cambridge Phil. Soc. 57 (1961)',
-    assumes: 'independent times between arrivals and of service, one server, FIFO; close under heavy traffic',
+    assumes: 'independent times between arrivals and of service, one server, FIFO; accurate under heavy traffic',
   });
 }
 
@@ -48,7 +48,7 @@ export function allenCunneen(queue: TwoMoments): Steady {
     name: `GI/G/${servers} (Allen-Cunneen)`,
     source: 'Allen, Probability, Statistics, and Queueing Theory (2nd ed., 1990), §5.3',
     assumes:
-      'independent times between arrivals and of service, FIFO; exact for M/M/c, else within some 10 %',
+      'independent times between arrivals and of service, FIFO; exact for M/M/c, otherwise within about 10 %',
   });
 }
 
@@ -125,7 +125,7 @@ export function squareRootStaffing(of: {
   return {
     name: 'square-root staffing',
     exact: false,
-    source: 'Halfin & Whitt, Operations Research 29 (1981), prop. 1; Erlang C beside it',
+    source: 'Halfin & Whitt, Operations Research 29 (1981), prop. 1; Erlang C for comparison',
     assumes: 'Poisson arrivals, exponential service, one FIFO queue without a limit',
     predictions: [
       count('load', load),

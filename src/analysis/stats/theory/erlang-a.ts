@@ -28,7 +28,7 @@ export function erlangA(station: ErlangA, quantiles: readonly number[]): Steady 
   const { arrivals, service, servers, patience, capacity } = station;
   const waiting = Math.min((arrivals - servers / service) * patience, capacity);
   if (waiting > STATES_MAX / 4)
-    return { unstable: `some ${Math.round(waiting)} customers would wait, more than this is computed for` };
+    return { unstable: `about ${Math.round(waiting)} customers would wait, which is more than this calculation supports` };
   const states = birthDeath(
     () => arrivals,
     (n) => Math.min(n, servers) / service + Math.max(0, n - servers) / patience,

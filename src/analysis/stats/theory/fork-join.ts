@@ -77,7 +77,7 @@ export function tailAtScale(
     name: `slowest of ${leaves}`,
     exact: true,
     source: 'Dean & Barroso, Communications of the ACM 56 (2013); order statistics',
-    assumes: 'independent leaves, all asked at once; the answer waits for the last',
+    assumes: 'independent leaves, all called in parallel; the response waits for the slowest',
     predictions: [
       time('sojourn', mean(service), 'one leaf'),
       ...percentiles('sojourn', quantiles, leaf, 'one leaf'),

@@ -32,7 +32,7 @@ export function jackson(stations: readonly OpenStation[], routes: readonly Route
   const outside = stations.reduce((sum, { arrivals }) => sum + arrivals, 0);
   if (flows === undefined)
     return {
-      unstable: 'some customers can never leave: routes lead them round in a circle with probability 1',
+      unstable: 'some customers can never leave: the routes form a cycle with probability 1',
     };
   for (const [i, { name, service, servers }] of stations.entries()) {
     const load = flows[i]! * service;

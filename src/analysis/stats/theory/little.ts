@@ -17,7 +17,7 @@ export interface Little {
 export function little(known: Little): Theory {
   const { arrivals, inSystem, sojourn } = known;
   const given = [arrivals, inSystem, sojourn].filter((value) => value !== undefined);
-  invariant(given.length === 2, "Little's law takes two of its three figures");
+  invariant(given.length === 2, "Little's law takes two of its three quantities");
   const rate = arrivals ?? inSystem! / sojourn!;
   const number = inSystem ?? arrivals! * sojourn!;
   const stay = sojourn ?? inSystem! / arrivals!;
@@ -25,7 +25,7 @@ export function little(known: Little): Theory {
     name: 'Little’s law',
     exact: true,
     source: 'Little, Operations Research 9 (1961)',
-    assumes: 'a steady state in which all customers leave again',
+    assumes: 'a steady state in which all customers eventually leave',
     predictions: [perSecond('throughput', rate), count('in system', number), time('sojourn', stay)],
   };
 }

@@ -76,7 +76,7 @@ export interface Redundancy {
 
 /** E[T] = sum over i = d .. k of 1 / (mu k C(k-1, d-1) / C(i-1, d-1) - lambda). */
 export function redundancy({ arrivals, service, servers, copies }: Redundancy): Steady {
-  invariant(copies >= 1 && copies <= servers, 'every copy has a server of its own');
+  invariant(copies >= 1 && copies <= servers, 'every copy runs on a different server');
   const load = arrivals * service;
   if (load >= servers) return overload(load, servers);
   let sojourn = 0;

@@ -26,7 +26,7 @@ export function momentsOf(d: Distribution): {
 }
 
 const NO_VARIANCE =
-  'service times without a variance: waits have no mean, and averages of measured ones grow with the time measured';
+  'service times have infinite variance, so the mean wait is infinite and the measured average grows with the length of the run';
 
 export function mg1(station: Mg1, quantiles: readonly number[]): Steady {
   const { arrivals, service } = station;

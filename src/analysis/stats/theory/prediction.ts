@@ -114,6 +114,6 @@ export function overload(load: number, servers: number): Unstable {
       ? 'fully used, and the queue grows without bound'
       : 'not enough, and the queue grows without bound';
   return {
-    unstable: `arrivals times service time make a load of ${shown}, which needs more than ${shown} servers: ${had} would be ${grows}`,
+    unstable: `the offered load (arrival rate times service time) is ${shown}, which needs more than ${shown} servers: ${had} would be ${grows}`,
   };
 }

@@ -47,7 +47,7 @@ export function priorities({ classes, servers, preemptive }: PriorityQueue): Ste
     source: preemptive
       ? 'Kleinrock, Queueing Systems vol. 2 (1976), §3.5'
       : 'Cobham, Operations Research 2 (1954); Kleinrock, Queueing Systems vol. 2 (1976), eq. 3.31',
-    assumes: `Poisson arrivals by class, the least number first, FIFO within a class${preemptive ? '; wait is all time not in service' : ''}`,
+    assumes: `Poisson arrivals by class, the lowest priority number first, FIFO within a class${preemptive ? '; wait is all time not in service' : ''}`,
     predictions: [
       ...byName.flatMap(({ given, mean, wait }) =>
         ofStation({ arrivals: given.rate, service: mean, servers, wait }, undefined, given.name),

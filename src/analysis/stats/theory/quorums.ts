@@ -32,8 +32,8 @@ export function quorumDelays(
     name: `WARS, N ${replicas}, R ${r}, W ${w}`,
     exact: false,
     source: `${SOURCE}, §5.1 (WARS)`,
-    assumes: `independent delays, all ${replicas} replicas asked, no repair; ${result.trials.toLocaleString('en')} trials`,
-    ...(r + w > replicas && { warnings: ['R + W > N: every read meets a replica that has the write'] }),
+    assumes: `independent delays, all ${replicas} replicas contacted, no repair; ${result.trials.toLocaleString('en')} trials`,
+    ...(r + w > replicas && { warnings: ['R + W > N: every read reaches a replica that has the write'] }),
     predictions: [
       ...times('read latency', quantiles, result.readLatency),
       ...times('write latency', quantiles, result.writeLatency),
@@ -64,7 +64,7 @@ export function kStalenessTheory({
     exact: true,
     source: `${SOURCE}, §3.1 and §3.2`,
     assumes:
-      'quorums chosen at random, writes one after the other that spread no further; else reads are less stale',
+      'random quorums and sequential writes that do not propagate beyond their quorum; with propagation, reads are less stale',
     predictions: [
       share('read misses a write', missProbability(quorum)),
       ...versions.map((each) => share(withinName(each), kStaleness({ ...quorum, k: each }))),

@@ -208,7 +208,7 @@ export function usl(points: readonly Measurement[]): Theory {
     name: 'Universal Scalability Law',
     exact: false,
     source: 'Gunther, Guerrilla Capacity Planning (2007), ch. 4-5; least squares by Levenberg & Marquardt',
-    assumes: 'one workload, measured in a steady state; intervals hold where errors are small and alike',
+    assumes: 'one workload, measured in a steady state; the intervals assume small errors of similar size',
     warnings: warningsOf(points, coefficients, rSquared),
     predictions: [
       { ...perSecond('lambda', lambda), ...shown('lambda') },
@@ -234,13 +234,13 @@ function warningsOf(
   const warnings: string[] = [];
   if (rSquared < GOOD_FIT)
     warnings.push(
-      `the law explains ${Math.max(0, Math.round(rSquared * 100))} % of how throughput varies: these points do not follow it`,
+      `the law explains ${Math.max(0, Math.round(rSquared * 100))} % of the variance in throughput, so these points do not follow it`,
     );
   if (points.length < ENOUGH_POINTS)
-    warnings.push(`${points.length} points are few: measure at six concurrencies or more`);
+    warnings.push(`${points.length} points are too few: measure at six or more concurrency levels`);
   const peak = uslPeak(coefficients);
   const largest = points.reduce((most, { concurrency }) => Math.max(most, concurrency), 0);
   if (peak !== Infinity && peak > largest)
-    warnings.push(`the peak lies beyond the highest concurrency measured, ${largest}: it is a guess`);
+    warnings.push(`the peak lies beyond the highest concurrency measured, ${largest}, so it is an extrapolation`);
   return warnings;
 }

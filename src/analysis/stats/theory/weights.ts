@@ -24,7 +24,7 @@ export function birthDeath(
   let weight = 1;
   let greatest = 1;
   for (let n = 0; n < last; n++) {
-    invariant(n < STATES_MAX, 'a birth-death process has at most so many states');
+    invariant(n < STATES_MAX, 'a birth-death process stays within the maximum number of states');
     const ratio = birth(n) / death(n + 1);
     weight *= ratio;
     if (ratio < 1 && weight < NEGLIGIBLE * greatest) break;

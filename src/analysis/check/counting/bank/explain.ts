@@ -26,12 +26,12 @@ export function explainError(
   const half =
     first.type === 'wrong-total' ? halfSeen(op, totalOf(op) - expected.total, operations) : undefined;
   const why =
-    half === undefined ? '' : `, as if only one half of a transfer had been seen: ${transferText(half)}`;
+    half === undefined ? '' : `, as if it saw only one half of this transfer: ${transferText(half)}`;
   const others = errors.length - 1;
   const more =
     others === 0
       ? ''
-      : `. ${formatCount(others, 'more read')} ${others === 1 ? 'is' : 'are'} wrong in this way`;
+      : `. ${formatCount(others, 'more read')} ${others === 1 ? 'is' : 'are'} wrong in the same way`;
   return {
     explanation: `process ${op.process} read ${wrong(first, expected)} (event ${op.end})${why}${more}`,
     window: half === undefined ? [op] : [half, op].sort(byStart),
@@ -43,11 +43,11 @@ function wrong({ type, op, what }: BankError, { total }: Expected): string {
     case 'unexpected-key':
       return `accounts that do not exist: ${showList(isList(what.unexpected) ? what.unexpected : [])}`;
     case 'nil-balance':
-      return `no balance of ${Object.keys(what.nils ?? {}).join(', ')}`;
+      return `no balance for ${Object.keys(what.nils ?? {}).join(', ')}`;
     case 'wrong-total': {
       const sum = totalOf(op);
       const off = sum < total ? `${total - sum} too little` : `${sum - total} too much`;
-      return `a total of ${sum}, and all accounts together hold ${total}: ${off}`;
+      return `a total of ${sum} instead of ${total}, which is ${off}`;
     }
     case 'negative-value':
       return `balances below zero: ${showList(isList(what.negative) ? what.negative : [])}`;

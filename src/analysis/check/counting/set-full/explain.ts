@@ -7,8 +7,8 @@ import type { Duplicate, Element } from './elements.js';
 
 export function explainLost(element: Element): Explanation {
   const { value, lastWith, lastWithout } = element;
-  const seen = lastWith === undefined ? 'no read has it' : `was last seen by ${named(lastWith)}`;
-  const gone = `${named(lastWithout!)} began later and lacks it, as do all after it`;
+  const seen = lastWith === undefined ? 'no read contains it' : `it was last seen by ${named(lastWith)}`;
+  const gone = `${named(lastWithout!)} began later and lacks it, as do all later reads`;
   return {
     explanation: `${showJson(value)} is lost: ${knownBy(element)}, ${seen}, and ${gone}`,
     window: windowOf(element),
@@ -22,14 +22,14 @@ export function explainStale(element: Element): Explanation {
 }
 
 export const explainDuplicate = ({ value, count, read }: Duplicate): Explanation => ({
-  explanation: `${named(read)} has ${showJson(value)} ${count} times, and a set has it once`,
+  explanation: `${named(read)} contains ${showJson(value)} ${count} times, but a set cannot contain duplicates`,
   window: [read],
 });
 
 function knownBy({ known, add }: Element): string {
   return known === add
     ? `its add was acknowledged (process ${add.process}, event ${add.end})`
-    : `it was there for ${named(known!)}`;
+    : `it was seen by ${named(known!)}`;
 }
 
 const named = ({ process, end }: Operation): string => `the read of process ${process} (event ${end})`;

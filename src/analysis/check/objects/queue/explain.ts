@@ -32,7 +32,7 @@ export function explainViolation(
   }
   if (window.some(({ id }) => id === stuckAt.id)) return told;
   // The answer of the operation itself is not part of the reason.
-  const late = [' Until it answered, ', { nameOf: stuckAt }, ' might have taken it.'];
+  const late = [' Before it completed, ', { nameOf: stuckAt }, ' might have taken it.'];
   return { window: [...window, stuckAt], because: [...because, ...late] };
 }
 
@@ -66,12 +66,12 @@ export function explainTooOften(
   const [first] = takes;
   if (times === 0 || first === undefined) {
     const [late] = puts;
-    if (late === undefined) return { window, because: [`Nobody ever put ${value} in.`] };
+    if (late === undefined) return { window, because: [`${value} was never enqueued.`] };
     const only: Word[] = [{ nameOf: late }, ' was invoked only ', { invocationOf: late }, '.'];
-    return { window, because: [`Nobody had put ${value} in by then: `, ...only] };
+    return { window, because: [`${value} had not been enqueued by then: `, ...only] };
   }
   const because: Word[] = [
-    `${value} was put in ${times === 1 ? 'once' : `${times} times at most`}, and came out ${takes.length} times: first by `,
+    `${value} was enqueued ${times === 1 ? 'once' : `at most ${times} times`}, but dequeued ${takes.length} times: first by `,
     { nameOf: first },
     ' ',
     { completionOf: first },
@@ -91,8 +91,8 @@ function overtaken(
   history: readonly Operation[],
 ): Contradiction {
   const { dequeue } = second;
-  invariant(dequeue !== undefined, 'what overtakes must have been taken');
-  const gone: Word[] = [' It was still there when ', { nameOf: dequeue }, ' completed '];
+  invariant(dequeue !== undefined, 'a value that overtakes another was dequeued');
+  const gone: Word[] = [' The first value was still in the queue when ', { nameOf: dequeue }, ' completed '];
   const left = whyLeft(first, pairing, history);
   return {
     window: [...operationsOf(first), ...operationsOf(second), ...left.window],
@@ -100,7 +100,7 @@ function overtaken(
       ...inFront(first, second),
       ...gone,
       { completionOf: dequeue },
-      ', having taken the other: ',
+      ', having dequeued the second value: ',
       ...left.because,
     ],
   };
@@ -108,10 +108,10 @@ function overtaken(
 
 function inFront(first: Item, second: Item): Word[] {
   const both = `${showJson(first.value)} was in front of ${showJson(second.value)}`;
-  if (first.enqueue === undefined) return [`${both}, being there from the start.`];
-  invariant(second.enqueue !== undefined, 'what was there from the start is behind nothing that came later');
+  if (first.enqueue === undefined) return [`${both}, because it was in the queue from the start.`];
+  invariant(second.enqueue !== undefined, 'an initial value is never behind a value that was enqueued later');
   return [
-    `${both}, for `,
+    `${both}, because `,
     { nameOf: first.enqueue },
     ' completed ',
     { completionOf: first.enqueue },
@@ -128,34 +128,34 @@ function whyLeft(item: Item, pairing: Pairing, history: readonly Operation[]): C
   const { rank, rivals, takers } = rivalsOf(item, pairing);
   if (rank > 0) return { window: [...rivals.flatMap(operationsOf), ...takers], because: [crowd(rank), '.'] };
   if (rank === -1 && item.dequeue !== undefined) {
-    const asked: Word[] = [' took it, and was invoked only ', { invocationOf: item.dequeue }, '.'];
-    return { window: [], because: [{ nameOf: item.dequeue }, ...asked] };
+    const invoked: Word[] = [' dequeued it, but was invoked only ', { invocationOf: item.dequeue }, '.'];
+    return { window: [], because: [{ nameOf: item.dequeue }, ...invoked] };
   }
   const later = history.find((one) => isDequeueOf(one, item.value));
-  const none = 'no unfinished dequeue can have taken it by then';
+  const none = 'no unfinished dequeue can have removed it by then';
   if (later === undefined)
-    return { window: [], because: [`${none}, and none is known to have taken it later.`] };
-  const asked: Word[] = [' was invoked only ', { invocationOf: later }, '.'];
-  return { window: [later], because: [`${none}, and `, { nameOf: later }, ', which took it,', ...asked] };
+    return { window: [], because: [`${none}, and none is known to have removed it later.`] };
+  const invoked: Word[] = [' was invoked only ', { invocationOf: later }, '.'];
+  return { window: [later], because: [`${none}, and `, { nameOf: later }, ', which dequeued it,', ...invoked] };
 }
 
 function neverEmpty(dequeue: Operation, held: readonly Item[], pairing: Pairing): Contradiction {
   const window = [dequeue, ...held.flatMap(operationsOf)];
-  const because: Word[] = ['The queue was not empty at any moment of it: '];
+  const because: Word[] = ['The queue was never empty during this dequeue: '];
   for (const [index, item] of held.slice(0, HELD_SHOWN).entries()) {
     const { rank, rivals, takers } = rivalsOf(item, pairing);
     window.push(...rivals.flatMap(operationsOf), ...takers);
     if (index > 0) because.push('; ');
-    because.push(`${showJson(item.value)} was in it`);
+    because.push(`${showJson(item.value)} was in the queue`);
     if (item.enqueue === undefined) because.push(' from the start');
     else because.push(' since ', { nameOf: item.enqueue }, ' completed ', { completionOf: item.enqueue });
     if (item.dequeue === undefined)
-      because.push(rank === 0 ? ', and no unfinished dequeue can have taken it by then' : '');
+      because.push(rank === 0 ? ', and no unfinished dequeue can have removed it by then' : '');
     else because.push(' until ', { nameOf: item.dequeue }, ' was invoked ', { invocationOf: item.dequeue });
-    if (rank > 0) because.push(`, or another in its place, for ${crowd(rank)}`);
+    if (rank > 0) because.push(`, or another value was, because ${crowd(rank)}`);
   }
   const more = held.length - HELD_SHOWN;
-  because.push(more > 0 ? `; and ${more} more values, each taking over from the one before.` : '.');
+  because.push(more > 0 ? `; and ${more} more values, each enqueued before the previous one left.` : '.');
   return { window, because };
 }
 
@@ -170,7 +170,7 @@ function rivalsOf(item: Item, { untold, unfinished }: Pairing) {
 }
 
 const crowd = (rank: number) =>
-  `of it and ${rank === 1 ? 'one value' : `${rank} values`} that went in no later, the ${rank === 1 ? 'only dequeue that was' : `${rank} dequeues that were`} unfinished then can have taken only ${rank}`;
+  `the ${rank === 1 ? 'only unfinished dequeue' : `${rank} unfinished dequeues`} cannot have removed both it and the ${rank === 1 ? 'value' : `${rank} values`} enqueued no later`;
 
 function operationsOf({ enqueue, dequeue }: Item): Operation[] {
   return [enqueue, dequeue].filter((operation) => operation !== undefined);

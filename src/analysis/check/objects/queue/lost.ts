@@ -29,14 +29,14 @@ export function explainLost(history: readonly Operation[], stuckAt: Operation): 
   const many = lost.length > 1;
   const count = many ? `${lost.length} values were` : `${showJson(first.input)} was`;
   const maybe =
-    unanswered === 0 ? '' : ` (dequeues that were never answered can have taken ${unanswered} of them)`;
+    unanswered === 0 ? '' : ` (dequeues with an unknown outcome may have removed ${unanswered} of them)`;
   return {
     window: [first, behind, by].sort(byStart),
     because: [
       `${count} confirmed and never seen again${maybe}, ${whatTheyShare(lost, [])}. `,
-      many ? 'The first is of ' : 'It is of ',
+      many ? 'The first comes from ' : 'It comes from ',
       { nameOf: first },
-      `; ${showJson(behind.input)}, which was enqueued after it, came out by `,
+      `; ${showJson(behind.input)}, which was enqueued after it, was dequeued by `,
       { nameOf: by },
       ' ',
       { completionOf: by },

@@ -43,7 +43,7 @@ export function orderValues({ items, empties }: Pairing, isFifo: boolean): reado
     dequeued = Math.max(dequeued, enqueued, item.dequeueStart);
     // The value is unknown; taking it as late as possible keeps the number of possibilities small.
     if (!isFifo && item.dequeue?.outcome === 'info') dequeued = moments[section] ?? Infinity;
-    invariant(enqueued <= item.enqueueEnd && dequeued <= item.dequeueEnd, 'each must happen in its span');
+    invariant(enqueued <= item.enqueueEnd && dequeued <= item.dequeueEnd, 'each operation takes effect between its invocation and its completion');
     placed.push({ at: enqueued, kind: 'enqueue', section, item, operation: item.enqueue });
     if (dequeued === Infinity) continue;
     placed.push({ at: dequeued, kind: 'dequeue', section, item, operation: item.dequeue });
@@ -60,7 +60,7 @@ function placeEmpties(items: readonly Item[], empties: readonly Operation[]): Pl
     while (next < spans.length && spans[next]!.to <= operation.start) next++;
     const span = spans[next];
     const at = span === undefined || span.from >= operation.start ? operation.start : span.to;
-    invariant(at <= operation.end, 'an empty queue must have had a moment to be empty');
+    invariant(at <= operation.end, 'the queue is empty at some moment of a dequeue that returns nothing');
     return { at, operation };
   });
   moments.sort((a, b) => a.at - b.at);

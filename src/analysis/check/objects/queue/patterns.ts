@@ -43,7 +43,7 @@ export function overtaken({ items }: Pairing): Violation | undefined {
     }
     if (second.dequeueEnd >= latest) continue;
     const first = items.find((item) => second.dequeueEnd < item.dequeueStart);
-    invariant(first !== undefined && isBefore(first, second), 'the first one left behind must be in front');
+    invariant(first !== undefined && isBefore(first, second), 'the overtaken value was enqueued first');
     return { kind: 'overtaken', first, second };
   }
   return undefined;
@@ -88,7 +88,7 @@ function coverOf({ start, end }: Operation, items: readonly Item[]): readonly It
       // Beyond the end of the `dequeue`, longer is not better, so the first one is taken.
       if (item.dequeueStart > reached && (best === undefined || reached <= end)) best = item;
     }
-    invariant(best !== undefined, 'spans that overlap must lead on');
+    invariant(best !== undefined, 'overlapping spans cover the whole dequeue');
     held.push(best);
     until = best.dequeueStart;
   }
