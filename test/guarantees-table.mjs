@@ -1,5 +1,5 @@
 /**
- * Prints the table of scenarios/replication/README.md, from the built package:
+ * Prints the table of docs/how-to/choose-replication.md, from the built package:
  *
  *     node test/guarantees-table.mjs                                   all of it
  *     node test/guarantees-table.mjs 'leader async' 'R+W>N LWW'        the lines of those modes
@@ -16,7 +16,7 @@ const CONDITIONS = 'condition=healthy,partition,crash,skew';
 
 function cellOf(expectation, points, conditions) {
   const found = points.map(({ checked: evaluated }) => evaluated.find(({ text }) => text === expectation));
-  if (found.every(({ finding }) => finding === 'not asked')) return '–';
+  if (found.every(({ finding }) => finding === 'not checked')) return '–';
   const broken = found.flatMap(({ finding, seeds }, i) =>
     finding === 'holds'
       ? []

@@ -105,8 +105,8 @@ export const evaluated = record(
   {
     text: text('The condition as written in the scenario.'),
     finding: oneOf(
-      'The result of the check. not asked: no run had anything to check, which is not evidence that the condition is met.',
-      ['holds', 'violated', 'unknown', 'not asked'],
+      'The result of the check. not checked: no run had anything to check, which is not evidence that the condition is met.',
+      ['holds', 'violated', 'unknown', 'not checked'],
     ),
     observed: text('What was observed, or why the check is inconclusive.'),
     checked: count(
