@@ -2,8 +2,8 @@
  * Convergence: within a time after the last write and the last fault, all replicas are equal and stay equal.
  *
  * Ignores members that are down, paused, partitioned or affected by a fault until the end of the run, and those without
- * a copy. A late request can take effect long after its client gave up, so the time counts both from the client's
- * answer or timeout and from the arrival of the last write.
+ * a replica. A late request can take effect long after its client gave up, so the time limit starts at whichever is
+ * later: the client's response or timeout, or the arrival of the last write.
  */
 
 import { firstFew } from '../../kernel/text.js';
@@ -62,7 +62,7 @@ function counts(member: Member, { faults, endedAt }: ConvergenceEvidence['record
   return member.out === undefined && !hit && holds(member);
 }
 
-/** Faults of links instead of nodes. */
+/** Faults that affect links rather than nodes. */
 const BETWEEN: readonly string[] = ['partition', 'hold'];
 
 const holds = ({ last, out }: Member): boolean =>
@@ -113,7 +113,7 @@ function differing(members: readonly Member[], at: Instant): readonly Member[] {
 
 const countOf = <T>(items: readonly T[], item: T): number => items.filter((each) => each === item).length;
 
-/** When the contents became equal for good, as far as the samples show. */
+/** The time from which the contents stayed equal, as far as the samples show. */
 const equalSince = (members: readonly Member[]): Instant =>
   Math.max(...members.map(({ series }) => series.at(-1)?.at ?? 0));
 
@@ -154,7 +154,7 @@ function firstDifference(a: Value, b: Value, path: string): readonly [path: stri
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null || isList(a) !== isList(b))
     return [path, a, b];
   const [left, right] = [a, b] as readonly { readonly [name: string]: Json }[];
-  // Shows pairs of key and value completely.
+  // A key-value pair is shown as a whole.
   const pair = isList(a) && a.length === 2 && typeof a[0] !== 'object';
   const name = Object.keys({ ...left, ...right }).find((key) => !same(left![key], right![key]));
   if (name === undefined || pair) return [path, a, b];

@@ -1,5 +1,5 @@
 /**
- * Checkers that count operations and answers, for queues, sets, counters and ids, and for two anomalies of reads over
+ * Checkers that count operations and results, for queues, sets, counters and ids, and for two anomalies of reads over
  * several keys. Defined like the checkers of Jepsen and Maelstrom with the same names, so that they give the same
  * results.
  *
@@ -49,7 +49,7 @@ const CHECKERS: { readonly [name in CountingCheckerName]: CountingChecker } = {
 
 export const countingCheckerOf = (name: CountingCheckerName): CountingChecker => CHECKERS[name];
 
-/** Judges each key separately. Operations must be sorted by invocation, and include failed ones. */
+/** Checks each key separately. Operations must be sorted by invocation, and include failed ones. */
 export function checkCounting(
   operations: readonly Operation[],
   name: CountingCheckerName,

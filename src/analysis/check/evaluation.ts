@@ -1,8 +1,8 @@
 /**
- * Judgements: the result of checking an expectation, in one run or over many.
+ * Evaluations: the result of checking an expectation, in one run or over many.
  *
- * Plain data that can be sent between threads. An expectation without anything to judge is `invalid`, because a test
- * that checks nothing must not pass.
+ * Plain data that can be sent between threads. An expectation with nothing to check fails, because a test that checks
+ * nothing must not pass.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Operation } from '../history/history.js';
@@ -12,22 +12,22 @@ export interface Evaluation {
   readonly verdict: Verdict;
   /** The observed result: `31.2 ms`, `97.3 % (4,820 of 4,954)`. */
   readonly observed: string;
-  /** Number of operations or checks that were judged. */
+  /** Number of operations or checks that were checked. */
   readonly checked: number;
-  /** The figure in its own unit (ns, ratio, per second), if there is one. */
+  /** The statistic in its own unit (ns, ratio, per second), if there is one. */
   readonly value: number | undefined;
-  /** Why it is not `valid`. */
+  /** Why the verdict is not `pass`. */
   readonly reason: string | undefined;
   /** Time of the violation, if it is a single instant. */
   readonly at: Instant | undefined;
   /** The smallest set of operations that shows the violation. */
   readonly window: readonly OperationRef[];
-  /** What happened to the messages that show the violation, in order of time. */
+  /** The events of the messages involved in the violation, in time order. */
   readonly steps?: readonly { readonly at: Instant; readonly text: string }[];
   /** Rules that were never tested. */
   readonly untested: readonly string[];
   /**
-   * Set if it is unknown only because the run offered nothing to judge, or was too short for it; both are acceptable
+   * Set if the verdict is inconclusive only because the run had nothing to check or was too short. Both are acceptable
    * with random faults.
    */
   readonly idle?: 'nothing to judge' | 'too short';
@@ -67,7 +67,7 @@ export type LinearizabilityCheck = (
   object: string,
 ) => LinearizabilityOutcome;
 
-/** Explains why a history violates a claim. */
+/** Explains why a history violates an expectation. */
 export interface Explanation {
   /** One paragraph. */
   readonly explanation: string;
@@ -75,7 +75,7 @@ export interface Explanation {
   readonly window: readonly Operation[];
 }
 
-/** Creates a judgement with defaults for the optional parts. */
+/** Creates a evaluation with defaults for the optional parts. */
 export function evaluation(
   verdict: Verdict,
   observed: string,
@@ -86,7 +86,7 @@ export function evaluation(
   return { verdict, observed, checked, ...none, ...parts };
 }
 
-/** The judgement of an expectation without anything to judge. */
+/** The evaluation of an expectation that had nothing to check. */
 export function nothingChecked(why: string): Evaluation {
   const reason = `nothing was checked: ${why}`;
   return evaluation('fail', reason, 0, { reason });

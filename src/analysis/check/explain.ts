@@ -19,7 +19,7 @@ export type LegalPrefix = NonNullable<NonNullable<ModelResponse['failure']>['lon
 
 export interface LinearizabilityFailure {
   readonly key: Json | undefined;
-  /** The operation with the earliest completion that has no explanation. */
+  /** The first operation, in completion order, that cannot be linearized. */
   readonly stuckAt: Operation;
   /** The operations that show the contradiction, sorted by invocation. */
   readonly window: readonly Operation[];
@@ -45,7 +45,7 @@ export function explainStuck(
   const best = stuck.prefixes[0];
   const answer = stuck.operation;
   const missed = best === undefined ? undefined : lastChance(spec, best, answer);
-  // If the answer was legal in an earlier state, failed operations are not needed to explain it.
+  // If the result was legal in an earlier state, failed operations are not needed to explain it.
   const isKnown = spec.needs !== undefined || stuck.since <= (operations[0]?.start ?? 0);
   const states = isKnown ? stuck.prefixes.map(({ state }) => state) : [];
   const own =
@@ -62,7 +62,7 @@ export function explainStuck(
   }
   if (missed?.ended !== undefined) shown.add(missed.ended);
   if (missed?.made !== undefined) shown.add(missed.made);
-  // Orders may contain operations in the state known at that time; shows the final ones.
+  // An order may contain an earlier, incomplete version of an operation; show the final version.
   const ids = new Set([...shown].map(({ id }) => id));
   const window = operations.filter(({ id }) => ids.has(id));
   const sentences = [
@@ -174,7 +174,7 @@ function chanceSentence(
   return `In the longest valid order, the operation was last possible${after}, until ${nameOf(spec, ended)}${over}.`;
 }
 
-/** Whether it is a read without an answer, which needs no explanation. */
+/** Whether the operation is an incomplete read, which needs no explanation. */
 const isIdle = (spec: Specification, operation: Operation): boolean =>
   operation.outcome === 'info' && spec.isRead?.(operation) === true;
 

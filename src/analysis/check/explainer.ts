@@ -1,4 +1,4 @@
-/** Knowledge of a family that the checkers and the timeline of a run use. */
+/** Hooks through which a family adds its own details to checkers' explanations and to the timeline of a run. */
 import type { Observed, Recording } from '../observed.js';
 import type { RunDetail } from '../results/result.js';
 import type { RunRecord } from '../run-record.js';
@@ -7,9 +7,9 @@ import type { StaleRead } from './staleness.js';
 type Record = Observed & Pick<RunRecord, 'orders'>;
 
 export interface Explainer {
-  /** What `staleRead` and `versionSource` read. It is recorded whenever the order of versions is. */
+  /** The recordings that `staleRead` and `versionSource` read. They are recorded whenever the order of versions is. */
   readonly needs?: readonly Recording[];
-  /** Sentences that say why the read was stale, each after a space; empty if the family had no part in it. */
+  /** Sentences that explain why the read was stale, each preceded by a space. Empty if the family was not involved. */
   staleRead?(stale: StaleRead, record: Record): string;
   /** The node group whose order of versions also applies to the groups in front of it, if there is one. */
   versionSource?(record: Record): string | undefined;

@@ -1,5 +1,5 @@
 /**
- * Explains answers that are possible only if an operation that was reported as failed took effect: either its effect
+ * Explains results that are possible only if an operation that was reported as failed took effect: either its effect
  * was seen and then undone (a dirty read), or it should have been recorded as `info`.
  */
 import { byStart } from '../../kernel/collect.js';
@@ -19,7 +19,7 @@ interface Unexplained {
   readonly failed: readonly Operation[];
 }
 
-/** `undefined` if no single failed operation explains the answer, or another explanation is possible. */
+/** `undefined` if no single failed operation explains the result, or another explanation is possible. */
 export function explainFailedEffect(spec: Specification, all: Unexplained): Contradiction | undefined {
   const { answer, operations } = all;
   const needed = spec.needs?.(answer);

@@ -5,7 +5,7 @@ import type { LinearizabilityCheck, LinearizabilityOutcome } from './evaluation.
 import { checkLinearizable } from './linearizability.js';
 import { specificationOf } from './objects/index.js';
 
-/** Judges operations by key, sorted by invocation, for the object type with that name. */
+/** Checks operations by key, sorted by invocation, for the object type with that name. */
 export const linearizableObject: LinearizabilityCheck = (operations, object) => {
   if (!isObjectName(object)) return unknown(`there is no object "${object}"`);
   const spec = specificationOf(object);

@@ -1,8 +1,8 @@
 /**
- * Progress: after the last fault, an answer arrives at least once per interval while clients are active.
+ * Progress: after the last fault, an operation succeeds at least once per interval while clients are active.
  *
  * This is the liveness that a majority without faults must provide. `metrics/outages.ts` defines outages; here, the
- * wait for the first answer counts too. Operations that were invoked during faults are ignored, because their requests
+ * wait for the first success counts too. Operations that were invoked during faults are ignored, because their requests
  * may have been lost, unless the client retries.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -60,7 +60,8 @@ export function evaluateProgress(
 }
 
 /**
- * The operation as if it had been invoked after the faults; without any waiting time if it was not in progress then.
+ * Treats the operation as if it had been invoked when the faults ended. Its wait is zero if it was not in progress
+ * then.
  */
 function askedAfter(operation: Operation, healed: Instant, group: CheckedClients, told: Instant): Operation {
   const { intendedAt = operation.invokedAt } = operation;

@@ -27,9 +27,8 @@ export const faultsBefore = (faults: readonly RecordedFault[], position: number)
   countHolding(faults.length, (i) => faults[i]!.position < position);
 
 /**
- * A name for the server whose state an answer shows, which changes at each recorded fault, because the server may have
- * lost something. A node that is named in the invocation is the one that the client is connected to, and need not be
- * the one that answers.
+ * Names the server whose state a response shows. The name changes at each recorded fault, because the server may have
+ * lost data. A node named in the invocation is the client's connection point, which need not be the node that responds.
  */
 export function serversIn(events: readonly HistoryEvent[]): (operation: Operation) => string | undefined {
   if (events.some(({ type, extra }) => type === 'invoke' && extra?.node !== undefined))

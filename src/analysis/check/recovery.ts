@@ -1,11 +1,11 @@
 /**
  * Recovery: after its last fault or load peak, a run performs as well as the same run without any.
  *
- * Compares the operations that should have started some time after it, until the end of the run. The run has recovered
- * if the share of answered operations is as large, and the share that exceeds 1.5 times the other run's p99 is not
- * larger (unanswered ones exceed everything); both except for differences that chance explains, see `stats/shares.ts`.
+ * Compares the operations of both runs from a given time after the disturbance until the end. The run has recovered if
+ * its success rate is not lower, and if no larger share of its operations exceeds 1.5 times the undisturbed p99 (failed
+ * operations always exceed it). Both comparisons allow for random variation; see `stats/shares.ts`.
  *
- * With fewer than 500 operations on either side there is no p99, so that a run can only be found to be worse.
+ * With fewer than 500 operations in either run there is no p99, so the check can fail but cannot pass.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 import { formatCount, formatDuration, formatRatio } from '../format.js';
@@ -20,7 +20,7 @@ export interface Disturbance {
   readonly what: string;
   /** When the last change ended. */
   readonly over: Instant;
-  /** Simulates the run without them, when first called. */
+  /** Simulates the run without faults and load peaks. The simulation runs on the first call. */
   without(): Pick<RunRecord, 'clients' | 'stopped'>;
 }
 
@@ -31,7 +31,7 @@ export interface RecoveryEvidence {
   readonly disturbance?: Disturbance | undefined;
 }
 
-/** The minimum for a p99. */
+/** The minimum number of operations for a p99. */
 const OPERATIONS_MIN = 500;
 const SLOWER = 1.5;
 
@@ -64,11 +64,11 @@ export function evaluateRecovery(
   return inconclusiveBecause('too short', `only ${formatCount(count, 'operation')} ran from ${later} onwards${longer}`);
 }
 
-/** The judgement if there is no evidence in either direction. */
+/** The evaluation if there is no evidence in either direction. */
 const inconclusiveBecause = (idle: Evaluation['idle'] & string, reason: string): Evaluation =>
   evaluation('inconclusive', reason, 0, { reason, idle });
 
-/** Latencies of the operations that should have started in that time, in order; `Infinity` without an answer. */
+/** Sorted latencies of the operations intended to start in this period; `Infinity` for failed operations. */
 function latenciesOf(
   { clients }: Pick<RunRecord, 'clients'>,
   client: string,

@@ -18,7 +18,7 @@ export interface HistoryText {
   readonly problems: readonly HistoryProblem[];
   /** Number of events with a value such as Jepsen's `#jepsen.independent/tuple [key value]`. */
   readonly tuples: number;
-  /** Notes on doubtful events and how they were interpreted. */
+  /** Notes on ambiguous events and how they were interpreted. */
   readonly notes: readonly string[];
   /** Why durations in this history may be wrong. */
   readonly timesWarning?: string;

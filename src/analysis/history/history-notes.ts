@@ -1,4 +1,4 @@
-/** Notes on doubtful events in a history and how they were interpreted: one sentence per kind. */
+/** Notes on ambiguous events in a history and how they were interpreted: one sentence per kind. */
 import { formatCount } from '../format.js';
 import type { HistoryEvent } from './history.js';
 

@@ -1,11 +1,11 @@
 /**
- * Pairs invocations with completions in recorded histories, where answers may be late, duplicated or without an
+ * Pairs invocations with completions in recorded histories, where completions may be late, duplicated or lack an
  * invocation.
  *
- * A completion belongs to the open invocation of its process with the same operation. Otherwise it is the late answer
- * to an `info` operation, a duplicate answer, or its invocation is missing. In the last case the operation may have
- * begun at any time since the process's previous completion, so that a missing line never leads to a false violation.
- * In a history of completions only, each event is both.
+ * A completion belongs to the open invocation of its process with the same operation. Otherwise it is a late completion
+ * of an `info` operation, a duplicate, or its invocation is missing. In the last case the operation may have begun at
+ * any time since the process's previous completion, so a missing line never causes a false violation. In a history with
+ * only completions, each event is both invocation and completion.
  */
 import { byStart } from '../../kernel/collect.js';
 import type { HistoryEvent, Json } from './history.js';
@@ -26,7 +26,7 @@ export interface PairedEvents {
   /** Sorted by start. */
   readonly pairs: readonly Pair[];
   readonly problems: readonly HistoryProblem[];
-  /** Notes on doubtful events. */
+  /** Notes on ambiguous events. */
   readonly notes: readonly string[];
   /** Number of events of processes that are not clients. */
   readonly skippedEvents: number;
@@ -101,7 +101,7 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
       pair.completion = event;
       pair.end = endOf(event);
       if (event.type === 'info') session.unknown.push(pair);
-      // A duplicate answer has the same value, or belongs to the same request.
+      // A duplicate completion has the same value, or belongs to the same request.
       if (pair.invocation !== undefined) answered.push(pair.invocation);
       if (invoked !== undefined) answered.push(event);
     } else if (session.open.length > 0) {
@@ -159,7 +159,7 @@ function takeAsked(
   const at = open.findIndex(invoked);
   if (at !== -1) {
     const [pair] = open.splice(at, 1) as [Draft];
-    // If several equal invocations are open, the answer may belong to any, so the earliest start is used.
+    // If several equal invocations are open, the completion may belong to any, so the earliest start is used.
     for (const other of open) if (invoked(other)) other.start = pair.start;
     return pair;
   }
@@ -199,8 +199,8 @@ const isSame = (a: Json, b: Json): boolean =>
   a === b || (typeof a === 'object' && typeof b === 'object' && JSON.stringify(a) === JSON.stringify(b));
 
 /**
- * Whether a process has already given the same answer. Without a value, only its last answer counts, because it may
- * have done the same operation several times.
+ * Detects whether a process has already recorded the same completion. For events without a value, only the last
+ * completion is compared, because a process may repeat the same operation.
  */
 function createRepeated(
   answered: readonly HistoryEvent[],

@@ -130,7 +130,7 @@ function split({ value, digits }: RawTime, unit: TimeUnit): { seconds: number; n
 /** Minimum latency over a network, in ns. */
 const QUICKEST = 2000;
 
-/** Doubts that whole numbers are nanoseconds if half of all operations would be faster than any network. */
+/** Warns that integer times may not be nanoseconds if half of all operations would then be faster than any network. */
 export function warnOfNanoseconds(events: readonly HistoryEvent[]): Pick<Times, 'notes' | 'warning'> {
   const invoked = new Map<number | string, number>();
   const took: number[] = [];

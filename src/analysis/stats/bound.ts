@@ -1,10 +1,10 @@
 /**
- * Decides whether runs show that a figure meets its bound, violates it, or neither.
+ * Decides whether runs show that a statistic meets its bound, violates it, or neither.
  *
  * One-sided, because only one side of a bound matters.
  *
  * Source: Law, Simulation Modeling and Analysis, 5th ed., §4.5, with one-sided limits, and corrected for skewness as
- * in `skewness.ts`; for figures estimated from all runs together see `sectionedInterval`.
+ * in `skewness.ts`; for statistics estimated from all runs together see `sectionedInterval`.
  */
 import { invariant } from '../../kernel/invariant.js';
 import { pow } from '../../kernel/math.js';
@@ -16,25 +16,25 @@ export type Comparison = '<' | '<=' | '>' | '>=';
 
 export interface Bound {
   readonly comparison: Comparison;
-  /** The limit, in the unit of the figure. */
+  /** The limit, in the unit of the statistic. */
   readonly limit: number;
 }
 
 export interface BoundVerdict {
   readonly verdict: 'pass' | 'fail' | 'inconclusive';
   /**
-   * The confidence that the runs give to their current result: meeting the bound if `favours` says so, else violating
-   * it. 0.5 to 1; for n identical runs 1 - 2^-n. The result is decided when this reaches the requested confidence.
-   * `undefined` with fewer than two runs.
+   * The confidence in the current result, which is that the bound is met or violated according to `favours`. It ranges
+   * from 0.5 to 1, and is 1 - 2^-n for n identical runs. The result is decided when this reaches the requested
+   * confidence. `undefined` with fewer than two runs.
    */
   readonly confidenceReached: number | undefined;
   readonly favours: 'pass' | 'fail';
-  /** Lower and upper confidence limit of the figure, each at the requested confidence. */
+  /** Lower and upper confidence limit of the statistic, each at the requested confidence. */
   readonly limits: Interval | undefined;
 }
 
 /**
- * Judges a bound by each run's own figure and, if given, by the figure of all runs together.
+ * Checks a bound by each run's own statistic and, if given, by the statistic of all runs together.
  *
  * For quantiles, use an equivalent bound on a share, such as "less than 1 % takes longer than 200ms" for p99 < 200ms:
  * values come in bursts, and the runs' own p99 differ too little (see `pooled-quantile.ts`).
@@ -50,8 +50,8 @@ export function boundVerdict(
   if (n < 2) return { verdict: 'inconclusive', confidenceReached: undefined, favours, limits: undefined };
   const deviations = values.map((value) => value - estimate);
   const error = Math.sqrt(deviations.reduce((sum, x) => sum + x * x, 0) / (n - 1) / n);
-  // For identical runs, t would be certain at once. The sign test is not: by chance they fall on one side in 1 of 2^n
-  // cases.
+  // For identical runs, the t-test would give full confidence. The sign test is used instead: all n runs fall on one
+  // side by chance with probability 2^-n.
   const confidenceReached =
     error === 0 ? 1 - pow(0.5, n) : confidenceOfSide((estimate - limit) / error, deviations);
   return {

@@ -32,7 +32,7 @@ export interface PairedComparison {
 
 export interface PairedOptions {
   readonly confidence?: number;
-  /** Figures of both variants over all their runs (such as merged quantiles), instead of the means of the runs. */
+  /** Statistics of both variants over all their runs (such as merged quantiles), instead of the means of the runs. */
   readonly pooled?: { readonly base: number; readonly other: number };
 }
 
@@ -64,8 +64,8 @@ export function pairedComparison(
 }
 
 /**
- * The ratios r for which a paired t-test would not reject "other = r base", less 1: exact for normal pairs, and at
- * r = 1 the very test of the difference. Source: Fieller, J. Roy. Statist. Soc. B 16 (1954).
+ * The interval of r - 1 over the ratios r for which a paired t-test does not reject "other = r * base". It is exact for
+ * normal pairs, and at r = 1 it equals the test of the difference. Source: Fieller, J. Roy. Statist. Soc. B 16 (1954).
  */
 function relativeDifference(
   base: readonly number[],
@@ -81,7 +81,7 @@ function relativeDifference(
   if (from <= 0 || square <= 0) return undefined;
   const linear = from * to - share * comoment(base, other, from, to);
   const constant = to * to - share * comoment(other, other, to, to);
-  // Rounding may take it below 0 where the ratio of all pairs is the same.
+  // Rounding can make the discriminant negative if all pairs have the same ratio.
   const root = Math.sqrt(Math.max(0, linear * linear - square * constant));
   return {
     difference: to / from - 1,

@@ -51,7 +51,7 @@ export const delivery = (name: DeliveryName | 'lag'): CountingChecker => ({
     );
     if (name === 'at-least-once' && open.length > 0)
       return unknown(
-        `${formatCount(open.length, 'message')} never left the queue, but may still be in it: end the history with a successful drain, or use --checker total-queue if the queue was empty`,
+        `${formatCount(open.length, 'message')} never left the queue, but may still be in it: end the history with a successful drain, or use --expect total-queue if the queue was empty`,
       );
     return checked === 0 ? unknown(checker.nothing) : { verdict: 'pass', checked, map, failures: [] };
   },
@@ -118,7 +118,7 @@ function emptiedAt(operations: readonly Operation[]): number {
 const flagOf = (operation: Operation, { fieldOf }: CountingOptions) =>
   fieldOf?.(operation, 'redelivered') ?? fieldOf?.(operation, 'redelivered?');
 
-/** A `dequeue` with this field lasts from the delivery to the consumer's answer. */
+/** A `dequeue` with this field lasts from the delivery to the consumer's acknowledgement. */
 const ackOf = (operation: Operation, { fieldOf }: CountingOptions) => fieldOf?.(operation, 'acknowledged');
 
 function transferOf(operation: Operation, options: CountingOptions): Transfer {
@@ -157,7 +157,7 @@ function settingOf(operations: readonly Operation[], options: CountingOptions): 
   return {
     when: ({ at, position }) => when(at, position, timed),
     earliest: ({ sent, answered }) => (acks.has(answered!.position) ? answered! : sent).position,
-    // The history does not say which events begin a fault and which end one, so both neighbours are named.
+    // The history does not record which events begin a fault and which end one, so both neighbours are named.
     fault(from, to) {
       const count = faultsBefore(faults, from.position);
       const [before, next] = [faults[count - 1], faults[count]];

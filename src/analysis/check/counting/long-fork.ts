@@ -4,7 +4,7 @@
  * parallel snapshot isolation allows. As in Jepsen.
  *
  * Reads form one sequence if each contains the next smaller one, so sorting is enough. Only the list of differing pairs
- * needs a search, which is limited. `unknown` if the history is unsuitable: a key is written twice or seen with two
+ * needs a search, which is limited. `inconclusive` if the history is unsuitable: a key is written twice or seen with two
  * values, or reads have different numbers of keys.
  */
 import type { Json, Operation } from '../../history/history.js';

@@ -1,6 +1,6 @@
 /**
  * `queue`: each dequeued value must have been enqueued before. Every `enqueue` that began may have taken effect, and
- * only answered dequeues did; elements may remain. As Jepsen's checker with an unordered queue.
+ * only successful dequeues count. Elements may remain. Matches Jepsen's checker with an unordered queue.
  */
 import type { Json, Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';

@@ -14,7 +14,7 @@ export const totalQueue: CountingChecker = {
   malformed: malformedDrain,
   check(operations, options): CountingResult {
     const checked = operations.filter(({ outcome }) => outcome === 'ok').length;
-    // The elements of a `drain` without an answer are unknown, so all might seem lost.
+    // The elements that an incomplete `drain` removed are unknown, so any element could falsely appear lost.
     const crashed = operations.find(({ f, outcome }) => f === 'drain' && outcome === 'info');
     if (crashed !== undefined) {
       const reason = `a drain never completed (event ${crashed.start}), so the values that it removed are unknown`;

@@ -1,6 +1,6 @@
 /**
- * Lag: the time from the publish of a message to its acknowledgement. A message that still waits counts with its age,
- * and one that the broker has given up as slower than any bound.
+ * Lag: the time from publishing a message to its acknowledgement. A message that is still waiting counts with its age.
+ * A message that the broker has given up on counts as slower than any bound.
  */
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { formatDuration, formatInstant } from '../../format.js';

@@ -1,6 +1,6 @@
 /**
  * `at-least-once`: no confirmed message is lost, and only published ones are delivered. These are the rules of Jepsen's
- * `total-queue`, with what the broker still holds in the place of the final drain.
+ * `total-queue`, except that the broker's final contents replace the final drain.
  */
 import { fateOf, firstOk, type MessageHistory } from '../../history/deliveries.js';
 import {

@@ -1,4 +1,6 @@
-/** Messages that come twice: received twice (as in Jepsen's `queue`), processed twice, or without the flag `redelivered`. */
+/**
+ * Checkers for duplicates: messages received twice (Jepsen's `queue`), processed twice, or not flagged `redelivered`.
+ */
 import { sumOf } from '../../../kernel/collect.js';
 import type { MessageHistory, Transfer } from '../../history/deliveries.js';
 import { type DeliveryChecker, faultSentence, nameOf, outcomeOf, type Setting } from './checker.js';
@@ -25,7 +27,7 @@ export const atMostOnce: DeliveryChecker = {
 
 const ACK = ['an acknowledgement'];
 
-/** A consumer that calls no other group to change something has processed a message when it acknowledges it. */
+/** If a consumer makes no downstream changes, its acknowledgement counts as processing the message. */
 const effectsOf = ({ effects, status }: Transfer) => effects ?? (status === 'ok' ? ACK : []);
 
 export const noDuplicates: DeliveryChecker = {

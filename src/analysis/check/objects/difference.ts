@@ -1,4 +1,4 @@
-/** Describes how an answer differs from the expected state, for objects with many values. */
+/** Describes how a result differs from the expected state, for objects with many values. */
 import type { Json } from '../../history/history.js';
 import { jsonKey, showJson, showList } from './value.js';
 

@@ -1,6 +1,6 @@
 /**
  * A set: `add` and `remove` take an element, `contains` returns whether it is there (its value is `[element, answer]`,
- * or only the answer if the invocation has the element), `read` returns all elements.
+ * or only the result if the invocation has the element), `read` returns all elements.
  */
 import { countHolding } from '../../../kernel/collect.js';
 import type { Json, Operation } from '../../history/history.js';

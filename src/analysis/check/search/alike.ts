@@ -5,18 +5,18 @@ import type { Values } from './values.js';
 
 type Alikeness = (a: number, b: number) => boolean;
 
-/** Tells whether two operations that change the state are the same call. */
+/** Creates a test of whether two state-changing operations are the same call. */
 export function createAlikeness(operations: readonly Operation[], values: Values | undefined): Alikeness {
   return values === undefined ? byWhatTheySay(operations) : byValues(operations, values);
 }
 
-/** Where states are values, nothing else about a change counts than what it needs and leaves. */
+/** If states are single values, two changes are equal if they require the same value and produce the same value. */
 function byValues(operations: readonly Operation[], { need, leave }: Values): Alikeness {
   return (a, b) =>
     leave[a] === leave[b] && need[a] === need[b] && operations[a]!.outcome === operations[b]!.outcome;
 }
 
-/** Keys are made when first asked for. */
+/** Compares the calls themselves. Their keys are computed lazily. */
 function byWhatTheySay(operations: readonly Operation[]): Alikeness {
   const keys = new Map<number, string | number>();
   const keyOf = (index: number): string | number => {

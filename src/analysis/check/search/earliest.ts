@@ -1,5 +1,5 @@
 /**
- * Finds the earliest completion without an explanation, ignoring later events.
+ * Finds the earliest illegal completion, ignoring later events.
  *
  * The search uses later events, and may fail long before the contradiction shows. This cuts the history at that point
  * and then bisects, to find the shortest prefix without an explanation.
@@ -30,7 +30,7 @@ export function earliestStuck(
   const isSettledAt = (index: number): boolean => {
     if (index <= low || index >= high) return true;
     const known = cutAt(operations, ends[index]!.end);
-    // The orders are told, so they have to be written down: attempts do not do that.
+    // The explanation shows the orders, so attempts, which do not record them, are disabled.
     const search = createSearch(spec, initial, known, { ...options, attemptFrom: Infinity });
     const outcome = search.run(left);
     left -= search.steps();
@@ -49,7 +49,7 @@ export function earliestStuck(
   /** Bisects between `low` and `high`, as long as there are steps left. */
   function narrow(): void {
     for (let index = 0, distance = 1; index < high; index += distance, distance *= 4) {
-      // Without suspects, it is probably close.
+      // If there are no suspects, the illegal completion is probably nearby.
       if (!isSettledAt(index)) return;
       if (first.suspects.length > 0) break;
     }

@@ -9,9 +9,9 @@ export interface Open {
   readonly bySlot: Int32Array;
   readonly reads: Int32Array;
   readonly writes: Int32Array;
-  /** Those that are legal in every state. */
+  /** The open operations that are legal in every state. */
   readonly totals: Int32Array;
-  /** By value: how many of them result in it. */
+  /** For each value, the number of open operations that produce it. */
   readonly leaving: Int32Array;
   count: number;
 }

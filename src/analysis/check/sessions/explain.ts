@@ -1,4 +1,4 @@
-/** Explains violations of session guarantees: the session, the answers it received, and what it should have seen. */
+/** Explains violations of session guarantees: the session, the reads it received, and what it should have seen. */
 import type { GuaranteeName } from '../../history/guarantee-names.js';
 import type { Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
@@ -31,7 +31,7 @@ export function inOneSentence(reasons: readonly string[]): string {
   return shown.length === 0 ? '' : ` ${capital(shown.join('; '))}.`;
 }
 
-/** Names an operation, with the node that answered, and the time. */
+/** Names an operation, with the node that responded, and the time. */
 export function vocabularyForOperation(object: string, timed: boolean): (operation: Operation) => string {
   const model = object === 'list-append' ? listAppend() : casRegister();
   return (operation) => {
@@ -46,7 +46,7 @@ export function vocabularyForOperation(object: string, timed: boolean): (operati
 export interface Vocabulary {
   /** The operation with its key. */
   name(operation: number): string;
-  /** The same with the node that answered, and the time. */
+  /** Like `name`, with the responding node and the completion time. */
   answered(operation: number): string;
   value(version: number): string;
   process(operation: number): string;
@@ -97,7 +97,7 @@ export function explainCircle(explaining: Explaining, circle: readonly Edge[]): 
     'writes-follow-reads': () =>
       `${vocabulary.name(to)} took effect before a write that its session had seen: the session had read ${vocabulary.value(from)}${vocabulary.on(by)}, yet ${vocabulary.value(to)} is older than that.`,
   }[guarantee]();
-  // The initial value needs no reason for being the first.
+  // No reason is needed for the initial value coming first.
   const path = to >= history.operations.length ? [] : rest;
   const reasons = path.map((edge) => reasonFor(edge, explaining, vocabulary)).filter((text) => text !== '');
   const undone = [from, ...rest.map((edge) => edge.from)].filter(
@@ -117,7 +117,7 @@ export function explainCircle(explaining: Explaining, circle: readonly Edge[]): 
   );
 }
 
-/** The earlier answer to the same session that showed a version. */
+/** The earlier read to the same session that showed a version. */
 function sawBefore({ slot, saw }: SessionHistory, operation: number, version: number): number {
   let before = operation - 1;
   while (slot[before] !== slot[operation] || saw[before] !== version) before--;

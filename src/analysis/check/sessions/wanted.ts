@@ -16,16 +16,16 @@ export interface Wanting {
   readonly history: SessionHistory;
   readonly order: VersionOrder;
   readonly graph: Graph;
-  /** Reads that their last element does not determine. */
+  /** Reads that are not identified by their last element. */
   readonly odd: readonly Odd[];
-  /** Whether the operation's session is to be judged. */
+  /** Whether the operation's session is to be checked. */
   of(operation: number): boolean;
 }
 
 /** Number of nodes for versions; nodes for reads, which writes-follow-reads needs, follow. */
 export const versionsOf = ({ operations, keys }: SessionHistory): number => operations.length + keys;
 
-/** Adds the required edges; returns the number of operations judged. */
+/** Adds the required edges; returns the number of operations checked. */
 export function wantOrder(guarantee: GuaranteeName, wanting: Wanting): number {
   switch (guarantee) {
     case 'read-your-writes':
@@ -39,7 +39,7 @@ export function wantOrder(guarantee: GuaranteeName, wanting: Wanting): number {
   }
 }
 
-/** `earlier` is the version that was read, or comes before it. */
+/** Requires `earlier` to be the version that was read, or to precede it. */
 function want({ graph, history }: Wanting, earlier: number, told: number, by: number): void {
   if (earlier === told) return;
   graph.add(earlier, told, 'wanted', by);

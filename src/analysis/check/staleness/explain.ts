@@ -1,4 +1,4 @@
-/** Describes the most stale read of a violation, with the node that answered it and its fault. */
+/** Describes the most stale read of a violation, with the node that served it and its fault. */
 import type { Instant } from '../../../kernel/time.js';
 import { formatCount, formatDuration, formatInstant } from '../../format.js';
 import { GUARANTEE_OBJECTS } from '../../history/guarantee-names.js';
@@ -18,7 +18,7 @@ export interface Circumstances {
   readonly isReported?: boolean;
 }
 
-/** `The read was stale by 340 ms (2 versions), answered by db/3, cut off since 12.1 s.`; empty if no read was stale. */
+/** `The read was stale by 340 ms (2 versions), served by db/3, cut off since 12.1 s.`; empty if no read was stale. */
 export function explainStalest(
   suspects: readonly Operation[],
   operations: readonly Operation[],

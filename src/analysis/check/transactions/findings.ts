@@ -46,7 +46,9 @@ export function createFindings(): FindingCollector {
   };
 }
 
-/** Reports problems of a read, in words that continue `it read x as 3, `; `by`: the transaction whose write it saw. */
+/**
+ * Reports problems of a read, as phrases that continue `it read x as 3, `. `by` is the transaction whose write it saw.
+ */
 export function readReporter(
   out: FindingCollector,
   { transaction, key, seen }: { readonly transaction: number; readonly key: Json; readonly seen: Json },

@@ -1,4 +1,4 @@
-/** Judges a recorded history of transactions, for `foretell check`. Rejects a text with invalid events. */
+/** Checks a recorded history of transactions, for `foretell check`. Rejects a text with invalid events. */
 import type { HistoryText } from '../../history/event-fields.js';
 import { findClients } from '../../history/pair-events.js';
 import { pairTransactions, type Transaction } from '../../history/transaction.js';
@@ -19,7 +19,7 @@ export type CheckedTransactions =
       readonly result: TransactionResult;
       readonly transactions: readonly Transaction[];
       readonly skippedEvents: number;
-      /** Notes on doubtful events and how they were interpreted. */
+      /** Notes on ambiguous events and how they were interpreted. */
       readonly notes: readonly string[];
     };
 

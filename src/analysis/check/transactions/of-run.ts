@@ -31,7 +31,7 @@ export const stepsOf = ({ outcome, input, output }: Operation): Steps =>
 
 export const refOf = ({ client, operation }: Sent): OperationRef => ({ client, id: operation.id });
 
-/** Calls `judge` with the transactions in order of invocation, if some committed and all answers are well-formed. */
+/** Calls `evaluate` with the transactions in invocation order, if any committed and all responses are well-formed. */
 export function evaluateSent(
   target: string | undefined,
   { scenario, record }: TransactionEvidence,

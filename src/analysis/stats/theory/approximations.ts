@@ -1,6 +1,6 @@
 /**
- * GI/G/1 and GI/G/c approximately: the wait from two coefficients of variation; and many servers under the
- * square-root rule.
+ * Approximations: the mean wait in GI/G/1 and GI/G/c from two coefficients of variation, and the square-root staffing
+ * rule for many servers.
  *
  * Not exact, except where arrivals are Poisson and service exponential (Kingman: service of any kind).
  */
@@ -81,7 +81,7 @@ export interface ManyServers {
   readonly servers: number;
 }
 
-/** `GI/M/c` near M/M/c as the limit sees it. */
+/** Approximates M/M/c by the Halfin-Whitt limit for many servers. */
 export function halfinWhitt(
   { arrivals, service, servers }: ManyServers,
   quantiles: readonly number[],
@@ -108,8 +108,8 @@ export function halfinWhitt(
 }
 
 /**
- * Square-root staffing: the servers at which at most `waitProbability` of customers wait, in the limit and by
- * Erlang C exactly.
+ * Square-root staffing: the number of servers at which at most `waitProbability` of the customers wait, both by the
+ * limit formula and exactly by Erlang C.
  */
 export function squareRootStaffing(of: {
   readonly arrivals: number;
@@ -138,7 +138,7 @@ export function squareRootStaffing(of: {
   };
 }
 
-/** The fewest servers above `enough`'s predecessor by bisection: Erlang C falls with every server. */
+/** Finds the smallest sufficient server count above `tooFew` by bisection. Erlang C decreases with every server. */
 function fewest(load: number, waitProbability: number, tooFew: number): number {
   let [low, high] = [tooFew, tooFew + 1];
   while (erlangC(high, load) > waitProbability) [low, high] = [high, 2 * high - tooFew + 1];

@@ -55,7 +55,7 @@ export const timesOf = (queue: FirstCome) => {
   };
 };
 
-/** All figures of a queue with this throughput and mean queue length. */
+/** All statistics of a queue with this throughput and mean queue length. */
 export const asCustomersSee = (
   first: FirstCome,
   { throughput, queue }: { readonly throughput: number; readonly queue: number },

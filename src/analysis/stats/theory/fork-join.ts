@@ -61,7 +61,7 @@ export function forkJoin({ arrivals, service, branches }: ForkJoin): Steady {
 }
 
 /**
- * The slowest of `leaves` independent answers: its percentile q is the leaf's percentile q^(1/leaves). Its mean
+ * The slowest of `leaves` independent responses: its percentile q is the leaf's percentile q^(1/leaves). Its mean
  * is given where it has a closed form.
  */
 export function tailAtScale(

@@ -1,5 +1,5 @@
 /**
- * The results of theories: figures with units, accuracy, sources and assumptions.
+ * The results of theories: statistics with units, accuracy, sources and assumptions.
  *
  * In this folder, times are in seconds and rates per second; predictions of times are in milliseconds, as in all
  * results.
@@ -84,7 +84,7 @@ interface Times {
 }
 
 /**
- * All figures of a station. Numbers of customers follow from Little's law (J. D. C. Little, Operations Research 9,
+ * All statistics of a station. Numbers of customers follow from Little's law (J. D. C. Little, Operations Research 9,
  * 1961).
  */
 export function ofStation(

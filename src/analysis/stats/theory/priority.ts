@@ -103,7 +103,7 @@ function alikeExponential(classes: readonly PriorityClass[]): boolean {
   );
 }
 
-/** Loads of the lines before each, and with it. */
+/** For each priority, the total load of the higher priorities, without and with its own load. */
 function cumulative(lines: readonly Line[]): readonly { readonly before: number; readonly upTo: number }[] {
   let sum = 0;
   return lines.map(({ load }) => {
@@ -130,8 +130,9 @@ function cobham(lines: readonly Line[], servers: number): readonly Wait[] {
 }
 
 /**
- * A class sees only those before it. One server: T(k) = S / (1 - sigma(k-1)) + residual(k) / ((1 - sigma(k-1))
- * (1 - sigma(k))). Several: all classes up to k are an M/M/c of their own, from which those before are taken.
+ * A class is affected only by higher priorities. With one server, T(k) = S / (1 - sigma(k-1)) + residual(k) / ((1 -
+ * sigma(k-1)) (1 - sigma(k))). With several, the classes up to k form an M/M/c, from which the higher classes are
+ * subtracted.
  */
 function preemptiveWaits(lines: readonly Line[], servers: number): readonly Wait[] {
   const loads = cumulative(lines);

@@ -1,4 +1,4 @@
-/** Explains the reads of a bank with one kind of problem: the first of them, and their number. */
+/** Explains all bank reads that have the same kind of problem, by describing the first and counting the rest. */
 import { byStart } from '../../../../kernel/collect.js';
 import { formatCount } from '../../../format.js';
 import type { Operation } from '../../../history/history.js';
@@ -54,7 +54,7 @@ function wrong({ type, op, what }: BankError, { total }: Expected): string {
   }
 }
 
-/** A transfer of that amount that overlaps the read, or was never answered. */
+/** A transfer of that amount that overlaps the read, or never completed. */
 function halfSeen(read: Operation, off: number, operations: readonly Operation[]): Operation | undefined {
   return operations.findLast(
     ({ f, input, start, end }) =>

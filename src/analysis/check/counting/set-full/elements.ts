@@ -10,7 +10,7 @@ import { createNumbering, type Numbering } from '../numbering.js';
 
 export interface Element {
   readonly value: Json;
-  /** The last attempt to add it, because a retry starts again. */
+  /** The last attempt to add the element; a retry resets its state. */
   readonly add: Operation;
   /** The acknowledgement, or the first read that contains it. */
   readonly known: Operation | undefined;
@@ -114,7 +114,7 @@ function noteAgain(
   }
 }
 
-/** Detects reads that ended after all that began later; reads must be passed from the last one back. */
+/** Detects reads that ended after every read that began later. Reads must be passed in reverse order. */
 function outlasting(): (read: Operation) => boolean {
   let latest = -1;
   return ({ end }) => {

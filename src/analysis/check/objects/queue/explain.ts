@@ -31,7 +31,7 @@ export function explainViolation(
     return isShown ? lost : { ...lost, window: [...lost.window, ...window] };
   }
   if (window.some(({ id }) => id === stuckAt.id)) return told;
-  // The answer of the operation itself is not part of the reason.
+  // The result of the operation itself is not part of the reason.
   const late = [' Before it completed, ', { nameOf: stuckAt }, ' might have taken it.'];
   return { window: [...window, stuckAt], because: [...because, ...late] };
 }
