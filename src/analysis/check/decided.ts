@@ -1,6 +1,6 @@
 /**
- * Explains violations that an object found without a search: the earliest completion without an explanation, found by
- * judging prefixes of the history; the contradiction; and an order that explains the rest.
+ * Explains violations that a specification found without a search. Checks prefixes of the history to find the earliest
+ * illegal completion, then reports the contradiction and a valid order of the earlier operations.
  */
 import { byStart } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
@@ -47,7 +47,7 @@ function earliest(spec: Specification, initial: State, operations: readonly Oper
   let legal: Legal | undefined;
   let low = -1;
   let high = ends.length - 1;
-  /** `undefined` if the specification cannot judge this prefix; then the current result stands. */
+  /** Returns `undefined` if the specification cannot decide this prefix; the current result is then kept. */
   const evaluate = (index: number): Decision['kind'] | undefined => {
     const decision = spec.decide?.(cutAt(operations, ends[index]!.end), initial);
     if (decision?.kind === 'legal') {

@@ -5,7 +5,7 @@ import type { LinearizabilityCheck, LinearizabilityOutcome } from './evaluation.
 import { checkLinearizable } from './linearizability.js';
 import { specificationOf } from './objects/index.js';
 
-/** Judges operations by key, sorted by invocation, for the object type with that name. */
+/** Checks operations by key, sorted by invocation, for the object type with that name. */
 export const linearizableObject: LinearizabilityCheck = (operations, object) => {
   if (!isObjectName(object)) return unknown(`there is no object "${object}"`);
   const spec = specificationOf(object);
@@ -27,7 +27,7 @@ function fitting(operations: readonly Operation[]): string {
   );
   return fit.length === 0
     ? ''
-    : `; clients say which it is: ${fit.map((name) => `object: ${name}`).join(' or ')}`;
+    : `; set the type in the client group with ${fit.map((name) => `object: ${name}`).join(' or ')}`;
 }
 
 const unknown = (explanation: string): LinearizabilityOutcome => ({

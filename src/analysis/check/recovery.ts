@@ -1,11 +1,11 @@
 /**
  * Recovery: after its last fault or load peak, a run performs as well as the same run without any.
  *
- * Compares the operations that should have started some time after it, until the end of the run. The run has recovered
- * if the share of answered operations is as large, and the share that exceeds 1.5 times the other run's p99 is not
- * larger (unanswered ones exceed everything); both except for differences that chance explains, see `stats/shares.ts`.
+ * Compares the operations of both runs from a given time after the disturbance until the end. The run has recovered if
+ * its success rate is not lower, and if no larger share of its operations exceeds 1.5 times the undisturbed p99 (failed
+ * operations always exceed it). Both comparisons allow for random variation; see `stats/shares.ts`.
  *
- * With fewer than 500 operations on either side there is no p99, so that a run can only be found to be worse.
+ * With fewer than 500 operations in either run there is no p99, so the check can fail but cannot pass.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 import { formatCount, formatDuration, formatRatio } from '../format.js';
@@ -20,7 +20,7 @@ export interface Disturbance {
   readonly what: string;
   /** When the last change ended. */
   readonly over: Instant;
-  /** Simulates the run without them, when first called. */
+  /** Simulates the run without faults and load peaks. The simulation runs on the first call. */
   without(): Pick<RunRecord, 'clients' | 'stopped'>;
 }
 
@@ -31,7 +31,7 @@ export interface RecoveryEvidence {
   readonly disturbance?: Disturbance | undefined;
 }
 
-/** The minimum for a p99. */
+/** The minimum number of operations for a p99. */
 const OPERATIONS_MIN = 500;
 const SLOWER = 1.5;
 
@@ -40,35 +40,35 @@ export function evaluateRecovery(
   { scenario, record, disturbance }: RecoveryEvidence,
 ): Evaluation {
   if (disturbance === undefined)
-    return untold('nothing to judge', 'no fault and no peak of load, so nothing to recover from');
+    return inconclusiveBecause('nothing to judge', 'the run has no fault or load spike to recover from');
   const { duration, warmUp } = scenario;
   const from = Math.max(disturbance.over + within, warmUp);
   const later = `${formatDuration(within)} after ${disturbance.what}`;
   const enough = from + (OPERATIONS_MIN * duration) / latenciesOf(record, client, 0, duration).length;
-  const longer = enough < Infinity ? `; a run of ${formatDuration(1.1 * enough, 2)} would tell` : '';
-  if (from >= duration) return untold('too short', `the run ends sooner than ${later}${longer}`);
+  const longer = enough < Infinity ? `; a run of ${formatDuration(1.1 * enough, 2)} would be long enough` : '';
+  if (from >= duration) return inconclusiveBecause('too short', `the run ends less than ${later}${longer}`);
   const without = disturbance.without();
   const stopped = record.stopped ?? without.stopped;
   if (stopped !== undefined) return evaluation('inconclusive', stopped, 0, { reason: stopped });
   const now = latenciesOf(record, client, from, duration);
   const usual = latenciesOf(without, client, from, duration);
-  const observed = `${answeredText(now)} answered, p99 ${p99Text(now)}`;
+  const observed = `${successText(now)} succeeded, p99 ${p99Text(now)}`;
   if (isWorse(now, usual)) {
     const reason =
-      `${later} and later, ${answeredText(now)} of the operations of ${client} were answered, ` +
-      `${answeredText(usual)} without it; p99 ${p99Text(now)} instead of ${p99Text(usual)}`;
+      `from ${later} onwards, ${successText(now)} of the operations of ${client} succeeded, ` +
+      `compared with ${successText(usual)} in an undisturbed run; p99 was ${p99Text(now)} instead of ${p99Text(usual)}`;
     return evaluation('fail', observed, now.length, { reason });
   }
   const count = Math.min(now.length, usual.length);
   if (count >= OPERATIONS_MIN) return evaluation('pass', observed, now.length);
-  return untold('too short', `only ${formatCount(count, 'operation')} ${later} and later${longer}`);
+  return inconclusiveBecause('too short', `only ${formatCount(count, 'operation')} ran from ${later} onwards${longer}`);
 }
 
-/** The judgement if there is no evidence in either direction. */
-const untold = (idle: Evaluation['idle'] & string, reason: string): Evaluation =>
+/** The evaluation if there is no evidence in either direction. */
+const inconclusiveBecause = (idle: Evaluation['idle'] & string, reason: string): Evaluation =>
   evaluation('inconclusive', reason, 0, { reason, idle });
 
-/** Latencies of the operations that should have started in that time, in order; `Infinity` without an answer. */
+/** Sorted latencies of the operations intended to start in this period; `Infinity` for failed operations. */
 function latenciesOf(
   { clients }: Pick<RunRecord, 'clients'>,
   client: string,
@@ -90,7 +90,7 @@ function isWorse(now: readonly Duration[], usual: readonly Duration[]): boolean 
   return usual.length >= OPERATIONS_MIN && hasMore(beyond(now, SLOWER * p99), beyond(usual, p99));
 }
 
-const answeredText = (latencies: readonly Duration[]): string =>
+const successText = (latencies: readonly Duration[]): string =>
   formatRatio(latencies.filter((latency) => latency < Infinity).length / latencies.length);
 
 const p99Of = (latencies: readonly Duration[]): Duration =>
@@ -98,5 +98,5 @@ const p99Of = (latencies: readonly Duration[]): Duration =>
 
 function p99Text(latencies: readonly Duration[]): string {
   const p99 = p99Of(latencies);
-  return p99 < Infinity ? formatDuration(p99) : 'not answered';
+  return p99 < Infinity ? formatDuration(p99) : 'unbounded';
 }

@@ -5,10 +5,10 @@
  * - monotonic-reads: a read sees what its session has seen before;
  * - monotonic-writes: the writes of a session take effect in order, and a server that has one also has the earlier
  *   ones;
- * - writes-follow-reads: the same for a write and everything that its session had seen before it.
+ * - writes-follow-reads: a server that has a write also has every write that the writing session had seen before.
  *
  * For registers (read, write, cas) and lists (append, read) whose written values are unique; other operations are
- * ignored. An operation without an answer may or may not have taken effect, a failed one did not. A session is a
+ * ignored. An operation with an unknown outcome may or may not have taken effect, a failed one did not. A session is a
  * process of the history.
  *
  * Sound: no store that provides the guarantee can produce a violation, and linearizable histories have none. `order.ts`
@@ -33,11 +33,11 @@ import { versionsOf, type Wanting, wantOrder } from './sessions/wanted.js';
 export interface SessionOptions extends GuaranteeOptions {
   /** The order in which the writes of a key took effect, if known; else it is inferred from the history. */
   readonly order?: KnownOrder;
-  /** Name of the server that answered, which must change if it may have lost data; default the operation's node. */
+  /** Name of the server that responded, which must change if it may have lost data; default the operation's node. */
   readonly server?: (operation: Operation) => string | undefined;
 }
 
-/** Judges operations, which must be sorted by invocation. */
+/** Checks operations, which must be sorted by invocation. */
 export function checkSessionGuarantee(
   operations: readonly Operation[],
   guarantee: GuaranteeName,
@@ -58,7 +58,7 @@ export function checkSessionGuarantee(
   const circle = graph.contradiction((operation) => operations[operation]!.end);
   if (circle !== undefined) return broken(checked, explainCircle(explaining, circle));
   const missing = lists === undefined ? 'nothing' : findMissing(history, lists, guarantee, evaluatedOf);
-  if (missing === 'ran out') return undecided('too many answers that do not begin as others do');
+  if (missing === 'ran out') return undecided('too many reads are not prefixes of the longest read');
   if (missing !== 'nothing') return broken(checked, explainMissing(explaining, missing));
   if (ownOrder) return { verdict: 'pass', checked };
   const gap = gapOfServer(history, order, guarantee, {

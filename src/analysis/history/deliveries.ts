@@ -16,7 +16,7 @@ export interface Transfer {
   readonly sent: Moment;
   /** How often the receiver got it: 0 if it was lost or refused, 2 if the network duplicated it. */
   readonly receipts: number;
-  /** When the receiver answered. The answer itself may have been lost. */
+  /** When the receiver responded. The response itself may have been lost. */
   readonly answered: Moment | undefined;
   readonly status: 'ok' | 'no' | 'fail' | 'unknown' | 'redirect' | undefined;
   readonly error: string | undefined;
@@ -33,7 +33,7 @@ export interface Drop extends Moment {
   readonly why: string;
 }
 
-/** What became of a dead letter: it was lost further on, or it is `held` in a cycle that leads back to its consumers. */
+/** The fate of a dead letter: it was lost downstream, or it is `held` in a cycle that leads back to its consumers. */
 export interface Onward {
   readonly fate: 'held' | 'dropped' | 'missing';
   /** Its last move between queues. */
@@ -66,14 +66,14 @@ export interface Flow {
   readonly broker: string;
   /** Groups of the competing consumers. */
   readonly consumers: readonly string[];
-  /** The group whose writes stand in the place of the publishes, as in `at-least-once(billing) from db`. */
+  /** The group whose writes count as the publishes, as in `at-least-once(billing) from db`. */
   readonly source: string | undefined;
   readonly messages: readonly MessageHistory[];
   /** A broker node that was down at the end, so that its contents are unknown. */
   readonly down: string | undefined;
 }
 
-/** The transfer that was answered `ok` first. */
+/** The first transfer that was acknowledged with `ok`. */
 export function firstOk(transfers: readonly Transfer[]): Transfer | undefined {
   let first: Transfer | undefined;
   for (const each of transfers)
@@ -84,7 +84,7 @@ export function firstOk(transfers: readonly Transfer[]): Transfer | undefined {
 
 export type Fate = 'acknowledged' | 'dead' | 'held' | 'rejected' | 'dropped' | 'missing';
 
-/** What had become of a message at the end. `rejected`: dropped at the wish of a consumer. */
+/** The final state of a message. `rejected`: a consumer requested that it be dropped. */
 export function fateOf({ deliveries, dead, onward, held, dropped }: MessageHistory): Fate {
   if (firstOk(deliveries) !== undefined) return 'acknowledged';
   if (dead !== undefined) return onward?.fate ?? 'dead';

@@ -6,7 +6,8 @@
  */
 import type { Json } from './history.js';
 
-// The package edn-data 1.2 parses 100,000 operations in 2.3 s, where all of reading them takes 1.3 s, and has no positions.
+// The package edn-data 1.2 is not used: it reports no positions and takes 2.3 s for 100,000 operations, against 1.3 s
+// here.
 
 /** Position and description of a syntax error. */
 export interface EdnFault {

@@ -12,7 +12,7 @@ export type WriteFunction = 'append' | 'w';
 
 /**
  * One operation in a transaction, `[f, key, value]` as in Jepsen. For a read, the value that it returned; `null` is the
- * initial state. A read without an answer has `null` too, and is ignored.
+ * initial state. An incomplete read has `null` too, and is ignored.
  */
 export type MicroOp = readonly ['r' | WriteFunction, Json, Json];
 
@@ -86,7 +86,7 @@ export const plainReads = (steps: readonly (readonly Json[])[]): readonly (reado
 
 const isSpecialRead = (step: readonly Json[]): boolean => step[0] === 'r-for-update' || step[0] === 'scan';
 
-/** Treats `[r, x]` as a read without an answer. */
+/** Treats `[r, x]` as a read without a result. */
 function withAnswers(steps: readonly MicroOp[]): readonly MicroOp[] {
   return steps.every(({ length }) => length === 3)
     ? steps
@@ -112,7 +112,7 @@ function whatIsWrong(
   }
   for (const step of value as readonly Json[]) {
     if (!Array.isArray(step) || step.length < 2 || step.length > 3) {
-      return { expected, received: show(step), hint: 'each step of a transaction is a list of three' };
+      return { expected, received: show(step), hint: 'each step of a transaction is a list of three elements' };
     }
     const [f, , told = null] = step as readonly Json[];
     if (f !== 'r' && f !== writeFunction) {
@@ -130,7 +130,7 @@ function whatIsWrong(
       told !== null &&
       !Array.isArray(told)
     ) {
-      return { expected: 'a read to have seen a list, or null', received: show(told), hint: '' };
+      return { expected: 'a list or null as the result of a read', received: show(told), hint: '' };
     }
   }
   return undefined;

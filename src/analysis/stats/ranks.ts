@@ -39,7 +39,7 @@ export function quantileRanks(
   const doubt = (1 - confidence) / 2;
   const low = atMost(terms, doubt);
   const high = atMost(terms.toReversed(), doubt);
-  // Save for the doubt allowed, at least first + low.count values lie below the quantile; and so from above.
+  // At the requested confidence, at least first + low.count values lie below the quantile. The upper rank is symmetric.
   const ranks = { low: first + low.count, high: first + terms.length - high.count };
   if (ranks.low < 1 || ranks.high > n) return undefined;
   return { ...ranks, confidence: 1 - low.sum - high.sum };
@@ -73,7 +73,7 @@ function binomialTerms(n: number, q: number): { first: number; terms: readonly n
     above.push(term);
   }
   const terms = [...below.toReversed(), 1, ...above];
-  // From both ends inwards, the small ones first.
+  // Sum from both ends inwards, so that small terms are added first.
   const total = sum(below.toReversed()) + 1 + sum(above.toReversed());
   return { first: mode - below.length, terms: terms.map((term) => term / total) };
 }

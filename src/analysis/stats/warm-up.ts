@@ -46,7 +46,7 @@ const LEFT_MIN = 5;
 const LEFT_SHARE = 0.1;
 
 /**
- * The cut that makes sum((x - mean)^2) / k^2 of the k values left the smallest; of equal cuts the earliest.
+ * The cut that minimises sum((x - mean)^2) / k^2 over the k remaining values; the earliest one in case of a tie.
  * `undefined` with fewer than 10 values. Linear time, one pass from the end.
  */
 export function mser(values: ArrayLike<number>): Cut | undefined {

@@ -1,7 +1,7 @@
 /**
- * `causal-reverse` and its origin `comments`: a read that sees a write must see all writes that were acknowledged
- * before it began. Values are written once each, and a read returns all of them. Strictly serializable histories have
- * no violations. As in Jepsen.
+ * `causal-reverse` (originally `comments`), as in Jepsen: a read that sees a write must also see all writes that were
+ * acknowledged before that write began. Each value is written once, and a read returns all values. Strictly
+ * serializable histories have no violations.
  *
  * The writes acknowledged before a write began are a prefix of the list of acknowledgements, so for each read only its
  * latest write matters. Linear time, except for the list of missing values, which is limited.
@@ -25,7 +25,7 @@ const LISTED_MAX = 100_000;
 
 interface Wrong {
   readonly read: Operation;
-  /** The latest write that it saw, and the number of values acknowledged before that began. */
+  /** The latest write that the read saw, and the number of values acknowledged before that write began. */
   readonly latest: Operation;
   readonly before: number;
   readonly missing: readonly Json[];
@@ -109,6 +109,6 @@ function explainWrong({ read, latest, missing }: Wrong, operations: readonly Ope
     .reduce((a, b) => (b.end < a.end ? b : a));
   const [later, lacking] = [showJson(latest.input), showJson(first)];
   const more = missing.length > 1 ? `, nor ${missing.length - 1} more` : '';
-  const explanation = `process ${read.process} read ${later} (event ${read.end}) but not ${lacking}${more}, although ${lacking} had been acknowledged (event ${earlier.end}) before ${later} began to be written (event ${latest.start})`;
+  const explanation = `process ${read.process} read ${later} (event ${read.end}) but not ${lacking}${more}, although ${lacking} had been acknowledged (event ${earlier.end}) before the write of ${later} began (event ${latest.start})`;
   return { explanation, window: [earlier, latest, read].sort(byStart) };
 }

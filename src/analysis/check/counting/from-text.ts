@@ -17,7 +17,7 @@ import { type CountingOptions, type CountingResult, checkCounting, countingCheck
 import { recordedFaults } from '../recorded-faults.js';
 
 export interface CountingHistoryOptions extends CountingOptions {
-  /** Whether values are `[key, value]`, so that each key is judged separately. `auto`: detected. */
+  /** Whether values are `[key, value]`, so that each key is checked separately. `auto`: detected. */
   readonly keyed?: boolean | 'auto';
 }
 
@@ -27,7 +27,7 @@ export type CheckedCountingHistory =
       readonly kind: 'checked';
       readonly result: CountingResult;
       readonly summary: CountingSummary;
-      /** Notes on doubtful events and how they were interpreted. */
+      /** Notes on ambiguous events and how they were interpreted. */
       readonly notes: readonly string[];
     };
 

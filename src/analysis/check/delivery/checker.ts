@@ -2,7 +2,7 @@
 import type { MessageHistory, Moment, Transfer } from '../../history/deliveries.js';
 import { showJson } from '../objects/value.js';
 
-/** What differs between a simulated run and a history from elsewhere. */
+/** The parts of an explanation that differ between a simulated run and an external history. */
 export interface Setting {
   /** `at 1.2 s`, or `at event 17`. */
   when(moment: Moment): string;
@@ -16,23 +16,23 @@ export interface Violation {
   /** The offending message first. */
   readonly messages: readonly MessageHistory[];
   readonly moment: Moment;
-  /** For a loss, whose time is unknown: where to look for the fault. */
+  /** For a loss, whose time is unknown: the time range and nodes in which to search for a fault. */
   readonly suspects?: Parameters<Setting['fault']> | undefined;
   explain(): string;
 }
 
 export interface Findings {
-  /** Number of messages that could have violated the claim. */
+  /** Number of messages that could have violated the expectation. */
   readonly checked: number;
   readonly violations: readonly Violation[];
-  /** Replaces that of the checker. */
+  /** Overrides the checker's `offence`. */
   readonly offence?: string;
 }
 
 export interface DeliveryChecker {
   /** Completes "3 of 100 messages …". */
   readonly offence: string;
-  /** Why nothing was judged. */
+  /** The reason to report if there was nothing to check. */
   readonly nothing: string;
   check(messages: readonly MessageHistory[], setting: Setting): Findings;
 }
@@ -44,10 +44,10 @@ export const nameOf = ({ key, value }: MessageHistory): string =>
 export const faultSentence = (fault: string | undefined): string =>
   fault === undefined ? '' : ` The likely cause: ${fault}.`;
 
-/** What became of a delivery, after the consumer's name. */
+/** Describes the outcome of a delivery, as a phrase that follows the consumer's name. */
 export function outcomeOf({ receipts, status, answered, error }: Transfer, { when }: Setting): string {
-  if (receipts === 0) return error === undefined ? 'never got it' : `never got it (${error})`;
-  if (answered === undefined) return 'got it and never answered';
+  if (receipts === 0) return error === undefined ? 'never received it' : `never received it (${error})`;
+  if (answered === undefined) return 'received it and never responded';
   if (status === 'ok') return `acknowledged it ${when(answered)}`;
   return `${status === 'no' ? 'rejected it' : 'failed'} ${when(answered)}${error ? ` (${error})` : ''}`;
 }

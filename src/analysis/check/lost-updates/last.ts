@@ -2,7 +2,7 @@
 import type { Operation } from '../../history/history.js';
 import { isRead, NONE, type SessionHistory } from '../sessions/history.js';
 
-/** For each key, the write that began after all others were answered. None if a write was never answered. */
+/** For each key, the write that began after all other writes completed. There is none if a write never completed. */
 export function lastWrites({ operations, key, keys }: SessionHistory): number[] {
   const last = new Int32Array(keys).fill(NONE);
   const othersEnd = new Float64Array(keys).fill(-1);
@@ -16,7 +16,7 @@ export function lastWrites({ operations, key, keys }: SessionHistory): number[] 
   return [...last].filter((i) => i !== NONE && operations[i]!.start > othersEnd[key[i]!]!);
 }
 
-/** Per key: reads that began after every write was answered. None if a write was never answered. */
+/** For each key, the reads that began after all writes completed. There are none if a write never completed. */
 export function readsAfterAll(
   { operations, key, keys }: SessionHistory,
   answers: (operation: Operation) => boolean,

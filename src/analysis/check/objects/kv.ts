@@ -1,7 +1,7 @@
 /**
  * One key of a key-value map of strings: `get`, `put` and `append`, as in Porcupine's model.
  *
- * Maps are judged by key, so the state is the value of one key. A missing key reads as `""` or `null`, depending on the
+ * Maps are checked by key, so the state is the value of one key. A missing key reads as `""` or `null`, depending on the
  * store.
  */
 import type { Json, Operation } from '../../history/history.js';
@@ -17,7 +17,7 @@ export function kv(): Specification<Json> {
     initial: (option) => option ?? null,
     step,
     key: jsonKey,
-    describeState: (state) => (state === LOST ? 'a value that nobody gets any more' : showJson(state)),
+    describeState: (state) => (state === LOST ? 'a value that is never read again' : showJson(state)),
     describeCall: (call) => {
       if (isGet(call)) return call.outcome === 'ok' ? `${call.f} ${showJson(call.output)}` : call.f;
       return `${call.f} ${showJson(call.input)}`;
@@ -76,7 +76,7 @@ function foresee(operations: readonly Operation[]): Foresight<Json> {
     return until;
   }
 
-  /** Whether one of the reads before the next overwrite starts with a text. */
+  /** Whether the result of any read before the next overwrite starts with `text`. */
   function isBeginning(text: string, position: number): boolean {
     const next = firstAfter(gets, position);
     const until = gets[next]?.end ?? -1;

@@ -2,7 +2,7 @@
  * Registers: read and write, and compare-and-set.
  *
  * `read` returns the value; `write` sets it; `cas` takes `[expected, new]`. As in Knossos' models, except that a read
- * with the answer `null` is a read of the value `null` (see check-history.ts for recorded histories).
+ * with the result `null` is a read of the value `null` (see check-history.ts for recorded histories).
  */
 import type { Json, Operation } from '../../history/history.js';
 import { type Call, type Foresight, ILLEGAL, type Specification } from './specification.js';
@@ -25,7 +25,7 @@ function registerLike(name: string, functions: readonly string[]): Specification
     initial: (option) => option ?? null,
     step,
     key: jsonKey,
-    describeState: (state) => (state === FADED ? 'a value that nobody reads any more' : showJson(state)),
+    describeState: (state) => (state === FADED ? 'a value that is never read again' : showJson(state)),
     describeCall,
     malformed: (call) =>
       call.f === 'cas' && pairOf(call) === undefined ? 'a value [expected, new]' : undefined,

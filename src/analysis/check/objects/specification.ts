@@ -14,8 +14,8 @@ export type State = unknown;
 export const ILLEGAL: unique symbol = Symbol('illegal');
 
 /**
- * A call as the object sees it. With outcome `ok`, the output is the client's answer; with `info` any output is
- * possible; with `fail` the object refused the call, which must agree with the state.
+ * A call as the object sees it. With outcome `ok`, the output is the result that the client received. With `info`, any
+ * output is possible. With `fail`, the object rejected the call, which must be consistent with the state.
  */
 export type Call = Pick<Operation, 'f' | 'input' | 'output' | 'outcome'>;
 
@@ -31,7 +31,7 @@ export interface Specification<S = State> {
   key(state: S): string | number;
   describeState(state: S): string;
   describeCall(call: Call): string;
-  /** Describes the difference between an illegal answer and the expected one, if these are long. */
+  /** Describes the difference between an illegal result and the expected one, if these are long. */
   difference?(state: S, call: Call): Difference | undefined;
   /** Explains why a completion is impossible, in terms of the object; `undefined` for the general explanation. */
   explain?(operations: readonly Operation[], stuckAt: Operation): Contradiction | undefined;
@@ -55,8 +55,8 @@ export interface Specification<S = State> {
   /** Analyses all calls in advance, to prune the search. */
   foresee?(operations: readonly Operation[]): Foresight<S>;
   /**
-   * Judges all operations at once if that is possible exactly and without a search; else `undefined`. It must then be
-   * able to judge every prefix of the history too, with later completions treated as incomplete. Operations are sorted
+   * Checks all operations at once if that is possible exactly and without a search; else `undefined`. It must then be
+   * able to check every prefix of the history too, with later completions treated as incomplete. Operations are sorted
    * by invocation.
    */
   decide?(operations: readonly Operation[], initial: S): Decision<S> | undefined;
@@ -67,12 +67,12 @@ export type Decision<S = State> =
   | {
       readonly kind: 'illegal';
       /**
-       * Explains the contradiction. `history`: the whole history, of which a prefix was judged; `stuckAt`: the
+       * Explains the contradiction. `history`: the whole history, of which a prefix was checked; `stuckAt`: the
        * completion that causes the contradiction.
        */
       explain(history: readonly Operation[], stuckAt: Operation): Contradiction;
       /**
-       * If prefixes cannot be judged: a completion at which the history is certainly wrong. A short search may find an
+       * If prefixes cannot be checked: a completion at which the history is certainly wrong. A short search may find an
        * earlier one.
        */
       readonly latest?: Operation;
@@ -93,9 +93,9 @@ export interface LegalEnd<S = State> {
 export interface Contradiction {
   /** The operations that contradict each other. */
   readonly window: readonly Operation[];
-  /** Sentences, without the first one, which names the operation and its completion. */
+  /** The explanation, without its opening sentence, which names the operation and its completion. */
   readonly because: readonly Word[];
-  /** Whether they are complete without that first sentence. */
+  /** Whether `because` is complete without that opening sentence. */
   readonly whole?: true;
 }
 
@@ -111,8 +111,8 @@ export interface Foresight<S = State> {
   /** Whether operations that start after `position` may still be possible from `state`. */
   viable?(state: S, position: number): boolean;
   /**
-   * Replaces the state by one that is equivalent for all operations after `position`, to merge states that nobody can
-   * distinguish.
+   * Replaces the state with one that is equivalent for all operations after `position`, so that indistinguishable
+   * states are merged.
    */
   fade?(state: S, position: number): S;
   /**

@@ -16,9 +16,9 @@ const REASONS = [
   'saw before writing',
   /** A compare-and-set replaced one version by the other. */
   'replaced',
-  /** An answer lists them in this order. */
+  /** A read lists them in this order. */
   'listed',
-  /** The longest answer contains one and lacks the other. */
+  /** The longest read contains one and lacks the other. */
   'lacking',
   /** The order is known, for example from a simulator. */
   'known',

@@ -1,7 +1,7 @@
 /**
  * Compares the reads of each list with the longest one.
  *
- * As long as every read is a prefix of the longest one, its last element determines it, and a list can be judged like a
+ * As long as every read is a prefix of the longest one, its last element identifies it, and a list can be checked like a
  * register. Other reads (from a replica that merged differently) are kept with all their elements.
  */
 import type { Json } from '../../history/history.js';

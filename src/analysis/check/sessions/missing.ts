@@ -36,7 +36,7 @@ interface Needs {
   readonly elements: Map<number, { readonly odd: boolean; needs(): readonly Need[] }>;
 }
 
-/** The first read that lacks something; `of` selects the sessions to judge. */
+/** The first read that lacks something; `of` selects the sessions to check. */
 export function findMissing(
   history: SessionHistory,
   lists: Lists,
