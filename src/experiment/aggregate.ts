@@ -1,8 +1,8 @@
 /**
  * Aggregates the runs of a scenario into one result and the data of its charts.
  *
- * Runs are added in the order of their seeds. Only figures, counts and facts of each are kept, so that thousands fit in
- * memory.
+ * Runs are added in the order of their seeds. Only summary values of each run are kept, so that thousands of runs fit
+ * in memory.
  */
 
 import { emptyMetrics, mergeMetrics } from '../analysis/metrics/metrics.js';
@@ -48,7 +48,7 @@ import { NO_THEORY, type ScenarioTheory } from './theory.js';
 /** The run that a report shows in detail. */
 export interface Shown {
   readonly seed: string;
-  /** Reason, to complete "this run is …". */
+  /** Why the run was chosen, as a phrase that completes "this run is …". */
   readonly why: string;
 }
 
@@ -63,7 +63,7 @@ export interface Aggregate {
   report(result: Result, detail: RunDetail): ReportData;
   /** Outcomes over time of all runs so far. */
   throughput(): ReportData['throughputOverTime'];
-  /** The data of these datasets over all runs so far, by name; those without data are left out. */
+  /** The merged data of the given datasets, by name. Datasets without data are omitted. */
   datasets(wanted: readonly Dataset[]): Readonly<Record<string, unknown>>;
   /** The run to show in detail. */
   runToShow(): Shown;
@@ -73,7 +73,7 @@ type Kept = RunFacts &
   RunMetrics &
   Pick<RunSummary, 'digest' | 'endedAt' | 'evaluations' | 'informational' | 'measures' | 'outages'>;
 
-/** `theory`: predictions to show beside the rows. `steadiness`: decides which figures are reliable. */
+/** `theory`: predictions to add to the rows. `steadiness`: decides which metrics are reliable. */
 export function createAggregate(
   scenario: Scenario,
   version: string,
@@ -96,7 +96,7 @@ export function createAggregate(
     );
 
   const result = (): Result => {
-    invariant(runs.length > 0, 'a result rests on at least one run');
+    invariant(runs.length > 0, 'a result has at least one run');
     const all = { merged, tails, shares, steadiness, measures: runs.map(({ measures }) => measures) };
     const pooled = scenario.expect.map((expectation, i) => {
       const perRun = runs.map(({ seed, evaluations }): Heard => ({ seed, evaluation: evaluations[i]! }));
@@ -165,7 +165,7 @@ export function createAggregate(
     add(run) {
       const { seed, digest, stopped, faults, measures, outages, violations, evaluations, informational } =
         run;
-      invariant(evaluations.length === scenario.expect.length, 'every expectation is judged in every run');
+      invariant(evaluations.length === scenario.expect.length, 'every expectation is evaluated in every run');
       if (runs.length === 0) {
         statistics = metricsOf(scenario, [...run.metrics.stations.values()]);
         const bounds = [...scenario.expect, ...scenario.judge].filter((each) => each.kind === 'bound');
@@ -240,8 +240,9 @@ function beside(row: Row, { predict, holds }: ScenarioTheory): Row {
 }
 
 /**
- * Chooses the run to show, by priority: the first with a violated invariant or history, an idle fault, a violated bound, an early
- * stop, or a violation that is judged but not demanded; else the one with the longest outage; else the first.
+ * Chooses the run to show. In order of priority, it is the first run with: a violated invariant or history, a fault
+ * without effect, a violated bound, an early stop, or a violated `observe` expectation. Otherwise it is the run with
+ * the longest outage, or the first run.
  */
 function mostInformative(expectations: readonly Expectation[], runs: readonly Kept[]): Shown {
   const broke = (run: Kept, bounds: boolean) =>
@@ -251,12 +252,12 @@ function mostInformative(expectations: readonly Expectation[], runs: readonly Ke
     runs.find(({ faults }) => faults.some(isIdle)) ??
     runs.find((run) => broke(run, true)) ??
     runs.find(({ stopped }) => stopped !== undefined);
-  if (failed !== undefined) return { seed: failed.seed, why: 'the first that was not as expected' };
+  if (failed !== undefined) return { seed: failed.seed, why: 'the first that did not pass' };
   const violating = runs.find(({ informational }) =>
     informational.some(({ verdict, window }) => verdict === 'fail' && window.length > 0),
   );
   if (violating !== undefined)
-    return { seed: violating.seed, why: 'the first that violates what was judged' };
+    return { seed: violating.seed, why: 'the first that violates an observed expectation' };
   const [first] = runs;
   if (runs.length === 1) return { seed: first!.seed, why: 'the only one' };
   const slowest = runs.reduce((worst, run) => (longestOf(run) > longestOf(worst) ? run : worst));

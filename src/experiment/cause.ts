@@ -35,18 +35,21 @@ export interface ShownRun extends Partial<Pick<Followed, 'system'>> {
   readonly evaluations: readonly Evaluation[];
 }
 
-/** The cause, and the run as it must be explained in view of it. */
+/** The cause of a symptom, and the run's data adjusted to that cause. */
 export interface Explained {
   readonly cause: Cause;
-  /** With the faults marked that are not the cause. */
+  /** The record, with the faults that are not the cause marked as incidental. */
   readonly record: RunRecord;
   /** The same verdicts, with reasons that do not blame those faults. */
   readonly evaluations: readonly Evaluation[];
-  /** For the story. Takes one more run at the first call. */
+  /** The test results for the timeline. The first call takes one more run. */
   tested(): Tested;
 }
 
-/** Returns a function that explains a run; `undefined` without faults or a symptom. It remembers its last answer. */
+/**
+ * Returns a function that explains a run, or gives `undefined` without faults or a symptom. It caches its last
+ * result.
+ */
 export function createCauseFinder(scenario: Scenario, models: Models, options: RunOptions) {
   const hasTimeline = isSystem(scenario, models);
   let last: Explained | undefined;
@@ -87,7 +90,7 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
   const expectations = expect.flatMap((each, i) =>
     !isMetric(each) && run.evaluations[i]!.verdict === 'fail' ? i : [],
   );
-  /** By removed suspects: the failed claims that still fail. Whole records are too large to keep. */
+  /** For each set of removed faults, the expectations that still fail. Whole records are too large to keep. */
   const failing = new Map<string, readonly number[]>();
   const { removed, alternatives, complete } = smallestRemoval(suspects.length, (some) => {
     const seen = trial(some, isOfTimeline);
@@ -114,7 +117,7 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
     complete && !blamed.has(i) ? { ...fault, incidental: true as const } : fault,
   );
   const record = { ...run.record, faults: marked };
-  // Another failed claim has the same cause if it comes and goes with the symptom.
+  // Another failed expectation has the same cause if it appears and disappears together with the symptom.
   const still = failing.get(absent.join())!;
   const isAlike = (i: number) => expectations.includes(i) && still.includes(i) === (removed.length === 0);
   const again = evaluationsOf(setup, record);
@@ -132,7 +135,7 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
   };
 }
 
-/** Repeats the run without some faults. Its story is told against the same calm period as the original's. */
+/** Repeats the run without some faults. Its timeline uses the same fault-free baseline period as the original. */
 function trialOf(setup: Setup, original: RunRecord, removed: ReadonlySet<number>, follow: boolean): Findings {
   const { models, options } = setup;
   const scenario = { ...setup.scenario, faults: withoutFaults(setup.scenario.faults, removed) };
@@ -150,7 +153,7 @@ function trialOf(setup: Setup, original: RunRecord, removed: ReadonlySet<number>
   };
 }
 
-/** Judges single expectations on demand. */
+/** Evaluates single expectations on demand. */
 function evaluationsOf({ scenario, models, options }: Setup, record: RunRecord): Findings['evaluation'] {
   const disturbance = disturbanceOf(scenario, record, models, options);
   const known: Evaluation[] = [];
@@ -177,11 +180,11 @@ function describe(
       : ` Removing ${alternatives.length === 1 ? '' : 'any one of '}${named(alternatives)} has the same effect.`;
   const cut = complete
     ? ''
-    : ` The search was cut short after ${formatCount(runs, 'run')}; fewer faults may be enough.`;
+    : ` The search stopped after ${formatCount(runs, 'run')}; fewer faults may be enough.`;
   return `Cause: ${named(faults)}. Without ${them}, ${symptom.absent} (seed ${seed}).${others}${cut}`;
 }
 
-/** The result with the cause, and with the reasons of the shown run replaced by those that respect it. */
+/** Adds the cause to the result, and rewrites the shown run's reasons so that they blame only the causing faults. */
 export function withCause(result: Result, before: readonly Evaluation[], explained: Explained): Result {
   const reasons = result.reasons.map((text) => {
     const i = before.findIndex(({ reason }) => reason !== undefined && text.endsWith(reason));

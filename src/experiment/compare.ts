@@ -79,7 +79,7 @@ export function createComparison(
       return { met: watches.every((watch) => watch?.met ?? false), statistics: metrics };
     },
     result() {
-      invariant(paired.length > 0, 'a comparison rests on at least one pair');
+      invariant(paired.length > 0, 'a comparison has at least one pair');
       const results = aggregates.map((own, side) => withBorrowed(own.result(), extended[side]?.result())) as [
         Result,
         Result,
@@ -89,7 +89,7 @@ export function createComparison(
   };
 }
 
-/** All figures of a single run, as rows. */
+/** All metrics of a single run, as rows. */
 function alone(scenario: Scenario, version: string, run: RunSummary): readonly Row[] {
   const aggregate = createAggregate(scenario, version, NO_THEORY, ANY_LENGTH);
   aggregate.add(run);
@@ -129,7 +129,7 @@ function comparedRows(
     if (a?.at_least_ms === undefined && b?.at_least_ms === undefined) return compared;
     if ((a?.value ?? a?.at_least_ms) === undefined || (b?.value ?? b?.at_least_ms) === undefined)
       return compared;
-    // A percentile that falls on an unanswered operation counts as larger than any value.
+    // A percentile that falls on a failed operation counts as larger than any value.
     const isErrors = (row: Row) =>
       row.metric === 'errors' && row.of === a!.of && row.operation === a!.operation;
     const errors = first.find(isErrors);
@@ -163,7 +163,7 @@ function comparedRow(
   isKept: (row: Row) => boolean,
 ): ComparedRow {
   const row = a ?? b;
-  invariant(row !== undefined, 'a row is of one side at least');
+  invariant(row !== undefined, 'a row belongs to at least one design');
   const { metric, of, operation, quantile, unit } = row;
   const name = { metric, of, operation, ...(quantile !== undefined && { quantile }), unit };
   const [base, other] = [a?.value ?? null, b?.value ?? null];

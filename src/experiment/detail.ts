@@ -19,9 +19,9 @@ import { type Flags, runCommand } from './seeds.js';
 export interface DetailOptions {
   /** Path of the scenario file, for the command that reproduces the failure. */
   readonly file: string;
-  /** The run's judgement of each expectation: `summarise(…).judgements`. */
+  /** The run's evaluation of each expectation. */
   readonly evaluations: readonly Evaluation[];
-  /** Judgements of claims that are not demanded. */
+  /** The run's evaluation of each `observe` expectation. */
   readonly informational: readonly Evaluation[];
   /** The result of all runs, whose verdict the explanation is about. */
   readonly result: Result;
@@ -70,7 +70,7 @@ function faultRow(fault: FaultRecord): RunDetail['faults'][number] {
   return { text, kind, ...times, nodes, affected, unit, ...(left.length > 0 && { left }) };
 }
 
-/** In order of time; of simultaneous ones, those of all operations first. */
+/** Sorted by start time. For equal times, outages of all operations come first. */
 function outageRows(scenario: Scenario, record: RunRecord): readonly OutageRow[] {
   return outagesOf(record, scenario)
     .flatMap((own) =>

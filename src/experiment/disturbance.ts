@@ -1,8 +1,9 @@
 /**
- * Finds the last fault or load peak of a run, and provides the same run without any, for the claim `recovers`.
+ * Finds the last fault or load peak of a run, and provides a baseline run without any, for the expectation
+ * `recovers`.
  *
- * A fault that lasts to the end of the run counts from its start. The load without peaks is that at the end: the last
- * rate of a profile, without clients that stop early.
+ * A fault that lasts until the end of the run counts from its start. The baseline load is the load at the end of the
+ * run: the last rate of a profile, without clients that stop early.
  */
 
 import type { Disturbance } from '../analysis/check/recovery.js';
@@ -42,14 +43,14 @@ export function disturbanceOf(
 
 function lastOfFault({ text, from, to, settledAt = to }: FaultRecord, end: Instant): Last {
   if (to >= end) return { what: `the last fault (${text})`, over: from };
-  return { what: `the last fault (${text}, over at ${formatInstant(settledAt)})`, over: settledAt };
+  return { what: `the last fault (${text}, ended at ${formatInstant(settledAt)})`, over: settledAt };
 }
 
 /** The end of the group's last peak; 0 if its load is constant. */
 function lastOfPeak(group: ClientGroup, { clients, duration }: Scenario): Last {
   const changes = group.arrivals.kind === 'profile' ? lastOfLoad(group.arrivals, duration) : 0;
   const over = stopsEarly(group, clients) ? group.until : changes;
-  return { what: `the last peak of load (${group.name}, over at ${formatInstant(over)})`, over };
+  return { what: `the last load peak (${group.name}, ended at ${formatInstant(over)})`, over };
 }
 
 const stopsEarly = ({ until }: ClientGroup, clients: Scenario['clients']): boolean =>
@@ -63,13 +64,13 @@ function calmed(scenario: Scenario): Scenario {
       ? { ...group, arrivals: { ...arrivals, points: withoutPeaks(arrivals.points, scenario) } }
       : group;
   });
-  // A system that lacks a node all the time can recover from a peak only to what it is without that node.
+  // Permanent faults stay in the baseline, because the system can recover from a peak only to its degraded level.
   const hasPeak = scenario.clients.some((group) => lastOfPeak(group, scenario).over > 0);
   const faults = hasPeak && scenario.faults.every(isPermanent) ? scenario.faults : [];
   return { ...scenario, clients, faults, expect: [], judge: [] };
 }
 
-/** Keeps a ramp up to the last rate that ends in the warm-up or before all faults: a cold cache may not survive without it. */
+/** Removes peaks but keeps an initial ramp that ends in the warm-up or before all faults. A cold cache may need it. */
 function withoutPeaks(points: Profile['points'], { warmUp, faults }: Scenario): Profile['points'] {
   const last = points.at(-1)!;
   const top = points.findIndex(({ rate }) => rate >= last.rate);

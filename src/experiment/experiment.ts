@@ -61,7 +61,7 @@ export interface Collector {
   conclude(interrupted?: boolean, findsCause?: boolean): Experiment;
 }
 
-/** Data of a run in case the report shows it. */
+/** What is kept of each run, in case the report shows that run. */
 interface Kept extends Pick<FinishedRun, 'span'> {
   readonly summary: Pick<RunSummary, 'evaluations' | 'informational' | 'digest'>;
 }
@@ -80,12 +80,12 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
         scenario,
         models,
         { seed, queue, shuffleTies, ...(trace && { trace }) },
-        // The story supplies the symptom if no expectation fails.
+        // The timeline supplies the symptom if no expectation fails.
         options.follow ?? (scenario.faults.length > 0 ? 'system' : undefined),
       ),
     );
   const explain = createCauseFinder(scenario, models, { queue, shuffleTies });
-  /** The run that the last conclusion showed; the next often shows it again. */
+  /** The last repeated run, cached because the next call of `conclude` often shows the same run. */
   let repeated: ReturnType<typeof repeat> | undefined;
   return {
     get done() {
@@ -96,7 +96,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
     },
     add(outcome) {
       next = seeds.indexOf(outcome.seed, next) + 1;
-      invariant(next > 0, `seed ${outcome.seed} was asked for, and comes in its turn`);
+      invariant(next > 0, `seed ${outcome.seed} was requested and arrives in order`);
       done += 1;
       if (outcome.kind === 'lost') return aggregate.lose(outcome);
       const { seed, span, summary } = outcome;
@@ -129,7 +129,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
       const window = shown && again.trace && windowRows(shown, again.trace, again.names, nodes);
       const { evaluations, informational } = { ...summary, ...explained };
       const flags = { shuffleTies, settings };
-      // Without a failure, the report explains a judged claim, whose cause was not tested.
+      // Without a failure, the report explains an `observe` expectation, whose cause was not tested.
       const marked = explained && result.verdict === 'fail' ? explained.record : record;
       const detail = detailOf(scenario, marked, {
         file,

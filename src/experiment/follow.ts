@@ -1,4 +1,4 @@
-/** Runs that are followed span by span, to show them as a system. */
+/** Runs with span tracing, for the system view of a report. */
 import type { RunRecord } from '../analysis/run-record.js';
 import type { Verdict } from '../analysis/verdict.js';
 import { groupOf } from '../scenario/expectations/index.js';
@@ -25,7 +25,7 @@ export function simulateAndFollow(
   return { ...run, ...observer!.conclude(run.record) };
 }
 
-/** What the verdicts on the scenario's expectations mean for the story of a run. */
+/** Derives the focus of a run's timeline from the verdicts on the scenario's expectations. */
 export function focusOf(
   { expect, nodes }: Scenario,
   verdicts: readonly { readonly verdict: Verdict }[],

@@ -1,4 +1,4 @@
-/** Goodput: the operations of all clients that were answered within the latency bounds of a scenario. */
+/** Goodput: the operations of all clients that succeeded within the latency bounds of a scenario. */
 
 import { countAbove, countOf, finiteCountOf } from '../analysis/metrics/histogram.js';
 import type { Metrics } from '../analysis/metrics/metrics.js';
@@ -10,11 +10,11 @@ import type { Expectation } from '../scenario/expectations/index.js';
 export interface Goodput {
   offered: number;
   answered: number;
-  /** Answered, and not late. */
+  /** Succeeded within the latency bound. */
   good: number;
 }
 
-/** By the time window in which operations should have started. */
+/** Goodput for each time window. An operation belongs to the window of its intended start. */
 export function goodputOf(metrics: Metrics, expect: readonly Expectation[]): readonly Goodput[] {
   const all = Array.from({ length: windowCount(metrics) }, () => ({ offered: 0, answered: 0, good: 0 }));
   for (const [client, operations] of metrics.clients)

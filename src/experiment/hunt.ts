@@ -23,7 +23,7 @@ export interface Found {
   readonly explanation: string;
   /** In order; the first one is explained and shrunk. */
   readonly seeds: string[];
-  /** When the failure had occurred with the first seed. */
+  /** The time by which the failure had occurred in the run with the first seed. */
   readonly at: Instant;
 }
 
@@ -32,7 +32,7 @@ export interface HuntOptions {
   readonly all: boolean;
   /** Conditions that must be reached: all that models declare, or those that the file names. */
   readonly required: 'all' | readonly string[];
-  /** The models' own times (timeouts, leases), without repeated lengths. */
+  /** The models' time parameters (timeouts, leases), with each length listed once. */
   readonly ownTimes: readonly OwnTime[];
 }
 
@@ -63,7 +63,7 @@ export interface Hunt {
   /** Digest of all cases so far. */
   readonly digest: string;
   checkpoint(): Checkpoint;
-  /** Goes on from a checkpoint; call it first. `run` repeats the first seed of each failure. */
+  /** Resumes from a checkpoint; call it first. `run` repeats the first seed of each failure. */
   restore(checkpoint: Checkpoint, run: (seed: string) => CaseOutcome): void;
   result(around: Surroundings): HuntResult;
 }
@@ -106,7 +106,9 @@ export function createHunt(scenario: Scenario, { all, required, ownTimes }: Hunt
       for (const seeds of checkpoint.failed) {
         const [failure] = run(seeds[0]!).failures;
         if (failure === undefined)
-          throw new UsageError(`seed ${seeds[0]} does not fail as it did before; hunt without --resume`);
+          throw new UsageError(
+            `seed ${seeds[0]} no longer fails as it did before; run the hunt without --resume`,
+          );
         found.push({ ...failure, seeds: [...seeds] });
       }
     },
@@ -156,6 +158,6 @@ function countedIn(outcome: CaseOutcome, ownTimes: readonly OwnTime[]): Counted 
   };
 }
 
-/** Whether there is anything to check: a claim in the file, or a model with a monitor. */
+/** Whether there is anything to check: an expectation in the file, or a model with a monitor. */
 export const huntsForSomething = ({ expect, nodes }: Scenario, models: Models): boolean =>
   expect.some(isExpectation) || nodes.some(({ model }) => models.get(model)?.monitor !== undefined);

@@ -1,11 +1,12 @@
-/** Decides whether a scenario is shown as a system, which takes an observed run. */
+/** Decides whether a scenario gets the system view, which needs a run with span tracing. */
 import type { ParamSetting, Scenario } from '../scenario/scenario.js';
 import type { Models } from '../scenario/source.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 
 /**
- * True if it has clients and connected node groups, or queues that faults, peaks or call policies act on. The usual
- * figures say all about a plain station, and a store's protocol consists of messages, not of calls.
+ * True if the scenario has clients and either connected node groups, or queues that faults, peaks or call policies
+ * act on. The standard metrics fully describe a plain station, and a store's protocol consists of messages, not
+ * calls.
  */
 export function isSystem({ nodes, clients, faults }: Scenario, models: Models): boolean {
   const isConnected = nodes.length > 1 && nodes.some(({ params }) => Object.values(params).some(namesGroups));

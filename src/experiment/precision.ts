@@ -26,7 +26,7 @@ import type { RunSummary } from './summary.js';
 /** Minimum number of runs. */
 export const RUNS_MIN = LONGER_RUNS;
 
-/** A figure and its precision. */
+/** A metric and its precision. */
 export interface Precision {
   /** `mean latency of app`. */
   readonly what: string;
@@ -39,7 +39,7 @@ export interface PrecisionWatch {
   add(run: RunSummary): void;
   /** Whether to stop: the precision is reached, or more runs would not help. */
   readonly over: boolean;
-  /** True if every figure has the relative precision `ratio` and, with constant load, describes the steady state. */
+  /** True if every metric has the relative precision `ratio` and, with constant load, describes the steady state. */
   readonly met: boolean;
   readonly statistics: readonly Precision[];
   readonly steadiness: Steadiness;
@@ -154,7 +154,7 @@ export function precisionOfStations(rows: readonly Row[]): readonly Precision[] 
   return rows
     .filter((row) => row.metric === 'sojourn' && row.quantile === undefined && row.operation === 'all')
     .map(({ of, value, ciHigh }) =>
-      precisionOf(`mean sojourn of ${of}`, value ?? undefined, ciHigh ?? undefined),
+      precisionOf(`mean response time of ${of}`, value ?? undefined, ciHigh ?? undefined),
     );
 }
 

@@ -27,7 +27,7 @@ export interface FinishedRun {
   readonly summary: RunSummary;
   /** The time window to trace if the report shows this run. */
   readonly span: Span | undefined;
-  /** If the run was followed. */
+  /** The system view, if the run had span tracing. */
   readonly system?: System;
 }
 
@@ -56,9 +56,9 @@ export interface Point {
   readonly scenario: Scenario;
   readonly models: Models;
   readonly modelFiles: ModelFiles;
-  /** For a hunt: what to draw each seed's scenario from. */
+  /** For a hunt: the input from which each seed's scenario is generated. */
   readonly cases?: Cases | undefined;
-  /** The seed whose run is followed, if the scenario is a system. */
+  /** The seed whose run gets span tracing, if the scenario is a system. */
   readonly followed?: string | undefined;
 }
 
@@ -80,7 +80,7 @@ const portable = (outcome: CaseOutcome): CaseOutcome =>
     ? outcome
     : { ...outcome, failures: outcome.failures.map((failure) => ({ ...failure, expect: [] })) };
 
-/** Runs the scenario once, and judges it. */
+/** Runs the scenario once, and evaluates it. */
 export function runOne(
   scenario: Scenario,
   models: Models,
@@ -88,7 +88,7 @@ export function runOne(
   options: RunOptions = {},
   follow?: 'system',
 ): FinishedRun {
-  invariant(!needsPilots(scenario), 'the warm-up is known before a run counts');
+  invariant(!needsPilots(scenario), 'the warm-up is known before a measured run');
   const { record, retell } = simulateAndFollow(scenario, models, { ...options, seed }, follow);
   const summary = summarise(
     scenario,

@@ -39,7 +39,9 @@ export async function runScenario(
   let ran = await runSeeds(file, loaded, asked, runner);
   for (let times = 0; times < LONGER_MAX && ran.watch?.longer !== undefined && !runner.stopped; times++) {
     const [before, duration] = [`${ran.scenario.duration / 1e9}s`, `${ran.watch.longer / 1e9}s`];
-    runner.report(`${file}: runs of ${before} are too short for this; going on with ${duration} each`);
+    runner.report(
+      `${file}: runs of ${before} are too short for the requested precision; continuing with runs of ${duration}`,
+    );
     const others = settings.filter(({ path }) => path !== 'duration');
     settings = [...others, { path: 'duration', value: duration }];
     ran = await runSeeds(file, await source.load(settings), { ...asked, settings }, runner);
@@ -64,7 +66,7 @@ export async function runScenario(
     return { ...concluded, result, report: { ...concluded.report, result, detail }, scenario };
   }
   if (runner.stopped) return undefined;
-  throw new UsageError(`${file}: no result, since every run is lost`);
+  throw new UsageError(`${file}: there is no result, because every run was lost`);
 }
 
 interface Runs {

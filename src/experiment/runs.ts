@@ -34,7 +34,7 @@ export interface Executor {
    * @param isOver true after Ctrl-C or the time limit; a fleet without workers then drops its runs
    */
   run(job: Job, isOver?: () => boolean): Promise<Outcome>;
-  /** Ends all runs in progress, because nobody needs them. Without it they are completed. */
+  /** Cancels all runs in progress, because their outcomes are no longer needed. If absent, they run to completion. */
   drop?(): void;
   end(): Promise<void>;
 }
@@ -52,7 +52,7 @@ export interface Runner {
   progress(work: Pick<Work, 'label' | 'runs' | 'atMost' | 'limitMs'>): Progress;
   /** Prints a line on stderr. */
   report(line: string): void;
-  /** Starts a time limit; the returned function tells whether it is not over yet. */
+  /** Starts a time limit; the returned function is true until the limit expires. */
   within(ms: number): () => boolean;
 }
 
@@ -70,7 +70,7 @@ export interface Work<P extends Point = Point> {
   /** Expected or maximum number of runs; `undefined` if unknown. */
   readonly runs: number | undefined;
   readonly atMost?: boolean;
-  /** No run starts after so many milliseconds. */
+  /** No run starts after this many milliseconds. */
   readonly limitMs?: number | undefined;
   /** Text before the number of runs. */
   readonly before?: () => string;
@@ -86,14 +86,14 @@ interface Ended<K extends Outcome['kind'], P extends Point> {
 
 type Wanted<K extends Outcome['kind']> = Extract<Outcome, { readonly kind: K }> | LostRun;
 
-/** @param kind of the outcomes of these points, unless a run is lost */
+/** @param kind the kind of outcome that these points produce, unless a run is lost */
 export async function* runAll<K extends Outcome['kind'], P extends Point>(
   kind: K,
   { jobs, before, ...work }: Work<P>,
   runner: Runner,
 ): AsyncGenerator<Ended<K, P>, void, void> {
   const executor = await runner.executor(work.runs);
-  // With one run at a time, waits for the reader first, who may stop.
+  // With one run at a time, do not start the next run early, because the reader may stop.
   const aheadMax = () => (executor.atOnce === 1 ? 1 : Math.max(AHEAD_MAX, 2 * executor.atOnce));
   const progress = runner.progress(work);
   const inTime = runner.within(work.limitMs ?? Infinity);
@@ -133,8 +133,8 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
       begun.shift();
       if (outcome.kind === 'lost' && outcome.isDropped) return;
       if (outcome.kind === 'lost')
-        runner.report(`${job.point.name}: seed ${job.seed} is lost: ${outcome.why}`);
-      invariant(isOf(outcome, kind), `${outcome.kind} is what was asked for`);
+        runner.report(`${job.point.name}: the run with seed ${job.seed} was lost: ${outcome.why}`);
+      invariant(isOf(outcome, kind), `${outcome.kind} is the requested kind of outcome`);
       yield { outcome, job };
     }
   } finally {

@@ -72,7 +72,7 @@ export interface SimulateOptions {
 export interface Watcher {
   /** An operation should start at this instant; returning true ends the run. */
   began(intendedAt: Instant): boolean;
-  /** An operation of that group was answered, or a customer of that station served. */
+  /** Called when an operation of that client group succeeds, or a customer of that station has been served. */
   ended(of: string, latency: Duration, endedAt: Instant): void;
 }
 
@@ -165,7 +165,9 @@ function observersOf(world: World, wanted: Wanted): FamilyObservers {
   return new FamilyObservers(wanted, { nodes, groups, now, operationSeedOf }, (why) => world.giveUp(why));
 }
 
-/** Clients that are active at the end continue until the last measured operation is answered, to keep the load constant. */
+/**
+ * Clients that are active at the end keep sending until the last measured operation ends, to keep the load constant.
+ */
 const endless = cached((group: ClientGroup): ClientGroup => ({ ...group, until: Infinity }));
 
 /** The seeds of `runs` runs, by {@link seedAt}. */
@@ -196,7 +198,7 @@ function withMoments(
   return stations.map((station) => ({ ...station, moments: known.get(station.group) ?? station.moments }));
 }
 
-/** Adds to each station what its busiest node had, and the most arrivals at one node. */
+/** Adds to each station the load of its busiest node, and the highest number of arrivals at one node. */
 function withBusiest(
   stations: readonly StationMetrics[],
   audits: readonly StationAudit[],
@@ -271,7 +273,7 @@ function watched(watchFor: WatchFor, watcher: Watcher | undefined, world: () => 
   };
 }
 
-const ENOUGH = 'the watcher has seen enough';
+const ENOUGH = 'the watcher ended the run';
 
 /** Reports the operations of a client group to the watcher too. */
 function watchedClients(live: Watch, name: string, watcher: Watcher | undefined, world: World): Watch {

@@ -1,7 +1,7 @@
 /**
  * Whether the runs of a scenario show its steady state, and if not, why.
  *
- * With constant load and no faults, figures are about a steady state. The busier a station, the longer its queue length
+ * With constant load and no faults, metrics describe a steady state. The busier a station, the longer its queue length
  * stays correlated (`stats/correlation.ts`), and the longer runs must be. If a backlog grows, there is no steady state.
  * Only sums of each run are kept.
  */
@@ -31,7 +31,7 @@ import {
 export type Steadiness =
   | { readonly kind: 'steady' }
   /**
-   * The backlog of this node group grows, because more arrives than is served. `why`: the change that causes it, if
+   * The backlog of this node group grows, because arrivals exceed completions. `why`: the change that causes it, if
    * any.
    */
   | ({ readonly kind: 'growing'; readonly why: string | undefined } & Backlog)
@@ -42,7 +42,7 @@ export type Steadiness =
   | ({ readonly kind: 'unclear'; readonly needs: Duration; readonly isChanging: boolean } & Backlog)
   /** Each run needs the duration `needs` for quantiles up to p99, because of the queue `slowest`. */
   | { readonly kind: 'too short'; readonly needs: Duration; readonly slowest: Queue }
-  /** Load or system change by design, so the figures describe only these runs. */
+  /** Load or system change by design, so the metrics describe only these runs. */
   | { readonly kind: 'changing'; readonly why: string };
 
 /** The queue for a resource of a node group, and its number of servers on all nodes. */
@@ -63,12 +63,14 @@ export interface Backlog extends Pick<Queue, 'resource' | 'servers'> {
   readonly certain: boolean;
 }
 
-/** How reliable the figures of a client group or station are. */
+/** How reliable the metrics of a client group or station are. */
 export interface Worth {
   readonly growing: boolean;
   /** Equivalent number of independent observations; `undefined` without stations, 0 if runs are too short. */
   readonly independent: number | undefined;
-  /** The same for runs that are too short, and the share by which their figures are too low. */
+  /**
+   * Estimates for runs that are too short: independent observations, and the share by which their values are too low.
+   */
   readonly rough: { readonly independent: number; readonly missing: number };
   /** For a station: whether its queue has reached the steady state after starting empty. */
   readonly filled: boolean;
@@ -76,22 +78,22 @@ export interface Worth {
 
 /** Durations that runs need after the warm-up. */
 export interface Spans {
-  /** So that starting empty does not matter. */
+  /** The duration needed for the bias from initially empty queues to be negligible. */
   readonly start: Duration;
-  /** So that all runs together also determine quantiles up to p99. */
+  /** The duration needed for all runs together to determine quantiles up to p99. */
   readonly steady: Duration;
 }
 
 export interface SteadinessWatch {
   /** Adds the next run. */
   add(metrics: Metrics): void;
-  /** Of the whole scenario: the worst of its parts. */
+  /** The steadiness of the whole scenario, which is the worst among its parts. */
   readonly steadiness: Steadiness;
-  /** A backlog grows, and more runs would say the same. */
+  /** Whether a backlog grows so clearly that more runs would not change the result. */
   readonly isOverrun: boolean;
-  /** What so many runs would take. */
+  /** The durations needed with this number of runs. */
   spans(runs: number): Spans;
-  /** For a client group; with `resource`, for customers of that station, all or those of one operation. */
+  /** The reliability of a client group's metrics or, with `resource`, of a station's; optionally for one operation. */
   worth(of: string, resource?: string, operation?: string): Worth;
 }
 
@@ -102,7 +104,7 @@ const FARTHEST = 100;
 /** 100 days, because virtual time ends after 104. */
 const LONGEST: Duration = 100 * 86_400 * SECOND;
 
-/** By this factor runs are lengthened if a trend is unclear, which doubles its significance. */
+/** The factor by which runs are lengthened if a trend is unclear. It doubles the trend's significance. */
 const UNCLEAR_FACTOR = 4;
 
 const NOTHING: Spans = { start: 0, steady: 0 };
@@ -135,7 +137,7 @@ export function watchSteadiness(
   const stationsOf = (client: string, operation?: string) =>
     all().filter((station) => asked.waitsFor(client, operation, station));
   const isGrowing = (each: StationSums) => grows(each, loads.get(each.group), asking);
-  // A station's growth is judged with its utilisation, and the scenario may state that it is stable.
+  // A station's growth is assessed using its utilisation, and the scenario may state that it is stable.
   const withTrend = (trend: 'growing' | 'unclear') =>
     [...backlogs].flatMap(([key, sums]) => {
       const [station, stated] = [stations.get(key), loads.get(sums.group)];
@@ -248,7 +250,7 @@ export function watchSteadiness(
     },
     spans,
     worth(of, resource, operation) {
-      // Figures of runs with changing load are about exactly these runs.
+      // With changing load, metrics describe these runs only, so no steady state is required.
       if (change !== undefined) return STEADY;
       const own = resource === undefined ? undefined : stations.get(stationKey(of, resource));
       if (own !== undefined) return isGrowing(own) && isSpared(own, operation) ? STEADY : worthOf([own]);

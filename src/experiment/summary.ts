@@ -1,7 +1,7 @@
 /**
  * Summary of a run: everything that aggregation needs, with or without its history.
  *
- * Computed in the thread of the run, so that judging is parallel and only the summary is transferred. Plain data,
+ * Computed in the thread of the run, so that evaluation is parallel and only the summary is transferred. Plain data,
  * including Maps and typed arrays.
  */
 
@@ -28,11 +28,11 @@ export interface RunSummary
   readonly collected: ReadonlyMap<string, unknown>;
   /** In the order of the scenario's expectations. */
   readonly evaluations: readonly Evaluation[];
-  /** Claims that are judged but not demanded, in the scenario's order. */
+  /** Evaluations of the `observe` expectations, in the scenario's order. */
   readonly informational: readonly Evaluation[];
 }
 
-/** Measures and judges one run. */
+/** Measures and evaluates one run. */
 export function summarise(
   scenario: Scenario,
   record: RunRecord,

@@ -73,7 +73,7 @@ export interface SweepParts extends Omit<Provenance, 'seeds'>, Pick<SweepResult,
 /** Maximum number of points that are not listed, but named with their reasons. */
 const FAILING_MAX = 100;
 
-/** If points are missing, the verdict is at best unknown. */
+/** Builds the result of a sweep. If points are missing, the verdict is at best inconclusive. */
 export function sweepResult(parts: SweepParts): SweepResult {
   const { scenario, question, version, file, parameters, rerun } = parts;
   const listed = new Set(listedPoints(parameters));

@@ -1,7 +1,7 @@
 /**
- * Theory beside the simulation: closed forms for a scenario's stations and clients.
+ * Theoretical predictions to compare with the simulation: closed forms for a scenario's stations and clients.
  *
- * Only if the scenario satisfies their assumptions: no faults, a perfect network, plain queues. Otherwise there
+ * They apply only if the scenario satisfies their assumptions: no faults, a perfect network, plain queues. Otherwise there
  * are no predictions. Families add their own.
  */
 

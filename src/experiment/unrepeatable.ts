@@ -17,18 +17,18 @@ export function unrepeatable(scenario: Scenario, models: Models, seed: string): 
   const own = [...new Set(scenario.nodes.map(({ model }) => model))].filter((name) => name.startsWith('.'));
   if (own.length === 0) return new InvariantViolation(`seed ${seed} gave two different runs`);
   const { comparisons } = compareRuns(scenario, models, seed, { against: ['again'] });
-  const who = own.length === 1 ? `the model ${own[0]} answers` : `a model (${own.join(' or ')}) answers`;
+  const who = own.length === 1 ? `the model ${own[0]}` : `a model (${own.join(' or ')})`;
   return new ModelMistake(
-    `${who} differently each time: seed ${seed} gave two different runs.${whereOf(comparisons[0]?.difference ?? null)}`,
+    `${who} is not deterministic: seed ${seed} gave two different runs.${whereOf(comparisons[0]?.difference ?? null)}`,
   );
 }
 
 function whereOf(difference: Difference | null): string {
   if (difference?.kind !== 'event') return '';
   const { number, first, second, before } = difference;
-  const seen = [first, second].map((event) => event?.text ?? 'nothing more');
+  const seen = [first, second].map((event) => event?.text ?? 'no further event');
   const at = first?.at ?? second?.at ?? before?.at;
   const when = at === undefined ? '' : ` at ${formatInstant(at)}`;
-  if (seen[0] === seen[1]) return ` They part in event ${formatCount(number)}${when}, ${seen[0]}.`;
-  return ` They part in event ${formatCount(number)}${when}: ${seen[0]} in one, ${seen[1]} in the other.`;
+  if (seen[0] === seen[1]) return ` They diverge at event ${formatCount(number)}${when}, ${seen[0]}.`;
+  return ` They diverge at event ${formatCount(number)}${when}: ${seen[0]} in one, ${seen[1]} in the other.`;
 }

@@ -24,7 +24,7 @@ const RUNS_MAX = 1000;
 export const seedsRequested = ({ seed, runs, untilCi }: SeedOptions, scenario: Scenario): readonly string[] =>
   seedsOf(seed ?? scenario.seed, runs ?? (untilCi === undefined ? scenario.runs : RUNS_MAX));
 
-/** One line about the least precise figure. */
+/** One line about the least precise metric. */
 export function precisionNote(
   what: string,
   runs: number,
@@ -40,13 +40,13 @@ export function precisionNote(
   const after = `${what}: ${formatCount(runs, 'run')}`;
   if (worst === undefined) return `${after}: there is no mean latency`;
   if (steadiness?.kind === 'growing')
-    return `${after}: the backlog of ${steadiness.of} grows without end, so no mean can be known`;
+    return `${after}: the backlog of ${steadiness.of} grows without bound, so there is no steady-state mean`;
   const known = worst.relative === null ? 'not known' : `± ${formatRatio(worst.relative)}`;
   const asked = formatRatio(untilCi);
   if (met) return `${after}: ${worst.what} is ${known}, within ± ${asked}`;
   if (longer !== undefined)
-    return `${after}: ${worst.what} is ${known}; more runs as short do not help, each should last ${longer / 1e9}s`;
-  return `${after}, the most there may be: ${worst.what} is ${known}, not within ± ${asked}`;
+    return `${after}: ${worst.what} is ${known}; more runs of this length would not help; each should last ${longer / 1e9}s`;
+  return `${after}(the maximum): ${worst.what} is ${known}, not within ± ${asked}`;
 }
 
 /** The options as text, to repeat the command. */

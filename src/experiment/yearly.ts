@@ -1,9 +1,9 @@
 /**
  * Minutes lost per year to faults that state how often they happen (`every: 90d`).
  *
- * The same seeds run without these faults, and with each of them alone. A fault's loss is the share of good answers that
- * are missing, times the measured time: a third of the answers for a minute count as 20 s. So the loss includes the
- * time to recover, excludes errors that happen anyway, and is right for closed loops, which send less during an outage.
+ * The same seeds run without these faults, and with each of them alone. A fault's loss is the share of goodput that
+ * is missing, times the measured time: losing a third for one minute counts as 20 s. The loss thus includes the time
+ * to recover, excludes errors that happen anyway, and is correct for closed loops, which send less during an outage.
  */
 
 import type { Loss, Yearly } from '../analysis/results/yearly.js';
@@ -23,7 +23,7 @@ const LAST_WINDOWS = 3;
 /** Windows by run. */
 type Runs = readonly (readonly Goodput[])[];
 
-/** `undefined` if no client gets a good answer even without the faults, or if a run is lost or interrupted. */
+/** `undefined` if there is no goodput even without the faults, or if a run is lost or interrupted. */
 export async function lossPerYear(
   point: Point,
   seeds: readonly string[],
@@ -70,7 +70,7 @@ export async function lossPerYear(
   };
 }
 
-/** Minutes per year according to each run, counted in good answers and in all answers. */
+/** Minutes per year according to each run, counted in goodput and in all successful operations. */
 interface ByRun {
   readonly good: readonly number[];
   readonly answered: readonly number[];
@@ -83,7 +83,7 @@ const goodAtEnd = (runs: Runs): number =>
     'good',
   );
 
-/** By chance a harmless fault can seem to gain answers; its loss is then 0. */
+/** By chance a harmless fault can seem to increase goodput; its loss is then 0. */
 function lossOf({ good, answered, atLeast }: ByRun): Loss {
   const interval = meanInterval(good);
   return {

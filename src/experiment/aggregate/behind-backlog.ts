@@ -1,4 +1,4 @@
-/** A time that depends on a growing backlog does not keep its bound, even if it has done so until the end of the runs. */
+/** Stops a time bound from passing while a backlog that it depends on is growing, even if it held during the runs. */
 import { boundedBy, isLowerBetter } from '../../scenario/expectations/bounded.js';
 import { type Expectation, groupOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -7,9 +7,9 @@ import type { Steadiness } from '../steadiness.js';
 import type { Pooled } from './pool.js';
 
 /**
- * Corrects the verdict on a model's measure or on a claim; `long-run.ts` does so for clients and stations. A claim
- * about a group that feeds or drains the backlog fails. A measure of the same group is inconclusive, because the model
- * does not declare whether it includes the wait in that queue.
+ * Corrects the verdict on a model's measure or a keyword expectation; `long-run.ts` does so for clients and stations.
+ * An expectation about a group that feeds or drains the backlog fails. A measure of the same group is inconclusive,
+ * because the model does not declare whether it includes the wait in that queue.
  */
 export function behindBacklog(
   expectation: Expectation,
@@ -32,6 +32,6 @@ export function behindBacklog(
       verdict: isMeasure ? 'inconclusive' : 'fail',
       observed: `${observed} so far`,
     },
-    reason: `observed ${observed} so far, but the backlog of ${found.of} grows without end`,
+    reason: `observed ${observed} so far, but the backlog of ${found.of} grows without bound`,
   };
 }

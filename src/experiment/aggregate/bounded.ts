@@ -16,7 +16,7 @@ import { untrusted } from './trust.js';
 /** A metric's value and interval in the unit of results, or why there is no value. */
 export type Estimated = Pick<Row, 'value' | 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'answered'>;
 
-/** The standard figures of a scenario, with their rows. */
+/** The standard metrics of a scenario, with their rows. */
 interface Standard {
   readonly statistics: readonly Metric[];
   readonly rows: readonly Row[];
@@ -24,7 +24,7 @@ interface Standard {
 
 const NONE = { value: null, ciLow: null, ciHigh: null };
 
-/** `undefined` if the expectation bounds nothing. `judgements`: one for each run. */
+/** Returns `undefined` if the expectation has no bound. `evaluations` has one entry per run. */
 export function metricResultOf(
   expectation: Expectation,
   evaluations: readonly Evaluation[],
@@ -49,7 +49,7 @@ export function metricResultOf(
   return { ...own, value: shared.value, ciLow: shared.ciLow, ciHigh: shared.ciHigh, row: key };
 }
 
-/** Rows for the metrics that have none among `rows`. */
+/** Creates rows for the metrics that are not in `rows` yet. */
 export function boundedRows(metrics: readonly MetricResult[], rows: readonly Row[], runs: number): Row[] {
   const own = metrics.filter((metric) => !rows.some((row) => isRowOf(metric, row)));
   return [...new Map(own.map((metric) => [metric.name, metric])).values()].map(
@@ -62,7 +62,7 @@ export function boundedRows(metrics: readonly MetricResult[], rows: readonly Row
   );
 }
 
-/** The value of a measure or of a claim's metric over all runs, in the metric's unit. */
+/** The value of a measure or of a keyword expectation's metric over all runs, in the metric's unit. */
 export function pooledValue(
   expectation: Exclude<Expectation, Bound>,
   evaluations: readonly Evaluation[],

@@ -166,7 +166,7 @@ function rateIn(
 ): readonly number[] {
   const { step, duration, warmUp, runs } = merged;
   const measured = Math.min((i + 1) * step, duration) - Math.max(i * step, warmUp);
-  // A `no` is an answer.
+  // A valid negative result (`no`) counts as a success.
   const ended = outcome === 'ok' ? succeededOf(window) : window[outcome];
   return measured <= 0 ? [] : [ended / (measured / NS_PER_S) / runs];
 }

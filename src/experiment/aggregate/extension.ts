@@ -5,7 +5,7 @@ import type { Instant } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { needsOf } from '../simulate/needs.js';
 
-/** Nearly every run is extended by the latency of its last operation; from this share of the duration on, it is reported. */
+/** Minimum extension to report, as a share of the duration. Nearly every run is extended by its last operation. */
 const NOTICEABLE = 0.1;
 
 export function extensionOf(

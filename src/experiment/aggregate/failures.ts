@@ -1,4 +1,4 @@
-/** How long clients waited for the error of operations without an answer. */
+/** How long clients waited before their failed operations returned an error. */
 import { countOf, quantileOf } from '../../analysis/metrics/histogram.js';
 import { FAILURE_LATENCY, failuresOf, type Metrics } from '../../analysis/metrics/metrics.js';
 import type { Row } from '../../analysis/results/result.js';

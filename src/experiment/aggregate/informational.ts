@@ -1,8 +1,8 @@
 /**
- * Results of claims that were judged but not demanded, over all runs: holds, violated, unknown, or not asked.
+ * Results of the `observe` expectations over all runs: holds, violated, unknown, or not checked.
  *
- * Pooled like expectations, except that runs in which there was nothing to judge are ignored. If that is true of all
- * runs, the result is `not asked`, never `holds`.
+ * They are pooled like other expectations, except that runs with nothing to check are ignored. If no run had anything
+ * to check, the result is `not checked`, never `holds`.
  */
 
 import type { Evaluation } from '../../analysis/check/evaluation.js';
@@ -25,19 +25,22 @@ export function poolEvaluated(
   heard: readonly Heard[],
   all: AllRuns,
 ): InformationalResult {
-  const asked = heard.filter(({ evaluation }) => !nothingChecked(evaluation));
-  const first = heard.find((each) => !asked.includes(each));
-  if (asked.length === 0) {
+  const relevant = heard.filter(({ evaluation }) => !nothingChecked(evaluation));
+  const first = heard.find((each) => !relevant.includes(each));
+  if (relevant.length === 0) {
     const { text } = expectation;
     const observed = first?.evaluation.observed ?? 'no run';
     return { text, finding: 'not checked', observed, checked: 0, seeds: [] };
   }
-  const { text, verdict, observed, checked } = poolExpectation(expectation, asked, all).result;
+  const { text, verdict, observed, checked } = poolExpectation(expectation, relevant, all).result;
   const finding = FINDINGS[verdict];
-  const those = verdict === 'pass' ? [] : asked.filter(({ evaluation }) => evaluation.verdict === verdict);
+  const those = verdict === 'pass' ? [] : relevant.filter(({ evaluation }) => evaluation.verdict === verdict);
   const seeds = those.map(({ seed }) => seed);
   const inRuns =
-    expectation.kind !== 'bound' && expectation.kind !== 'measured' && seeds.length > 0 && asked.length > 1;
-  const seen = inRuns ? `${finding} in ${seeds.length} of ${asked.length} runs` : observed;
+    expectation.kind !== 'bound' &&
+    expectation.kind !== 'measured' &&
+    seeds.length > 0 &&
+    relevant.length > 1;
+  const seen = inRuns ? `${finding} in ${seeds.length} of ${relevant.length} runs` : observed;
   return { text, finding, observed: seen, checked, seeds };
 }

@@ -1,6 +1,6 @@
 /**
- * Verdicts on latencies and queue lengths are about the steady state: a figure that still grows violates its bound, and
- * if runs are too short, a verdict is given only if the figure is far from the bound.
+ * Verdicts on latencies and queue lengths refer to the steady state. A metric that is still growing violates its
+ * bound. If the runs are too short, the verdict is inconclusive unless the metric is far from the bound.
  */
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { roughRange, shareError } from '../../analysis/stats/independent.js';
@@ -15,7 +15,7 @@ export function inTheLongRun(bound: Bound, evaluated: Evaluation, runs: Steadine
   const why = untrusted(bound, runs);
   const { value, verdict, observed } = evaluated;
   if (why === undefined || why === 'too few' || value === undefined || value === Infinity) return evaluated;
-  // The bound is violated for another reason: unanswered operations.
+  // The bound is violated for another reason: failed operations.
   if (verdict === 'inconclusive' || (verdict === 'pass') !== holds(bound, value)) return evaluated;
   if (why === 'growing') return whileGrowing(bound, evaluated, runs);
   const { low, high } = rangeOf(bound, value, runs);
@@ -23,8 +23,8 @@ export function inTheLongRun(bound: Bound, evaluated: Evaluation, runs: Steadine
   if (high < NEAR * value || holds(bound, low) === holds(bound, high)) return evaluated;
   const text = (limit: number) => formatOf(bound.metric)(limit, 2);
   const later = high === Infinity ? `${text(low)} or more` : `${text(low)} to ${text(high)}`;
-  const reason = `observed ${observed} in runs too short to tell; in the long run it may be ${later}`;
-  return { ...evaluated, verdict: 'inconclusive', observed: `${observed}, too short to tell`, reason };
+  const reason = `observed ${observed}, but the runs are too short; the steady-state value may be ${later}`;
+  return { ...evaluated, verdict: 'inconclusive', observed: `${observed}, runs too short`, reason };
 }
 
 const NEAR = 1.3;
@@ -34,11 +34,11 @@ function whileGrowing(bound: Bound, evaluated: Evaluation, { steadiness }: Stead
   if (evaluated.verdict === 'fail' || holds(bound, inTheEnd)) return evaluated;
   const backlog = steadiness.kind === 'growing' ? `the backlog of ${steadiness.of}` : 'a backlog';
   const observed = `${evaluated.observed}, and growing`;
-  const reason = `observed ${evaluated.observed} so far, but ${backlog} grows without end`;
+  const reason = `observed ${evaluated.observed} so far, but ${backlog} grows without bound`;
   return { ...evaluated, verdict: 'fail', observed, reason };
 }
 
-/** Range of possible steady-state values of the figure. */
+/** Range of possible steady-state values of the metric. */
 function rangeOf(bound: Bound, value: number, runs: SteadinessWatch): Interval {
   const { metric, of, operation, station } = bound;
   // Stations that are still filling are less loaded than in the steady state.

@@ -84,7 +84,7 @@ function valueOrReason(ascending: Sample, quantile: number | null, value: number
   };
 }
 
-/** Selects the rows that the table of figures shows. */
+/** Selects the rows that the table of metrics shows. */
 export function tableRows(measures: readonly MeasureRow[], runs: number): readonly Row[] {
   return measures
     .filter(({ quantile }) => quantile === null || TABLE.includes(quantile))

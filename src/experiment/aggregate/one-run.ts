@@ -2,7 +2,7 @@
  * Confidence intervals from a single run, by its time windows after the warm-up.
  *
  * The stations show whether the run is long enough for this (`steadiness.ts`). Without stations, there is an interval
- * only if neighbouring windows are uncorrelated; see `stats/batches.ts`. For figures without windows, the interval
+ * only if neighbouring windows are uncorrelated; see `stats/batches.ts`. For metrics without windows, the interval
  * follows from the number of independent observations.
  */
 import {

@@ -1,4 +1,4 @@
-/** The longest time without any answer: mean and maximum over all runs. */
+/** The longest period without a successful operation: mean and maximum over all runs. */
 
 import type { Outages } from '../../analysis/metrics/outages.js';
 import type { Row } from '../../analysis/results/result.js';

@@ -1,4 +1,4 @@
-/** The utilisation of stations at the peak of load, which their mean over a run with quiet times does not show. */
+/** The utilisation of stations at peak load, which the mean over a run with varying load hides. */
 
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { AT_PEAK } from '../../analysis/metrics/metrics.js';

@@ -1,7 +1,7 @@
 /**
- * Pools the judgements of all runs into one verdict for each expectation.
+ * Pools the evaluations of all runs into one verdict for each expectation.
  *
- * For histories and invariants, the worst run decides. Bounds are judged on the merged metrics of all runs, never on
+ * For histories and invariants, the worst run decides. Bounds are checked on the merged metrics of all runs, never on
  * averages of percentiles; the runs determine only the confidence interval. A bound on a share also needs enough
  * operations (`shares.ts`).
  */
@@ -22,7 +22,7 @@ import { isAbsolute, isSteady, sampleOfMeasure, withEnough } from './shares.js';
 import { intervalOf, type Together } from './statistics.js';
 import { untrusted } from './trust.js';
 
-/** A run's judgement of the expectation. */
+/** A run's evaluation of the expectation. */
 export interface Heard {
   readonly seed: string;
   readonly evaluation: Evaluation;
@@ -30,7 +30,7 @@ export interface Heard {
 
 export interface Pooled {
   readonly result: ExpectationResult;
-  /** Why it is not `valid`. */
+  /** The reason, if the verdict is not `pass`. */
   readonly reason: string | undefined;
 }
 
@@ -56,11 +56,11 @@ function poolBound(bound: Bound, heard: readonly Heard[], all: AllRuns): Pooled 
     return intervalOf(bound, estimate, { runs: heard.length, values }, all);
   };
   const evaluated = inTheLongRun(bound, evaluateBound(bound, merged, around), steadiness);
-  const noun = bound.station === undefined ? 'operation' : 'customer';
+  const noun = bound.station === undefined ? 'operation' : 'request';
   return poolMetric(bound, withEnough(bound, evaluated, sample, extent, noun), heard, sample);
 }
 
-/** Judges the pooled values of all runs, with a confidence interval. */
+/** Evaluates the pooled values of all runs, with a confidence interval. */
 function poolMeasured(bound: Measured, heard: readonly Heard[], all: AllRuns): Pooled {
   const { measures, merged, steadiness } = all;
   const values = heard.flatMap(({ evaluation }) => evaluation.value ?? []);
@@ -78,7 +78,7 @@ function poolMeasured(bound: Measured, heard: readonly Heard[], all: AllRuns): P
   return poolMetric(bound, evaluated, heard, sample);
 }
 
-/** At 0 or 100 %, the number of operations says as much as an interval would. */
+/** Whether the share is exactly 0 or 100 %. The number of operations is then reported in place of an interval. */
 const isUniform = (sample: ShareSample | undefined): boolean =>
   sample !== undefined && (sample.part === 0 || sample.part === sample.count);
 
@@ -122,8 +122,9 @@ function poolRuns(expectation: Expectation, heard: readonly Heard[]): Pooled {
 }
 
 /**
- * All runs are valid. Mentions rules that were never tested. They do not change the verdict, because a scenario without
- * membership changes cannot test rules about them; but an expectation that names a rule fails if it was never tested.
+ * Pools an expectation that passed in all runs, and lists rules that were never tested. Those do not change the
+ * verdict, because a scenario cannot test every rule. An expectation that names a rule does fail if it was never
+ * tested.
  */
 function poolValid(expectation: Expectation, evaluations: readonly Heard[], checked: number): Pooled {
   const [one, ...others] = evaluations.map(({ evaluation }) => evaluation.untested);

@@ -87,7 +87,7 @@ function brokenRules(
     const { rule, node, at, explanation } = all[0]!.violation;
     const seeds = [...new Set(all.map(({ seed }) => seed))];
     const where = `on ${node} at ${formatInstant(at)}`;
-    return { rule, verdict: 'fail', text: `${name} broken ${where} (${seedList(seeds)}): ${explanation}` };
+    return { rule, verdict: 'fail', text: `${name} violated ${where} (${seedList(seeds)}): ${explanation}` };
   });
 }
 
@@ -103,20 +103,22 @@ function idleFaults(runs: readonly RunFacts[]): Reason[] {
     return [
       {
         verdict: 'fail',
-        text: `fault "${text}" touched nothing${often} (${seedList(seeds)})${why ? `: ${why}` : ''}`,
+        text: `fault "${text}" affected nothing${often} (${seedList(seeds)})${why ? `: ${why}` : ''}`,
       },
     ];
   });
 }
 
-/** Runs that ended before the warm-up did say nothing about the steady state. */
+/** Makes the result inconclusive if the end of the warm-up was not found, because no steady state was measured. */
 function coldStart(warmUpBy: WarmUpBy): Reason[] {
   if (warmUpBy.kind === 'time' || warmUpBy.found === 'found') return [];
-  const what = warmUpBy.kind === 'mser-5' ? 'where MSER-5 cuts' : `${warmUpBy.count} operations`;
+  const what = warmUpBy.kind === 'mser-5' ? 'by MSER-5' : `${warmUpBy.count} operations`;
   const why =
-    warmUpBy.found === 'late' ? 'is beyond the middle of the run' : 'cannot be found in so few operations';
+    warmUpBy.found === 'late'
+      ? 'is beyond the middle of the run'
+      : 'cannot be determined from so few operations';
   return [
-    { verdict: 'inconclusive', text: `the end of the warm-up (${what}) ${why}: a longer run is needed` },
+    { verdict: 'inconclusive', text: `the end of the warm-up (${what}) ${why}; a longer run is needed` },
   ];
 }
 

@@ -1,5 +1,5 @@
 /**
- * The rows of results: one figure each, over all runs.
+ * The rows of results: one metric each, over all runs.
  *
  * Latencies, rates and ratios come from merged metrics. Counts (outcomes, events, counters) are means per run, so that
  * scenarios with different numbers of runs are comparable.
@@ -14,7 +14,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { RunSummary } from '../summary.js';
 import { type Estimate, nameOfStation, partsOf, type Reading } from './statistics.js';
 
-/** Data of a run that rows need: figures by index, counts by name. */
+/** Data of a run that rows need: metric values by index, counts by name. */
 export interface RunMetrics {
   readonly statistics: readonly Reading[];
   readonly counts: readonly Count[];

@@ -39,7 +39,7 @@ export interface Extent extends Pick<Metrics, 'duration' | 'warmUp' | 'runs'> {
 /** The number of operations in a run varies, so recommendations include a margin. */
 const MARGIN = 1.1;
 
-/** Whether all parts of a run are alike, apart from chance. */
+/** Whether all parts of a run have the same distribution. */
 export const isSteady = ({ steadiness: { kind } }: SteadinessWatch): boolean =>
   kind !== 'changing' && kind !== 'growing';
 
@@ -70,7 +70,7 @@ export function sampleOfMeasure(perRun: readonly Sample[], isSteady: boolean): S
 /** No sample can prove a share of exactly 0 or 100 %, so such a bound describes the simulated runs only. */
 export const isAbsolute = ({ bound }: Compared): boolean => bound <= 0 || bound >= 1;
 
-/** Makes a judgement inconclusive if the sample is too small for the bound. `noun`: what the sample counts. */
+/** Makes an evaluation inconclusive if the sample is too small for the bound. `noun`: what the sample counts. */
 export function withEnough(
   bound: Compared,
   evaluated: Evaluation,
@@ -94,7 +94,7 @@ export function withEnough(
   };
 }
 
-/** Says how to get the `needed` number of events. */
+/** Advice on how to get the `needed` number of samples. */
 export function adviceOf({ count }: ShareSample, needed: number, extent: Extent, noun: string): string {
   if (needed === Infinity) return 'The share is too close to the bound to decide';
   const { duration, warmUp, runs, isSteady } = extent;
@@ -105,7 +105,7 @@ export function adviceOf({ count }: ShareSample, needed: number, extent: Extent,
   return `About ${formatCount(roundUp(needed), noun)} are needed: use ${longer}${more}`;
 }
 
-/** The number of runs that have `needed` events, if `runs` had `count`. */
+/** The number of runs needed for `needed` samples, given that `runs` runs produced `count`. */
 export const runsFor = (needed: number, count: number, runs: number): number =>
   roundUp(Math.ceil(((MARGIN * needed) / count) * runs));
 

@@ -1,7 +1,7 @@
 /**
- * The list of all figures of a scenario, and their values for one run and for all runs together.
+ * The list of all metrics of a scenario, and their values for one run and for all runs together.
  *
- * The list depends only on the scenario, so a run's figures can be computed when it ends and its metrics dropped.
+ * The list depends only on the scenario, so a run's values can be computed when it ends and its raw data dropped.
  */
 import {
   type Measurable,
@@ -40,7 +40,7 @@ export interface Metric {
   readonly row: boolean;
 }
 
-/** A figure over all runs, with its confidence interval. */
+/** A metric over all runs, with its confidence interval. */
 export interface Estimate {
   readonly statistic: Metric;
   readonly value: number | null;
@@ -51,8 +51,8 @@ export interface Estimate {
 }
 
 /**
- * Reasons: the runs are not sufficient, the value does not exist, or the percentile falls on an operation without an
- * answer.
+ * Why a value is missing: the runs are insufficient, the value does not exist, or the percentile falls on a failed
+ * operation.
  */
 export type Missing =
   | { readonly why: Exclude<NoValue, Unanswered> }
@@ -70,7 +70,7 @@ const NS_PER_MS = 1e6;
 type Station = Pick<StationMetrics, 'group' | 'resource' | 'servers'>;
 
 /**
- * All figures of a scenario: by client group, first for all operations and then for each; by station, first for all
+ * All metrics of a scenario: by client group, first for all operations and then for each; by station, first for all
  * customers and then for each class named like an operation.
  */
 export function metricsOf(
@@ -90,17 +90,17 @@ export function metricsOf(
 export const partsOf = ({ operations }: Pick<ClientGroup, 'operations'>): readonly (string | undefined)[] =>
   operations.length === 1 ? [undefined] : [undefined, ...operations.map(({ f }) => f)];
 
-/** Value of a figure; `undefined` if there was nothing to measure. */
+/** Value of a metric; `undefined` if there was nothing to measure. */
 export type Reading = number | Missing | undefined;
 
-/** Values of all figures, from the metrics of one run or of merged runs. */
+/** Values of all statistics, from the data of one run or of merged runs. */
 export function readMetrics(statistics: readonly Metric[], metrics: Metrics): readonly Reading[] {
-  const tallies = new Map<string, OperationStats>();
+  const cache = new Map<string, OperationStats>();
   const ofClients = (what: What) => {
     const { of, operation, during } = what;
     const key = JSON.stringify([of, operation ?? null, during]);
-    const stats = tallies.get(key) ?? statsOf(metrics, of, operation, during);
-    tallies.set(key, stats);
+    const stats = cache.get(key) ?? statsOf(metrics, of, operation, during);
+    cache.set(key, stats);
     return measureStats(stats, timeOf(metrics, during, of), what, momentsOf(metrics, what));
   };
   return statistics.map(({ what, scale }) => {
@@ -129,7 +129,7 @@ export function estimate(
     const known = runs.flatMap((run) => numberIn(run.statistics[i]));
     const per = { runs: runs.length, values: known.map((each) => each * metric.scale) };
     const interval = intervalOf(metric.what, value * metric.scale, per, all);
-    // An interval that includes unanswered operations has no upper end.
+    // An interval that includes failed operations has no upper end.
     if (interval === undefined || interval.high === Infinity)
       return { statistic: metric, value, ciLow: null, ciHigh: null, missing };
     const ciLow = Math.max(0, Math.min(value, interval.low / metric.scale));
@@ -146,17 +146,16 @@ export interface Together {
   readonly steadiness: SteadinessWatch;
 }
 
-/** Values of a figure by run, in the metric's unit; fewer than runs if some have none. */
+/** Values of a metric by run, in the metric's unit; fewer than runs if some have none. */
 export interface PerRun {
   readonly runs: number;
   readonly values: readonly number[];
 }
 
 /**
- * The confidence interval of a figure. For a share: see `share-interval.ts`.
- * For a quantile: from how many values of each run lie beyond it. Otherwise: from
- * the runs' own values and their skewness, unless some run has none, because the others would be a biased sample. For a
- * single run: from its parts. Maxima have no interval, because their spread says nothing about the overall maximum.
+ * The confidence interval of a metric. For a share, see `share-interval.ts`. For a quantile, it is computed from the
+ * number of values beyond the quantile in each run. For other metrics, it is computed from the per-run values and
+ * their skewness, provided that every run has one. A single run is split into time windows. Maxima have no interval.
  */
 export function intervalOf(
   what: What,
@@ -167,7 +166,7 @@ export function intervalOf(
   const { metric } = what;
   // If the variance does not exist, the spread of the runs says little about the error of the mean.
   if (metric.kind === 'max' || momentsOf(merged, what) <= 2) return undefined;
-  // In a run whose load changes by design, its parts differ for that reason.
+  // If the load changes by design, differences between the windows of one run are not sampling error.
   if (runs === 1 && steadiness.steadiness.kind === 'changing') return undefined;
   const sample = shares.sample(what, isSteady(steadiness));
   if (sample !== undefined) return shareInterval(sample);

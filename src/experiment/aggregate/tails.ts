@@ -114,9 +114,9 @@ function reachedByMany(
 
 /** Parts of a single run: neighbouring time windows after the warm-up. */
 function partsOf(metrics: Metrics, { of, operation }: What): readonly Histogram[] {
-  return groupsOf(wholeWindows(metrics, windowsOf(metrics, of, operation))).map((tallies) => {
+  return groupsOf(wholeWindows(metrics, windowsOf(metrics, of, operation))).map((windows) => {
     const all = createHistogram();
-    for (const { latency } of tallies) mergeHistogram(all, latency);
+    for (const { latency } of windows) mergeHistogram(all, latency);
     return all;
   });
 }

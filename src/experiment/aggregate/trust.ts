@@ -1,19 +1,19 @@
-/** Whether the runs suffice to print a figure, and otherwise what to print instead. */
+/** Decides whether the runs are sufficient to report a metric, and otherwise what to report instead. */
 import type { What } from '../../analysis/metrics/measure.js';
 import type { NoValue } from '../../analysis/results/result.js';
 import { observationsFor } from '../../analysis/stats/correlation.js';
 import type { SteadinessWatch } from '../steadiness.js';
 
-/** Figures that depend on queue lengths. Rates and shares of outcomes converge much sooner. */
+/** Metrics that depend on queue lengths. Rates and shares of outcomes converge much sooner. */
 const OF_QUEUES: readonly What['metric']['kind'][] = ['quantile', 'mean', 'delayed', 'queue', 'in system'];
-/** Figures of stations that are too low while queues fill. */
+/** Metrics of stations that are too low while queues fill. */
 const OF_FILLING: readonly What['metric']['kind'][] = ['in system', 'throughput', 'utilisation'];
 
 export const isOfQueues = ({ metric }: What): boolean => OF_QUEUES.includes(metric.kind);
-/** Run lengths are chosen for quantiles up to this one. */
+/** The highest quantile for which a run length is recommended. */
 const FAR = 0.99;
 
-/** The text to print instead of a figure; `undefined` if the figure is reliable. */
+/** The text to report in place of a value; `undefined` if the value is reliable. */
 export function untrusted(
   what: What,
   runs: SteadinessWatch,

@@ -1,4 +1,4 @@
-/** Finds client groups without any answer, whose runs tested nothing. */
+/** Finds client groups without a single successful operation, whose runs tested nothing. */
 
 import { formatCount, formatDuration } from '../../analysis/format.js';
 import {
@@ -13,7 +13,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Pooled } from './pool.js';
 import type { Reason } from './reasons.js';
 
-/** Groups without an answer, unless they have expectations, such as `errors(app) > 99%`, and none of them fails. */
+/** Fails each group without a success, unless it has expectations (such as `errors(app) > 99%`) and none fails. */
 export function neverAnswered(
   { clients, expect }: Pick<Scenario, 'clients' | 'expect'>,
   pooled: readonly Pooled[],
@@ -24,15 +24,15 @@ export function neverAnswered(
     const own = pooled.filter((_, i) => groupOf(expect[i]!) === name);
     const isExpected = own.length > 0 && own.every(({ result }) => result.verdict !== 'fail');
     if (requestsOf(stats) === 0 || succeededOf(stats) > 0 || isExpected) return [];
-    return [{ verdict: 'fail', text: `${name} never got an answer: ${howOf(stats)}` }];
+    return [{ verdict: 'fail', text: `no operation of ${name} succeeded: ${howOf(stats)}` }];
   });
 }
 
 function howOf(stats: OperationStats): string {
   const { timedOut, patience, error } = stats;
-  const asked = requestsOf(stats);
+  const sent = requestsOf(stats);
   const gaveUp = `timed out after ${formatDuration(patience)}`;
-  if (timedOut === asked) return `all ${formatCount(asked, 'operation')} ${gaveUp}`;
-  const failed = `${formatCount(asked - timedOut, 'operation')} failed${error === undefined ? '' : ` (${error})`}`;
+  if (timedOut === sent) return `all ${formatCount(sent, 'operation')} ${gaveUp}`;
+  const failed = `${formatCount(sent - timedOut, 'operation')} failed${error === undefined ? '' : ` (${error})`}`;
   return timedOut === 0 ? `all ${failed}` : `${failed}, ${formatCount(timedOut)} ${gaveUp} or more`;
 }

@@ -18,14 +18,14 @@ const FEW = 4;
 export type Suspects = readonly number[];
 
 export interface Found {
-  /** Empty if the symptom stays without any suspect. */
+  /** Empty if the symptom persists even with all suspects removed. */
   readonly removed: Suspects;
   /** If one suspect is removed: the others whose removal alone is enough too. */
   readonly alternatives: Suspects;
   readonly complete: boolean;
 }
 
-/** @param isGoneWithout runs one trial; `undefined` if the trial does not tell */
+/** @param isGoneWithout runs one trial; `undefined` if the trial is inconclusive */
 export function smallestRemoval(
   count: number,
   isGoneWithout: (removed: Suspects) => boolean | undefined,

@@ -1,4 +1,4 @@
-/** The symptom whose cause is searched for: a failed expectation, a broken invariant, or else an event of the story. */
+/** The symptom whose cause is searched for: a failed expectation, a violated invariant, or else a timeline event. */
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { firstOf, OF_CLIENTS } from '../../analysis/results/first-to-fail.js';
 import type { Result } from '../../analysis/results/result.js';
@@ -7,10 +7,10 @@ import type { RunRecord, ViolationRecord } from '../../analysis/run-record.js';
 import { holds } from '../../scenario/expectations/holds.js';
 import { type Expectation, isMetric } from '../../scenario/expectations/index.js';
 
-/** What a run shows. Judgements and stories take time, so they are computed on demand. */
+/** The findings of a run. Evaluations and timelines are expensive, so they are computed on demand. */
 export interface Findings {
   readonly record: Pick<RunRecord, 'violations' | 'stopped'>;
-  /** Of the expectation with that index. */
+  /** The evaluation of the expectation with that index. */
   evaluation(index: number): Evaluation;
   timeline(): readonly TimelineEvent[];
 }
@@ -47,14 +47,14 @@ export function symptomOf(
   );
 }
 
-/** The failure of an expectation, whose judgement in the original run is given. */
+/** The failure of an expectation, whose evaluation in the original run is given. */
 export const ofExpectation = (expectation: Expectation, index: number, original: Evaluation): Symptom => ({
   kind: 'expectation',
   text: expectation.text,
   absent: `${expectation.text} does not fail`,
   isIn(run) {
     const { verdict, checked, value } = run.evaluation(index);
-    // An expectation about faults has nothing to judge without them, which is not the same failure.
+    // An expectation about faults has nothing to check without them, which is not the same failure.
     if (verdict === 'fail') return checked > 0 || original.checked === 0;
     // One run may be too small a sample for a verdict that all runs together support.
     return (
@@ -69,7 +69,7 @@ function ofViolation(violation: ViolationRecord | undefined): Symptom | undefine
   return {
     kind: 'invariant',
     text,
-    absent: `${text} is not broken`,
+    absent: `${text} is not violated`,
     isIn: ({ record }) =>
       record.violations.some(({ group, rule }) => group === violation.group && rule === violation.rule),
   };
@@ -79,12 +79,12 @@ function ofViolation(violation: ViolationRecord | undefined): Symptom | undefine
 const SYMPTOMS: readonly TimelineEvent['kind'][] = [...OF_CLIENTS, 'backlog', 'breaker', 'failing'];
 
 const ABSENT: Partial<Record<TimelineEvent['kind'], (at: string) => string>> = {
-  unanswered: (at) => `the operations of ${at} do not fail then`,
-  degraded: (at) => `the operations of ${at} get no fallback then`,
-  delayed: (at) => `the operations of ${at} are not slow then`,
-  backlog: (at) => `${at} has no backlog then`,
-  breaker: (at) => `the breaker ${at} is not open then`,
-  failing: (at) => `the attempts ${at} do not fail then`,
+  unanswered: (at) => `the operations of ${at} do not fail at that time`,
+  degraded: (at) => `the operations of ${at} use no fallback at that time`,
+  delayed: (at) => `the operations of ${at} are not slow at that time`,
+  backlog: (at) => `${at} has no backlog at that time`,
+  breaker: (at) => `the breaker ${at} is not open at that time`,
+  failing: (at) => `the attempts ${at} do not fail at that time`,
 };
 
 /** The worst event that begins after the first fault. */
@@ -94,7 +94,7 @@ function ofTimeline(timeline: readonly TimelineEvent[]): Symptom | undefined {
   const [event] = SYMPTOMS.flatMap((kind) => firstOf(later, [kind]) ?? []);
   if (event === undefined) return undefined;
   const { kind, at, text, time_s: from, until_s: until = Infinity } = event;
-  // An event that was there before the first fault is another one, even if it lasts.
+  // An event that began before the first fault is a different event, even if it is still going on.
   const isSame = (other: TimelineEvent) =>
     other.kind === kind &&
     other.at === at &&

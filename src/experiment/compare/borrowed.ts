@@ -1,5 +1,5 @@
 /**
- * Bounds on measures that only one of two designs states. Every run records its measures, so the other design is judged
+ * Bounds on measures that only one of two designs states. Every run records its measures, so the other design is checked
  * against them afterwards, without a change to its runs or its verdict.
  */
 import type { Result } from '../../analysis/results/result.js';
@@ -11,7 +11,7 @@ import type { RunSummary } from '../summary.js';
 export interface Borrowing {
   /** The scenario with the borrowed expectations after its own. */
   readonly scenario: Scenario;
-  /** A run of the original scenario as one of `scenario`. */
+  /** Converts a run of the original scenario into a run of `scenario`, by evaluating the borrowed expectations. */
   checked(run: RunSummary): RunSummary;
 }
 

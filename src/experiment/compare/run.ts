@@ -53,7 +53,7 @@ export async function compareScenarios(
   const name = [...new Set(sides.map(({ file }) => file))].join(' and ');
   if (comparison.seeds.length === 0) {
     if (runner.stopped) return undefined;
-    throw new UsageError(`${name}: no result, since every pair has a run that is lost`);
+    throw new UsageError(`${name}: there is no result, because every pair of runs includes a lost run`);
   }
   const { precision, seeds: counted } = comparison;
   if (!runner.stopped && precision !== undefined && untilCi !== undefined)

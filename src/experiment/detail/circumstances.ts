@@ -20,7 +20,7 @@ export function circumstances(
   const held = valuesAt(series, at);
   const own = held.filter((point) => point.node === node);
   const states = own.map((point) => `${point.series} ${point.value}`);
-  // A node that is alone in its group leads nobody.
+  // Ignore the role of a node that is alone in its group.
   const groups = groupedBy(new Set(series.map((point) => point.node)), groupOf);
   const roles = held.filter((point) => groups.get(groupOf(point.node))!.length > 1);
   const charged = roles.filter(({ value }) => IN_CHARGE.includes(String(value)));
@@ -28,7 +28,7 @@ export function circumstances(
     node === undefined || states.length === 0 ? '' : `At ${formatInstant(at)} ${node} had ${listed(states)}.`,
     charged.length === 0
       ? roles.some(({ value }) => typeof value === 'string')
-        ? 'Nobody took itself to be in charge then.'
+        ? 'No node considered itself leader at that time.'
         : ''
       : `${charged.map((point) => `${point.node} was ${point.value} (since ${formatInstant(point.at)})`).join(', ')}.`,
     faultSentences(faults, at, node),
@@ -62,14 +62,14 @@ function faultSentences(faults: readonly FaultRecord[], at: Instant, node: strin
   if (active.length > 0) {
     const shown = active.slice(0, FAULTS_REPORTED_MAX).map((fault) => named(fault, node));
     const more = active.length - shown.length;
-    return `Active then: ${shown.join('; ')}${more > 0 ? `; and ${more} more` : ''}.${left === '' ? '' : ` ${left}`}`;
+    return `Active faults: ${shown.join('; ')}${more > 0 ? `; and ${more} more` : ''}.${left === '' ? '' : ` ${left}`}`;
   }
   const before = struck.toSorted((a, b) => b.to - a.to)[0];
-  if (before === undefined) return 'No fault had struck yet.';
+  if (before === undefined) return 'No fault had been injected yet.';
   const last = named(before, node);
-  const over = `${before.from === before.to ? 'had struck' : 'had ended'} at ${formatInstant(before.to)}`;
+  const over = `${before.from === before.to ? 'was injected' : 'had ended'} at ${formatInstant(before.to)}`;
   if (left !== '') return `${left} The last fault, ${last}, ${over}.`;
-  return `No fault was active then; the last one, ${last}, ${over}.`;
+  return `No fault was active at that time. The last fault, ${last}, ${over}.`;
 }
 
 const named = (fault: FaultRecord, node: string | undefined): string =>

@@ -1,5 +1,5 @@
 /**
- * Context of a failure that checkers do not see: how stale a read was, which node answered it in which role, which node
+ * Context of a failure that checkers do not see: how stale a read was, which node served it in which role, which node
  * led, and which faults were active.
  */
 import type { OperationRef } from '../../analysis/check/evaluation.js';
@@ -10,7 +10,7 @@ import { circumstances } from './circumstances.js';
 import { describeDoubleWrite } from './double-write.js';
 import { explainStaleRead, findStaleRead, type Owned } from './stale-read.js';
 
-/** Where a failure shows: the operations that have no explanation, or an instant and a node. */
+/** Where a failure appears: the operations that have no valid order, or an instant and a node. */
 export interface Place {
   readonly window: readonly OperationRef[];
   readonly at: Instant | undefined;
@@ -44,7 +44,7 @@ export function contextOf(record: RunRecord, { window, at, node }: Place): Failu
 export const operationOf = ({ clients }: Pick<RunRecord, 'clients'>, client: string, id: number): Operation =>
   clients.find(({ name }) => name === client)!.operations[id]!;
 
-/** The last answered operation of the window, because it is most likely the inconsistent one. */
+/** The last successful operation of the window, because it is most likely the inconsistent one. */
 function lastAnswered(operations: readonly Owned[]): Owned | undefined {
   return operations
     .filter(({ operation }) => operation.outcome === 'ok' && operation.node !== undefined)

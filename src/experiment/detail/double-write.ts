@@ -27,7 +27,7 @@ export function describeDoubleWrite({ clients, orders }: RunRecord, about: reado
       if (writers.length !== 1) continue;
       return (
         `The write of ${JSON.stringify(value)} to key ${JSON.stringify(key)} by ${writers[0]} took effect twice: ` +
-        `it was tried again, and ${order.group} did not know it as the same.`
+        `it was retried, and ${order.group} did not deduplicate it.`
       );
     }
   return '';

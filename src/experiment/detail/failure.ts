@@ -17,9 +17,9 @@ import { contextOf } from './context.js';
 import { operationRows } from './operations.js';
 
 export interface FailureOptions {
-  /** The run's judgement of each expectation. */
+  /** The run's evaluation of each expectation. */
   readonly evaluations: readonly Evaluation[];
-  /** Judgements of claims that are not demanded, explained only if nothing else failed. */
+  /** The evaluations of the `observe` expectations. They are explained only if nothing else failed. */
   readonly informational: readonly Evaluation[];
   /** The result over all runs. */
   readonly result: Result;
@@ -53,32 +53,35 @@ export function failureOf(
   const violation = thrown ?? record.violations[0];
   if (violation !== undefined) {
     const { group, rule, node, at, explanation } = violation;
-    const title = `${group}.${rule} broken on ${node} at ${formatInstant(at)}`;
+    const title = `${group}.${rule} violated on ${node} at ${formatInstant(at)}`;
     return timeline(title, explanation, circumstances(record, at, node));
   }
   const bound = result.expectations.find(({ verdict }) => verdict === 'fail');
   const idle = record.faults.find(isIdle);
   if (bound === undefined && idle !== undefined)
     return timeline(
-      `fault touched nothing: ${idle.text}`,
-      `A fault that hits nothing tests nothing${idle.whyIdle ? `: ${idle.whyIdle}` : ''}.`,
+      `fault affected nothing: ${idle.text}`,
+      `The fault had no effect, so the run did not test it${idle.whyIdle ? `: ${idle.whyIdle}` : ''}.`,
     );
   // The other reasons are explained from runs that show them.
   if (bound === undefined) {
     const grows = result.steadiness.kind === 'growing';
     return timeline(
-      grows ? 'a backlog grows without end' : 'clients never got an answer',
+      grows ? 'a backlog grows without bound' : 'no client operation succeeded',
       result.reasons[0] ?? '',
     );
   }
-  const alone = bound.seeds.length === 0 ? '' : ` Broken by these runs alone: ${seedList(bound.seeds)}.`;
+  const alone =
+    bound.seeds.length === 0
+      ? ''
+      : ` These runs also violate the bound individually: ${seedList(bound.seeds)}.`;
   return {
     ...timeline(bound.text, `Observed ${bound.observed} over all runs.${alone}`),
     expectation: bound.text,
   };
 }
 
-/** The failure of a run with the operations that show it, and the other claims of which the run has a witness. */
+/** The failure of a run with its witness operations, and the other expectations whose violation the run shows. */
 export function evidenceOf(scenario: Scenario, record: RunRecord, options: FailureOptions) {
   const failure = failureOf(scenario, record, options);
   const evaluations = [...options.evaluations, ...options.informational];
@@ -96,13 +99,13 @@ export function evidenceOf(scenario: Scenario, record: RunRecord, options: Failu
   return { failure, failing: own?.evaluation.window ?? [], violated };
 }
 
-/** Maximum number of further claims that are explained. */
+/** Maximum number of further expectations that are explained. */
 const VIOLATED_MAX = 8;
 
 const hasWitness = ({ verdict, window, steps }: Evaluation): boolean =>
   verdict === 'fail' && (window.length > 0 || steps !== undefined);
 
-/** Explains a violated claim that was judged but not demanded. */
+/** Explains a violated `observe` expectation. */
 function ofEvaluated(
   { judge: evaluate }: Scenario,
   record: RunRecord,

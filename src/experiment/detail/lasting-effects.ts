@@ -1,5 +1,5 @@
 /**
- * Lasting effects of faults that had ended at one instant of a run.
+ * Effects that remain at a given instant from faults that have already ended.
  *
  * Examples: a clock that is still behind after a jump, records lost in a crash, a changed membership.
  */
@@ -33,7 +33,7 @@ export function aftermath(faults: readonly FaultRecord[], at: Instant, node: str
   return all.slice(0, 1).toUpperCase() + all.slice(1);
 }
 
-/** Lasting effects of one fault, each to complete "it leaves …". */
+/** The lasting effects of one fault, as phrases for the timeline. */
 export const leftBy = (fault: FaultRecord): readonly string[] =>
   [...clocksOff([fault], fault.to), ...recordsLost([fault])].map(({ what, how }) => `${what} ${how}`);
 
@@ -75,5 +75,5 @@ const underWay = (over: readonly FaultRecord[], at: Instant): readonly Effect[] 
     .map(({ text, kind }) =>
       kind === 'disk'
         ? { node: undefined, what: 'syncs', verb: 'had never', how: `completed (${text})` }
-        : { node: undefined, what: 'delayed messages', verb: 'were still', how: `under way (${text})` },
+        : { node: undefined, what: 'delayed messages', verb: 'were still', how: `in flight (${text})` },
     );

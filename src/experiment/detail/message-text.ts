@@ -32,7 +32,7 @@ function replyText({ status, value, error, to }: Reply, names: readonly string[]
   return error === undefined ? status : `${status}: ${error}`;
 }
 
-/** Sort key of fields: numbers and words first, because they are most informative; ids last. */
+/** Sort key of fields: numbers and strings first, because they are most informative; ids last. */
 const weight = ([name, value]: readonly [string, unknown]): number =>
   name === 'id' ? 2 : typeof value === 'object' && value !== null ? 1 : 0;
 

@@ -43,17 +43,17 @@ export function findStaleRead(
   return found.toSorted((a, b) => b.staleBy - a.staleBy)[0];
 }
 
-/** `app/7 read 471 from key 3 at 10.413 s, 56.0 ms after app/5 had been told that 502 was written. The answer …` */
+/** `app#7 read 471 from key 3. The read began at 10.413 s, 56.0 ms after app#5 had completed a write of 502. …` */
 export function explainStaleRead({ read, overwrittenBy, reportedBy, staleBy }: StaleRead): string {
   const { operation } = read;
   const key = operation.key === undefined ? '' : ` from key ${JSON.stringify(operation.key)}`;
   const what = operation.output === null ? 'nothing' : JSON.stringify(operation.output);
   const over = JSON.stringify(writtenBy(overwrittenBy.operation) ?? null);
   const by = `${reportedBy.client}#${reportedBy.operation.process}`;
-  const evidence = reportedBy === overwrittenBy ? `been told that ${over} was written` : `read ${over}`;
-  const answered = operation.node === undefined ? '' : ` The answer came from ${operation.node}.`;
+  const evidence = reportedBy === overwrittenBy ? `completed a write of ${over}` : `read ${over}`;
+  const answered = operation.node === undefined ? '' : ` The response came from ${operation.node}.`;
   return (
-    `${read.client}#${operation.process} read ${what}${key}: it asked at ${formatInstant(operation.invokedAt)}, ` +
+    `${read.client}#${operation.process} read ${what}${key}. The read began at ${formatInstant(operation.invokedAt)}, ` +
     `${formatDuration(staleBy)} after ${by} had ${evidence}.${answered}`
   );
 }

@@ -49,7 +49,7 @@ export function spanToShow(record: RunRecord, evaluations: readonly Evaluation[]
   if (failing.length > 0) return spanOfOperations(record, failing);
   const violation = record.violations[0];
   if (violation !== undefined) {
-    const why = `${violation.node} broke ${violation.rule} at ${formatDuration(0 + violation.at, 6)}`;
+    const why = `${violation.node} violated ${violation.rule} at ${formatDuration(0 + violation.at, 6)}`;
     const [from, to] = [violation.at - AFTERMATH / 2, violation.at + MARGIN];
     return { ...span(record, from, to, why, true), focus: [violation.node], brokenAt: violation.at };
   }
@@ -60,7 +60,7 @@ export function spanToShow(record: RunRecord, evaluations: readonly Evaluation[]
   }
   const fault = record.faults.find(({ affected }) => affected > 0);
   if (fault === undefined) return undefined;
-  const why = `the first fault strikes: ${fault.text}`;
+  const why = `the first fault begins: ${fault.text}`;
   return {
     ...span(record, fault.from - MARGIN, fault.from + AFTERMATH, why, false),
     focus: fault.nodes,
@@ -74,7 +74,7 @@ function spanOfOperations(record: RunRecord, failing: Evaluation['window']): Spa
   }));
   const last = Math.max(...operations.map(({ operation }) => operation.completedAt ?? operation.invokedAt));
   const first = Math.min(...operations.map(({ operation }) => operation.invokedAt));
-  const why = 'the operations that no order explains';
+  const why = 'it contains operations that have no valid order';
   return {
     ...span(record, Math.max(first, last - LONGEST) - MARGIN, last + MARGIN / 4, why, true),
     operations,

@@ -65,7 +65,7 @@ export function seen(kernel: Kernel, { index, at, what, a, b, kind }: Happening)
   return { number: index + 1, at, text };
 }
 
-/** A class, so that its columns stay typed. */
+/** The recorded events of one run, stored in typed arrays. */
 export class Recording {
   /** Number of events so far. */
   events = 0;

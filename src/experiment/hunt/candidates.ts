@@ -1,5 +1,5 @@
 /**
- * Proposes simpler scenarios: all single simplifications, in passes, with the largest of each first.
+ * Generates shrink candidates: all single simplifications of a scenario, in passes, largest step first in each pass.
  *
  * Each candidate is valid and has a smaller measure (`shrink/measure.ts`) than the original, so shrinking terminates.
  * Pure and lazy.
@@ -27,8 +27,8 @@ export type Propose = (scenario: Scenario, knowledge: Knowledge) => Iterable<Shr
 interface Pass {
   readonly propose: Propose;
   /**
-   * Whether to continue with the following candidates after one that fails, because the earlier ones concerned other
-   * parts.
+   * Whether the pass continues from the same position after a successful step, instead of starting again. This suits
+   * passes whose candidates change independent parts.
    */
   readonly goesOn: boolean;
 }

@@ -1,7 +1,7 @@
 /**
- * One case of a hunt: runs the scenario drawn for a seed, and judges its correctness.
+ * One case of a hunt: runs the scenario generated for a seed, and checks its correctness.
  *
- * Performance is not judged, because it means little under random faults. Each failure gets a signature, which
+ * Performance is not checked, because it means little under random faults. Each failure gets a signature, which
  * identifies the same failure when the case is shrunk.
  */
 
@@ -25,11 +25,13 @@ export interface Failure {
   /** `linearizable(app)`, `invariant(db): leader-completeness`, `invariant(db): no-exception`. */
   readonly signature: string;
   readonly explanation: string;
-  /** Context: how stale a read was, which node answered, which one led, which faults were active. */
+  /** Context: how stale a read was, which node responded, which one led, which faults were active. */
   readonly context: string;
   /** When the failure had occurred; the run need not be longer. */
   readonly at: Instant;
-  /** Expectations that fail in the same way. Empty if every run is checked for it anyway, and in the outcomes of jobs. */
+  /**
+   * The expectations that detect this failure. Empty for failures that every run checks, and in the outcomes of jobs.
+   */
   readonly expect: readonly Expectation[];
 }
 
@@ -40,12 +42,12 @@ export interface CaseOutcome {
   readonly events: number;
   readonly operations: number;
   /**
-   * Violated rules first, because they are closest to the cause, then violated histories. Empty if the case is valid.
+   * Violated rules first, because they are closest to the cause, then violated histories. Empty if the case passed.
    */
   readonly failures: readonly Failure[];
-  /** All claims that were judged, and the number of operations or checks for each. */
+  /** All expectations that were checked, and the number of operations or checks for each. */
   readonly expectations: readonly { readonly expectation: string; readonly checked: number }[];
-  /** Why the case could not be judged, if so. */
+  /** Why the case is inconclusive, if it is. */
   readonly unknown: string | undefined;
   readonly conditions: readonly ConditionRecord[];
   /** Planned faults: kind, whether they hit anything, and planned duration. */
@@ -56,7 +58,7 @@ export interface CaseOutcome {
 export const isExpectation = (expectation: Expectation): boolean =>
   !isMetric(expectation) && keywordAndDataOf(expectation)![0].isPerformance !== true;
 
-/** Runs a scenario with its own seed, and judges it. */
+/** Runs a scenario with its own seed, and checks it. */
 export function runCase(scenario: Scenario, models: Models, options: CaseOptions = {}): CaseOutcome {
   const { seed } = scenario;
   const { record } = simulate(scenario, models, { seed, ...options });
@@ -88,7 +90,7 @@ function evaluated(scenario: Scenario, record: RunRecord, disturbance: Disturban
     const { verdict, checked: count, reason, observed, idle } = evaluation;
     expectations.push({ expectation: expectation.text, checked: count });
     if (verdict === 'inconclusive' && !idle) unknown ??= `${expectation.text}: ${reason ?? observed}`;
-    // With random faults, a case without anything to judge is no problem of the model.
+    // With random faults, a case may have nothing to check. That is not a failure of the model.
     if (verdict === 'fail' && count !== 0) failures.push(brokenExpectation(record, expectation, evaluation));
   }
   const operations = record.clients.reduce((sum, client) => sum + client.operations.length, 0);
@@ -112,7 +114,7 @@ function evaluated(scenario: Scenario, record: RunRecord, disturbance: Disturban
 
 const brokenRule = (record: RunRecord, { group, rule, at, node, explanation }: ViolationRecord): Failure => ({
   signature: `invariant(${group}): ${rule}`,
-  explanation: `${rule} broken on ${node}: ${explanation}`,
+  explanation: `${rule} violated on ${node}: ${explanation}`,
   context: contextOf(record, { window: [], at, node }).context,
   at,
   expect: record.rules.some((each) => each.group === group && each.rule === rule)
@@ -139,7 +141,7 @@ function lengthOf({ at, duration = Infinity, action }: Fault, end: Instant): Dur
   return Math.max(0, Math.min(duration, end - at));
 }
 
-/** Claims for each group with a monitor, and how often any of its rules was checked. */
+/** The implicit invariant of each group with a monitor, and how often its rules were checked. */
 function watched({ rules }: RunRecord): CaseOutcome['expectations'][number][] {
   const times = new Map<string, number>();
   for (const { group, checked } of rules) times.set(group, (times.get(group) ?? 0) + checked);

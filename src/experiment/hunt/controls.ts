@@ -1,7 +1,7 @@
 /**
- * Conditions for a smaller system of services, besides failing in the same way.
+ * Extra conditions that a shrunk system of services must meet, in addition to failing in the same way.
  *
- * If shrinking removes the call that writes to the store, reads contradict writes and the same claim fails, but for
+ * If shrinking removes the call that writes to the store, reads contradict writes and the same expectation fails, but for
  * another reason. Such a scenario fails even without faults, message loss and concurrency.
  */
 
@@ -19,7 +19,7 @@ import { runCase } from './case.js';
 type Control = (scenario: Scenario) => boolean;
 
 /**
- * Determined from the first failing scenario: conditions that it does not meet are not required of others.
+ * Returns the check for candidates. It includes only the conditions that the original failing scenario meets.
  *
  * The scenario must be valid as a file, and must not fail without faults.
  */

@@ -1,7 +1,7 @@
 /**
- * Draws the scenario of a seed: the file's, with random faults, network, workload and values.
+ * Generates the scenario of a seed: the file's scenario, with random faults, network, workload and values.
  *
- * Swarm testing (Groce et al., ISSTA 2012): each seed first draws which kinds of faults occur at all, so that some runs
+ * Swarm testing (Groce et al., ISSTA 2012): each seed first chooses which kinds of faults occur at all, so that some runs
  * have many of one kind and none of another. All scenarios are valid, and respect the assumptions of their models.
  */
 
@@ -20,12 +20,12 @@ import { generateVariant, type Readable } from './generate/values.js';
 import { generateWorkload } from './generate/workload.js';
 import { type ProbeResults, probeResultsOf } from './probe.js';
 
-/** What a hunt draws its scenarios from. Plain data. */
+/** The input from which a hunt generates its scenarios. Plain data. */
 export interface Cases {
   /** The scenarios that result from `hunting.vary`, in any order; only the file's if it varies nothing. */
   readonly variants: readonly Scenario[];
   readonly hunting: Hunting;
-  /** Observed behaviour of the models; without it, all supported faults are drawn. */
+  /** Observed behaviour of the models; without it, all supported faults are generated. */
   readonly probeResults?: ProbeResults;
   /** The file itself, needed if values are drawn from ranges. */
   readonly readable?: Readable;
@@ -77,7 +77,7 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
   };
 }
 
-/** What all seeds of a variant share: its length, its expectations, and its cluster with and without observed behaviour. */
+/** Data common to all seeds of a variant: duration, expectations, and the cluster with and without probe results. */
 const groundOf = cached(
   (variant: Scenario, models: Models, hunting: Hunting, probeResults: ProbeResults | undefined) => {
     const [longest] = timesWithin(variant, models);
@@ -92,24 +92,24 @@ const groundOf = cached(
   },
 );
 
-/** Whether the run may be longer, with slower clients: not if their rate matters or is drawn itself. */
+/** Whether the run may be lengthened with slower clients. It may not if their rate matters or is varied by the file. */
 const mayBeLonger = ({ expect }: Scenario, { workload, progress, vary }: Hunting): boolean =>
   workload &&
   progress === undefined &&
   !expect.some(({ kind }) => kind === 'recovers') &&
   !vary.some(({ path }) => /^duration$|^clients\.[^.]*\.(arrivals|from|until)/.test(path));
 
-/** Values that the file varies; they are not drawn a second time. */
+/** The values of this mapping that the file varies. They take precedence over generated values. */
 function variedIn<T extends object>(section: T, path: string, { vary }: Hunting): Partial<T> {
   const names = vary
     .filter((each) => each.path.startsWith(`${path}.`))
     .map((each) => each.path.slice(path.length + 1).split(/[.[]/)[0]!);
-  // A drawn limit of operations would belong to another rate.
+  // A generated limit on operations would not match the rate that the file sets.
   if (names.includes('arrivals')) names.push('maxOperations');
   return Object.fromEntries(Object.entries(section).filter(([key]) => names.includes(key))) as Partial<T>;
 }
 
-/** Expectations added to every drawn scenario: after the faults, clients get answers again. */
+/** Expectations added to every generated scenario: client operations succeed again after the faults end. */
 function promisesOf({ clients }: Scenario, { progress }: Hunting): readonly Expectation[] {
   if (progress === undefined) return [];
   return clients

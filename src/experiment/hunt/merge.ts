@@ -1,9 +1,9 @@
 /**
- * Merges the parts of a hunt (`--shard 2/5`) into the result that a single hunt would have, byte for byte, except for
+ * Merges the shards of a hunt (`--shard 2/5`) into the result that a single hunt would have, byte for byte, except for
  * the paths of files.
  *
  * Counts and digests can be added in any order, seeds determine positions, and other lists are sorted by name. Each
- * part continues after a failure, because it does not know those of the others. Parts that do not belong together are
+ * shard continues after a failure, because it does not know those of the others. Shards that do not belong together are
  * refused with all reasons.
  */
 
@@ -50,7 +50,10 @@ function whole(parts: readonly Part[]): HuntResult {
   });
 }
 
-/** Conditions named in the file keep its order; if all must be reached, each part knows only those that it saw. */
+/**
+ * Conditions that the file names keep their order. If all conditions are required, each shard lists only those it
+ * saw.
+ */
 function requiredNames(parts: readonly Part[], conditions: HuntResult['conditions']): readonly string[] {
   const lists = parts.map(({ required }) => required.map(({ condition }) => condition));
   const names = new Set(lists.flat());

@@ -1,5 +1,5 @@
 /**
- * Turns a failing seed into a scenario file: draws the case again, shrinks it, and prints it.
+ * Turns a failing seed into a scenario file: generates the case again, shrinks it, and prints it.
  *
  * The file expects only what failed, and begins with a comment about its origin.
  */
@@ -117,7 +117,7 @@ export function minimalText(
   const head = [
     `${signature} fails. Found by`,
     `  ${foundBy}`,
-    `with seed ${minimal.seed}; ${sizeText(before)} became ${sizeText(after)}.`,
+    `with seed ${minimal.seed}; shrunk from ${sizeText(before)} to ${sizeText(after)}.`,
     '',
     ...wrapped(minimal.explanation),
     '',

@@ -3,7 +3,7 @@
  * the times of call policies.
  *
  * Protocols fail when a fault lasts about as long as one of these times, or longer. So the durations of faults are
- * drawn near them, and the result of a hunt shows how many faults outlasted each.
+ * chosen near them, and the result of a hunt shows how many faults outlasted each.
  */
 
 import type { Duration } from '../../kernel/time.js';
@@ -32,7 +32,7 @@ export function ownTimes(system: RequestTiming, models: ReadonlyMap<string, AnyM
         : [],
     ),
   );
-  // Timeouts of a store's clients are no property of the store.
+  // The timeouts of a store's clients are not a property of the store.
   return [...ofModels, ...(isSystem(system) ? timesOfCalls(system) : [])]
     .filter(({ length }) => length > 0 && length < Infinity)
     .toSorted((a, b) => b.length - a.length);

@@ -1,4 +1,4 @@
-/** Checks that results are all parts of one hunt, each once, with the same scenario and seeds. */
+/** Checks that results are the complete set of shards of one hunt, with the same scenario and seeds. */
 import type { HuntResult } from '../../analysis/results/hunt.js';
 import { seedIndex } from '../seeds.js';
 
@@ -15,11 +15,15 @@ export type Part = HuntResult & { readonly shard: NonNullable<HuntResult['shard'
 
 /** All problems; empty if the parts belong together. */
 export function mergeProblems(results: readonly HuntResult[]): readonly MergeProblem[] {
-  const none = { expected: 'parts of a hunt', received: 'none', hint: 'name the result.json of every part' };
+  const none = {
+    expected: 'shards of a hunt',
+    received: 'none',
+    hint: 'pass the result.json of every shard',
+  };
   if (results.length === 0) return [{ at: undefined, ...none }];
   const wholes = results.flatMap((result, at) =>
     result.shard === null
-      ? [{ at, expected: 'a part of a hunt', received: 'a whole hunt', hint: 'parts are made with --shard' }]
+      ? [{ at, expected: 'a shard of a hunt', received: 'a whole hunt', hint: 'create shards with --shard' }]
       : [],
   );
   if (wholes.length > 0) return wholes;
@@ -30,17 +34,17 @@ export function mergeProblems(results: readonly HuntResult[]): readonly MergePro
 
 /** Properties that all parts of a hunt must share, with hints. */
 const COMMON: readonly (readonly [what: string, of: (part: Part) => string, hint: string])[] = [
-  ['foretell', ({ version }) => version, 'other versions may run the same seed in another way'],
+  ['foretell', ({ version }) => version, 'different versions may produce different runs from the same seed'],
   [
     'scenario',
     ({ scenario, source }) => `${scenario} (${source})`,
-    'the file, its models and all options must be the same for all parts',
+    'the file, its models and all options must be the same for all shards',
   ],
-  ['parts in all', ({ shard }) => `${shard.of}`, 'all parts are of the same --shard i/n'],
-  ['first seed', ({ seeds }) => seeds.first, 'all parts begin with the same --seed'],
+  ['shard count', ({ shard }) => `${shard.of}`, 'all shards must use the same n in --shard i/n'],
+  ['first seed', ({ seeds }) => seeds.first, 'all shards must use the same --seed'],
   [
     'number of seeds',
-    ({ seeds }) => (seeds.asked === null ? 'as time allows' : String(seeds.asked)),
+    ({ seeds }) => (seeds.asked === null ? 'limited by time' : String(seeds.asked)),
     'all parts are of the same --runs',
   ],
 ];
@@ -56,15 +60,15 @@ function count(parts: readonly Part[]): readonly MergeProblem[] {
   const double = [...parts.entries()]
     .filter(([at, { shard }]) => indices.indexOf(shard.index) < at)
     .map(([at, part]) => {
-      const received = `part ${nth(part)} again`;
-      return { at, expected: 'each part once', received, hint: 'leave one of them out' };
+      const received = `shard ${nth(part)} twice`;
+      return { at, expected: 'each shard once', received, hint: 'remove the duplicate' };
     });
   const missing = Array.from({ length: of }, (_, i) => i + 1).filter((index) => !indices.includes(index));
   const gap = {
     at: undefined,
-    expected: `all ${of} parts`,
-    received: `no part ${missing.join(', ')}`,
-    hint: 'a part that was lost can be hunted in again: it gives the same result',
+    expected: `all ${of} shards`,
+    received: `no shard ${missing.join(', ')}`,
+    hint: 'rerun the missing shard; it gives the same result every time',
   };
   return [...double, ...(missing.length > 0 ? [gap] : [])];
 }
@@ -79,7 +83,14 @@ function strays(parts: readonly Part[]): readonly MergeProblem[] {
     const stray = named.find((seed) => seedIndex(seeds.first, seed) % shard.of !== shard.index - 1);
     return stray === undefined
       ? []
-      : [{ at, expected: `seeds of part ${nth(part)}`, received: `seed ${stray}`, hint: 'was it changed?' }];
+      : [
+          {
+            at,
+            expected: `seeds of shard ${nth(part)}`,
+            received: `seed ${stray}`,
+            hint: 'the result file may have been edited',
+          },
+        ];
   });
 }
 
@@ -90,7 +101,8 @@ function disagreements(parts: readonly Part[]): readonly MergeProblem[] {
     regressions.flatMap(({ file, verdict }) => {
       const before = known.get(file) ?? verdict;
       known.set(file, before);
-      const hint = 'the same run came out in two ways: check it with --determinism, or compare the machines';
+      const hint =
+        'the same run had two different results; check it with --determinism, or compare the machines';
       return before === verdict
         ? []
         : [{ at, expected: `${file}: ${before}`, received: `${file}: ${verdict}`, hint }];

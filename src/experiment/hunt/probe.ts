@@ -2,7 +2,7 @@
  * Observes the models of a scenario in a short run before the hunt: which groups exchange messages, read wall clocks or
  * sync disks.
  *
- * Faults without an effect are then not drawn, such as a partition between nodes that never communicate, or a jump of a
+ * Faults without an effect are then not generated, such as a partition between nodes that never communicate, or a jump of a
  * clock that no node reads.
  */
 import type { Context } from '../../model/context.js';

@@ -32,14 +32,14 @@ export interface HuntRequest extends Partial<Pick<Hunting, 'faults' | 'progress'
 }
 
 export interface Checkpoints {
-  /** Where to go on from. */
+  /** The checkpoint to resume from. */
   readonly kept: Checkpoint | undefined;
-  /** Called after each seed and at the end; saves now and then. */
+  /** Called after each seed and at the end; saves periodically. */
   save(hunt: Hunt, isLast: boolean): void;
 }
 
 export interface Shard {
-  /** Number of the part, from 1. */
+  /** Number of the shard, from 1. */
   readonly index: number;
   readonly of: number;
 }
@@ -57,13 +57,13 @@ export interface Hunted {
   result(minimals: ReadonlyMap<string, Minimal>, source: string): HuntResult;
 }
 
-/** Number of seeds without a limit. With only a time limit, as many as fit. */
+/** Default number of seeds. If only a time limit is given, the hunt runs as many seeds as fit. */
 const SEEDS_DEFAULT = 1000;
 const SEEDS_MAX = 1_000_000_000;
 
 /**
  * @param loaded the scenario file with settings applied
- * @param checkpointsOf takes everything that determines the outcomes and their order
+ * @param checkpointsOf receives everything that determines the outcomes and their order
  */
 export async function runHunt(
   source: ScenarioFile,
@@ -78,7 +78,7 @@ export async function runHunt(
   const { shard } = asked;
   const cases = await casesOf(source, loaded, asked);
   const required = asked.require ? 'all' : cases.hunting.sometimes;
-  const all = asked.all === true || shard !== undefined; // a part does not know the failures of the others
+  const all = asked.all === true || shard !== undefined; // a shard does not know the failures of the others
   const search = createHunt(scenario, { all, required, ownTimes: distinctTimes(scenario, models) });
   const first = asked.seed ?? scenario.seed;
   const count = asked.seeds ?? (asked.for === undefined ? SEEDS_DEFAULT : SEEDS_MAX);
@@ -93,7 +93,7 @@ export async function runHunt(
   const { kept, save } = checkpointsOf([source.sources(), ...parts, first, all, shard]);
   if (kept)
     search.restore(kept, (seed) => runCase(generateScenario(cases, models, seed), models, runner.options));
-  const before = `${file}: ${formatCount(search.done, 'seed')} done before`;
+  const before = `${file}: ${formatCount(search.done, 'seed')} already completed`;
   if (search.done > seeds.length)
     throw new UsageError(`${before}; ask for more with --runs, or hunt without --resume`);
   if (asked.resume) runner.report(before);
@@ -129,7 +129,7 @@ export async function runHunt(
   };
 }
 
-/** What scenarios are drawn from: the file's section `hunt`, overridden by options of the command. */
+/** The input for generating scenarios: the file's `hunt` mapping, overridden by the command's options. */
 async function casesOf(
   source: ScenarioFile,
   { scenario, hunting, models }: LoadedScenario,

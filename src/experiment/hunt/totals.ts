@@ -1,5 +1,5 @@
 /**
- * Adds up the counts of a hunt, run by run or part by part (`--shard`), with the same result.
+ * Adds up the counts of a hunt, run by run or shard by shard (`--shard`), with the same result.
  *
  * Lists are sorted by name, so that the output is identical.
  */
@@ -10,7 +10,7 @@ export type Counted = Pick<
   HuntResult,
   'expectations' | 'conditions' | 'faults' | 'inconclusive' | 'operations' | 'events'
 > & {
-  /** Number of faults that lasted at least as long as each of the models' own times. */
+  /** Number of faults that lasted at least as long as each of the models' time parameters. */
   readonly outlasted: readonly number[];
 };
 

@@ -53,7 +53,7 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
     ...(parts.interrupted ? [`interrupted after ${formatCount(done)}${of} seeds`] : []),
     ...unchecked(parts),
     ...past('inconclusive'),
-    // A hunt that ended at a failure need not have judged every claim.
+    // A hunt that ended at a failure need not have checked every expectation.
     ...(invalid.length > 0 ? [] : vacuous(parts)),
   ];
   const verdict = worst([invalid.length > 0 ? 'fail' : 'pass', unknown.length > 0 ? 'inconclusive' : 'pass']);
@@ -64,13 +64,13 @@ function vacuous({ seeds, expectations }: Added): readonly string[] {
   if (seeds.done === 0) return ['no seed was run'];
   return expectations
     .filter(({ checked }) => checked === 0)
-    .map(({ expectation }) => `${expectation}: nothing to judge`);
+    .map(({ expectation }) => `${expectation}: nothing to check`);
 }
 
 /** One line per cause. */
 const unchecked = ({ inconclusive }: Added): readonly string[] =>
   [...groupedBy(inconclusive, ({ why }) => why)].map(
-    ([why, runs]) => `not judged: ${why} (${seedList(runs.map(({ seed }) => seed))})`,
+    ([why, runs]) => `inconclusive: ${why} (${seedList(runs.map(({ seed }) => seed))})`,
   );
 
 /** What a run adds to the hunt's digest, which is a sum. The `digest` of a lost run is empty. */

@@ -7,7 +7,7 @@ import { SECOND } from '../../kernel/time.js';
 import type { Recovery } from './metrics-after.js';
 import { FROM, TO, WITHIN } from './peak.js';
 
-/** A backlog has drained when it is at most twice as long as before the peak, plus this many. */
+/** A backlog has drained when it is at most twice its length before the peak, plus this many items. */
 const SLACK = 3;
 /** A backlog that keeps more than this share of its length after the peak does not drain. */
 const STANDING = 0.9;
@@ -30,7 +30,7 @@ export function withBacklogs(recovery: Recovery, metrics: Metrics): Recovery {
     }
     const [first, last] = [lengths[TO]!, lengths[TO + WITHIN.at(-1)!]!];
     const [then, now] = [first, last].map((length) => formatCount(Math.round(length)));
-    const why = `the backlog of ${group} (${name}) is ${now}, and was ${then} after the peak`;
+    const why = `the backlog of ${group} (${name}) is still ${now}, compared with ${then} at the end of the peak`;
     found = { after: last > STANDING * first ? 'collapses' : 'unknown', within_s, why };
   }
   return found;

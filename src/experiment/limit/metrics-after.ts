@@ -24,10 +24,10 @@ interface Peak {
   readonly step: Duration;
 }
 
-/** Metrics of clients that the expectation `recovers` does not look at. */
+/** Client metrics that the expectation `recovers` does not check. */
 const UNSEEN: readonly string[] = ['degraded', 'aborted', 'deadlocks'];
 
-/** Extends the recovery of the clients by that of the other bounds; `undefined` if a run is lost or interrupted. */
+/** Extends the clients' recovery time until all other bounds hold too; `undefined` if a run is lost or interrupted. */
 export async function withMetrics(
   ofClients: Recovery,
   expectations: readonly Expectation[],
@@ -64,11 +64,11 @@ function isUnseen(expectation: Expectation): boolean {
       expectation.during !== 'during faults' &&
       (expectation.station !== undefined || UNSEEN.includes(expectation.metric.kind))
     );
-  // Claims about clients need the history of the peak, which is not always kept.
+  // Expectations about clients need the history of the peak, which is not always kept.
   return isBounded(expectation) && keywordAndDataOf(expectation)?.[0].groups !== 'clients';
 }
 
-/** Judges the time from this many windows after the peak to the end of the runs. */
+/** Evaluates the expectations over the period from `windows` time windows after the peak to the end of the runs. */
 async function evaluatedAfter(
   windows: number,
   expect: readonly Expectation[],

@@ -11,7 +11,7 @@ const BEYOND = 2;
 
 /**
  * @param held the load at the limit
- * @param group the group whose resource gives first
+ * @param group the group that has the bottleneck
  */
 export async function needsOf(
   sizing: Sizing,
@@ -42,7 +42,7 @@ export async function needsOf(
   };
 }
 
-/** The file's own load, or a higher one that has a name in its section `sweep`. */
+/** The highest load among the file's own and the named variants in its `sweep` mapping. */
 async function highestLoad({ source, fixed }: Sizing, load: Load): Promise<Pick<Needs, 'name' | 'load'>> {
   let highest: Pick<Needs, 'name' | 'load'> = { name: null, load: load.stated };
   for (const { path, values } of await sweepOf(source))

@@ -1,4 +1,4 @@
-/** Runs peaks of 1.2 and 2 times the limit: what clients get meanwhile, and whether the system recovers. */
+/** Runs peaks of 1.2 and 2 times the limit, to measure success rate and latency during each, and recovery after it. */
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { measureQuantile, p99Of } from '../../analysis/metrics/measure.js';
 import {
@@ -24,7 +24,7 @@ import { FROM, joining, stepOf, TO, WITHIN, withPeak } from './peak.js';
 
 const FACTORS = [1.2, 2];
 const RUNS = 2;
-/** The usual load is the file's, within these shares of the limit. At the limit itself no backlog would drain. */
+/** The load outside the peak is the file's load, clamped to these shares of the limit so that a backlog can drain. */
 const [USUAL_MIN, USUAL_MAX] = [0.2, 0.8];
 
 /** A scenario at its limit. */
@@ -32,7 +32,7 @@ export interface AtLimit {
   readonly source: ScenarioFile;
   readonly settings: readonly Setting[];
   readonly load: Load;
-  /** Of its runs. */
+  /** The merged metrics of the runs at the limit. */
   readonly metrics: Metrics;
   readonly seeds: readonly string[];
 }
@@ -85,7 +85,7 @@ export async function runOverloads(
   return overloads;
 }
 
-/** `judged`: one judgement for each of {@link WITHIN}, for each client group of each run. */
+/** `informational` has one evaluation per entry of {@link WITHIN}, for each client group of each run. */
 function afterPeak(informational: readonly Evaluation[], stepS: number): Recovery {
   const checks = WITHIN.map((_, i) => informational.filter((_, k) => k % WITHIN.length === i));
   const has = (all: readonly Evaluation[] = [], wanted: string) =>

@@ -10,20 +10,22 @@ import { isActive, type Load, rateOf } from './load.js';
 
 /** Start and end of the peak, and the end of the run, in time windows. */
 export const [FROM, TO, END] = [9, 15, 60];
-/** Recovery is checked so many windows after the peak. */
+/** The times at which recovery is checked, in windows after the peak. */
 export const WITHIN = [1, 2, 4, 6, 12, 24, 36];
 
-/** Operations at the usual load in a time as long as the peak: enough for the last check of recovery. */
+/**
+ * Minimum number of operations at the usual load in a period as long as the peak. The last recovery check needs them.
+ */
 const OPERATIONS_MIN = 400;
-/** Operations at the limit in that time: few enough to keep their history. */
+/** Maximum number of operations at the limit in that period, so that their history fits into memory. */
 const OPERATIONS_MAX = 15_000;
 const LONGEST = 60 * 86_400 * SECOND;
 
 /**
  * The length of a time window: the peak lasts about half the file's duration.
  *
- * @param perS operations at the limit
- * @param usual the usual load as a share of that
+ * @param perS operations per second at the limit
+ * @param usual the usual load as a share of the limit
  */
 export function stepOf(
   { duration, warmUp }: Pick<Scenario, 'duration' | 'warmUp'>,
@@ -77,7 +79,8 @@ export function withPeak(
         }),
       ),
     );
-  // Groups that are not part of the peak stay silent, because links and faults may name them.
+  // Groups that are not part of the peak send nothing but stay in the scenario, because links and faults may name
+  // them.
   const silent = usual.clients.filter((group) => !clients.some(({ name }) => name === group.name));
   return {
     ...usual,

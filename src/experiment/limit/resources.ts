@@ -27,8 +27,8 @@ interface Used {
  * The resources that were used, the bottleneck first and then the busiest.
  *
  * @param metrics at the limit
- * @param beyond metrics of the values that failed, which show the capacity of plain queues
- * @param load that at the limit, if known
+ * @param beyond metrics of the loads that failed, which show the capacity of plain queues
+ * @param load the load at the limit, if known
  */
 export function resourcesOf(
   scenario: Scenario,
@@ -64,7 +64,7 @@ export function resourcesOf(
   });
 }
 
-/** Threads, connections and queues fill while they wait for something further down. Follows them to that resource. */
+/** Follows saturated threads, connections and queues to the downstream resource that they are waiting for. */
 function bottleneckBehind(busiest: Used, all: readonly Used[], scenario: Scenario): Used {
   const path = [busiest];
   for (const one of path) {
@@ -101,7 +101,7 @@ function shareOfQueue({ group, name, completed, time }: ResourceMetrics, beyond:
   return capacities.length === 0 ? 0 : Math.min(1, completed / time / Math.max(...capacities));
 }
 
-/** How many times as busy a resource is in its busiest time window as on average. */
+/** The ratio of a resource's utilisation in its busiest time window to its mean utilisation. */
 function peakFactor({ windows }: ResourceMetrics, metrics: Metrics): number {
   const whole = wholeWindows(metrics, windows);
   const mean = sumOf(whole, ({ busy }) => busy) / whole.length;

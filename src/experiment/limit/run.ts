@@ -1,8 +1,9 @@
 /**
- * The limit of a design: a sizing along the load or another number, then the resources at its answer and two overloads.
+ * Finds the limit of a design: searches along the load or another parameter, then ranks the resources at the limit
+ * and runs two overloads.
  *
- * Close to saturation, runs would have to be ever longer. The search leaves such values undecided, so the answer is a
- * load that is shown to hold.
+ * Close to saturation, runs would have to be arbitrarily long. The search leaves such values undecided, so the answer
+ * is a load that is shown to be sustained.
  */
 
 import type { LimitResult } from '../../analysis/results/limit.js';
@@ -37,7 +38,7 @@ const RUNS_MAX = 20;
 /** Below this utilisation, queues hardly add to latency. */
 const IDLE = 0.05;
 
-/** `undefined` if it was interrupted before the first value was judged. Throws {@link UsageError} without a load. */
+/** `undefined` if it was interrupted before the first value was evaluated. Throws {@link UsageError} without a load. */
 export async function runLimit(search: LimitRequest, runner: Runner): Promise<Limited | undefined> {
   const { source } = search;
   const { scenario } = await source.load(search.fixed);
@@ -46,7 +47,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
   const axis = search.axis ?? (load && loadAxis(load));
   if (axis === undefined)
     throw new UsageError(
-      `${source.file} has no load to scale: that takes clients with a rate, a profile or a closed loop; name another number with --vary`,
+      `${source.file} has no load to scale, because no clients have a rate, a profile or a closed loop. Use --vary to search over another parameter`,
     );
   const fixed = [...search.fixed, ...underLoad(search, scenario)];
   const asked = { runs: RUNS_MAX, ...search.asked, ...(ofLoad && { goal: 'largest' as const }) };
@@ -82,14 +83,14 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
       result = { ...result, overloads, ...(needs && { needs }) };
     }
   }
-  // A design that fails while it is nearly idle holds nothing, even if still lighter loads have too few operations.
+  // A design that fails while nearly idle sustains no load, even if lighter loads were inconclusive.
   const failsIdle = ofLoad && found.steps.some((step) => step.verdict === 'fail' && (step.load ?? 0) < IDLE);
   return { result, undecided: sized.undecided && !failsIdle, interrupted: runner.stopped };
 }
 
 /**
- * Clients keep a history only if an expectation needs it, and their default limit on operations in flight must not pass
- * for that of the design.
+ * Settings for running under high load. Clients keep a history only if an expectation needs it. Their default limit
+ * on operations in flight is lifted, so that it is not mistaken for the limit of the design.
  */
 function underLoad(
   { source, fixed }: LimitRequest,
@@ -99,7 +100,7 @@ function underLoad(
   const unlimited = clients.map(({ name }) => ({ path: `clients.${name}.maxInFlight`, value: '1000000' }));
   const words = expect.flatMap((each) => keywordAndDataOf(each)?.[0] ?? []);
   const needsHistory = words.some(({ groups, needs }) => groups === 'clients' || needs.includes('contents'));
-  // An invariant under `judge` may be violated; without that entry, it may not.
+  // Keep invariants listed under `observe`, because without that entry a violation would fail the run.
   const tolerated = evaluate.filter(({ kind }) => kind === 'invariant').map(({ text }) => text);
   return [
     { path: 'judge', value: JSON.stringify(tolerated) },
@@ -115,22 +116,22 @@ function loadNotes(scenario: Scenario, { groups }: Load): readonly string[] {
     groups.length > 1 && `The load is the sum of ${names(groups)}, in the proportions of the file`,
     others.length > 0 && `Not scaled, and not counted in the load: ${names(others)}`,
     changeOf({ ...scenario, clients: groups, faults: [] }) !== undefined &&
-      'The load changes during a run: loads are those of its peak, and the SLO is judged over the whole run',
+      'The load changes during a run. Reported loads refer to its peak, and the SLO is checked over the whole run',
     scenario.faults.some(({ at }) => at > 0) &&
-      'The faults of the file are part of the search, but not of the overloads; --set faults=[] leaves them out',
+      'The faults in the file apply to the search but not to the overloads. Use --set faults=[] to omit them',
   ].filter((note) => note !== false);
 }
 
 const operationsPerRun = ({ metrics }: SizeEvaluation): number =>
   totalOf(goodputOf(metrics, []), 'offered') / Math.max(1, metrics.runs);
 
-/** Operations of a run that takes a second or two. */
+/** Number of operations in a run that takes one or two seconds to simulate. */
 const MANY = 200_000;
 
 /** Runs are lengthened up to {@link MANY} operations, or to three times their length. */
 const farthest = (evaluated: SizeEvaluation): number => Math.max(3, MANY / operationsPerRun(evaluated));
 
-/** Whether runs are large already, and would be far larger before any resource is full. */
+/** Whether to stop the search because runs are already large and no resource is anywhere near saturation. */
 function isEndless(tried: readonly Tried[]): boolean {
   const { evaluation: evaluated, isForShares, asked, duration } = tried.at(-1)!;
   const operations = operationsPerRun(evaluated) * (isForShares ? asked / duration : 1);

@@ -1,7 +1,8 @@
 /**
- * The guesses of a scenario file: each number that describes the system or its load, with a lower and a higher value.
+ * The inputs that a sensitivity analysis varies ("guesses"): each number that describes the system or its load, with
+ * a lower and a higher value.
  *
- * A number moves by 20 %, or to the ends of the range that the sections `hunt` or `sweep` give it. Values that the
+ * A number moves by 20 %, or to the ends of the range that `hunt` or `sweep` gives it. Values that the
  * parser rejects are rounded to another whole number, or left out.
  */
 import { parseQuantity } from '../../language/quantity.js';
@@ -54,7 +55,7 @@ export function guessesOf({ source, settings }: Design, ranges: readonly SweptPa
     return numbers.flatMap((one, i) => {
       const [low, high] = range.map((all) => (all.length === numbers.length ? all[i] : undefined));
       const isRanged = low !== undefined && high !== undefined && shown(low) !== shown(high);
-      // 80 % to 96 % would cut the rest of a mix to a fifth, so the main share only makes room for the others.
+      // Skip the largest share of a mix: raising 80 % to 96 % would cut all other shares to a fifth.
       const isMainShare = MIX.test(path) && shareOf(value) > 0.5;
       if ((one.number === 0 || isMainShare) && !isRanged) return [];
       const candidates = isRanged
@@ -90,7 +91,7 @@ function endsOf(values: readonly string[]): readonly (readonly NumberIn[])[] {
   return [Math.min(...numbers), Math.max(...numbers)].map((end) => numbersIn(values[numbers.indexOf(end)]!));
 }
 
-/** The shares of a client's operations add up to 100 %, so the others make room in proportion. */
+/** Rescales the other shares of a client's operation mix, so that the total stays 100 %. */
 export function withMix(changed: Setting, values: readonly Setting[]): readonly Setting[] {
   const [mix] = MIX.exec(changed.path) ?? [];
   const others = values.filter(

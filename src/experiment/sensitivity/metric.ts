@@ -1,4 +1,4 @@
-/** The one figure of a scenario by which guesses are ranked, and its value in runs. */
+/** The metric by which a sensitivity analysis ranks inputs, and how to read its value from runs. */
 
 import { formatMissing } from '../../analysis/format.js';
 import { measure, p99Of, type What } from '../../analysis/metrics/measure.js';
@@ -11,7 +11,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { besideOf, pooledValue } from '../aggregate/bounded.js';
 import type { RunSummary } from '../summary.js';
 
-/** One run or several, with the expectations that were judged in them. */
+/** One run or several, with the expectations that were evaluated in them. */
 export interface Runs {
   readonly expect: readonly Expectation[];
   readonly merged: Metrics;
@@ -31,13 +31,13 @@ export function metricOf(expectation: Expectation | undefined, [client]: Scenari
   if (client !== undefined)
     return ofMetrics({ name: `p99(${client.name})`, unit: 'duration' }, p99Of(client.name));
   return {
-    name: 'the verdict (expect has no bound whose figure could rank them)',
+    name: 'the verdict (no expectation has a bounded metric to rank the inputs by)',
     unit: 'count',
     read: () => ({ value: null, text: '' }),
   };
 }
 
-const NONE = { value: null, text: 'no figure' };
+const NONE = { value: null, text: 'no value' };
 
 /** Formats a value in the unit of results. */
 export const textOf = (value: number, unit: Metric['unit']): string =>

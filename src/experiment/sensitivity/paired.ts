@@ -1,4 +1,4 @@
-/** Sensitivity of a run and of a comparison: their main figure and their verdict, paired by seed. */
+/** Sensitivity of a run and of a comparison: their main metric and their verdict, paired by seed. */
 import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
 import type { Answer, Sensitivity } from '../../analysis/results/sensitivity.js';
@@ -18,9 +18,11 @@ import { type Metric, metricOf, textOf } from './metric.js';
 import { type Changed, distance, guessesIn, rankGuesses } from './run.js';
 
 interface Measured extends Answer {
-  /** The figure of each run. */
+  /** The metric's value in each run. */
   readonly perRun: readonly (number | null)[];
-  /** The share of good answers, of all runs and of each. It tells overloads apart, which have no figure. */
+  /**
+   * The goodput share, overall and per run. It distinguishes overloaded variants, for which the metric has no value.
+   */
   readonly good: number;
   readonly goodPerRun: readonly number[];
   readonly isTooShort: boolean;
@@ -53,7 +55,7 @@ export async function sensitivityOfComparison(
   const guesses = [
     ...ofA.map((guess) => (isIn(ofB, guess) ? { ...guess, sides: 'AB' } : only('A', guess))),
     ...ofB.filter((guess) => !isIn(ofA, guess)).map((guess) => only('B', guess)),
-    // What the command sets is the decision under test, and no guess.
+    // A value that the command sets is the design decision under test, so it is not varied.
   ].filter(({ path, sides }) => sides === 'AB' || !designs[1].settings.some((set) => set.path === path));
   return rank(
     { ...metric, name: `B − A in ${metric.name}` },
@@ -105,7 +107,7 @@ function rank<G extends Guess>(
   const notes =
     base?.perRun.length === 1 ? ['One run cannot tell an effect from chance; use --runs 5 or more'] : [];
   if (base?.isTooShort)
-    notes.push('These figures describe runs of this length, which are too short for a steady state');
+    notes.push('These values describe runs of this length, which are too short for a steady state');
   const answer = async (settings: readonly Setting[], guess: G) => {
     const other = base && (await measure(settings, guess));
     return base && other && changeOf(base, other);
@@ -119,7 +121,7 @@ function rank<G extends Guess>(
 const answerOf = ({ value, text, verdict }: Measured): Answer => ({ value, text, verdict });
 
 function changeOf(base: Measured, other: Measured): Changed {
-  // A lighter load may leave too few operations for a figure or a verdict. That is no effect on the system.
+  // A lighter load may leave too few operations for a value or a verdict. That does not count as an effect.
   const flips =
     other.verdict !== base.verdict && [base, other].every(({ verdict }) => verdict !== 'inconclusive');
   const moved = [base, other].some(({ text }) => text.includes('too few'))
@@ -130,7 +132,7 @@ function changeOf(base: Measured, other: Measured): Changed {
   return { ...answerOf(other), shown, effect: [Number(flips), moved, distance(base.good, other.good)] };
 }
 
-/** How `other` compares with `base`. Where runs have no figure, fewer good answers count as higher. */
+/** How `other` compares with `base`. If the metric has no value, lower goodput counts as a higher metric. */
 function compared(base: Measured, other: Measured): PairedComparison['verdict'] | 'inconclusive' {
   const [one, two] = [base.perRun, other.perRun];
   if (base.value !== null && other.value !== null && one.every(isNumber) && two.every(isNumber))

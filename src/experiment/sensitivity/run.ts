@@ -1,7 +1,7 @@
 /**
- * Sensitivity: answers a command's question again for each guess of the file, and ranks the guesses by their effect.
+ * Sensitivity analysis: repeats a command with each input of the file changed, and ranks the inputs by their effect.
  *
- * One number changes at a time, and all answers use the same seeds. Effects of two numbers together are not seen.
+ * One number changes at a time, and all repetitions use the same seeds. Effects of two numbers together are not seen.
  */
 import type { Answer, Sensitivity } from '../../analysis/results/sensitivity.js';
 import type { Setting } from '../../scenario/settings.js';
@@ -61,7 +61,7 @@ export async function rankGuesses<G extends Guess>(
         ? [`The ranking is incomplete: runs of ${missing} values were lost or interrupted`]
         : []),
       ...(fixed.length > 0
-        ? [`Not varied, because 20 % gives no other valid value: ${fixed.join(', ')}`]
+        ? [`Not varied, because a change of 20 % gives no other valid value: ${fixed.join(', ')}`]
         : []),
     ],
   };
@@ -72,6 +72,6 @@ function largerFirst(a: readonly number[], b: readonly number[]): number {
   return i < 0 ? 0 : b[i]! - a[i]!;
 }
 
-/** How far apart two figures are; infinitely far if only one of them exists. */
+/** How far apart two values are; infinitely far if only one of them exists. */
 export const distance = (a: number | null, b: number | null): number =>
   a === b ? 0 : a === null || b === null ? Infinity : Math.abs(a - b);

@@ -1,4 +1,4 @@
-/** Sensitivity of a sizing: the search is repeated for each guess, starting from the answer. */
+/** Sensitivity of a sizing: the search is repeated for each varied input, starting from the answer. */
 import type { Answer, Sensitivity } from '../../analysis/results/sensitivity.js';
 import { percentNotation } from '../../language/quantity-format.js';
 import { ifMistake } from '../../scenario/source.js';
@@ -7,7 +7,7 @@ import { near } from '../size/axis.js';
 import { runSizing, type Sized, type Sizing } from '../size/run.js';
 import { distance, guessesIn, rankGuesses } from './run.js';
 
-/** Guesses move by 20 %, so a finer search would only cost runs. */
+/** Inputs change by 20 %, so a finer search would only cost runs. */
 const PRECISION_MIN = 0.05;
 
 export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Runner): Promise<Sensitivity> {
@@ -16,7 +16,7 @@ export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Run
   const { chosen } = base;
   const about = { statistic: parameter.label, unit: parameter.unit ?? 'count', base: answerOf(base) };
   if (chosen === undefined || answer === null)
-    return { ...about, guesses: [], notes: ['No number was varied, because the search has no answer'] };
+    return { ...about, guesses: [], notes: ['No input was varied, because the search has no answer'] };
   const coarse = Math.max(PRECISION_MIN, sizing.asked.precision ?? 0);
   const precision = axis.range.whole ? (sizing.asked.precision ?? 0) : coarse;
   const search = {
@@ -37,7 +37,7 @@ export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Run
         if (sized === undefined || sized.interrupted) return undefined;
         const found = answerOf(sized);
         const moved = distance(found.value, answer.number);
-        // Among equal answers: how the system changes at the old one, which is the first value tried.
+        // Ties are broken by how much the metrics change at the original answer, which is the first value tried.
         const [before, now] = [chosen.evaluation, sized.tried[0]!.evaluation];
         const effect = [
           moved,

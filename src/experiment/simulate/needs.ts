@@ -19,7 +19,7 @@ export interface Needs {
   readonly convergesWithin: Duration;
   /** The channels and observers of families; `undefined` if none is needed. */
   readonly recordings: Wanted | undefined;
-  /** Whether stations measure each operation separately: if clients send several kinds, or a claim names one. */
+  /** Whether stations measure each operation separately: if clients send several kinds, or an expectation names one. */
   readonly byOperation: boolean;
   /** Node groups with a bound on their stations, whose measured customers must all finish. */
   readonly stations: ReadonlySet<string>;

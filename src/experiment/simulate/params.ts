@@ -61,7 +61,7 @@ function sharedValue(
   if ('durations' in setting) return setting.durations;
   if ('list' in setting) return setting.list;
   if ('counts' in setting) return setting.counts;
-  invariant(kind === 'names' && 'names' in setting, 'a section is set where a section is expected');
+  invariant(kind === 'names' && 'names' in setting, 'the setting has the kind that the parameter declares');
   return setting.names;
 }
 

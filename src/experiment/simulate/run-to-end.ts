@@ -1,5 +1,5 @@
 /**
- * Continues a run past its duration until all measured operations are answered, and samples the contents of replicas if
+ * Continues a run past its duration until all measured operations have ended, and samples the contents of replicas if
  * an expectation needs them.
  */
 
@@ -12,19 +12,19 @@ import { createCheckpoints } from '../../sim/world/contents.js';
 import type { World } from '../../sim/world/world.js';
 import { type Needs, needsOf } from './needs.js';
 
-/** Number of samples within the time limit of the tightest expectation… */
+/** Number of samples within the shortest convergence time limit. */
 const CHECKPOINTS_WITHIN = 20;
-/** …but at most this many in a run over all members, or this many for each member if that is more. */
+/** Maximum number of samples per run over all members. Each member still gets at least `CHECKPOINTS_MIN`. */
 const CHECKPOINTS_MAX = 200_000;
 const CHECKPOINTS_MIN = 10;
 
 /** Operations still in progress after this many durations count as timed out. */
-const PATIENCE = 10;
-/** The same for customers of stations whose operations have already ended. */
-const PATIENCE_WITH_STATIONS = 2;
+const WAIT_MAX = 10;
+/** The corresponding limit for customers of stations whose operations have already ended. */
+const WAIT_MAX_WITH_STATIONS = 2;
 
 /**
- * Waits for all operations and customers that arrived in the measured window, because a figure of only those that
+ * Waits for all operations and customers that arrived in the measured window, because a metric over only the ones that
  * finished in time would favour fast ones. The load continues meanwhile. With clients, the run therefore waits for a
  * station only if an expectation is about it: background work, such as that of consumers, does not extend the run.
  */
@@ -41,16 +41,16 @@ export function awaitResponses(
   },
 ): void {
   const { duration, clients: groups } = scenario;
-  const wait = (patience: number, close: (ended: () => void) => number) => {
+  const wait = (limit: number, close: (ended: () => void) => number) => {
     let open = close(() => {
       open--;
       if (open === 0) looking.stop();
     });
-    if (open > 0) looking.runTo(Math.min(patience * duration, END_OF_TIME));
+    if (open > 0) looking.runTo(Math.min(limit * duration, END_OF_TIME));
   };
-  wait(PATIENCE, (ended) => clients.reduce((sum, group) => sum + group.close(ended), 0));
-  if (groups.length === 0) wait(PATIENCE, stations.close);
-  else wait(PATIENCE_WITH_STATIONS, (ended) => stations.close(ended, needsOf(scenario).stations));
+  wait(WAIT_MAX, (ended) => clients.reduce((sum, group) => sum + group.close(ended), 0));
+  if (groups.length === 0) wait(WAIT_MAX, stations.close);
+  else wait(WAIT_MAX_WITH_STATIONS, (ended) => stations.close(ended, needsOf(scenario).stations));
 }
 
 export interface Looking {

@@ -1,9 +1,9 @@
-/** The estimate of a figure that a sizing search compares with its bound. */
+/** The estimate of a metric that a sizing search compares with its bound. */
 import type { SizingStep } from '../../analysis/results/sweep.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { SizeVerdict } from './search.js';
 
-/** The current estimate for one bound, in the figure's unit (ns, ratio, per second). */
+/** The current estimate for one bound, in the metric's unit (ns, ratio, per second). */
 export interface BoundEstimate {
   /** An expectation that has a metric. */
   readonly bound: Expectation;

@@ -1,14 +1,14 @@
 /**
- * Judges one value of a sizing: adds runs until they show with the required confidence that all bounds hold or that one
+ * Evaluates one value of a sizing: adds runs until they show with the required confidence that all bounds hold or that one
  * is violated, or until there are no more runs.
  *
- * Bounds are judged on merged metrics; the confidence comes from differences between runs, and for quantiles from the
- * number of operations beyond the bound. Checks take place after fixed numbers of runs, and share the allowed error
- * equally (Bonferroni), so that repeated checks do not inflate the confidence. "One is violated" also splits it over
- * the bounds; "all hold" need not.
+ * Bounds are checked on merged metrics. The confidence comes from differences between runs, and for quantiles from
+ * the number of operations beyond the bound. Checks take place after fixed numbers of runs and share the allowed
+ * error equally (Bonferroni), so that repeated checks do not inflate the confidence. A failure also splits the error
+ * over the bounds. A pass need not, because it requires all of them.
  *
- * A value whose backlog grows is no size, even if its figures are good so far; where it grows fast, two runs are enough to
- * tell. A value whose runs end before its queues have settled is not judged by them, but by longer ones
+ * A value whose backlog grows fails, even if its metrics are within their bounds so far. Two runs suffice if it grows
+ * fast. A value whose runs end before its queues reach a steady state is evaluated with longer runs
  * (`size/steady.ts`).
  */
 
@@ -53,12 +53,12 @@ export interface EvaluatorOptions {
 
 export interface SizeEvaluation extends Busiest {
   readonly verdict: SizeVerdict;
-  /** Of the expectations that have a metric, in their order. */
+  /** Estimates for the expectations that have a metric, in the scenario's order. */
   readonly bounds: readonly BoundEstimate[];
   /** Their values in these runs, even if a backlog grows and `bounds` has none. */
   readonly measured: readonly (number | null)[];
   readonly runs: number;
-  /** Of all these runs together. */
+  /** The merged metrics of these runs. */
   readonly metrics: Metrics;
   /** Why an invariant or an expectation without a metric is violated. */
   readonly violated: string | undefined;
@@ -78,7 +78,7 @@ export interface SizeEvaluator {
   checked(): SizeEvaluation;
 }
 
-/** The first check takes place after this many runs, the next ones after twice as many each. */
+/** The first check takes place after this many runs. The number of runs doubles for each further check. */
 const FIRST_LOOK = 5;
 /** Numbers of runs after which to check. */
 export function looksOf(runsMax: number): readonly number[] {
@@ -87,7 +87,7 @@ export function looksOf(runsMax: number): readonly number[] {
   return [...looks, runsMax];
 }
 
-/** All expectations of `scenario` must hold. Those that are not bounds on clients or stations are judged in `others.ts`. */
+/** All expectations of `scenario` must hold. Those that are not bounds on clients or stations are checked in `others.ts`. */
 export function createSizeEvaluator(
   scenario: Scenario,
   { seeds, confidence, loads = new Map() }: EvaluatorOptions,
@@ -132,12 +132,12 @@ export function createSizeEvaluator(
         bound.metric.kind === 'quantile' && runsForQuantile(bound.metric.quantile, pooled.checked, runs);
       return { ...plain, verdict, observed: pooled.observed, ...more };
     }
-    // The value is within the bound, but too many operations were not answered.
+    // The value is within the bound, but too many operations failed.
     if (pooled.verdict === 'fail' && holds(bound, pooled.value))
       return { ...plain, verdict: 'fail', observed: pooled.observed };
     const share = shareOf(bound);
     if (known === undefined && share === undefined) {
-      const observed = `${pooled.observed}; too few operations in all runs to say how sure`;
+      const observed = `${pooled.observed}; too few operations to compute a confidence level`;
       return { ...plain, verdict: 'inconclusive', observed };
     }
     const estimate = share
@@ -224,7 +224,7 @@ export function createSizeEvaluator(
   };
   const take = (outcome: RunOutcome): boolean => {
     if (outcome.kind === 'lost') {
-      broken.push(`seed ${outcome.seed} is lost: ${outcome.why}`);
+      broken.push(`the run with seed ${outcome.seed} was lost: ${outcome.why}`);
       return true;
     }
     const { summary, seed } = outcome;
@@ -303,6 +303,6 @@ function together(verdicts: readonly SizeVerdict[]): SizeVerdict {
   return verdicts.includes('inconclusive') ? 'inconclusive' : 'pass';
 }
 
-/** JSON has no `Infinity`: a percentile without an answer is `null`, with the reason in words. */
+/** Converts an infinite or missing value to `null`, because JSON has no `Infinity`. */
 const finite = (value: number | undefined): number | null =>
   value === undefined || value === Infinity ? null : value;

@@ -1,7 +1,8 @@
 /**
- * Judges the expectations of a sizing that are not bounds on clients or stations: bounds on measures, and claims.
+ * Evaluates the expectations of a sizing that are not bounds on clients or stations: bounds on measures, and keyword
+ * expectations.
  *
- * As in `foretell run`, one run that violates a claim or an invariant decides.
+ * As in `foretell run`, a single run that violates a keyword expectation or an invariant fails the value.
  */
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { type Sample, sizeOf } from '../../analysis/metrics/sample.js';
@@ -22,13 +23,13 @@ import { runsForQuantile } from './shares.js';
 
 export interface Others {
   add(run: RunSummary): void;
-  /** The estimates of those that have a metric. */
+  /** The estimates of the expectations that have a metric. */
   statistics(isSteady: boolean): readonly BoundEstimate[];
   /** The sample behind a bound on a measure that is a share. */
   shareOf(bound: Measured, isSteady: boolean): ShareSample | undefined;
-  /** Why an invariant or a claim without a metric is violated; `undefined` if none is. */
+  /** Why an invariant or an expectation without a metric is violated; `undefined` if none is. */
   violated(): string | undefined;
-  /** The claims without a metric that had no verdict in some run, each with the reason. */
+  /** The expectations without a metric that had no verdict in some run, each with the reason. */
   unevaluated(): readonly string[];
 }
 
@@ -155,7 +156,7 @@ function ofExpectation(
   if (worst?.verdict === 'fail') return { ...statistic, verdict: 'fail' };
   if (worst !== undefined || statistic.value === null) return statistic;
   const values = valuesOf(evaluations);
-  // Every run has to keep a claim, so it can only be undecided here, and not fail.
+  // No run violated the expectation, so the statistical test can make it inconclusive but cannot fail it.
   const estimate = metric.isMaximum ? statistic.value : mean(values);
   const found = decided(statistic, values, { limit: metric.bound, estimate }, strictness);
   return found.verdict === 'fail' ? statistic : found;
@@ -177,7 +178,7 @@ function plainMetric(
   return { bound, verdict: 'inconclusive', ...ends, confidenceReached: null, observed, beside };
 }
 
-/** Tests the runs' values against the limit, with the corrections of `judge.ts`. */
+/** Tests the runs' values against the limit, with the corrections of `evaluate.ts`. */
 function decided(
   metric: BoundEstimate,
   values: readonly number[],

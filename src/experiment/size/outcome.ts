@@ -96,7 +96,10 @@ function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]):
 const isGrowing = ({ bounds }: SizeEvaluation): boolean =>
   bounds.some(({ beside }) => beside.missing === 'growing');
 
-/** A growing backlog fails all bounds. It shows in one that is violated already, or else in the one that changes most. */
+/**
+ * The bound to report for a growing backlog, which fails all bounds: one already violated, or the one that changes
+ * most.
+ */
 function worstBound({ bounds, measured }: SizeEvaluation, tried: readonly Tried[]): number {
   const violated = measured.findIndex(
     (value, i) => value !== null && !holds(boundedBy(bounds[i]!.bound)!, value),
@@ -123,7 +126,7 @@ function step(
   const missed = bounds.filter((each) => each.verdict !== 'pass');
   const failed = missed.filter((each) => each.verdict === 'fail');
   const told = [failed, missed].find(({ length }) => length > 0) ?? bounds;
-  // A backlog that grows is why all of them fail.
+  // If a backlog grows, report only that, because it is why all bounds fail.
   const all = metric.beside.missing === 'growing' ? [metric.observed] : told.map(textOf(bounds.length > 1));
   const runsNeeded = Math.max(0, ...missed.map((each) => each.runsNeeded ?? 0));
   const observed = [
@@ -155,7 +158,10 @@ const textOf =
   ({ bound, observed }: BoundEstimate): string =>
     several ? `${bound.text}: ${observed}` : observed;
 
-/** Confidence that all bounds hold: that of the weakest; that one is violated: that of the strongest. */
+/**
+ * The confidence of a verdict: for a pass, the lowest among all bounds; for a failure, the highest among the
+ * violated.
+ */
 function confidenceReachedOf(
   verdict: SizeEvaluation['verdict'],
   bounds: readonly BoundEstimate[],
@@ -180,7 +186,7 @@ function notesOf(
   if (clash !== undefined) {
     const [meets, fails] = [describe(clash.meets).text, describe(clash.fails).text];
     notes.push(
-      `${meets} passes though ${fails} fails: more does not always help here, so look at a sweep before you trust the answer`,
+      `${meets} passes although ${fails} fails, so the result is not monotonic. Check the answer with a sweep`,
     );
   }
   const { caution } = (answer ?? tried[0])?.evaluation ?? {};
@@ -202,7 +208,7 @@ function lengthNote(tried: readonly Tried[], describe: Describe): readonly strin
       `Runs of ${asked} have too few operations for the bound, and were lengthened up to ${lasts} at ${at}`,
     ];
   return [
-    `Runs of ${asked} end before queues as busy as some of these have settled; those last longer, up to ${lasts} at ${at}`,
+    `Runs of ${asked} end before the busiest queues reach a steady state, so they were lengthened up to ${lasts} at ${at}`,
   ];
 }
 

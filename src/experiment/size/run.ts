@@ -1,7 +1,7 @@
 /**
  * Sizing: varies one number of a scenario to find the smallest or largest value that meets the bounds.
  *
- * Connects the search (`search.ts`) with the judge of a single value (`judge.ts`). Every value uses the same seeds.
+ * Connects the search (`search.ts`) with the evaluation of a single value (`evaluate.ts`). Every value uses the same seeds.
  */
 
 import { formatCount } from '../../analysis/format.js';
@@ -57,19 +57,19 @@ export interface Sizing extends Thrift {
 
 /** Limits on the effort of a search. */
 interface Thrift {
-  /** Maximum factor by which the runs of a value are lengthened, given those of the file's length. */
+  /** Maximum factor by which the runs of a value may be lengthened, given their evaluation at the file's duration. */
   readonly farthest?: (evaluated: SizeEvaluation) => number;
   /** Whether to end the search after these values, none of which fails. */
   readonly isEndless?: (tried: readonly Tried[]) => boolean;
 }
 
 const CUT_OFF =
-  'Callers may still send to the node that is gone. They avoid it only with a second attempt (attempts: 2) or a health check';
+  'Callers may still send to the failed node. They avoid it only with a second attempt (attempts: 2) or a health check';
 
 /** Default maximum number of runs per value. */
 const RUNS_MAX = 100;
 
-/** `undefined` if it was interrupted before the first value was judged. */
+/** `undefined` if it was interrupted before the first value was evaluated. */
 export async function runSizing(
   { source, fixed, axis, asked, ...thrift }: Sizing,
   runner: Runner,
@@ -115,7 +115,7 @@ export async function runSizing(
     !interrupted &&
     tried.every(({ evaluation: evaluated }) => evaluated.verdict === 'fail');
   const cautions = [
-    ...(interrupted ? [`${after}, before the search was over`] : []),
+    ...(interrupted ? [`${after}, before the search finished`] : []),
     ...notes!,
     ...(isCutOff ? [CUT_OFF] : []),
   ];
@@ -150,7 +150,7 @@ export interface SizingOptions extends Omit<EvaluatorOptions, 'loads'>, Thrift {
   readonly goalByDefault: Goal;
   /** The scenario with this value and the bounds as expectations; `duration` replaces its own if that is too short. */
   readonly scenarioAt: (number: number, duration?: Duration) => Scenario;
-  /** Runs it in the order of these seeds; fewer if interrupted. `tried`: number of values judged before. */
+  /** Runs it in the order of these seeds; fewer if interrupted. `tried`: number of values evaluated before. */
   readonly runsOf: (
     scenario: Scenario,
     seeds: readonly string[],
@@ -185,7 +185,7 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   return outcomeOf(step.done === true ? step.value : undefined, tried, describe, goal ?? goalByDefault);
 }
 
-/** Judges a value, with longer runs if these are too short; `undefined` if interrupted. */
+/** Evaluates a value, with longer runs if these are too short; `undefined` if interrupted. */
 async function tryValue(
   number: number,
   tried: number,

@@ -6,7 +6,7 @@
  * values count as not meeting the bounds. Finally tries one value well below and one well above the answer, to detect a
  * response that is not monotonic.
  *
- * With an estimate of the answer (`near`), the search steps away from the estimate instead, and tries nothing far off.
+ * With an estimate of the answer (`near`), the search steps away from the estimate instead, and tries no distant values.
  */
 import { invariant } from '../../kernel/invariant.js';
 
@@ -40,7 +40,7 @@ export interface Found {
 const MOST_TRIES = 200;
 
 /**
- * Yields the next value to judge, and receives the verdict; never asks for a value twice.
+ * Yields the next value to evaluate, and receives the verdict. Never yields a value twice.
  *
  * @param goal determined from the results at both ends if omitted
  * @param byDefault goal if every value meets the bounds
@@ -51,16 +51,16 @@ export function* searchSize(
   byDefault: Goal,
 ): Generator<number, Found, SizeVerdict> {
   const known = new Map<number, SizeVerdict>();
-  function* ask(value: number): Generator<number, SizeVerdict, SizeVerdict> {
+  function* request(value: number): Generator<number, SizeVerdict, SizeVerdict> {
     invariant(known.size < MOST_TRIES, 'halving a range comes to an end');
     const verdict = known.get(value) ?? (yield value);
     known.set(value, verdict);
     return verdict;
   }
-  const wanted = goal ?? (yield* goalOf(range, ask, byDefault));
-  if (range.near !== undefined) return yield* fromEstimate(range, range.near, ask, wanted);
-  const found = wanted === 'smallest' ? yield* smallest(range, ask) : yield* largest(range, ask);
-  if (found.answer !== null) yield* lookAround(range, ask, found);
+  const wanted = goal ?? (yield* goalOf(range, request, byDefault));
+  if (range.near !== undefined) return yield* fromEstimate(range, range.near, request, wanted);
+  const found = wanted === 'smallest' ? yield* smallest(range, request) : yield* largest(range, request);
+  if (found.answer !== null) yield* lookAround(range, request, found);
   return found;
 }
 
@@ -123,7 +123,7 @@ function* fromEstimate(
   const [cheapest, safest] = goal === 'smallest' ? [range.from, range.to] : [range.to, range.from];
   let answer: number | null = null;
   let nextCheaper: number | null = null;
-  // Goes on past undecided values: a light load may only have too few operations for a verdict.
+  // Continue past inconclusive values, because a light load may simply have too few operations for a verdict.
   for (const value of strides(range, near, cheapest)) {
     const verdict = yield* request(value);
     if (verdict === 'pass') [answer, nextCheaper] = [value, null];
@@ -145,7 +145,7 @@ function* strides(
   end: number,
 ): Generator<number, void, void> {
   const up = end > value;
-  // Factors neither leave zero nor reach it.
+  // Multiplying can neither leave zero nor reach it, so steps towards zero stop at this value.
   const least = end > 0 ? 0 : precision * value;
   for (; up ? value < end : value > end; stride = Math.min(2, stride * stride)) {
     yield value;
@@ -217,7 +217,7 @@ function roundest(value: number, slack: number): number {
 }
 
 /**
- * Of the values tried, a cheaper one that meets the bounds while a more expensive one does not; the closest such pair.
+ * Finds the closest pair of values in which the cheaper one passes and the more expensive one fails.
  */
 export function contradiction(
   goal: Goal,

@@ -13,7 +13,7 @@ export interface Effort extends Extent, Pick<Scenario, 'maxEvents'> {
   readonly events: number;
 }
 
-/** Runs grow until a share at the bound would show this many failures, which decides one that is 30 % below it. */
+/** Runs are lengthened until a share at the bound would have this many failures. That decides a share 30 % below it. */
 const FAILURES_MAX = 200;
 /** The largest sample is approached in steps of this factor, because most values are decided much earlier. */
 const STEP = 20;
@@ -23,7 +23,7 @@ const EVENTS_MAX = 200_000_000;
 const RUN_OPERATIONS_MAX = 1_000_000;
 const DURATION_MAX: Duration = 10 * 86_400 * SECOND;
 
-/** Adds how many operations an undecided bound needs. `confidenceOf`: that of each check, given the number of runs. */
+/** Adds advice on how many operations an undecided bound needs. `confidenceOf` gives the confidence of each check. */
 export function withAdvice<F extends { readonly bound: Compared; readonly observed: string }>(
   metric: F,
   sample: ShareSample,

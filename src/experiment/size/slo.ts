@@ -38,8 +38,8 @@ function whyLeftOut(expectation: Expectation, { ofLoad, isAlwaysFaulty }: Search
   if (isAlwaysFaulty && expectation.kind === 'bound' && expectation.during === 'outside faults')
     return 'with --surviving, a fault is always active';
   if (limitsImprovement(expectation))
-    return 'it describes the design in the file, and a better one violates it';
-  return ofLoad && describesLoad(expectation) ? 'it describes the load in the file' : undefined;
+    return 'a better design would violate this bound, so it cannot guide the search';
+  return ofLoad && describesLoad(expectation) ? 'it depends on the load, which the search varies' : undefined;
 }
 
 /** Bounds such as a minimum latency or a maximum availability. */

@@ -1,4 +1,4 @@
-/** Corrects the judgement of values whose backlog grows, or whose runs end before queues are in a steady state. */
+/** Corrects the evaluation of values whose backlog grows, or whose runs end before queues are in a steady state. */
 
 import { formatDuration } from '../../analysis/format.js';
 import type { Duration } from '../../kernel/time.js';
@@ -12,12 +12,12 @@ import type { BoundEstimate } from './estimate.js';
 /** Confidence with which a growing queue is detected; see `stats/growth.ts`. */
 const GROWTH_CONFIDENCE = 0.995;
 
-/** The judgement of a value whose backlog grows: the bound is violated, because latencies grow with the duration. */
+/** The evaluation of a value whose backlog grows: the bound is violated, because latencies grow with the duration. */
 export function whileGrowing(
   metric: BoundEstimate,
   { of, certain }: Extract<Steadiness, { kind: 'growing' }>,
 ): BoundEstimate {
-  const why = `the backlog of ${of} grows without end`;
+  const why = `the backlog of ${of} grows without bound`;
   const confidenceReached = certain ? 1 : GROWTH_CONFIDENCE;
   if (!dependsOnQueues(metric) && boundedBy(metric.bound)!.unit !== 'duration')
     return { ...metric, verdict: 'fail', confidenceReached, observed: `${metric.observed}, but ${why}` };
@@ -28,13 +28,13 @@ export function whileGrowing(
   };
 }
 
-/** The judgement if longer runs would give another value, with the duration they need. */
+/** Marks an estimate as inconclusive if longer runs would change it, and states the duration that they need. */
 export function whileSettling(metric: BoundEstimate, longer: Duration): BoundEstimate {
   if (!dependsOnQueues(metric)) return metric;
   const observed =
     longer === Infinity
-      ? 'as much comes as can be served, and no run would be long enough'
-      : `runs are too short, each would have to last ${formatDuration(longer)}`;
+      ? 'utilisation is 100 %, so no run is long enough to reach a steady state'
+      : `runs are too short; each would have to last ${formatDuration(longer)}`;
   return { ...metric, ...NO_METRIC, beside: { missing: 'too short' }, verdict: 'inconclusive', observed };
 }
 
@@ -46,7 +46,7 @@ function dependsOnQueues({ bound }: BoundEstimate): boolean {
 
 const NO_METRIC = { value: null, low: null, high: null, confidenceReached: null } as const;
 
-/** The duration that each run needs if starting with empty queues distorts the figures; `undefined` if it does not. */
+/** The duration that each run needs if starting with empty queues distorts the metrics; `undefined` if it does not. */
 export function longerRuns(
   { duration, warmUp }: Scenario,
   runs: number,

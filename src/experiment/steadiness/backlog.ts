@@ -10,7 +10,7 @@ import type { Period } from './constant-load.js';
 /** Sums over all runs. */
 export interface BacklogSums
   extends Pick<ResourceMetrics, 'group' | 'name' | 'time' | 'offered' | 'completed'> {
-  /** In which the trend is examined. */
+  /** The period in which the trend is examined. */
   readonly period: Period;
   readonly changes: Changes;
   /** Mean queue lengths before the examined period, and within it. */
@@ -22,13 +22,13 @@ export interface BacklogSums
   beyondRate: number;
 }
 
-/** Standard errors of a trend that occur by chance in fewer than 1 of 200 queues. */
+/** Minimum trend, in standard errors. Fewer than 1 in 200 stable queues exceed it by chance. */
 export const GROWTH_MIN = 3.3;
 /** A smaller rise per run is the phase of periodic arrivals, or rounding. */
 const RISE_MIN = 3;
 /** A window with a lower mean queue length counts as empty. */
 const EMPTY = 0.5;
-/** A queue that holds a steady amount, such as a pipeline, is about as long later as at first. */
+/** Minimum factor by which a queue must lengthen. A queue with a steady content, such as a pipeline, stays below it. */
 const LONGER = 1.5;
 
 /** The first time window within the period, and the first one after it. */

@@ -18,7 +18,7 @@ interface Seen {
   /** Longest latency by operation, and over all. */
   readonly slowest: Map<string | undefined, Duration>;
   answers: number;
-  /** Total latency of all answered operations. */
+  /** Total latency of all successful operations. */
   waited: Duration;
 }
 
@@ -46,7 +46,7 @@ export function watchClients(
         sums.waited += answers * (meanOf(stats.latency) ?? 0);
       }
     },
-    /** Clients that are always answered sooner than customers leave a station do not wait for it. */
+    /** Clients whose slowest operation is shorter than the mean time at a station do not wait for that station. */
     waitsFor(client, operation, station) {
       const { slowest } = seen.get(client)!;
       const longest = slowest.get(operation) ?? slowest.get(undefined)!;

@@ -28,7 +28,7 @@ export function changeOf(scenario: Scenario): Change | undefined {
   return { why: changes[0]!.why, last: Math.max(...changes.map(({ last }) => last)) };
 }
 
-/** Backlogs are compared from here on, because all of them grow at the start. */
+/** Backlogs are examined only after this share of a run, because all of them grow at the start. */
 const BEGINNING = 1 / 3;
 /** If a change lasts until after this share of the run, the rest is too short to detect growth. */
 const LATEST = 3 / 4;
@@ -82,10 +82,13 @@ function changesOfClients(
   { warmUp, duration }: Scenario,
 ): readonly Change[] {
   const all: Change[] = [];
-  if (from > warmUp) all.push({ why: `${name} begin later`, last: from });
-  if (until < duration) all.push({ why: `${name} stop earlier`, last: until });
+  if (from > warmUp) all.push({ why: `the clients ${name} start late`, last: from });
+  if (until < duration) all.push({ why: `the clients ${name} stop early`, last: until });
   if (maxOperations !== Infinity)
-    all.push({ why: `${name} ask so many times and no more`, last: Number.POSITIVE_INFINITY });
+    all.push({
+      why: `the clients ${name} send a limited number of operations`,
+      last: Number.POSITIVE_INFINITY,
+    });
   const last = lastOfLoad(arrivals, duration);
   if (last > warmUp) all.push({ why: `the load of ${name} changes`, last });
   return all;

@@ -7,7 +7,7 @@ import type { Duration, Instant } from '../../kernel/time.js';
 /** Runs must be long enough for quantiles up to this one. */
 const QUANTILE = 0.99;
 /**
- * Runs that start with empty queues have too low figures at first. This bias is small compared to the interval if each
+ * Runs that start with empty queues underestimate their metrics at first. This bias is small compared to the interval if each
  * run lasts this many correlation times per run (measured: M/M/1, 10 to 100 runs).
  */
 const START = 0.75;
@@ -33,13 +33,13 @@ export const startSpan = ({ runs, queues, warmUp, correlation }: Runs): Duration
     ? 0
     : Math.min(START * runs * queues, START_MAX) * correlation * exp(-warmUp / correlation);
 
-/** Relative bias of a figure in a run that starts empty, if the bias decays with the correlation time. */
+/** Relative bias of a metric in a run that starts empty, if the bias decays with the correlation time. */
 export function missingShare(correlation: Duration, warmUp: Instant, span: Duration): number {
   if (correlation === 0 || correlation === Infinity) return correlation === 0 ? 0 : 1;
   return (correlation / span) * (1 - exp(-span / correlation)) * exp(-warmUp / correlation);
 }
 
-/** If more runs of this length would not help: this many, but longer ones. */
+/** The number of runs to use when runs must be lengthened. */
 export const LONGER_RUNS = 10;
 
 /** Duration of each run after the warm-up so that all together show the steady state. */

@@ -46,7 +46,9 @@ export interface StationSums extends Pick<StationMetrics, 'group' | 'resource' |
 const NS_PER_S = 1e9;
 /** Minimum utilisation of a queue that grows permanently. */
 const BUSY_MIN = 0.98;
-/** The same where no further run is needed. A queue that grows in one run of several comes to 6.2 at most. */
+/**
+ * Minimum growth, in standard errors, at which no further run is needed. Growth in just one run reaches 6.2 at most.
+ */
 const OVERRUN_MIN = 10;
 const MISSING_MAX = 0.01;
 /** Standard deviations by which the arrivals at one of many nodes must exceed the mean to count as uneven. */
@@ -113,7 +115,7 @@ export function memoryOf(sums: StationSums, stated: StatedQueue | undefined): Me
 export const isBusy = ({ lateBusy, lateTime, servers }: StationSums): boolean =>
   lateBusy >= BUSY_MIN * lateTime * servers;
 
-/** `asking`: number of clients that wait for an answer before they send again. */
+/** `asking`: number of clients that wait for a response before they send again. */
 export function grows(sums: StationSums, stated: StatedQueue | undefined, asking: number): boolean {
   if (stated?.bounded === true || sums.servers === Infinity) return false;
   if (stated?.load !== undefined) return stated.load.load >= 1;
@@ -122,7 +124,7 @@ export function grows(sums: StationSums, stated: StatedQueue | undefined, asking
   return full && growthOf(changes) > GROWTH_MIN && changes.last > asking * changes.runs;
 }
 
-/** Of a queue that grows: so fast, and in more runs than one, that others would say the same. */
+/** Whether a growing queue grows so fast, and in more than one run, that further runs would agree. */
 export const isOverrun = ({ changes }: Pick<StationSums, 'changes'>): boolean =>
   changes.runs > 1 && growthOf(changes) > OVERRUN_MIN;
 

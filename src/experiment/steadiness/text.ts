@@ -22,8 +22,8 @@ export function describeSteadiness(
       const [lasts, each] = runs === 1 ? ['The run lasts', 'It'] : ['Each run lasts', 'Each'];
       const { resource, group } = found.slowest;
       const text =
-        `${lasts} ${seconds(duration)}, too short to tell how long operations take in the long run: the busiest ` +
-        `queue (${resource} of ${group}) changes too slowly. ${each} would have to last ${seconds(found.needs)}: --set duration=${needs}s`;
+        `${lasts} ${seconds(duration)}, which is too short to measure steady-state latency, because the busiest ` +
+        `queue (${resource} of ${group}) changes too slowly. ${each} would have to last ${seconds(found.needs)}. Use --set duration=${needs}s`;
       return { kind: 'too short', text, needs_s: needs };
     }
     case 'unclear':
@@ -35,13 +35,13 @@ export function describeSteadiness(
     case 'growing': {
       const { from, to, perSecond, why } = found;
       const seen = perSecond > 0 ? `, from ${formatNumber(from)} to ${formatNumber(to)} in the runs` : '';
-      const grows = `The backlog of ${nameOf(found)} grows without end${seen}: ${found.allBusy ? `${busy(found)}, and ` : ''}more comes than it can serve.`;
-      // Clients need not wait for a queue that is no station.
+      const grows = `The backlog of ${nameOf(found)} grows without bound${seen}: ${found.allBusy ? `${busy(found)}, and ` : ''}requests arrive faster than it can serve them.`;
+      // Clients need not wait for a queue that is not a station.
       if (found.servers === Infinity) return { kind: 'growing', text: `${grows} ${IF_BOUNDED}` };
       const times =
         why === undefined
-          ? 'Times depend on how long one looks, so there are none.'
-          : `Times are about ${runs === 1 ? 'this run' : 'runs like these'} alone: ${why}.`;
+          ? 'Latencies are not reported, because they depend on the run length.'
+          : `Latencies describe only ${runs === 1 ? 'this run' : 'runs like these'}, because ${why}.`;
       return {
         kind: 'growing',
         text: found.certain ? `${grows} ${times}` : `${grows} ${times} ${IF_BOUNDED}`,
@@ -50,28 +50,30 @@ export function describeSteadiness(
     case 'changing':
       return {
         kind: 'changing',
-        text: `Figures are about ${runs === 1 ? 'this run' : 'runs like these'}, not about a steady state: ${found.why}.`,
+        text: `The metrics describe ${runs === 1 ? 'this run' : 'runs like these'}, not a steady state, because ${found.why}.`,
       };
   }
 }
 
-/** A backlog that grows without end never passes, whatever the expectations say. */
+/** A backlog that grows without bound never passes, whatever the expectations say. */
 export function backlogReasons(
   found: Steadiness,
   { duration }: Pick<Scenario, 'duration'>,
 ): readonly { readonly verdict: 'fail' | 'inconclusive'; readonly text: string }[] {
   if (found.kind === 'unclear') return [{ verdict: 'inconclusive', text: unclearText(found, duration) }];
   if (found.kind !== 'growing') return [];
-  return [{ verdict: 'fail', text: `the backlog of ${nameOf(found)} grows without end: ${ratesOf(found)}` }];
+  return [
+    { verdict: 'fail', text: `the backlog of ${nameOf(found)} grows without bound: ${ratesOf(found)}` },
+  ];
 }
 
 function unclearText(found: Extract<Steadiness, { kind: 'unclear' }>, duration: number): string {
-  const length = `stands at ${formatNumber(found.to)} after ${seconds(duration)}`;
+  const length = `is ${formatNumber(found.to)} after ${seconds(duration)}`;
   const next = `--set duration=${found.needs / NS_PER_S}s`;
   const advice = found.isChanging
     ? 'To decide, let the run continue after the last fault or change of load'
     : 'Longer runs can decide';
-  return `the backlog of ${nameOf(found)} ${length}, and may grow without end: ${ratesOf(found)}. ${advice}: ${next}`;
+  return `the backlog of ${nameOf(found)} ${length}, and may grow without bound: ${ratesOf(found)}. ${advice}: ${next}`;
 }
 
 const nameOf = ({ of, resource, servers }: Backlog): string =>

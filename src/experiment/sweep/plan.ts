@@ -14,7 +14,7 @@ import { parametersOf } from '../sweep.js';
 import { type SeedOptions, seedsRequested } from '../until-ci.js';
 import { listedPoints, placeOf, sizeOf } from './grid.js';
 
-/** Maximum number of points of a sweep whose runs are followed. */
+/** Maximum number of points of a sweep whose runs get span tracing. */
 const FOLLOWED_MAX = 12;
 
 export interface SweepRequest extends SeedOptions {
@@ -61,7 +61,7 @@ export async function planSweep(
   const swept = given.length > 0 ? given : sweep;
   if (swept.length === 0)
     throw new UsageError(
-      `${file}: nothing to sweep: say what with --set, such as --set nodes.db.count=3,5,7, or in a section sweep`,
+      `${file}: there is nothing to sweep. List values with --set, such as --set nodes.db.count=3,5,7, or under the key sweep in the file`,
     );
   const size = sizeOf(swept);
   if (size > POINTS_MAX) {

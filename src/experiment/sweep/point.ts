@@ -1,7 +1,7 @@
 /**
  * One point of a sweep: runs its scenario with the shared seeds and aggregates the outcomes.
  *
- * Keeps no single run.
+ * Individual runs are not kept.
  */
 
 import type { SweepPoint } from '../../analysis/results/sweep.js';

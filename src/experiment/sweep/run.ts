@@ -41,7 +41,9 @@ export async function runSweep(
     if (batch.length > 0) await runPoints(await warmedUp(batch, seeds, runner), plan, store, runner);
   }
   if (store.size < size)
-    runner.report(`interrupted after ${store.size} of ${formatCount(size, 'point')}; --resume goes on`);
+    runner.report(
+      `interrupted after ${store.size} of ${formatCount(size, 'point')}; use --resume to continue`,
+    );
   return store.size === 0 ? undefined : resultOf(plan, store, runner);
 }
 

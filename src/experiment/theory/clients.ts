@@ -1,8 +1,8 @@
 /**
  * Predicted latencies of clients: the times at their stations, plus the network delay both ways.
  *
- * Defined as measured: percentiles include all operations, with refused and timed-out ones as the slowest; means
- * include only answered ones.
+ * The definitions match the measured metrics: percentiles include all operations, with refused and timed-out ones as the slowest; means
+ * include only successful ones.
  */
 import type { Scenario } from '../../scenario/scenario.js';
 import type { TheoryResults } from './results.js';
@@ -11,7 +11,7 @@ import { rowKey } from './row-key.js';
 const NS_PER_MS = 1e6;
 /** If at least this share of operations is faster than the timeout, its effect on the mean is negligible. */
 const RARE = 0.9999;
-/** The same if only the mean is known: the timeout must be at least this many means. */
+/** The corresponding condition if only the mean is known: the timeout must be at least this multiple of the mean. */
 const MEANS = 20;
 
 export function clientRows(

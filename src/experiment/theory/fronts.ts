@@ -31,7 +31,7 @@ import { exponentialMean, isPlain, sameService } from './stations.js';
 export interface Behind {
   readonly found: readonly StationTheory[];
   readonly known: Known;
-  /** Answers by the clients' target. */
+  /** Predicted response times by the clients' target. */
   readonly answers: ReadonlyMap<string, TheoryResults>;
 }
 

@@ -26,7 +26,7 @@ export function statedQueues(
   );
 }
 
-/** The queue at each node, times in seconds; `undefined` if customers may circulate for ever. */
+/** The queue at each node, times in seconds; `undefined` if customers may circulate forever. */
 function loadsOf(
   stations: readonly TheoryStation[],
   flows: readonly Flow[],
@@ -45,7 +45,7 @@ function loadsOf(
   );
 }
 
-/** Whether the queue is limited. Customers who retry for ever count as queued. */
+/** Whether the queue is limited. Customers who retry forever count as queued. */
 const isBounded = ({ queueLimit, patience, orbit }: TheoryStation): boolean =>
   patience !== undefined || (queueLimit !== Infinity && orbit?.tries !== Infinity);
 
@@ -64,7 +64,7 @@ function queueOf(station: TheoryStation, rate: number, flows: readonly Flow[]): 
   // Nothing may be sent to the station, and its service may take no time.
   const service = weights === 0 ? 0 : first / weights;
   const ofServices = service === 0 ? 0 : second / weights / (service * service) - 1;
-  // Customers with limited patience leave, which makes room for others.
+  // Customers with a queue timeout leave, which makes room for others.
   const patient = patience === undefined ? Infinity : mean(patience);
   const impatient = rate * patient + servers;
   return {

@@ -8,11 +8,11 @@ import { visitsOf, waysFrom } from './visits.js';
 export interface TheoryResults {
   /** Share of requests that are refused or leave the queue. */
   readonly refused: number;
-  /** Mean over answered requests. */
+  /** Mean over successful requests. */
   readonly mean: number | undefined;
-  /** Quantiles over answered requests, in the order requested. */
+  /** Quantiles over successful requests, in the order requested. */
   readonly quantiles: (asked: readonly number[]) => readonly (number | undefined)[];
-  /** Mean number of messages between request and answer; each adds the network's latency. */
+  /** Mean number of messages between request and response; each adds the network's latency. */
   readonly messages: number;
   /** Whether that number is the same for all requests, so that it shifts quantiles as much as the mean. */
   readonly sameWay: boolean;
@@ -29,7 +29,7 @@ export function answersOf(
   return target.next.length === 0 ? ofOne(target.name, known, at) : ofSeveral(target, stations, known);
 }
 
-/** Answers of a single group of stations. */
+/** Predicted response times of a single group of stations. */
 export function ofOne(
   name: string,
   known: Known,

@@ -1,4 +1,4 @@
-/** Keys of result rows, to match predictions with figures. */
+/** Keys of result rows, to match predictions with measured values. */
 
 import { formatDuration, trimZeros } from '../../analysis/format.js';
 import type { Prediction } from '../../analysis/stats/theory.js';

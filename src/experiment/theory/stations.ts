@@ -15,13 +15,13 @@ export interface TheoryStation {
   readonly discipline: Discipline;
   /** Service time, in seconds. */
   readonly service: (operation: string) => Distribution;
-  /** In seconds; `undefined` for no limit. */
+  /** The queue timeout in seconds; `undefined` for no limit. */
   readonly patience: Distribution | undefined;
   /** Operations, most urgent first. */
   readonly priorities: readonly string[];
   /** Retrials of requests that find the queue full, with pauses in seconds; `undefined` without retrials. */
   readonly orbit: { readonly tries: number; readonly after: Distribution } | undefined;
-  /** Whether clients get their answers from this station. */
+  /** Whether clients get their responses from this station. */
   readonly answers: boolean;
   readonly next: readonly { readonly group: string; readonly share: number }[];
 }
@@ -66,7 +66,7 @@ function stationOf(
   };
 }
 
-/** Whether it is a FIFO queue without limit, patience or retrials. */
+/** Whether it is a FIFO queue without limit, queue timeout or retrials. */
 export const isPlain = ({ queueLimit, discipline, patience }: TheoryStation): boolean =>
   discipline === 'fifo' && queueLimit === Infinity && patience === undefined;
 

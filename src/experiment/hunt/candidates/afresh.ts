@@ -1,8 +1,8 @@
 /**
- * Retries from the original scenario: one fault less, with the others at other times or longer.
+ * Shrinks again from the original scenario, with one fault fewer and the other faults moved or lengthened.
  *
- * Earlier simplifications may have removed something that a smaller plan needs. Fewer faults are simpler, even if other
- * parts return; those are then simplified again.
+ * Earlier steps may have removed something that a smaller plan needs. A plan with fewer faults counts as smaller even
+ * if it restores other parts, which are then shrunk again.
  */
 
 import { type Duration, type Instant, MILLISECOND } from '../../../kernel/time.js';
@@ -13,7 +13,7 @@ import { inOrder, type Plan } from './plans.js';
 import { withText } from './refer.js';
 import type { ShrinkCandidate } from './step.js';
 
-/** Maximum number of faults in a plan for this. */
+/** Maximum number of faults in a plan for this pass. */
 const FAULTS_MAX = 4;
 const STARTS: readonly Instant[] = [200, 300, 400, 600, 1000].map((ms) => ms * MILLISECOND);
 /** Factors for the duration of faults. */
@@ -30,7 +30,8 @@ export function* afresh({ faults }: Scenario, first: Scenario | undefined): Iter
         const fewer = moved(without(plan, gone), start, stretch, first.duration);
         const end = Math.max(...fewer.map(({ at, duration = 0 }) => at + duration)) + AFTERMATH;
         const scenario = endingAt({ ...first, faults: fewer }, Math.min(first.duration, end));
-        if (scenario !== undefined) yield { scenario, what: `without ${gone.text}, otherwise as at first` };
+        if (scenario !== undefined)
+          yield { scenario, what: `without ${gone.text}, from the original scenario` };
       }
 }
 

@@ -1,6 +1,6 @@
 /**
- * Simplifies the workload: fewer operations, types, keys and clients; no retries; a constant rate. The measure selects
- * those proposals that are simpler.
+ * Shrinks the workload: fewer operations, types, keys and clients, no retries, and a constant rate. Candidates that
+ * are not smaller by `measure.ts` are discarded later.
  */
 
 import { formatCount, formatDuration, trimZeros } from '../../../analysis/format.js';
@@ -38,7 +38,7 @@ export function* fewerOperations(scenario: Scenario): Iterable<ShrinkCandidate> 
   for (const group of scenario.clients) {
     const { name, maxOperations: limit } = group;
     const steady = { ...group, maxOperations: Infinity, from: 0, until: scenario.duration };
-    yield { scenario: withClients(scenario, steady), what: `${name} asks all the time` };
+    yield { scenario: withClients(scenario, steady), what: `${name} sends for the whole run` };
     for (const maxOperations of limit === Infinity ? LIMITS : smallerCounts(limit))
       yield {
         scenario: withClients(scenario, { ...group, maxOperations }),
@@ -78,17 +78,17 @@ function* shrinkClients(group: ClientGroup, named: number): Iterable<readonly [C
   if (operations.length > 1) {
     for (const { f } of operations) yield [{ ...group, operations: [{ f, weight: 1 }] }, `${f} alone`];
     for (const { f } of operations) yield [{ ...group, operations: mixWithout(operations, f) }, `no ${f}`];
-    yield [{ ...group, operations: evenly(operations) }, 'as many of each operation'];
+    yield [{ ...group, operations: evenly(operations) }, 'equal shares of operations'];
   }
   yield* shrinkTransactions(group);
   for (const fewer of shrinkKeys(keys)) yield [{ ...group, keys: fewer }, formatCount(fewer.count, 'key')];
   for (const fewer of smallerCounts(count))
     if (fewer >= named) yield [{ ...group, count: fewer }, `${formatCount(fewer, 'client')}, not ${count}`];
-  yield [{ ...group, ...plainClients(group) }, 'nothing is retried, and who answered last is asked'];
+  yield [{ ...group, ...plainClients(group) }, 'no retries, and sticky balancing'];
   for (const [key, value] of Object.entries(plainClients(group)))
-    yield [{ ...group, [key]: value }, `${key} as it is by default`];
+    yield [{ ...group, [key]: value }, `${key} reset to its default`];
   for (const { keyword: word, policy } of shrinkPolicies(policyOf(group)))
-    yield [{ ...group, ...policy }, `a simpler ${word}`];
+    yield [{ ...group, ...policy }, `a reduced ${word}`];
   for (const arrivals of shrinkArrivals(group.arrivals))
     yield [{ ...group, arrivals }, printArrivals(arrivals)];
 }
@@ -133,7 +133,7 @@ function evenly(operations: ClientGroup['operations']): ClientGroup['operations'
 export const isUneven = ({ operations }: ClientGroup): boolean =>
   evenly(operations).some(({ weight }, i) => weight !== operations[i]!.weight);
 
-/** Distributes its share over the others, in whole percent. */
+/** Removes an operation and distributes its share over the others, in whole percent. */
 function mixWithout(operations: ClientGroup['operations'], gone: string): ClientGroup['operations'] {
   const rest = operations.filter(({ f }) => f !== gone);
   const total = rest.reduce((sum, { weight }) => sum + weight, 0);

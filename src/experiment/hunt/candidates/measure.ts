@@ -1,12 +1,12 @@
 /**
- * Defines which scenario is simpler: each has a measure, and the smaller one is simpler.
+ * Defines the size of a scenario for shrinking: each scenario has a measure, and shrinking must reduce it.
  *
  * A measure is a list of numbers, compared lexicographically. First come faults: their number, complexity, duration,
  * and number of durations stated. Then services, operations and clients, nodes, steps and policies, parameters, the
  * network, the duration of the run, random latencies, and digits of times. All numbers are non-negative integers, so
  * that shrinking terminates.
  *
- * Proposals need not be simpler, because they are filtered by this measure.
+ * Passes may propose any candidate, because those with no smaller measure are discarded.
  */
 
 import { sumOf } from '../../../kernel/collect.js';
@@ -52,7 +52,7 @@ export const measureOf = (scenario: Scenario, defaults: DefaultsOf): Measure => 
   ...metricsOf(scenario, defaults),
 ];
 
-/** The numbers of its measure, computed lazily. */
+/** The elements of a scenario's measure, computed lazily. */
 export function* metricsOf(scenario: Scenario, defaults: DefaultsOf): Iterable<number> {
   const { faults, clients, nodes, network, duration } = scenario;
   yield* bulkOf(faults, duration);

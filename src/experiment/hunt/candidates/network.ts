@@ -1,6 +1,6 @@
 /**
- * Simplifies the network: removes features one by one and exceptions, then makes latencies constant. The measure
- * selects those proposals that are simpler.
+ * Shrinks the network: removes its features and link overrides one by one, then makes latencies constant. Candidates
+ * that are not smaller by `measure.ts` are discarded later.
  */
 
 import type { Link } from '../../../language/links/link.js';
@@ -10,10 +10,13 @@ import type { ShrinkCandidate } from './step.js';
 
 /** Each feature switched off. `any` order counts as off if all latencies are equal. */
 const OFF: readonly (readonly [Partial<Link>, string])[] = [
-  [{ loss: 0, duplicate: 0, corrupt: 0, checksum: true, bandwidth: Infinity }, 'no message is harmed'],
-  [{ loss: 0 }, 'nothing is lost'],
-  [{ duplicate: 0 }, 'nothing arrives twice'],
-  [{ corrupt: 0 }, 'nothing is altered'],
+  [
+    { loss: 0, duplicate: 0, corrupt: 0, checksum: true, bandwidth: Infinity },
+    'no loss, duplication or corruption',
+  ],
+  [{ loss: 0 }, 'no message loss'],
+  [{ duplicate: 0 }, 'no duplication'],
+  [{ corrupt: 0 }, 'no corruption'],
   [{ checksum: true }, 'checksums'],
   [{ bandwidth: Infinity }, 'unlimited bandwidth'],
   [{ order: 'fifo' }, 'messages in order'],
@@ -26,14 +29,14 @@ export function* betterNetwork(scenario: Scenario): Iterable<ShrinkCandidate> {
     scenario: { ...scenario, network },
     what,
   });
-  if (links.length > 1) yield step({ ...scenario.network, links: [] }, 'all links alike');
+  if (links.length > 1) yield step({ ...scenario.network, links: [] }, 'no link overrides');
   for (const i of links.keys())
     yield step(
       { ...scenario.network, links: links.filter((_, at) => at !== i) },
-      `without exception ${i + 1} of links`,
+      `without link override ${i + 1}`,
     );
   const latency = constantOf(scenario.network.latency);
-  yield step({ ...scenario.network, latency, order: 'any' }, 'messages all take as long, in any order');
+  yield step({ ...scenario.network, latency, order: 'any' }, 'constant latency, in any order');
   for (const [off, what] of OFF) yield step({ ...scenario.network, ...off }, what);
   for (const [i, rule] of links.entries())
     for (const [off, what] of OFF)
@@ -46,20 +49,23 @@ export function* betterNetwork(scenario: Scenario): Iterable<ShrinkCandidate> {
 export function* constantLatencies(scenario: Scenario): Iterable<ShrinkCandidate> {
   const { network, nodes, clients } = scenario;
   const latency = constantOf(network.latency);
-  yield { scenario: { ...scenario, network: { ...network, latency } }, what: 'messages all take as long' };
+  yield { scenario: { ...scenario, network: { ...network, latency } }, what: 'constant latency' };
   for (const [i, rule] of network.links.entries()) {
     const links = network.links.with(i, { ...rule, latency: constantOf(rule.latency) });
-    yield { scenario: { ...scenario, network: { ...network, links } }, what: `link ${i + 1}: one latency` };
+    yield {
+      scenario: { ...scenario, network: { ...network, links } },
+      what: `link ${i + 1}: constant latency`,
+    };
   }
   for (const [i, group] of nodes.entries()) {
     const disk = { ...group.disk, sync: constantOf(group.disk.sync) };
-    const what = `${group.name}: syncs all take as long`;
+    const what = `${group.name}: constant sync time`;
     yield { scenario: { ...scenario, nodes: nodes.with(i, { ...group, disk }) }, what };
   }
   for (const [i, group] of clients.entries()) {
     if (group.arrivals.kind !== 'closed') continue;
     const arrivals = { ...group.arrivals, think: constantOf(group.arrivals.think) };
-    const what = `${group.name}: always thinks as long`;
+    const what = `${group.name}: constant think time`;
     yield { scenario: { ...scenario, clients: clients.with(i, { ...group, arrivals }) }, what };
   }
 }

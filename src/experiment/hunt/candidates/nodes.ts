@@ -1,6 +1,6 @@
 /**
- * Simplifies nodes: fewer of them, perfect clocks, default parameters. The measure selects those proposals that are
- * simpler.
+ * Shrinks nodes: fewer nodes, perfect clocks, default parameters. Candidates that are not smaller by `measure.ts` are
+ * discarded later.
  */
 
 import { formatCount } from '../../../analysis/format.js';
@@ -33,8 +33,8 @@ export function* fewerNodes(scenario: Scenario, models: Models): Iterable<Shrink
 }
 
 /**
- * New numbers for named nodes that no longer exist, chosen from those that nothing names; `undefined` if there are too
- * few.
+ * Maps node numbers above `count` that the scenario refers to onto unreferenced lower numbers. Returns `undefined` if
+ * there are too few of those.
  */
 function inPlaceOf(named: readonly number[], count: number): ReadonlyMap<number, number> | undefined {
   const high = named.filter((number) => number > count);
@@ -56,17 +56,17 @@ function* waysPlainer(
   model: AnyModel | undefined,
 ): Iterable<readonly [NodeGroup, string]> {
   const { clock, params } = group;
-  yield [{ ...group, clock: { offset: ZERO, drift: ZERO } }, 'clocks are right'];
-  yield [{ ...group, clock: { ...clock, offset: ZERO } }, 'no clock is off'];
-  yield [{ ...group, clock: { ...clock, drift: ZERO } }, 'no clock drifts'];
+  yield [{ ...group, clock: { offset: ZERO, drift: ZERO } }, 'perfect clocks'];
+  yield [{ ...group, clock: { ...clock, offset: ZERO } }, 'no clock offset'];
+  yield [{ ...group, clock: { ...clock, drift: ZERO } }, 'no clock drift'];
   if (model === undefined) return;
   const defaults = defaultSettings(model);
   const names = changedParams(group, defaults);
   const sound = (settings: NodeGroup['params']) =>
     settingProblems(model, settings, group.name, nodes).length === 0;
-  if (names.length > 1 && sound(defaults)) yield [{ ...group, params: defaults }, 'parameters as by default'];
+  if (names.length > 1 && sound(defaults)) yield [{ ...group, params: defaults }, 'default parameters'];
   for (const name of names) {
     const plain = { ...params, [name]: defaults[name]! };
-    if (sound(plain)) yield [{ ...group, params: plain }, `${name} as by default`];
+    if (sound(plain)) yield [{ ...group, params: plain }, `${name} reset to its default`];
   }
 }

@@ -2,8 +2,8 @@
  * Simplifies fault plans, in passes: fewer, simpler and shorter faults at rounder times; finally pairs.
  *
  * As in delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002), many faults
- * are removed at once before single ones; early ones first, because causes are often close to the failure. The measure
- * selects those proposals that are simpler.
+ * are removed together before single ones. Early faults are removed first, because causes are often close to the
+ * failure. Candidates that are not smaller by `measure.ts` are discarded later.
  */
 
 import { digitsOf, roundedDown, roundedUp, smallerNumbers } from '../../../kernel/samples.js';
@@ -54,7 +54,7 @@ export function* pairs(plan: Plan): Iterable<ShrunkPlan> {
       }
 }
 
-/** The first fault, from the earlier begin to the later end; a crash ends with the restart. */
+/** Extends `fault` to cover the periods of both faults. If `other` is a restart, the fault ends with it. */
 function spanning(fault: Fault, other: Fault): Fault | undefined {
   if (hasNoLength(fault)) return undefined;
   if (other.action.kind === 'restart' && other.at >= fault.at)

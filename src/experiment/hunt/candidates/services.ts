@@ -1,6 +1,6 @@
 /**
- * Simplifies systems of services: clients call a service further down, callers bypass a service that only forwards, and
- * each service has fewer steps and simpler policies. The measure selects those proposals that are simpler.
+ * Shrinks systems of services: clients call a downstream service directly, callers bypass a service, and services get
+ * fewer steps and policies. Candidates that are not smaller by `measure.ts` are discarded later.
  */
 
 import type { AnyModel } from '../../../model/model.js';
@@ -36,7 +36,7 @@ function askedAlone(scenario: Scenario): readonly ShrinkCandidate[] {
       return manners(nodes, front.name).flatMap((manner) => {
         const asked = clientsAsk(aimed, fronts, front, manner);
         const rest = asked && withoutGroups(asked, ...gone);
-        return rest === undefined ? [] : [{ scenario: rest, what: `clients ask ${front.name}` }];
+        return rest === undefined ? [] : [{ scenario: rest, what: `clients call ${front.name}` }];
       });
     });
 }
@@ -56,8 +56,8 @@ function reachedFrom(nodes: readonly NodeGroup[], front: string): ReadonlySet<st
 }
 
 /**
- * Clients of the given groups call that service instead. If load matters and it does not support their operations, they
- * send others; otherwise there is no such scenario.
+ * Redirects clients that call one of the groups in `before` to the given service. If it does not support their
+ * operations, they switch to one that it does when only the load matters; otherwise returns `undefined`.
  */
 function clientsAsk(
   scenario: Scenario,
@@ -93,7 +93,9 @@ const bypassing = (scenario: Scenario): readonly ShrinkCandidate[] =>
         const gone = new Set([name]);
         const asked = clientsAsk(aimedAt({ ...scenario, nodes }, gone, next), gone, next);
         const rest = asked && withoutGroups(asked, name);
-        return rest === undefined ? [] : [{ scenario: rest, what: `${behind} is asked in place of ${name}` }];
+        return rest === undefined
+          ? []
+          : [{ scenario: rest, what: `${behind} is called in place of ${name}` }];
       }),
   );
 
@@ -117,7 +119,7 @@ function* doingLess(group: NodeGroup): Iterable<readonly [NodeGroup, string]> {
     for (const [i, each] of all.entries()) {
       if (all.length > 1) yield [doing(all.toSpliced(i, 1)), `no ${each.operation}`];
       for (const steps of shrinkOperations(each.steps))
-        yield [doing(all.with(i, { ...each, steps })), `simpler steps for ${each.operation}`];
+        yield [doing(all.with(i, { ...each, steps })), `reduced steps for ${each.operation}`];
     }
   }
 }
@@ -129,12 +131,12 @@ function* askingPlainly(group: NodeGroup): Iterable<readonly [NodeGroup, string]
       calls: { ...group.calls, [callee]: other },
     });
     const { [callee]: _, ...others } = group.calls;
-    yield [{ ...group, calls: others }, `asks ${callee} without a policy`];
+    yield [{ ...group, calls: others }, `calls ${callee} without a policy`];
     for (const gone of Object.keys(policy) as (keyof Policy)[]) {
       const { [gone]: __, ...rest } = policy;
-      yield [asking(rest), `asks ${callee} without ${gone}`];
+      yield [asking(rest), `calls ${callee} without ${gone}`];
     }
     for (const { keyword: word, policy: candidate } of shrinkPolicies(policy))
-      yield [asking(candidate), `asks ${callee} with a simpler ${word}`];
+      yield [asking(candidate), `calls ${callee} with a reduced ${word}`];
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Simplifies steps: removes them, replaces them by nested ones, and makes times constant. The measure selects those
- * proposals that are simpler.
+ * Shrinks steps: removes them, replaces them by their nested steps, and makes times constant. Candidates that are not
+ * smaller by `measure.ts` are discarded later.
  */
 
 import { sumOf } from '../../../kernel/collect.js';
@@ -38,7 +38,7 @@ function* shrinkInside(step: Step): Iterable<Step> {
       yield changed(step, { time: (each) => (each === part ? candidate : each) });
 }
 
-/** The mean, to keep the load, or a rounder smaller value. */
+/** Replaces a time by a constant: a smaller round value, or the mean, which keeps the load. */
 function* shrinkTimes(time: Distribution): Iterable<Distribution> {
   const value = Math.round(mean(time));
   if (value > END_OF_TIME) return;

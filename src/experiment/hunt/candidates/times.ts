@@ -1,6 +1,6 @@
 /**
- * Shortens runs: ends them after the failure, moves everything earlier, removes the warm-up. The measure selects those
- * proposals that are simpler.
+ * Shortens runs: ends them after the failure, moves faults earlier, and removes the warm-up. Candidates that are not
+ * smaller by `measure.ts` are discarded later.
  */
 
 import { formatDuration, trimZeros } from '../../../analysis/format.js';

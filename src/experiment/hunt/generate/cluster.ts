@@ -1,4 +1,4 @@
-/** Collects what drawing faults needs to know of a scenario: which nodes can be hit, and what their models tolerate. */
+/** Collects the input of fault generation: which nodes can be hit, and which faults their models tolerate. */
 
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { type Distribution, quantile } from '../../../language/distributions/index.js';
@@ -14,16 +14,16 @@ import { isSystem } from '../called-groups.js';
 import { ownTimes } from '../own-times.js';
 import type { ProbedBehaviour } from '../probe.js';
 
-/** The models' own times that a fault can outlast, longest first. */
+/** The models' time parameters (timeouts, leases) that a fault can outlast within the run, longest first. */
 export const timesWithin = (scenario: Scenario, models: Models): readonly Duration[] =>
   ownTimes(scenario, models)
     .map(({ length }) => length)
     .filter((length) => length <= scenario.duration * OUTLASTED);
 
-/** Longer times than this share of the run cannot be outlasted with enough time left to see the effect. */
+/** Longest time parameter to outlast, as a share of the run. Longer faults leave no time to observe their effect. */
 const OUTLASTED = 0.5;
 
-/** Mishaps that do not occur unless a model says that it tolerates them. */
+/** Faults that are not generated unless a model declares that it tolerates them. */
 const NEVER_BY_DEFAULT: readonly FaultKind[] = ['message-altered', 'record-lost'];
 
 export function clusterOf(
@@ -87,7 +87,7 @@ const CALM = 1.25;
 /** Share of the run that is left for recovery, if it is expected. */
 const RECOVERED = 0.25;
 
-/** Time without faults that the claims need at the end of the run. */
+/** Time without faults that the expectations need at the end of the run. */
 function calmOf({ duration, expect }: Scenario, { progress }: Hunting): Duration | undefined {
   const all = expect.flatMap((each) =>
     each.kind === 'recovers' ? [each.within + RECOVERED * duration] : [],
@@ -101,7 +101,7 @@ function calmOf({ duration, expect }: Scenario, { progress }: Hunting): Duration
   return all.length === 0 ? undefined : Math.max(...all);
 }
 
-/** End of the phase with faults: after those of the file, and early enough for clients to get answers. */
+/** End of the fault phase: after the file's own faults, and early enough for clients to make progress again. */
 function healingAt({ duration, faults }: Scenario, calm: Duration | undefined): Instant | undefined {
   if (calm === undefined) return undefined;
   const ends = faults.map((fault) => (fault.duration === undefined ? fault.at : overBy(fault)));
@@ -133,7 +133,7 @@ const isHeldToGoOn = ({ clients, expect }: Scenario, group: string): boolean =>
         clients.some(({ name, target }) => name === each.client && target === group)),
   );
 
-/** Default: a minority. None if clients stay with one node, or the file changes the membership. */
+/** Maximum number of nodes that may fail permanently: a minority, or 0 with pinned clients or membership changes. */
 function goneMaxOf(
   { clients, faults, expect }: Scenario,
   { name, count }: NodeGroup,

@@ -1,7 +1,7 @@
 /**
- * Draws random fault plans for a cluster; each could be written in a scenario file.
+ * Generates random fault plans for a cluster; each could be written in a scenario file.
  *
- * First draws which kinds occur (swarm testing), then the number of faults, their times and their effects.
+ * First chooses which kinds occur (swarm testing), then the number of faults, their times and their effects.
  */
 
 import { cached } from '../../../kernel/cached.js';
@@ -35,7 +35,7 @@ export { clusterOf } from './cluster.js';
 
 type Drawn = Omit<Fault, 'text'>;
 
-/** Between `min` and `max` faults, sorted by begin; none if the cluster tolerates none. */
+/** Between `min` and `max` faults, sorted by start time; none if the cluster tolerates none. */
 export function generateFaults(
   choose: Choose,
   cluster: HuntedCluster,
@@ -68,7 +68,8 @@ const withText = (fault: Drawn): Fault => ({
 });
 
 /**
- * Share of periodic plans: larger if the models' own times are long, because few faults of that length fit into a run.
+ * Share of plans that are periodic. It is larger if the models' timeouts are long, because few such faults fit in a
+ * run.
  */
 const rhythmOf = ({ duration, times }: Cluster): number => (times[0]! > duration / 30 ? 0.8 : 0.2);
 
@@ -83,7 +84,7 @@ const lastingKinds = cached((cluster: HuntedCluster) =>
   possibleKinds(cluster).filter((kind) => !kind.instant),
 );
 
-/** Draws the kinds of a plan, at least one. */
+/** Chooses the fault types of a plan, at least one. */
 function drawKinds(choose: Choose, cluster: HuntedCluster): readonly AnyFault[] {
   const possible = possibleKinds(cluster);
   const on = filtered(possible, () => chance(choose, ON));

@@ -1,4 +1,4 @@
-/** Draws the node group that a fault hits, and finds the nodes that another fault can hit too. */
+/** Chooses the node group that a fault hits, and finds the nodes that another fault can hit too. */
 
 import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
 import { filtered, mapped } from '../../../kernel/collect.js';
@@ -25,7 +25,7 @@ export function generateGroup(choose: Choose, kind: AnyFault, able: readonly Tar
 
 export const isJump = (action: FaultAction): boolean => action.kind === 'clock' && action.drift === 0;
 
-/** Some nodes of one group that a fault hits, if another fault can hit them too. */
+/** The nodes that a fault hits, if they are a fixed subset of one group, so that another fault can target them too. */
 export function victimsOf(
   action: FaultAction,
 ): { readonly nodes: Selector; readonly group: string } | undefined {

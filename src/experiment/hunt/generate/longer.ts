@@ -11,13 +11,13 @@ import type { Scenario } from '../../../scenario/scenario.js';
 import type { ClientGroup } from '../../../sim/workload/client-group.js';
 import type { ProbeResults } from '../probe.js';
 
-/** Desired number of the longest times per run. */
+/** Target length of a run, in multiples of the models' longest timeout. */
 const TIMES_PER_RUN = 24;
 const LONGEST = 10;
 /** Maximum relative cost that the nodes' own events may add. */
 const DEARER = 0.25;
 
-/** @param longest of the models' own times that fit into a run */
+/** @param longest the longest of the models' timeouts that fits into a run */
 export function longerRun(scenario: Scenario, longest: number, { idleShare }: ProbeResults): Scenario {
   const { duration, faults, clients } = scenario;
   const factor = Math.min(LONGEST, (TIMES_PER_RUN * longest) / duration, 1 + DEARER / idleShare);

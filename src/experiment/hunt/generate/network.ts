@@ -1,7 +1,7 @@
 /**
- * Draws the network of a run: latencies of another shape, loss, duplicates, order; each only in some runs.
+ * Generates the network of a run. Each of these varies in some runs: latency distribution, loss, duplication, order.
  *
- * Links with their own properties keep them, but get the drawn loss and the like too.
+ * Links with overrides keep their latency, but get the other generated properties.
  */
 
 import { type Choose, chance, spread } from '../../../kernel/choose.js';

@@ -1,6 +1,6 @@
 /**
- * Draws periodic fault plans: the same kind of fault repeatedly, each about as long as the models' own times, with
- * pauses of similar length.
+ * Generates periodic fault plans: the same fault type repeatedly, each about as long as one of the models' timeouts,
+ * with pauses of similar length.
  *
  * Bugs in leases, sessions and timeouts show only if faults begin and end at certain moments. Many faults in a row find
  * these moments sooner than single ones.

@@ -1,5 +1,5 @@
 /**
- * Draws the workload: number of clients, arrivals, operations, keys, and client policies.
+ * Generates the workload: number of clients, arrivals, operations, keys, and client policies.
  *
  * The number of operations does not exceed the file's, to limit the cost; keys are few, because only operations on the
  * same key can contradict each other.
@@ -30,7 +30,7 @@ export function generateWorkload(choose: Choose, client: ClientGroup, cluster: C
     keys: drawKeys(choose, client.keys),
     // Whether clients retry is part of the protocol, so only the delay is drawn.
     ...(client.attempts === 1 ? { timeout: patience } : { timeout: each, deadline: patience }),
-    // A library's timeouts and balancing are among its habits.
+    // A client that imitates a library keeps that library's default timeouts and balancing.
     ...(client.like !== 'none' && { timeout: client.timeout, deadline: client.deadline }),
     // Balancing by key, or to a fixed node, is part of the protocol, so it is not changed.
     balance: isPartOfProtocol(client) ? client.balance : balance,
