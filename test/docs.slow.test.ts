@@ -1,70 +1,24 @@
 /**
- * Documents that run: every block of the README, of the model tutorial and of the pages on tests and on histories is
- * executed as printed.
+ * Runs the code blocks of the README, the tutorials and the how-to guides; see support/documents.ts.
  *
- * A block `file=NAME` writes that file, `console` runs its commands (each exit code is stated below), `yaml`
- * blocks without a name must parse as scenarios, `sh` blocks are the commands that CI itself runs. Commands in
- * comments of scenarios and in the gallery are checked, but for theory not carried out, as they take their time.
+ * The commands in scenario comments and in the gallery are slow, so only their arguments are checked. The exception is
+ * `foretell theory`, which is run.
  */
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { parseValues } from '../src/scenario/sweep-values.js';
+import { blocksOf, matchesPrinted, type Ran, runAll, runConsole } from './support/documents.js';
 import { effort } from './support/effort.js';
 import { foretellIn } from './support/foretell.js';
-import { type Project, projectOutside } from './support/outside.js';
+import { projectOutside } from './support/outside.js';
 import { files, load, type Settings } from './support/small-scenario.js';
 
 const ROOT = new URL('..', import.meta.url).pathname;
 const foretell = foretellIn(ROOT);
 
-interface Block {
-  readonly language: string;
-  readonly file: string | undefined;
-  readonly text: string;
-}
-
-function blocksOf(path: string): readonly Block[] {
-  const text = readFileSync(join(ROOT, path), 'utf8');
-  return [...text.matchAll(/^```(\w+)(?: file=(\S+))?\n([\s\S]*?)^```$/gm)].map((match) => ({
-    language: match[1]!,
-    file: match[2],
-    text: match[3]!,
-  }));
-}
-
-interface Ran {
-  readonly command: string;
-  readonly code: number | null;
-  readonly output: string;
-  /** The lines that the document prints below the command. */
-  readonly printed: string;
-}
-
-/** Every thread compiles the simulator again, and results do not depend on their number (`cli/jobs.slow.test.ts`). */
-const inOneThread = (command: string): string =>
-  /^npx foretell (run|hunt|sweep|size) /.test(command) ? `${command} --jobs 1` : command;
-
-/** Runs the commands of a console block as they are printed. */
-function runConsole(block: Block, { run }: Project): readonly Ran[] {
-  return block.text
-    .split(/^\$ /m)
-    .slice(1)
-    .map((part) => {
-      const [command, ...printed] = part.split('\n');
-      return { command: command!, ...run(inOneThread(command!)), printed: printed.join('\n') };
-    });
-}
-
-function runAll(path: string, project: Project): readonly Ran[] {
-  return blocksOf(path).flatMap((block) => {
-    if (block.file !== undefined) writeFileSync(join(project.folder, block.file), block.text);
-    return block.language === 'console' ? runConsole(block, project) : [];
-  });
-}
-
-test('the page on eviction policies: a model of one’s own has a cache, and a script replays a loop', () => {
+test('the guide to eviction policies: a custom model uses a cache, and a script replays a loop', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   const [model, loop] = runAll('docs/how-to/eviction-policies.md', project);
   project.remove();
@@ -77,22 +31,22 @@ describe('the model tutorial', () => {
   afterAll(project.remove);
   const ran = runAll('docs/tutorials/write-a-model.md', project);
 
-  test('the model with the bug is invalid, and the explanation says why', () => {
+  test('the model with the bug fails', () => {
     expect(ran[0]!.output).toMatch(/^FAIL/);
     expect(ran[0]!.code).toBe(1);
   });
 
-  test('the fixed model is valid', () => {
+  test('the fixed model passes', () => {
     expect(ran[1]!.output).toMatch(/^PASS/);
     expect(ran[1]!.code).toBe(0);
   });
 
-  test.each([2, 3, 4, 5])('the hunts find nothing wrong with it: command %d', (i) => {
+  test.each([2, 3, 4, 5])('hunts of the fixed model pass: command %d', (i) => {
     expect(ran[i]!.output).toMatch(/^PASS/);
     expect(ran[i]!.code).toBe(0);
   });
 
-  test('a service that asks another is valid, until it tries writes again', () => {
+  test('a service that calls another passes, but fails if it retries writes', () => {
     expect(ran[6]).toMatchObject({ command: 'npx foretell run front.yaml', code: 0 });
     expect(ran[7]).toMatchObject({ code: 1 });
     expect(ran[7]!.output).toMatch(/^FAIL/);
@@ -127,11 +81,11 @@ describe('the page on property tests', () => {
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
   });
 
-  test('the property fails for the model with the bug, and holds for the fixed one', () => {
+  test('the property fails for the model with the bug, and passes for the fixed one', () => {
     expect(ran.map(({ code }) => code)).toEqual([1, 0, 0]);
   });
 
-  test('the failing case is a scenario file that shows it again', () => {
+  test('the failing case is saved as a scenario file that reproduces the failure', () => {
     const [{ output }] = ran as [Ran];
     const command = output.match(/See it again: (npx foretell replay \S+)/)![1]!;
     const buggy = blocksOf('docs/tutorials/property-tests.md').find(({ file }) => file === 'register.mjs')!;
@@ -151,7 +105,7 @@ describe('the page on delivery', () => {
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
   });
 
-  test('the broker of one’s own loses messages in its crash', () => {
+  test('the custom broker loses messages when it crashes', () => {
     expect(ran.at(-1)!.output.replace(/\s+/g, ' ')).toMatch(/messages lost.*likely cause: crash orders/);
   });
 });
@@ -165,24 +119,13 @@ describe('the page on histories', () => {
     expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
   });
 
-  test('the harness finds the stale replica, and the mistakes are told', () => {
+  test('the harness finds the stale replica, and mistakes in the history are reported', () => {
     expect(ran.map(({ code }) => code)).toEqual([0, 1, 1]);
     expect(ran[2]!.output).toMatch(
       /order of their times[\s\S]*milliseconds since 1970[\s\S]*answered write "OK"/,
     );
   });
 });
-
-/** Lines as printed must come out; a line `…` stands for any lines, and for the rest of a line. */
-function matchesPrinted(printed: string, output: string): boolean {
-  const escaped = printed
-    .trimEnd()
-    .split('\n')
-    .map((line) => line.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
-  return new RegExp(
-    `^${escaped.map((line) => (line === '…' ? '[\\s\\S]*?' : line.replace(/…$/, '.*'))).join('\\n')}\\s*$`,
-  ).test(output);
-}
 
 test('the guide to miss-ratio curves prints what it shows', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
@@ -198,7 +141,7 @@ describe('the README', () => {
   afterAll(project.remove);
   cpSync(join(ROOT, 'scenarios'), join(project.folder, 'scenarios'), { recursive: true });
 
-  test('its two commands are the ones that CI runs and that people start with', () => {
+  test('its first commands match CI, and npm start writes a report', () => {
     const [first] = blocks.filter(({ language }) => language === 'sh');
     const commands = first!.text.split('\n').map((line) => line.replace(/\s*#.*/, ''));
     expect(commands).toEqual(['npm install && npm start', 'npm install && npm test', '']);
@@ -206,7 +149,7 @@ describe('the README', () => {
       /^npm install && npm test\nnpm run test:all$/m,
     );
     const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
-    // The first half of `npm start` is what `npm test` began with, and other tests use what it built.
+    // The build step of `npm start` is skipped: `npm test` has already built, and other tests are using dist/.
     const [build, run] = scripts.start.split(' && ');
     expect(build).toBe('npm run -s build');
     const start = spawnSync('bash', ['-c', `${run} --jobs 1`], { cwd: ROOT, encoding: 'utf8' });
@@ -216,7 +159,7 @@ describe('the README', () => {
     expect(readFileSync(join(ROOT, report), 'utf8')).toContain('Raft loses its leader to a partition');
   });
 
-  test('its scenario is one, and its console shows what is really printed', () => {
+  test('its scenario runs, and its console blocks match the real output', () => {
     for (const { text } of blocks.filter(({ language }) => language === 'yaml')) {
       writeFileSync(join(project.folder, 'readme.yaml'), text);
       const ran = project.run('npx foretell run readme.yaml --runs 1 --no-report');
@@ -229,10 +172,11 @@ describe('the README', () => {
     expect(ran.length).toBeGreaterThan(0);
     for (const { output, printed } of ran)
       expect(matchesPrinted(printed, output) ? printed : output).toBe(printed);
-    expect(matchesPrinted('FAIL  something else\n…', ran[0]!.output)).toBe(false); // it can tell
+    expect(ran[1]!.output).toMatch(/servers = 11\b/);
+    expect(matchesPrinted('FAIL  something else\n…', ran[0]!.output)).toBe(false); // negative control
   });
 
-  test('the table of guarantees is what comes out', () => {
+  test('the table of replication guarantees matches the simulation', () => {
     const page = readFileSync(join(ROOT, 'docs/how-to/choose-replication.md'), 'utf8').split('\n');
     const modes = ['leader async', 'semi-sync without fencing', 'R+W>N LWW'].slice(0, effort(1, 3));
     const ran = spawnSync('node', ['test/guarantees-table.mjs', ...modes], { cwd: ROOT, encoding: 'utf8' });
@@ -242,7 +186,7 @@ describe('the README', () => {
   });
 });
 
-/** Command lines in comments of scenarios and in the gallery, each with the document that it stands in. */
+/** Command lines in comments of scenarios and in the gallery, each with the document that contains it. */
 const COMMANDS = ['reports/gallery/README.md', ...files.map((file) => `scenarios/${file}`)].flatMap(
   (document) =>
     [
@@ -252,11 +196,11 @@ const COMMANDS = ['reports/gallery/README.md', ...files.map((file) => `scenarios
     ].map((match) => ({ document, command: match[1]! })),
 );
 
-/** The words of a command line, without their quotes. */
+/** The arguments of a command line, without their quotes. */
 const wordsOf = (line: string): readonly string[] =>
   [...line.matchAll(/'([^']*)'|"([^"]*)"|(\S+)/g)].map((match) => match[1] ?? match[2] ?? match[3]!);
 
-/** What is wrong with a command, as far as can be told without carrying it out; theory is quick and is. */
+/** The error in a command, if one can be found without running it. Only `theory` is fast enough to run. */
 function breach(line: string): string | undefined {
   const words = wordsOf(line);
   const [, command, path] = words;
@@ -277,7 +221,7 @@ function breach(line: string): string | undefined {
   return wrong === undefined ? undefined : JSON.stringify(wrong);
 }
 
-/** `path=1..9` has ends, `path=1,2,3` and `path=1..9:3` values, and a path alone something that can change. */
+/** The settings to validate: the ends of `path=1..9`, each value of a list or stepped range, or 2 for a bare path. */
 function valuesOf(text: string): readonly Settings[] {
   const [path, values] = [text.replace(/=.*/, ''), /=(.*)/.exec(text)?.[1]];
   if (values === undefined) return [{ [path]: '2' }];
@@ -285,7 +229,7 @@ function valuesOf(text: string): readonly Settings[] {
   return steps.ok ? steps.value.map((value) => ({ [path]: value })) : [{ [path]: values }];
 }
 
-test('commands in scenarios and in the gallery are ones', () => {
+test('commands in scenarios and in the gallery have correct arguments', () => {
   expect(COMMANDS.length).toBeGreaterThan(20);
   const found = COMMANDS.map(({ document, command }) => ({ document, command, breach: breach(command) }));
   expect(found.filter((each) => each.breach !== undefined)).toEqual([]);
@@ -295,7 +239,7 @@ test('commands in scenarios and in the gallery are ones', () => {
   expect(breach('foretell theory M/M/c --servers none')).toBeDefined();
 });
 
-test('every picture of the gallery is drawn by it', () => {
+test('the gallery script draws every picture that the gallery shows', () => {
   const shown = [
     ...readFileSync(join(ROOT, 'reports/gallery/README.md'), 'utf8').matchAll(/\]\((\S+)\.svg\)/g),
   ];

@@ -1,0 +1,70 @@
+/**
+ * Runs the code blocks of a Markdown document in a project that has the package installed.
+ *
+ * A block marked `file=NAME` is written to that file, and a block marked `append=NAME` is appended to it. In a `console`
+ * block, each line that starts with `$` is a command, and the following lines are its expected output.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Project } from './outside.js';
+
+const ROOT = new URL('../..', import.meta.url).pathname;
+
+interface Block {
+  readonly language: string;
+  readonly file: string | undefined;
+  readonly isAppended: boolean;
+  readonly text: string;
+}
+
+export function blocksOf(path: string): readonly Block[] {
+  const text = readFileSync(join(ROOT, path), 'utf8');
+  return [...text.matchAll(/^```(\w+)(?: (file|append)=(\S+))?\n([\s\S]*?)^```$/gm)].map((match) => ({
+    language: match[1]!,
+    file: match[3],
+    isAppended: match[2] === 'append',
+    text: match[4]!,
+  }));
+}
+
+export interface Ran {
+  readonly command: string;
+  readonly code: number | null;
+  readonly output: string;
+  /** The lines that the document prints below the command. */
+  readonly printed: string;
+}
+
+/** Each thread compiles the simulator again, and results do not depend on the thread count (`cli/jobs.slow.test.ts`). */
+const inOneThread = (command: string): string =>
+  /^npx foretell (run|hunt|sweep|size|limit) /.test(command) ? `${command} --jobs 1` : command;
+
+/** Runs the commands of a console block as they are printed. */
+export function runConsole(block: Block, { run }: Project): readonly Ran[] {
+  return block.text
+    .split(/^\$ /m)
+    .slice(1)
+    .map((part) => {
+      const [command, ...printed] = part.split('\n');
+      return { command: command!, ...run(inOneThread(command!)), printed: printed.join('\n') };
+    });
+}
+
+export function runAll(path: string, project: Project): readonly Ran[] {
+  return blocksOf(path).flatMap((block) => {
+    if (block.file !== undefined)
+      writeFileSync(join(project.folder, block.file), block.text, { flag: block.isAppended ? 'a' : 'w' });
+    return block.language === 'console' ? runConsole(block, project) : [];
+  });
+}
+
+/** Whether the output has the printed lines. `…` matches any lines if it stands alone, or else the rest of its line. */
+export function matchesPrinted(printed: string, output: string): boolean {
+  const escaped = printed
+    .trimEnd()
+    .split('\n')
+    .map((line) => line.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
+  return new RegExp(
+    `^${escaped.map((line) => (line === '…' ? '[\\s\\S]*?' : line.replace(/…$/, '.*'))).join('\\n')}\\s*$`,
+  ).test(output);
+}
