@@ -32,8 +32,8 @@ duration: ${Math.round(customers * ARRIVAL_MS)}ms
 maxEvents: 1000000000000
 network: { latency: 0ms }
 nodes:
-  source: { model: queueing/source, params: { interarrival: exponential(${1 / 0.9}ms), targets: server } }
-  server: { model: queueing/station, params: { service: exponential(${SERVICE_MS}ms), answer: false } }
+  source: { model: queueing/source, params: { interarrival: exponential(${1 / 0.9}ms), upstream: server } }
+  server: { model: queueing/station, params: { service: exponential(${SERVICE_MS}ms), reply: false } }
 `;
 
 const foretell: Contender = (customers, seed) => {

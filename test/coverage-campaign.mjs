@@ -30,7 +30,7 @@ const QUEUES = [
   ['M/D/1, load 0.8', 'service: 1ms', 'poisson(800/s)'],
   ['M/G/1, lognormal', 'service: "lognormal(p50=500us, p99=4ms)"', 'poisson(700/s)'],
   ['GI/M/1, uniform', 'service: exponential(1ms)', 'renewal(uniform(0ms, 2.5ms))'],
-  ['M/M/5+M', 'servers: 5, service: exponential(5ms), patience: exponential(10ms)', 'poisson(1000/s)'],
+  ['M/M/5+M', 'servers: 5, service: exponential(5ms), queueTimeout: exponential(10ms)', 'poisson(1000/s)'],
   [
     'priorities',
     'service: exponential(1ms), discipline: priority, priorities: [gold, silver]',

@@ -53,7 +53,7 @@ const FINDINGS: readonly Finding[] = [
   {
     file: 'queueing/tail-at-scale.yaml',
     says: '63 % of those who ask a hundred are slow (Dean and Barroso)',
-    at: { 'nodes.root.params.hedgeAfter': 'unlimited' },
+    at: { 'nodes.root.params.hedgeAfter': 'none' },
     expect: ['p31(users) < 20ms', 'p43(users) > 1s'],
   },
   {
@@ -116,7 +116,7 @@ const FINDINGS: readonly Finding[] = [
   {
     file: 'capacity/ad-serving.yaml',
     says: 'waiting for the slowest of ten bidders breaks the budget',
-    at: { 'nodes.auction.params.need': '0' },
+    at: { 'nodes.auction.params.quorum': '0' },
     expect: ['p99(users) > 60ms', 'errors(users) > 5%'],
     runs: effort(1, RUNS),
   },

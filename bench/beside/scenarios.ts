@@ -34,7 +34,7 @@ export const THROUGH_SERVICE = queue(
   'service',
   `service:
     model: queueing/dispatcher
-    params: { servers: server, policy: round-robin }
+    params: { upstream: server, balance: round-robin }
     ${POLICY}`,
 );
 
@@ -53,8 +53,8 @@ duration: ${REQUESTS / 800}s
 maxEvents: 1000000000
 network: { latency: 0ms }
 nodes:
-  source: { model: queueing/source, params: { interarrival: exponential(1.25ms), targets: server } }
-  server: { model: queueing/station, params: { service: exponential(1ms), answer: false } }
+  source: { model: queueing/source, params: { interarrival: exponential(1.25ms), upstream: server } }
+  server: { model: queueing/station, params: { service: exponential(1ms), reply: false } }
 `;
 
 /** Writes of clients to the group `db`, among these nodes. */

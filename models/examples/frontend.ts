@@ -3,7 +3,8 @@
  *
  * Written as a process. The profile is required; without recommendations the answer is degraded.
  */
-import { defineModel, delay, duration, nodes } from '../../src/model/index.js';
+import { defineModel, delay, nodes } from '../../src/model/index.js';
+import { shared } from '../kit/params.js';
 
 export const frontend = defineModel({
   name: 'examples/frontend',
@@ -11,19 +12,19 @@ export const frontend = defineModel({
   source: 'Dean and Barroso, The Tail at Scale, CACM 56(2), 2013, on fan-out and good-enough answers',
   leavesOut: 'retries, hedged requests and circuit breakers: the scenario file defines them under calls',
   params: {
-    profiles: nodes('the group of user services'),
-    recommendations: nodes('the group of recommendation services'),
-    timeout: duration('50ms', 'timeout for each of them'),
-    render: delay('exponential(1ms)', 'time to assemble the answer'),
+    profiles: nodes('Node group of the user profile service'),
+    recommendations: nodes('Node group of the recommendation service'),
+    timeout: shared.timeout('50ms'),
+    render: delay('exponential(1ms)', 'Time to assemble the response'),
   },
   init: () => ({}),
   on: {
     *request(_state, request, ctx) {
       const { profiles, recommendations, timeout, render } = ctx.params;
-      const ask = { f: 'read', key: request.key };
+      const read = { f: 'read', key: request.key };
       const [profile, recommended] = yield* ctx.callAll([
-        { to: profiles, request: ask, policy: { timeout } },
-        { to: recommendations, request: ask, policy: { timeout } },
+        { to: profiles, request: read, policy: { timeout } },
+        { to: recommendations, request: read, policy: { timeout } },
       ]);
       if (!profile!.ok) return ctx.answer(request, profile!);
       yield* ctx.sleep(render());

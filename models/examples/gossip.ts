@@ -6,7 +6,7 @@
 import { type Context, delay, type Model, type NodeId, type Request } from '../../src/model/index.js';
 
 const params = {
-  interval: delay('uniform(90ms, 110ms)', 'time between two rounds of a node'),
+  interval: delay('uniform(90ms, 110ms)', 'Time between two gossip rounds of a node'),
 };
 
 type Message =

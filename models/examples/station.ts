@@ -3,13 +3,16 @@
  *
  * With exponential service and Poisson arrivals it is the M/M/c queue.
  */
-import { count, delay, flag, type Model, type Request } from '../../src/model/index.js';
+import type { Model, Request } from '../../src/model/index.js';
+import { shared } from '../kit/params.js';
 
 const params = {
-  servers: count(1, 'number of servers: requests served at the same time', { min: 1 }),
-  service: delay('exponential(1ms)', 'service time of a request'),
-  queueLimit: count(1_000_000, 'capacity of the queue; further requests are rejected', { min: 0 }),
-  answer: flag(true, 'whether the sender gets an answer'),
+  servers: shared.servers(1),
+  service: shared.service('exponential(1ms)'),
+  queueLimit: shared.queueLimit(1_000_000, 'Requests that arrive at a full queue are rejected', {
+    unlimited: false,
+  }),
+  reply: shared.reply(),
 };
 
 type Served = { readonly kind: 'served'; readonly request: Request };
@@ -43,7 +46,7 @@ export const station: Model<Station> = {
     },
     served(state, { request }, ctx) {
       state.served++;
-      if (ctx.params.answer) ctx.ok(request, state.served);
+      if (ctx.params.reply) ctx.ok(request, state.served);
     },
   },
 };

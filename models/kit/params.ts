@@ -5,7 +5,18 @@
  * a choice), then optionally `more`: further sentences, without the final full stop. Where a feature can be turned off,
  * the model wraps the result in `orNone`.
  */
-import { choice, count, delay, delays, duration, names, nodes, ratio, size } from '../../src/model/index.js';
+import {
+  choice,
+  count,
+  delay,
+  delays,
+  duration,
+  flag,
+  names,
+  nodes,
+  ratio,
+  size,
+} from '../../src/model/index.js';
 
 type Limit = { readonly unlimited?: boolean };
 type Range = Limit & { readonly min?: number; readonly max?: number };
@@ -43,6 +54,8 @@ export const shared = {
     ...UNLIMITED,
   }),
   cores: sharedCount('Number of processor cores of each node', { min: 1, ...UNLIMITED }),
+  servers: sharedCount('Number of servers, each of which serves one request at a time', { min: 1 }),
+  reply: () => flag(true, 'Whether the sender receives a response'),
   queueLimit: sharedCount('Maximum length of the queue', { min: 0, ...UNLIMITED }),
   queueTimeout: sharedDelay('Maximum time that a request waits in the queue', UNLIMITED),
   discipline: sharedChoice('Order in which waiting requests are served'),
@@ -75,11 +88,20 @@ export const shared = {
   maxBatch: sharedCount('Maximum number of entries that are sent in one batch', { min: 1 }),
   initialMembers: sharedCount('Number of nodes that are members at the start'),
   lease: sharedDuration('Duration of a lease'),
+  antiEntropy: sharedDuration(
+    'Interval at which a node compares its data with a random peer and repairs differences',
+  ),
   driftBound: <const D extends string>(byDefault: D, more?: string) =>
     ratio(byDefault, describe('Assumed upper bound on the drift rate of any clock', more)),
 
   // Storing and caching data
   partitioner: sharedChoice('Algorithm that assigns keys to nodes'),
+  virtualNodes: sharedCount('Number of virtual nodes of each member on the hash ring', {
+    min: 1,
+    max: 10_000,
+  }),
+  cacheKeys: sharedCount('Number of keys that the cache holds', { min: 0 }),
+  window: sharedDuration('Length of the time window in which requests are counted'),
   ttl: sharedDuration('Time to live of an entry'),
   valueSize: <const D extends string>(byDefault: D, more?: string) =>
     size(byDefault, describe('Size of a stored value', more)),

@@ -182,7 +182,7 @@ function raftContext(host: Host, members: readonly NodeId[]): Ctx {
       maxBatch: 64,
       pipeline: 16,
       snapshotEvery: 0,
-      members: 0,
+      initialMembers: 0,
     },
     send: host.send.bind(host),
     setTimer: host.setTimer.bind(host),

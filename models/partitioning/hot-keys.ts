@@ -34,14 +34,14 @@ export const hotKeys: Model<HotKeys> = {
   measures,
   rules: RULES,
   appliesWhen: {
-    points: { algorithm: ['ring'] },
+    virtualNodes: { partitioner: ['ring'] },
     copies: { mitigation: ['split', 'copy'] },
     waitForCopies: { mitigation: ['copy'] },
     cleanReads: { mitigation: ['copy'] },
     ttl: { mitigation: ['near-cache'] },
   },
-  checkParams: ({ shards, cleanReads, waitForCopies }) => [
-    shards.length === 0 && { param: 'shards', problem: 'a node group of model partitioning/shard' },
+  checkParams: ({ upstream, cleanReads, waitForCopies }) => [
+    upstream.length === 0 && { param: 'upstream', problem: 'a node group of model partitioning/shard' },
     cleanReads &&
       !waitForCopies && {
         param: 'cleanReads',

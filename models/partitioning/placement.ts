@@ -38,21 +38,24 @@ export const placement: Model<Placement> = {
   measures,
   rules: RULES,
   appliesWhen: {
-    points: { algorithm: ON_RING },
-    probes: { algorithm: ['multi-probe'] },
-    tableSize: { algorithm: ['maglev'] },
-    above: { algorithm: ['bounded'] },
-    cached: { figures: ['all', 'cache'] },
+    virtualNodes: { partitioner: ON_RING },
+    probes: { partitioner: ['multi-probe'] },
+    tableSize: { partitioner: ['maglev'] },
+    maxImbalance: { partitioner: ['bounded'] },
+    cacheKeys: { metrics: ['all', 'cache'] },
   },
-  checkParams: ({ algorithm, points, tableSize, members }) => [
-    ON_RING.some((each) => each === algorithm) &&
-      points * members > POINTS_MAX && {
-        param: 'points',
-        problem: `at most ${POINTS_MAX} points of all members together`,
+  checkParams: ({ partitioner, virtualNodes, tableSize, members }) => [
+    ON_RING.some((each) => each === partitioner) &&
+      virtualNodes * members > POINTS_MAX && {
+        param: 'virtualNodes',
+        problem: `at most ${POINTS_MAX} virtualNodes of all members together`,
       },
-    algorithm === 'ketama' &&
-      points < 4 && { param: 'points', problem: 'at least 4 for ketama, which has four points to a hash' },
-    algorithm === 'maglev' &&
+    partitioner === 'ketama' &&
+      virtualNodes < 4 && {
+        param: 'virtualNodes',
+        problem: 'at least 4 for ketama, which has four points to a hash',
+      },
+    partitioner === 'maglev' &&
       (tableSize < members || !isPrime(tableSize)) && {
         param: 'tableSize',
         problem: 'a prime, and at least as many entries as members',
@@ -65,9 +68,9 @@ export const placement: Model<Placement> = {
     const texts = Array.from({ length: params.keys }, () => textOf(ctx.random()));
     const keys = { length: texts.length, at: (i: number) => keyOf(texts[i]!, settings.hash) };
     const place = Math.floor(ctx.random() * params.members);
-    const metrics = measure(layout, keys, place, params.figures, params.cached);
+    const metrics = measure(layout, keys, place, params.metrics, params.cacheKeys);
     report(layout, metrics, ctx);
-    return { layout, figures: metrics };
+    return { layout, metrics };
   },
   on: {
     request(state, request, ctx) {
@@ -80,11 +83,7 @@ export const placement: Model<Placement> = {
 };
 
 /** Records the measures, with closed forms where they exist. */
-function report(
-  layout: Layout,
-  { keys, balance, busiest, moves, looks: probes }: PlacementMetrics,
-  ctx: Ctx,
-): void {
+function report(layout: Layout, { keys, balance, busiest, moves, probes }: PlacementMetrics, ctx: Ctx): void {
   if (balance !== undefined) {
     ctx.measure('error', balance.standardError, { theory: standardErrorExpected(layout, keys) });
     ctx.measure('fullest', balance.maxOverMean);
@@ -95,16 +94,22 @@ function report(
     if (change !== undefined)
       ctx.measure(kind, change.moved / change.least, { theory: expected && expected.moved / expected.least });
   }
-  if (probes !== undefined) ctx.measure('looks', probes, { theory: probesExpected(layout) });
+  if (probes !== undefined) ctx.measure('probes', probes, { theory: probesExpected(layout) });
 }
 
 /** A layout of randomly named members, because names determine their positions. */
 function draw(ctx: Ctx): Layout {
-  const { algorithm, hash, members, points, probes, tableSize, above } = ctx.params;
+  const { partitioner, hash, members, virtualNodes, probes, tableSize, maxImbalance } = ctx.params;
   const run = textOf(ctx.random());
-  const settings: Partial<Settings> = { hash, points, probes, tableSize, bound: 1 + above };
+  const settings: Partial<Settings> = {
+    hash,
+    points: virtualNodes,
+    probes,
+    tableSize,
+    bound: 1 + maxImbalance,
+  };
   return layoutOf(
-    algorithm,
+    partitioner,
     Array.from({ length: members }, (_, i) => member(`${run}-${i}`)),
     settings,
   );

@@ -27,18 +27,18 @@ export const secondaryIndex: Model<SecondaryIndex> = {
   callees: ['named'],
   measures,
   appliesWhen: { rows: { index: ['global'] } },
-  checkParams: ({ shards }) => [
-    shards.length === 0 && { param: 'shards', problem: 'at least one node group' },
+  checkParams: ({ upstream }) => [
+    upstream.length === 0 && { param: 'upstream', problem: 'at least one node group' },
   ],
   init: () => ({ next: 0, open: new Map(), parts: 0, slowParts: 0 }),
   on: {
     request(state, request, ctx) {
-      const { shards, index, rows } = ctx.params;
-      const random = () => shards[Math.floor(ctx.random() * shards.length)]!;
+      const { upstream, index, rows } = ctx.params;
+      const random = () => upstream[Math.floor(ctx.random() * upstream.length)]!;
       if (request.f === 'write') {
         // The shard of the row, and that of the term if it is another one.
         scatter(state, request, 'write', index === 'local' ? [random()] : [random(), random()], 0, ctx);
-      } else if (index === 'local') scatter(state, request, 'query', shards, 0, ctx);
+      } else if (index === 'local') scatter(state, request, 'query', upstream, 0, ctx);
       else scatter(state, request, 'query', [random()], rows, ctx);
     },
     *part(state, { n, f, to }, ctx) {
@@ -74,14 +74,14 @@ function scatter(
 
 /** Counts an answered part. After the last one of an index query, fetches the rows. */
 function gather(state: State, n: number, open: Open, ctx: Ctx): void {
-  const { slowAfter, shards } = ctx.params;
+  const { slowAfter, upstream } = ctx.params;
   const now = ctx.monotonicClock();
   open.slow.push(now - open.from > slowAfter);
   open.left -= 1;
   if (open.left > 0) return;
   state.open.delete(n);
   if (open.rows > 0) {
-    const to = Array.from({ length: open.rows }, () => shards[Math.floor(ctx.random() * shards.length)]!);
+    const to = Array.from({ length: open.rows }, () => upstream[Math.floor(ctx.random() * upstream.length)]!);
     scatter(state, open.request, 'fetch', to, 0, ctx, open);
     return;
   }

@@ -6,15 +6,15 @@
  * never stale.
  */
 import {
-  count,
   delay,
-  delays,
   type Json,
   type Message,
   type Model,
+  orNone,
   type Request,
   share,
 } from '../../src/model/index.js';
+import { shared } from '../kit/params.js';
 import { createMemory, load, type Memory, recall } from './shard/memory.js';
 
 /** Version and value. */
@@ -32,16 +32,14 @@ interface Served extends Message {
 }
 
 const params = {
-  servers: count(1, 'number of servers: requests served at the same time', { min: 1 }),
-  service: delays('exponential(1ms)', 'service time of a request'),
-  queueLimit: count('unlimited', 'capacity of the queue; further requests are rejected', {
-    min: 0,
-    unlimited: true,
-  }),
-  memory: count(0, 'size of the memory cache, in keys; a read of a cached key takes `remembered`', {
-    min: 0,
-  }),
-  remembered: delay('exponential(100us)', 'service time of a read from memory'),
+  threads: shared.threads(1),
+  service: shared.serviceByOperation('exponential(1ms)'),
+  queueLimit: shared.queueLimit('unlimited', 'Requests that arrive at a full queue are rejected'),
+  cacheKeys: orNone(
+    shared.cacheKeys('none', 'A read of a cached key takes `cacheService` instead of `service`'),
+    0,
+  ),
+  cacheService: delay('exponential(100us)', 'Service time of a read that hits the cache'),
 };
 
 interface State {
@@ -54,7 +52,7 @@ interface Shard {
   state: State;
   messages: Request | Drop | Served;
   measures: 'hit';
-  resources: 'servers';
+  resources: 'threads';
 }
 
 export const shard: Model<Shard> = {
@@ -70,15 +68,15 @@ export const shard: Model<Shard> = {
   callees: [],
   measures: { hit: share('reads served from memory') },
   assumes: () => ({ never: ['crash', 'message-altered', 'record-lost'] }),
-  resources: ({ servers, queueLimit }) => ({ servers: { servers, queueLimit } }),
-  appliesWhen: { remembered: { memory: { above: 0 } } },
-  init: (_durable, { params }) => ({ cells: new Map(), memory: createMemory(params.memory) }),
+  resources: ({ threads, queueLimit }) => ({ threads: { servers: threads, queueLimit } }),
+  appliesWhen: { cacheService: { cacheKeys: { above: 0 } } },
+  init: (_durable, { params }) => ({ cells: new Map(), memory: createMemory(params.cacheKeys) }),
   on: {
     request({ memory }, request, ctx) {
       const quick = request.f === 'read' && recall(memory, nameOf(request.key));
       if (request.f === 'read' && memory.capacity > 0) ctx.measure('hit', quick);
-      const service = quick ? ctx.params.remembered() : ctx.params.service(request.f);
-      const ticket = ctx.serve('servers', service, { kind: 'served', request });
+      const service = quick ? ctx.params.cacheService() : ctx.params.service(request.f);
+      const ticket = ctx.serve('threads', service, { kind: 'served', request });
       if (ticket === undefined) ctx.fail(request, 'queue full');
     },
     drop({ cells, memory }, { key }) {

@@ -55,11 +55,11 @@ export const shardedStore: Model<ShardedStore> = {
   callees: [],
   measures,
   rules: RULES,
-  appliesWhen: { points: { partitioner: ['ring', 'bounded', 'ketama'] } },
-  checkParams: ({ moveRate, heartbeat, goneAfter }) => [
+  appliesWhen: { virtualNodes: { partitioner: ['ring', 'bounded', 'ketama'] } },
+  checkParams: ({ moveRate, heartbeat, nodeTimeout }) => [
     moveRate <= 0 && { param: 'moveRate', problem: 'more than 0: copies would never end' },
-    goneAfter < 2 * heartbeat && {
-      param: 'goneAfter',
+    nodeTimeout < 2 * heartbeat && {
+      param: 'nodeTimeout',
       problem: 'at least two heartbeats, or all nodes would seem to be gone',
     },
   ],

@@ -36,8 +36,8 @@ export const tablets: Model<Tablets> = {
   measures,
   rules: RULES,
   appliesWhen: { prefixes: { keyedBy: ['prefix'] } },
-  checkParams: ({ servers, splitAbove, mergeBelow }) => [
-    servers.length === 0 && { param: 'servers', problem: 'at least one node group' },
+  checkParams: ({ upstream, splitAbove, mergeBelow }) => [
+    upstream.length === 0 && { param: 'upstream', problem: 'at least one node group' },
     mergeBelow * 2 > splitAbove && {
       param: 'mergeBelow',
       problem: 'at most half of splitAbove, or merged tablets would be split again',

@@ -13,20 +13,22 @@ import {
   MILLISECOND,
   type Model,
   type NodeId,
-  nodes,
 } from '../../src/model/index.js';
+import { shared } from '../kit/params.js';
 import { keyOf, layoutOf, member, partitionerOf } from '../kit/partitioners/index.js';
 import { type Harm, measureHarm, measures, type Odds, oddsOf } from './tenants/harm.js';
 
 const params = {
-  workers: nodes('the workers'),
-  isolation: choice(
+  upstream: shared.upstream('Their nodes are the workers'),
+  sharding: choice(
     ['none', 'cells', 'shuffle'],
     'none',
-    'the workers of a tenant: all of them, those of its cell, or a random shard of its own',
+    'Which workers a tenant uses. `none`: any worker. `cells`: the workers of its cell. `shuffle`: its own random subset (shuffle sharding)',
   ),
-  each: count(2, 'workers of a tenant, all of which a request tries one after the other', { min: 1 }),
-  settled: duration('2s', 'end of the warm-up, which is not measured'),
+  workersPerTenant: count(2, 'Number of workers that a request tries, one after another, before it fails', {
+    min: 1,
+  }),
+  measureFrom: duration('2s', 'Time from which requests count towards the measures'),
 };
 
 /** Policy for calls to workers, unless the scenario sets one. */
@@ -56,20 +58,20 @@ export const tenants: Model<Tenants> = {
   params,
   callees: ['named'],
   measures,
-  checkParams: ({ workers }) => [
-    workers.length === 0 && { param: 'workers', problem: 'at least one node group' },
+  checkParams: ({ upstream }) => [
+    upstream.length === 0 && { param: 'upstream', problem: 'at least one node group' },
   ],
   init(_durable, ctx) {
-    const { isolation } = ctx.params;
+    const { sharding } = ctx.params;
     const { workers, each } = sizesOf(ctx);
-    return { workersOf: dealt(ctx), tenants: new Map(), odds: oddsOf(isolation, workers, each) };
+    return { workersOf: dealt(ctx), tenants: new Map(), odds: oddsOf(sharding, workers, each) };
   },
   on: {
     *request(state, request, ctx) {
       const tenant = String(request.key);
       const harm = harmOf(state, tenant);
       if (request.f !== 'request') harm.poisonous = true;
-      const measured = request.f === 'request' && ctx.monotonicClock() >= ctx.params.settled;
+      const measured = request.f === 'request' && ctx.monotonicClock() >= ctx.params.measureFrom;
       if (measured) harm.requests += 1;
       const workers = state.workersOf(tenant);
       const first = harm.turn++;
@@ -101,18 +103,18 @@ export const tenants: Model<Tenants> = {
 };
 
 /** Number of workers per tenant, at most all. */
-const sizesOf = ({ params: { workers, each } }: Ctx) => ({
+const sizesOf = ({ params: { upstream: workers, workersPerTenant } }: Ctx) => ({
   workers: workers.length,
-  each: Math.min(each, workers.length),
+  each: Math.min(workersPerTenant, workers.length),
 });
 
 /** Assigns workers to tenants at random. */
 function dealt(ctx: Ctx): State['workersOf'] {
-  const { workers, isolation } = ctx.params;
+  const { upstream: workers, sharding } = ctx.params;
   const { each } = sizesOf(ctx);
   const run = ctx.random();
   const key = (tenant: string) => keyOf(`${run} ${tenant}`, 'murmur3-128');
-  if (isolation === 'cells') {
+  if (sharding === 'cells') {
     // Remaining workers are not assigned.
     const cells = Array.from({ length: Math.floor(workers.length / each) }, (_, i) => member(`cell ${i}`));
     const { owner } = partitionerOf(layoutOf('cells', cells));
@@ -123,7 +125,7 @@ function dealt(ctx: Ctx): State['workersOf'] {
   }
   const all = workers.map((worker) => member(ctx.name(worker)));
   const { order } = partitionerOf(layoutOf('shuffle', all, { shardSize: each }));
-  if (isolation === 'shuffle')
+  if (sharding === 'shuffle')
     return remembered((tenant) => [...order(key(tenant))].map((place) => workers[place]!));
   return () => Array.from({ length: each }, () => workers[Math.floor(ctx.random() * workers.length)]!);
 }

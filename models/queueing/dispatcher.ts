@@ -4,23 +4,24 @@
  * Answers pass through it, so it knows the number of outstanding requests of each server. It only uses `ctx.forward`
  * with a policy, so any model can do the same.
  */
-import { choice, count, defineModel, duration, nodes, type Policy } from '../../src/model/index.js';
+import { choice, defineModel, type Policy } from '../../src/model/index.js';
+import { shared } from '../kit/params.js';
 
 const params = {
-  servers: nodes('groups that get the requests'),
-  policy: choice(
-    ['random', 'round-robin', 'least-outstanding', 'power-of-d', 'redundant'],
-    'least-outstanding',
-    'how a server is chosen: random; in turn; the one with the fewest requests of this dispatcher; the one with ' +
-      'the fewest of d drawn at random; or copies to d drawn at random, of which the first answer counts',
+  upstream: shared.upstream(),
+  balance: shared.balance(
+    ['random', 'round-robin', 'least-connections', 'power-of-d', 'redundant'],
+    'least-connections',
+    '`least-connections` picks the node with the fewest outstanding requests from this dispatcher. `power-of-d` does so ' +
+      'among `choices` random nodes. `redundant` sends copies to `choices` random nodes and uses the first response',
   ),
-  choices: count(2, 'd: number of servers drawn (power-of-d and redundant)', { min: 1, max: 10_000 }),
+  choices: shared.choices(2, 'With `redundant`, it is the number of copies', { max: 10_000 }),
   cancel: choice(
     ['never', 'on-start', 'on-completion'],
     'on-completion',
-    'when the other copies are cancelled: when the service of one begins, or when one is answered (redundant)',
+    'When redundant copies are cancelled: never, when one copy starts service, or when one copy completes',
   ),
-  timeout: duration('10s', 'timeout of a request'),
+  timeout: shared.timeout('10s'),
 };
 
 export const dispatcher = defineModel({
@@ -37,41 +38,41 @@ export const dispatcher = defineModel({
     'prevents it)',
   params,
   callees: ['named'],
-  appliesWhen: { choices: { policy: ['power-of-d', 'redundant'] }, cancel: { policy: ['redundant'] } },
-  checkParams: ({ servers, policy, choices }) => [
-    servers.length === 0 && { param: 'servers', problem: 'at least one node group' },
-    policy === 'redundant' &&
+  appliesWhen: { choices: { balance: ['power-of-d', 'redundant'] }, cancel: { balance: ['redundant'] } },
+  checkParams: ({ upstream, balance, choices }) => [
+    upstream.length === 0 && { param: 'upstream', problem: 'at least one node group' },
+    balance === 'redundant' &&
       choices < 2 && { param: 'choices', problem: 'at least 2 copies, or another policy' },
   ],
   queue: {
     kind: 'front',
-    to: 'servers',
-    spread({ policy, choices: of, cancel }) {
-      if (policy === 'random') return { kind: 'random' };
-      if (policy === 'round-robin') return { kind: 'in turn' };
-      if (policy === 'power-of-d') return { kind: 'shortest', of };
-      return policy === 'redundant' && cancel === 'on-completion' ? { kind: 'first', of } : undefined;
+    to: 'upstream',
+    spread({ balance, choices: of, cancel }) {
+      if (balance === 'random') return { kind: 'random' };
+      if (balance === 'round-robin') return { kind: 'in turn' };
+      if (balance === 'power-of-d') return { kind: 'shortest', of };
+      return balance === 'redundant' && cancel === 'on-completion' ? { kind: 'first', of } : undefined;
     },
   },
-  init: (_durable, { params: { policy, choices, cancel, timeout, servers } }): Partial<Policy> => ({
+  init: (_durable, { params: { balance, choices, cancel, timeout, upstream } }): Partial<Policy> => ({
     timeout,
-    ...(policy === 'redundant'
+    ...(balance === 'redundant'
       ? {
           balance: { kind: 'random' },
-          hedge: { kind: 'after', delay: 0, most: Math.min(choices, servers.length) - 1 },
+          hedge: { kind: 'after', delay: 0, most: Math.min(choices, upstream.length) - 1 },
           cancel: cancel === 'on-completion' ? 'on-answer' : cancel,
         }
-      : { balance: balanceOf(policy, choices) }),
+      : { balance: balanceOf(balance, choices) }),
   }),
   on: {
     request(policy, request, ctx) {
-      ctx.forward(request, ctx.params.servers, policy);
+      ctx.forward(request, ctx.params.upstream, policy);
     },
   },
 });
 
-function balanceOf(policy: string, of: number): Policy['balance'] {
-  if (policy === 'power-of-d') return { kind: 'choices', of };
-  if (policy === 'least-outstanding') return { kind: 'fewest-requests' };
-  return { kind: policy === 'random' ? 'random' : 'round-robin' };
+function balanceOf(balance: string, of: number): Policy['balance'] {
+  if (balance === 'power-of-d') return { kind: 'choices', of };
+  if (balance === 'least-connections') return { kind: 'fewest-requests' };
+  return { kind: balance === 'random' ? 'random' : 'round-robin' };
 }

@@ -11,23 +11,30 @@ import {
   duration,
   flag,
   type NodeId,
-  nodes,
+  orNone,
   type Policy,
   shuffleFront,
 } from '../../src/model/index.js';
+import { shared } from '../kit/params.js';
 import { rule } from '../kit/rule.js';
 
 const params = {
-  leaves: nodes('groups whose members are the leaves'),
-  fanOut: count(0, 'leaves for each request, drawn at random; 0, or more than there are: all', { min: 0 }),
-  need: count(0, 'number of leaves that must answer; 0: all that got the request', { min: 0 }),
-  hedgeAfter: duration('unlimited', 'time without an answer after which another leaf gets the same request', {
-    unlimited: true,
+  upstream: shared.upstream('Their nodes are the leaves'),
+  fanOut: count(0, 'Number of randomly chosen leaves that receive each request. 0 means all leaves', {
+    min: 0,
   }),
-  cancelLosers: flag(false, 'whether copies whose answers are no longer needed are cancelled'),
-  timeout: duration('unlimited', 'timeout of a request that still lacks answers; needed where leaves crash', {
-    unlimited: true,
+  quorum: count(0, 'Number of leaves that must respond. 0 means all leaves that received the request', {
+    min: 0,
   }),
+  hedgeAfter: orNone(
+    duration('none', 'Time without a response after which the request is also sent to another leaf'),
+    Infinity,
+  ),
+  cancelLosers: flag(
+    false,
+    'Whether outstanding requests to leaves are cancelled once their responses are no longer needed',
+  ),
+  timeout: shared.timeout('unlimited', 'Set it if leaves can crash', { unlimited: true }),
 };
 
 interface State {
@@ -49,31 +56,31 @@ export const forkJoin = defineModel({
     'the cancellation of a copy is lost if it overtakes the copy (order: fifo on the links prevents it)',
   params,
   callees: ['named'],
-  checkParams: ({ leaves, fanOut, need, hedgeAfter, timeout }) => [
+  checkParams: ({ upstream, fanOut, quorum, hedgeAfter, timeout }) => [
     rule(
       hedgeAfter < Infinity && hedgeAfter >= timeout,
       'hedgeAfter',
       'a time shorter than timeout',
       'timeout',
     ),
-    leaves.length === 0 && { param: 'leaves', problem: 'at least one node group' },
-    fanOut > 0 && need > fanOut && { param: 'need', problem: `at most fanOut, ${fanOut}` },
+    upstream.length === 0 && { param: 'upstream', problem: 'at least one node group' },
+    fanOut > 0 && quorum > fanOut && { param: 'quorum', problem: `at most fanOut, ${fanOut}` },
   ],
   resources: () => ({ join: { servers: Infinity, queueLimit: 0 } }),
   queue: {
     kind: 'front',
-    to: 'leaves',
-    spread: ({ fanOut, need, hedgeAfter }) =>
-      need === 0 && hedgeAfter === Infinity
+    to: 'upstream',
+    spread: ({ fanOut, quorum, hedgeAfter }) =>
+      quorum === 0 && hedgeAfter === Infinity
         ? { kind: 'last', of: fanOut === 0 ? Infinity : fanOut }
         : undefined,
   },
-  init(_durable, { params: { leaves, hedgeAfter, cancelLosers, timeout } }): State {
+  init(_durable, { params: { upstream, hedgeAfter, cancelLosers, timeout } }): State {
     const hedges = hedgeAfter !== Infinity;
     return {
-      drawn: [...leaves],
+      drawn: [...upstream],
       callees: new Map(
-        leaves.map((leaf, i) => [leaf, hedges ? [...leaves.slice(i), ...leaves.slice(0, i)] : leaf]),
+        upstream.map((leaf, i) => [leaf, hedges ? [...upstream.slice(i), ...upstream.slice(0, i)] : leaf]),
       ),
       policy: {
         timeout,
@@ -85,13 +92,13 @@ export const forkJoin = defineModel({
   },
   on: {
     *request({ drawn, callees, policy }, request, ctx) {
-      const { fanOut, need } = ctx.params;
+      const { fanOut, quorum } = ctx.params;
       const width = fanOut === 0 ? drawn.length : Math.min(fanOut, drawn.length);
       if (width < drawn.length) shuffleFront(drawn, width, () => ctx.random());
       const calls = drawn
         .slice(0, width)
         .map((leaf) => ({ to: callees.get(leaf)!, request: request, policy }));
-      const enough = need === 0 ? width : Math.min(need, width);
+      const enough = quorum === 0 ? width : Math.min(quorum, width);
       const join = (yield* ctx.acquire('join'))!;
       const results = yield* ctx.firstOf(enough, calls);
       const answered = results.filter(({ ok }) => ok).length;

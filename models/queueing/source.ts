@@ -2,16 +2,19 @@
  * A source: generates customers, alone or in batches, and sends them on without waiting for answers.
  *
  * The cheapest open loop: one message per arrival and one request per customer, without a history; the stations measure
- * the customers. Set `answer: false` at the stations to avoid useless answers.
+ * the customers. Set `reply: false` at the stations to avoid useless answers.
  */
-import { type Context, choice, count, delay, type Model, names, nodes } from '../../src/model/index.js';
+import { type Context, count, delay, type Model, names } from '../../src/model/index.js';
+import { shared } from '../kit/params.js';
 
 const params = {
-  interarrival: delay('exponential(2ms)', 'time between two arrivals'),
-  batch: count(1, 'number of customers at each arrival', { min: 1, max: 100_000 }),
-  targets: nodes('groups to which customers go'),
-  route: choice(['random', 'round-robin'], 'random', 'how the node for each customer is chosen'),
-  operations: names('operations of the customers, all equally likely; request if none is named'),
+  interarrival: delay('exponential(2ms)', 'Time between two arrivals'),
+  batch: count(1, 'Number of requests in each arrival', { min: 1, max: 100_000 }),
+  upstream: shared.upstream(),
+  balance: shared.balance(['random', 'round-robin'], 'random'),
+  operationNames: names(
+    'Operations to send, all equally likely. If the list is empty, the operation is `request`',
+  ),
 };
 
 interface Tick {
@@ -39,15 +42,15 @@ export const source: Model<Source> = {
   leavesOut: 'a history of operations, which clients record',
   params,
   callees: ['named'],
-  checkParams: ({ targets }) => [
-    targets.length === 0 && { param: 'targets', problem: 'at least one node group' },
+  checkParams: ({ upstream }) => [
+    upstream.length === 0 && { param: 'upstream', problem: 'at least one node group' },
   ],
   queue: {
     kind: 'source',
     interarrival: 'interarrival',
     batch: 'batch',
-    targets: 'targets',
-    plain: ({ route }) => route === 'random',
+    targets: 'upstream',
+    plain: ({ balance }) => balance === 'random',
   },
   init(_durable, ctx) {
     const tick: Tick = { kind: 'tick' };
@@ -64,12 +67,12 @@ export const source: Model<Source> = {
 };
 
 function send(state: State, ctx: Ctx): void {
-  const { targets, route, operations } = ctx.params;
+  const { upstream, balance, operationNames } = ctx.params;
   const n = state.sent++;
-  const choices = targets.length;
+  const choices = upstream.length;
   // Draws only if there is a choice.
-  const place = choices === 1 ? 0 : route === 'random' ? Math.floor(ctx.random() * choices) : n % choices;
-  ctx.tell(targets[place]!, { f: operationOf(operations, ctx) });
+  const place = choices === 1 ? 0 : balance === 'random' ? Math.floor(ctx.random() * choices) : n % choices;
+  ctx.tell(upstream[place]!, { f: operationOf(operationNames, ctx) });
 }
 
 function operationOf(operations: readonly string[], ctx: Ctx): string {

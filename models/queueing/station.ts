@@ -33,7 +33,7 @@ export const station: Model<Station> = {
     balkShare: { balking: ['at-length'] },
     retryAfter: { retries: { above: 0 } },
     retries: { queueLimit: 'limited' },
-    patience: { queueLimit: { above: 0 } },
+    queueTimeout: { queueLimit: { above: 0 } },
   },
   checkParams: (given) => checkOverload(given, 'queueLimit'),
   resources: ({ servers, queueLimit, discipline, contention, crosstalk, ...rest }) => ({
@@ -51,12 +51,12 @@ export const station: Model<Station> = {
     service: 'service',
     queueLimit: 'queueLimit',
     discipline: 'discipline',
-    patience: 'patience',
+    patience: 'queueTimeout',
     priorities: 'priorities',
     next: 'next',
     retries: 'retries',
     retryAfter: 'retryAfter',
-    answer: 'answer',
+    answer: 'reply',
     plain: ({ balking, contention, crosstalk, ...rest }) =>
       balking === 'none' && contention === 0 && crosstalk === 0 && overloadOf(rest) === undefined,
   },
@@ -72,10 +72,10 @@ export const station: Model<Station> = {
     served(_state, { request }, ctx) {
       const to = nextOf(ctx.params.next, ctx);
       if (to !== undefined) ctx.send(to, request);
-      else if (ctx.params.answer) ctx.ok(request, null);
+      else if (ctx.params.reply) ctx.ok(request, null);
     },
     'gave-up'({ controlled }, { request }, ctx) {
-      if (ctx.params.answer) ctx.fail(request, controlled ? 'dropped from the queue' : 'out of patience');
+      if (ctx.params.reply) ctx.fail(request, controlled ? 'dropped from the queue' : 'out of patience');
     },
   },
 };

@@ -46,13 +46,13 @@ export const leaderFollower: Model<LeaderFollower> = {
   rules: RULES,
   appliesWhen: {
     acks: { replication: ['semi-sync'] },
-    laggardAfter: { replication: ['sync'] },
-    timeout: { detector: ['timeout'] },
-    threshold: { detector: ['phi'] },
+    syncTimeout: { replication: ['sync'] },
+    electionTimeout: { detector: ['timeout'] },
+    phiThreshold: { detector: ['phi'] },
   },
-  checkParams: ({ replication, heartbeat, laggardAfter }) => [
+  checkParams: ({ replication, heartbeat, syncTimeout }) => [
     replication === 'sync' &&
-      heartbeat >= laggardAfter && { param: 'heartbeat', problem: 'must be shorter than laggardAfter' },
+      heartbeat >= syncTimeout && { param: 'heartbeat', problem: 'must be shorter than syncTimeout' },
   ],
   init(durable, ctx) {
     const state = createState(durable as Durable | undefined, ctx);

@@ -36,7 +36,7 @@ export const leaderless: Model<Leaderless> = {
     'reads or holds (`context`), so two concurrent writes of one coordinator are ordered by ' +
     'its numbers. Requests are not deduplicated: one that a client retries (attempts) is carried out again.',
   operations: {
-    read: 'the value or values of a key, in the form set by `answers`',
+    read: 'the value or values of a key, in the form set by `readResult`',
     write: 'sets it',
     delete: 'removes it',
   },
@@ -45,11 +45,11 @@ export const leaderless: Model<Leaderless> = {
   callees: [],
   measures,
   rules: RULES,
-  appliesWhen: { context: { versions: ['version-vector'] }, handoffEvery: { hintedHandoff: [true] } },
-  checkParams: ({ replicas, r, w, patience, timeout, sloppy, hintedHandoff }) => [
+  appliesWhen: { context: { conflicts: ['version-vector'] }, handoffEvery: { hintedHandoff: [true] } },
+  checkParams: ({ replicas, r, w, replicaTimeout, timeout, sloppy, hintedHandoff }) => [
     replicas > 0 && r > replicas && { param: 'r', problem: `must be at most replicas (${replicas})` },
     replicas > 0 && w > replicas && { param: 'w', problem: `must be at most replicas (${replicas})` },
-    patience >= timeout && { param: 'patience', problem: 'must be shorter than the timeout' },
+    replicaTimeout >= timeout && { param: 'replicaTimeout', problem: 'must be shorter than the timeout' },
     sloppy &&
       !hintedHandoff && {
         param: 'sloppy',

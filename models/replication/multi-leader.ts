@@ -59,7 +59,7 @@ export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> => ({
   callees: [],
   measures,
   rules: RULES,
-  appliesWhen: { stamps: { conflicts: ['lww'] }, elements: { object: ['set', 'list-append'] } },
+  appliesWhen: { timestamps: { conflicts: ['lww'] }, elements: { object: ['set', 'list-append'] } },
   checkParams: ({ conflicts, object, delivery }) => [
     conflicts === 'crdt' &&
       delivery === 'fifo' &&

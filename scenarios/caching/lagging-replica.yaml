@@ -10,7 +10,7 @@ question: Replicas lag by 50 ms. How stale are reads through a cache that is inv
 duration: 20s
 nodes:
   cache: { model: caching/cache, params: { store: db, ttl: 3s } }
-  db: { model: replication/leader-follower, count: 3, params: { replication: async, reads: any, timeout: 'uniform(400ms, 800ms)' } }
+  db: { model: replication/leader-follower, count: 3, params: { replication: async, reads: any, electionTimeout: 'uniform(400ms, 800ms)' } }
 network:
   latency: 0.5ms
   links: [ { from: db, to: db, latency: 50ms } ]

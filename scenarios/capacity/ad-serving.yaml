@@ -14,7 +14,7 @@
 # shows each hop's share of the latency. Waiting for all ten bidders would exceed the budget:
 #
 #     foretell run scenarios/capacity/ad-serving.yaml
-#     foretell run scenarios/capacity/ad-serving.yaml --set nodes.auction.params.need=0
+#     foretell run scenarios/capacity/ad-serving.yaml --set nodes.auction.params.quorum=0
 name: An ad within 60 ms
 question: Which parts make up the 60 ms of an ad, and are they enough for 99 % of the requests?
 duration: 60s
@@ -24,7 +24,7 @@ nodes:
   frontend: { model: queueing/station, params: { servers: 3, service: exponential(2ms), next: { profiles: 100% } } }
   profiles: { model: queueing/station, params: { servers: 4, service: exponential(3ms), next: { ranking: 100% } } }
   ranking: { model: queueing/station, params: { servers: 7, service: "erlang(4, mean=5ms)", next: { auction: 100% } } }
-  auction: { model: queueing/fork-join, params: { leaves: bidder, need: 9, timeout: 45ms } }
+  auction: { model: queueing/fork-join, params: { upstream: bidder, quorum: 9, timeout: 45ms } }
   bidder: { model: queueing/station, count: 10, params: { servers: unlimited, service: "lognormal(p50=8ms, p99=40ms)" } }
 network:
   latency: lognormal(p50=300us, p99=1ms)

@@ -10,7 +10,7 @@ nodes:
   db:
     model: consensus/raft
     count: 6
-    params: { members: 5, reads: lease, snapshotEvery: 100, maxBatch: 16 }
+    params: { initialMembers: 5, reads: lease, snapshotEvery: 100, maxBatch: 16 }
     clock: { drift: 'uniform(0%, 0.2%)' }
     disk: { sync: 'uniform(0.2ms, 2ms)' }
 network:

@@ -10,7 +10,7 @@ nodes:
   db:
     model: consensus/raft
     count: 5
-    params: { members: 3, reads: read-index, snapshotEvery: 12, maxBatch: 4, pipeline: 4, driftBound: 20% }
+    params: { initialMembers: 3, reads: read-index, snapshotEvery: 12, maxBatch: 4, pipeline: 4, driftBound: 20% }
     clock: { drift: 'uniform(0%, 15%)' }
     disk: { sync: 'uniform(0.2ms, 2ms)' }
 network:
@@ -32,4 +32,4 @@ hunt:
   faults: 3..12
   vary:
     nodes.db.params.reads: [read-index, lease, log]
-    nodes.db.params.members: [3, 5]
+    nodes.db.params.initialMembers: [3, 5]

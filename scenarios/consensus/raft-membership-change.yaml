@@ -8,7 +8,7 @@ question: Can a Raft store move to new servers during operation, and at what cos
 duration: 40s
 runs: 10
 nodes:
-  db: { model: consensus/raft, count: 6, params: { members: 3, snapshotEvery: 500 } }
+  db: { model: consensus/raft, count: 6, params: { initialMembers: 3, snapshotEvery: 500 } }
 network:
   latency: lognormal(p50=1ms, p99=5ms)
   loss: 0.1%

@@ -12,7 +12,7 @@ question: How soon is a new hot key detected, and how soon is an old one treated
 duration: 11s
 runs: 3
 nodes:
-  router: { model: partitioning/hot-keys, params: { shards: shard, mitigation: split, copies: 4 } }
+  router: { model: partitioning/hot-keys, params: { upstream: shard, mitigation: split, copies: 4 } }
   shard: { model: partitioning/shard, count: 6, params: { service: exponential(1ms) } }
 network:
   latency: 200us

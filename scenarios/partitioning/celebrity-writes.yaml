@@ -12,7 +12,7 @@ duration: 10s
 warmUp: 2s
 runs: 5
 nodes:
-  router: { model: partitioning/hot-keys, params: { shards: shard, mitigation: none, copies: 4, processes: 4, coldBelow: 0% } }
+  router: { model: partitioning/hot-keys, params: { upstream: shard, mitigation: none, copies: 4, processes: 4, coldBelow: none } }
   shard: { model: partitioning/shard, count: 8, params: { service: exponential(1ms), queueLimit: 2000 } }
 network:
   latency: 200us
@@ -32,7 +32,7 @@ sweep:
     copy: { nodes.router.params.mitigation: copy }
     coalesce: { nodes.router.params.mitigation: coalesce }
     near cache: { nodes.router.params.mitigation: near-cache }
-    shard cache: { nodes.shard.params.memory: 20 }
+    shard cache: { nodes.shard.params.cacheKeys: 20 }
 expect:
   - availability(app) > 50%
 report: [ latency-by-variant, measures-by-value, latency-over-time, measures ]

@@ -10,7 +10,7 @@ question: How many tenants lose service when a rack fails, with racks as cells a
 duration: 12s
 runs: 10
 nodes:
-  router: { model: partitioning/tenants, params: { workers: worker, isolation: cells, each: 2, settled: 3s } }
+  router: { model: partitioning/tenants, params: { upstream: worker, sharding: cells, workersPerTenant: 2, measureFrom: 3s } }
   worker: { model: queueing/station, count: 12, params: { servers: 1, queueLimit: 100, service: exponential(1ms) } }
 network:
   latency: 200us
@@ -20,7 +20,7 @@ faults:
   - { at: 2s, for: 10s, crash: worker/1 }
   - { at: 2s, for: 10s, crash: worker/2 }
 sweep:
-  nodes.router.params.isolation: [ cells, shuffle ]
+  nodes.router.params.sharding: [ cells, shuffle ]
 expect:
   - availability(tenants) > 70%
 report: [ measures-by-value, measures, latency-over-time ]

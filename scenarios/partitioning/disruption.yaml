@@ -17,9 +17,9 @@ question: How many keys move needlessly when one of N members leaves, joins or d
 duration: 1ms
 runs: 5
 nodes:
-  keys: { model: partitioning/placement, params: { figures: movement, algorithm: ring, members: 10, keys: 10000, tableSize: 10007 } }
+  keys: { model: partitioning/placement, params: { metrics: movement, partitioner: ring, members: 10, keys: 10000, tableSize: 10007 } }
 sweep:
-  nodes.keys.params.algorithm:
+  nodes.keys.params.partitioner:
     [ modulo, maglev, bounded, ketama, ring, multi-probe, rendezvous, jump, anchor, directory, range, shuffle, cells ]
   nodes.keys.params.members: [ 2, 5, 10, 20, 50, 100 ]
 expect:

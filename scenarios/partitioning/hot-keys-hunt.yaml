@@ -13,9 +13,9 @@ runs: 3
 nodes:
   router:
     model: partitioning/hot-keys
-    params: { shards: shard, hotAbove: 15%, mitigation: split, cleanReads: true, window: 100ms, requestsMin: 40 }
+    params: { upstream: shard, hotAbove: 15%, mitigation: split, cleanReads: true, window: 100ms, requestsMin: 40 }
     calls: { shard: { timeout: 40ms } }
-  shard: { model: partitioning/shard, count: 4, params: { servers: 2, service: exponential(1ms), memory: 2 } }
+  shard: { model: partitioning/shard, count: 4, params: { threads: 2, service: exponential(1ms), cacheKeys: 2 } }
 network: { latency: exponential(2ms) }
 clients:
   app: { count: 10, target: router, arrivals: poisson(400/s), operations: { read: 50%, write: 50% }, keys: "hot(50, 2, 60%)", timeout: 1s }
@@ -27,6 +27,6 @@ hunt:
   workload: as-is
   vary:
     nodes.router.params.mitigation: [ split, copy, none ]
-    nodes.shard.params.memory: [ 0, 2 ]
+    nodes.shard.params.cacheKeys: [ 0, 2 ]
   kinds: [ hold, pause, slow, delay, degrade, clock ]
   sometimes: [ "router: a key is found hot", "router: a key cools down" ]

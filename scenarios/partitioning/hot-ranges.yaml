@@ -11,7 +11,7 @@ runs: 5
 nodes:
   router:
     model: partitioning/tablets
-    params: { servers: server, keyedBy: asked, splitAbove: 300, mergeBelow: 100 }
+    params: { upstream: server, keyedBy: request, splitAbove: 300, mergeBelow: 100 }
   server: { model: queueing/station, count: 8, params: { servers: 1, queueLimit: 500, service: exponential(1ms) } }
 network:
   latency: 200us

@@ -11,9 +11,9 @@ question: What does it cost to find the owner of a key among N members?
 duration: 1ms
 runs: 5
 nodes:
-  keys: { model: partitioning/placement, params: { figures: cost, algorithm: ring, members: 10, keys: 2000 } }
+  keys: { model: partitioning/placement, params: { metrics: cost, partitioner: ring, members: 10, keys: 2000 } }
 sweep:
-  nodes.keys.params.algorithm:
+  nodes.keys.params.partitioner:
     [ rendezvous, shuffle, cells, multi-probe, ring, bounded, ketama, range, jump, anchor, maglev, directory, modulo ]
   nodes.keys.params.members: [ 2, 5, 10, 20, 50, 100, 200, 500, 1000 ]
 expect:

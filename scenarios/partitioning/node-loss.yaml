@@ -2,7 +2,7 @@
 #
 # Nine nodes in three zones, with one copy of each slot in each zone.
 #
-# A node fails permanently at 15 s. For one second, until it is declared dead (`goneAfter`), its slots are not served,
+# A node fails permanently at 15 s. For one second, until it is declared dead (`nodeTimeout`), its slots are not served,
 # and neither are those of which it held a copy, because an operation needs all copies. These are a third of all slots,
 # whose requests wait for up to 1.2 s. Then they continue with two copies. The third copy is restored 0.7 s later, with
 # 3 MiB from all other nodes.
@@ -12,7 +12,7 @@
 # slot over three zones within 4 s, without an effect on clients. No acknowledged write is lost.
 #
 # With one copy (`--set nodes.store.params.replicas=1`) the requests for one key in eight never succeed again. A
-# smaller `goneAfter` shortens the outages, but slow nodes are then more often declared dead, each of which costs a
+# smaller `nodeTimeout` shortens the outages, but slow nodes are then more often declared dead, each of which costs a
 # copy.
 name: A node is lost, and then a zone
 question: How do the failures of a node and of a zone affect clients, and when does every slot have three copies again?
@@ -31,7 +31,7 @@ nodes:
       valueSize: 4KiB
       service: exponential(500us)
       routing: redirect
-      goneAfter: 1s
+      nodeTimeout: 1s
     disk: { sync: 1ms }
 network:
   latency: lognormal(p50=0.5ms, p99=3ms)
@@ -54,5 +54,5 @@ expect:
   - invariant(store)
   - availability(app) > 99%
   - max(store.ownerless) < 2s
-  - max(store.short) < 10s
+  - max(store.under-replicated) < 10s
 report: [latency-over-time, leadership, measures, operations]

@@ -22,7 +22,7 @@ nodes:
     count: 7
     params:
       partitioner: ring
-      members: 5
+      initialMembers: 5
       slots: 256
       moveRate: 40KiB/s
       service: exponential(2.5ms)

@@ -10,7 +10,7 @@ question: How slow do queries get with the number of shards, where each shard in
 duration: 12s
 runs: 5
 nodes:
-  router: { model: partitioning/secondary-index, params: { shards: shard, index: local, slowAfter: 30ms } }
+  router: { model: partitioning/secondary-index, params: { upstream: shard, index: local, slowAfter: 30ms } }
   shard:
     model: queueing/station
     count: 10

@@ -13,7 +13,7 @@ nodes:
   store:
     model: partitioning/sharded-store
     count: 7
-    params: { members: 4, slots: 64, moveRate: 20KiB/s, chunk: 8 }
+    params: { initialMembers: 4, slots: 64, moveRate: 20KiB/s, chunk: 8 }
     disk: { sync: 'uniform(0.5ms, 3ms)' }
 network:
   latency: lognormal(p50=1ms, p99=5ms)

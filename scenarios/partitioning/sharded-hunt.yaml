@@ -13,15 +13,15 @@ nodes:
     model: partitioning/sharded-store
     count: 5
     params:
-      members: 3
+      initialMembers: 3
       slots: 3
       replicas: 2
-      points: 8
+      virtualNodes: 8
       chunk: 2
       moveRate: 100KiB/s
       service: exponential(1ms)
       heartbeat: 100ms
-      goneAfter: 350ms
+      nodeTimeout: 350ms
     disk: { sync: 'uniform(0.5ms, 8ms)' }
 network:
   latency: lognormal(p50=1ms, p99=8ms)

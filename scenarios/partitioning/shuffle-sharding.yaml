@@ -12,7 +12,7 @@ question: How many tenants are affected by one whose requests crash every worker
 duration: 12s
 runs: 10
 nodes:
-  router: { model: partitioning/tenants, params: { workers: worker, isolation: shuffle, each: 2, settled: 3s } }
+  router: { model: partitioning/tenants, params: { upstream: worker, sharding: shuffle, workersPerTenant: 2, measureFrom: 3s } }
   worker:
     model: queueing/station
     count: 8
@@ -23,7 +23,7 @@ clients:
   tenants: { count: 50, target: router, arrivals: poisson(500/s), operations: { request: 100% }, keys: uniform(400), timeout: 5s, history: false }
   poison: { count: 1, target: router, arrivals: constant(2/s), operations: { poison: 100% }, keys: uniform(1), timeout: 5s, history: false }
 sweep:
-  nodes.router.params.isolation: [ none, cells, shuffle ]
+  nodes.router.params.sharding: [ none, cells, shuffle ]
 expect:
   - throughput(tenants) > 10/s
   - errors(poison) >= 100%

@@ -13,9 +13,9 @@ question: How large must a cache be to protect a cluster from skewed requests?
 duration: 1ms
 runs: 10
 nodes:
-  keys: { model: partitioning/placement, params: { figures: cache, algorithm: rendezvous, members: 100, keys: 1000, cached: 0 } }
+  keys: { model: partitioning/placement, params: { metrics: cache, partitioner: rendezvous, members: 100, keys: 1000, cacheKeys: 0 } }
 sweep:
-  nodes.keys.params.cached: [ 0, 20, 100, 230, 460, 920 ]
+  nodes.keys.params.cacheKeys: [ 0, 20, 100, 230, 460, 920 ]
   nodes.keys.params.keys: [ 1, 3, 10, 30, 100, 200, 300, 600, 1000, 2000, 5000, 20000 ]
 expect:
   - invariant(keys.owned)

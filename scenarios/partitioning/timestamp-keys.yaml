@@ -14,7 +14,7 @@ duration: 10s
 warmUp: 2s
 runs: 5
 nodes:
-  router: { model: partitioning/tablets, params: { servers: server, keyedBy: time, splitAbove: unlimited } }
+  router: { model: partitioning/tablets, params: { upstream: server, keyedBy: time, splitAbove: none } }
   server: { model: queueing/station, count: 8, params: { servers: 1, queueLimit: 500, service: exponential(1ms) } }
 network:
   latency: 200us

@@ -13,11 +13,11 @@ question: How many virtual nodes does a ring need to distribute keys evenly, com
 duration: 1ms
 runs: 20
 nodes:
-  keys: { model: partitioning/placement, params: { figures: balance, algorithm: ring, members: 10, keys: 10000 } }
+  keys: { model: partitioning/placement, params: { metrics: balance, partitioner: ring, members: 10, keys: 10000 } }
 sweep:
-  nodes.keys.params.algorithm:
+  nodes.keys.params.partitioner:
     [ ring, ketama, bounded, multi-probe, range, directory, rendezvous, jump, maglev, anchor, shuffle, cells, modulo ]
-  nodes.keys.params.points: [ 4, 12, 40, 100, 400, 1000 ]
+  nodes.keys.params.virtualNodes: [ 4, 12, 40, 100, 400, 1000 ]
 expect:
   - invariant(keys.owned)
 report: [ measures-by-value, measures ]

@@ -19,7 +19,7 @@ duration: 8h
 warmUp: 10min
 runs: 20
 nodes:
-  agents: { model: queueing/station, params: { servers: 50, service: exponential(1min), patience: exponential(2min) } }
+  agents: { model: queueing/station, params: { servers: 50, service: exponential(1min), queueTimeout: exponential(2min) } }
 network:
   latency: 0ms
 clients:

@@ -13,7 +13,7 @@ question: How slow is a request that waits for the slowest of up to 2,000 server
 duration: 22s
 runs: 5
 nodes:
-  root: { model: queueing/fork-join, params: { leaves: leaf, fanOut: 100, hedgeAfter: 20ms } }
+  root: { model: queueing/fork-join, params: { upstream: leaf, fanOut: 100, hedgeAfter: 20ms } }
   leaf:
     model: queueing/station
     count: 2000

@@ -24,7 +24,7 @@ nodes:
       maxBatch: 64
       pipeline: 16
       snapshotEvery: 8
-      members: 0
+      initialMembers: 0
       catchUpTimeout: 5s
     disk:
       sync: uniform(1ms, 20ms)

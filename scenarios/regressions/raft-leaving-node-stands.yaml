@@ -24,7 +24,7 @@ nodes:
       maxBatch: 4
       pipeline: 4
       snapshotEvery: 10000
-      members: 0
+      initialMembers: 0
       catchUpTimeout: 5s
     disk:
       sync: uniform(200us, 2ms)

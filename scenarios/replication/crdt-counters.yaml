@@ -7,7 +7,7 @@ question: Are counters correct after a partition if all regions add to them?
 duration: 25s
 nodes:
   pn-counter: { model: replication/multi-leader, count: 3, params: { object: counter, conflicts: crdt } }
-  lww: { model: replication/multi-leader, count: 3, params: { object: counter, conflicts: lww, stamps: hybrid } }
+  lww: { model: replication/multi-leader, count: 3, params: { object: counter, conflicts: lww, timestamps: hybrid } }
 network:
   latency: lognormal(p50=40ms, p99=60ms)
   loss: 1%

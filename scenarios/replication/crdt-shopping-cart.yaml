@@ -9,7 +9,7 @@ duration: 30s
 nodes:
   or-set: { model: replication/multi-leader, count: 2, params: { object: set, conflicts: crdt, elements: 20 } }
   union: { model: replication/multi-leader, count: 2, params: { object: set, conflicts: merge, elements: 20 } }
-  lww: { model: replication/multi-leader, count: 2, params: { object: set, conflicts: lww, stamps: hybrid, elements: 20 } }
+  lww: { model: replication/multi-leader, count: 2, params: { object: set, conflicts: lww, timestamps: hybrid, elements: 20 } }
 network:
   latency: lognormal(p50=40ms, p99=60ms)
 clients:

@@ -82,9 +82,9 @@ sweep:
     multi-leader merge pinned: { nodes.db.model: replication/multi-leader, nodes.db.params: { conflicts: merge }, clients.app.balance: pinned }
     multi-leader CRDT pinned: { nodes.db.model: replication/multi-leader, nodes.db.params: { conflicts: crdt }, clients.app.balance: pinned }
     R+W>N vectors: { nodes.db.model: replication/leaderless, nodes.db.params: { replicas: 5, r: 3, w: 3, readRepair: blocking } }
-    R+W>N LWW: { nodes.db.model: replication/leaderless, nodes.db.params: { replicas: 5, r: 3, w: 3, readRepair: blocking, versions: lww } }
+    R+W>N LWW: { nodes.db.model: replication/leaderless, nodes.db.params: { replicas: 5, r: 3, w: 3, readRepair: blocking, conflicts: lww } }
     R+W<=N: { nodes.db.model: replication/leaderless, nodes.db.params: { replicas: 5, r: 1, w: 1 } }
-    R+W<=N no repair: { nodes.db.model: replication/leaderless, nodes.db.params: { replicas: 5, r: 1, w: 1, readRepair: none, hintedHandoff: false, antiEntropy: unlimited } }
+    R+W<=N no repair: { nodes.db.model: replication/leaderless, nodes.db.params: { replicas: 5, r: 1, w: 1, readRepair: none, hintedHandoff: false, antiEntropy: none } }
     sloppy quorum: { nodes.db.model: replication/leaderless, nodes.db.params: { replicas: 3, r: 2, w: 2, readRepair: blocking, sloppy: true } }
   condition:
     healthy: {}

@@ -2,13 +2,13 @@
 #
 # EXPECTED: fail. One node's clock is 200 ms ahead. Its writes win over all others of the next 200 ms, which are
 # acknowledged and lost, so their sessions do not read their own writes. Overlapping quorums do not help; there are no
-# faults. With versions: version-vector the run passes with any clocks.
+# faults. With conflicts: version-vector the run passes with any clocks.
 name: The last write does not win
 question: What happens to writes with last-write-wins if clocks differ?
 duration: 20s
 runs: 3
 nodes:
-  db: { model: replication/leaderless, count: 3, params: { versions: lww, readRepair: blocking } }
+  db: { model: replication/leaderless, count: 3, params: { conflicts: lww, readRepair: blocking } }
 network:
   latency: lognormal(p50=1ms, p99=5ms)
 clients:

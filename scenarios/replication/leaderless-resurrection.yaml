@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: fail. A replica is cut off while keys are deleted. With `grace: 0s` the others keep no tombstones. When
+# EXPECTED: fail. A replica is cut off while keys are deleted. With `tombstoneTtl: none` the others keep no tombstones. When
 # the replica is back, read repair copies its old values to the others, and deleted keys reappear. With tombstones that
-# outlive the partition (grace: unlimited, for example) the run passes.
+# outlive the partition (tombstoneTtl: unlimited, for example) the run passes.
 name: Read repair raises the dead
 question: What happens to deletes without tombstones?
 duration: 12s
@@ -11,7 +11,7 @@ nodes:
   db:
     model: replication/leaderless
     count: 3
-    params: { grace: 0s, antiEntropy: unlimited, hintedHandoff: false }
+    params: { tombstoneTtl: none, antiEntropy: none, hintedHandoff: false }
 network:
   latency: lognormal(p50=1ms, p99=5ms)
 clients:

@@ -9,7 +9,7 @@ nodes:
   db:
     model: replication/multi-leader
     count: 4
-    params: { stamps: hybrid, antiEntropy: 300ms, maxBatch: 5 }
+    params: { timestamps: hybrid, antiEntropy: 300ms, maxBatch: 5 }
     clock: { offset: 'uniform(0ms, 100ms)' }
     disk: { sync: 'uniform(1ms, 20ms)' }
 network:

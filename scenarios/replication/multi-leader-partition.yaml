@@ -13,7 +13,7 @@ nodes:
   in-step: { model: replication/multi-leader, count: 2 }
   behind-100ms: { model: replication/multi-leader, count: 2 }
   behind-1s: { model: replication/multi-leader, count: 2 }
-  behind-1s-hybrid: { model: replication/multi-leader, count: 2, params: { stamps: hybrid } }
+  behind-1s-hybrid: { model: replication/multi-leader, count: 2, params: { timestamps: hybrid } }
 network:
   latency: lognormal(p50=40ms, p99=60ms)
   links:

@@ -2,7 +2,7 @@
 #
 # EXPECTED: fail. There are no faults, and every client stays with one member. Still clients read an older value
 # right after their own write was acknowledged, because that value came from a clock that is ahead. The members
-# converge, but to the wrong value. With `stamps: hybrid` the run passes.
+# converge, but to the wrong value. With `timestamps: hybrid` the run passes.
 name: Last write wins by wall clocks that differ
 question: What do clients observe if timestamps come from wall clocks that differ by half a second?
 duration: 15s

@@ -8,10 +8,10 @@ name: Ring, star and all-to-all with a member down
 question: How soon do most members have a write in a ring, a star or all-to-all, and if one of them is down?
 duration: 30s
 nodes:
-  all-to-all: { model: replication/multi-leader, count: 5, params: { topology: all-to-all, antiEntropy: unlimited } }
-  ring: { model: replication/multi-leader, count: 5, params: { topology: ring, antiEntropy: unlimited } }
+  all-to-all: { model: replication/multi-leader, count: 5, params: { topology: all-to-all, antiEntropy: none } }
+  ring: { model: replication/multi-leader, count: 5, params: { topology: ring, antiEntropy: none } }
   ring-comparing: { model: replication/multi-leader, count: 5, params: { topology: ring, antiEntropy: 1s } }
-  star: { model: replication/multi-leader, count: 5, params: { topology: star, antiEntropy: unlimited } }
+  star: { model: replication/multi-leader, count: 5, params: { topology: star, antiEntropy: none } }
   star-comparing: { model: replication/multi-leader, count: 5, params: { topology: star, antiEntropy: 1s } }
 network:
   latency: uniform(18ms, 22ms)

@@ -20,11 +20,11 @@ nodes:
     params:
       r: 1
       w: 1
-      versions: lww
+      conflicts: lww
       readRepair: none
       hintedHandoff: false
-      antiEntropy: unlimited
-      patience: 5s
+      antiEntropy: none
+      replicaTimeout: 5s
       timeout: 20s
       probeAfter: [ 0ms, 1ms, 2ms, 5ms, 10ms, 20ms, 50ms ]
       writeDelay: mixture(38% pareto(min=1.05ms, shape=1.51), 62% exponential(5.464ms))

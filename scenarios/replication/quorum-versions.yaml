@@ -6,7 +6,7 @@
 # ten. The simulation agrees with `foretell theory k-staleness --n 3 --r 1 --w 1 --k 10`.
 #
 #     foretell run scenarios/replication/quorum-versions.yaml
-#     foretell run scenarios/replication/quorum-versions.yaml --set nodes.db.params.send=all    (all replicas get writes)
+#     foretell run scenarios/replication/quorum-versions.yaml --set nodes.db.params.sendTo=all    (all replicas get writes)
 name: Versions behind
 question: How many versions behind is a read if writes reach one random replica and are not propagated?
 duration: 60s
@@ -18,11 +18,11 @@ nodes:
     params:
       r: 1
       w: 1
-      send: random
-      versions: lww
+      sendTo: random
+      conflicts: lww
       readRepair: none
       hintedHandoff: false
-      antiEntropy: unlimited
+      antiEntropy: none
     disk: { sync: 0ms }
 network:
   latency: 0ms

@@ -21,11 +21,11 @@ nodes:
     params:
       r: 2
       w: 2
-      versions: lww
+      conflicts: lww
       readRepair: none
       hintedHandoff: false
-      antiEntropy: unlimited
-      patience: 2s
+      antiEntropy: none
+      replicaTimeout: 2s
       timeout: 5s
     disk: { sync: exponential(1ms) }
 network:

@@ -14,7 +14,7 @@ nodes:
   api:
     model: queueing/dispatcher
     count: 2
-    params: { servers: db, timeout: 50ms }
+    params: { upstream: db, timeout: 50ms }
     calls: { db: { attempts: 4, retry: safe, balance: random } }
 network:
   latency: lognormal(p50=1ms, p99=8ms)

@@ -14,7 +14,7 @@ nodes:
   api:
     model: queueing/dispatcher
     count: 2
-    params: { servers: db, timeout: 40ms }
+    params: { upstream: db, timeout: 40ms }
     calls:
       db: { attempts: 4, backoff: 'full-jitter(5ms, 50ms)', hedge: after(15ms), balance: sticky }
 network:

@@ -14,7 +14,7 @@ nodes:
   api:
     model: queueing/dispatcher
     count: 2
-    params: { servers: db, timeout: 60ms }
+    params: { upstream: db, timeout: 60ms }
     calls: { db: { attempts: 3, balance: random } }
 network:
   latency: lognormal(p50=1ms, p99=8ms)

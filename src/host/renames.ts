@@ -43,6 +43,8 @@ export const RENAMES: readonly Rename[] = [
     apart: 'divergent-reads',
     differ: 'divergent-keys',
   }),
+  ...values('replication/leaderless', 'antiEntropy', { unlimited: 'none' }),
+  ...values('replication/multi-leader', 'antiEntropy', { unlimited: 'none' }),
   ...measures('clocks/stamps', { off: 'offset' }),
 
   // Partitioning
@@ -69,13 +71,14 @@ export const RENAMES: readonly Rename[] = [
   }),
   ...params('partitioning/tablets', { servers: 'upstream' }),
   ...values('partitioning/tablets', 'keyedBy', { asked: 'request' }),
+  ...values('partitioning/tablets', 'splitAbove', { unlimited: 'none' }),
   ...params('partitioning/tenants', {
     workers: 'upstream',
     isolation: 'sharding',
     each: 'workersPerTenant',
     settled: 'measureFrom',
   }),
-  ...measures('partitioning/tenants', { affected: 'affected' }),
+  ...measures('partitioning/tenants', { touched: 'affected' }),
   ...params('partitioning/secondary-index', { shards: 'upstream' }),
 
   // Queueing and examples
@@ -84,6 +87,7 @@ export const RENAMES: readonly Rename[] = [
   ...params('queueing/dispatcher', { servers: 'upstream', policy: 'balance' }),
   ...values('queueing/dispatcher', 'balance', { 'least-outstanding': 'least-connections' }),
   ...params('queueing/fork-join', { leaves: 'upstream', need: 'quorum' }),
+  ...values('queueing/fork-join', 'hedgeAfter', { unlimited: 'none' }),
   ...params('examples/station', { answer: 'reply' }),
 
   // Services and traffic

@@ -203,7 +203,7 @@ describe('convergence', () => {
     const removed = raft({ expect: expectations, faults, until: '4s' });
     for (const seed of ['1', '2', '3'])
       expect(evaluations(removed, seed)).toMatchObject([{ verdict: 'pass', checked: 2 }]);
-    const spare = raft({ expect: expectations, params: 'members: 2', until: '4s' });
+    const spare = raft({ expect: expectations, params: 'initialMembers: 2', until: '4s' });
     expect(evaluations(spare)).toMatchObject([{ verdict: 'pass', checked: 2 }]);
   });
 

@@ -32,17 +32,17 @@ const beside = ({ result }: ReportData): readonly Row[] =>
   result.rows.filter(({ theory, ciLow }) => theory !== undefined && ciLow !== null);
 
 const dispatcher = (params: string, count: number) =>
-  `lb: { model: queueing/dispatcher, params: { servers: api, ${params} } }
+  `lb: { model: queueing/dispatcher, params: { upstream: api, ${params} } }
   api: { model: queueing/station, count: ${count}, params: { service: exponential(1ms) } }`;
 const fan = (leaves: number, station: string, params = '') =>
-  `lb: { model: queueing/fork-join, params: { leaves: api ${params} } }
+  `lb: { model: queueing/fork-join, params: { upstream: api ${params} } }
   api: { model: queueing/station, count: ${leaves}, params: { ${station} } }`;
 
 describe('an exact form agrees with the simulation, at a level of 0.001 for each figure', () => {
   test.each([
-    ['M/M/1', dispatcher('policy: random', 4), 'poisson(2400/s)', 'sojourn', 'api'],
-    ['GI/M/1', dispatcher('policy: round-robin', 4), 'poisson(2400/s)', 'sojourn', 'api'],
-    ['redundancy-2 over 6', dispatcher('policy: redundant', 6), 'poisson(3000/s)', 'latency mean', 'users'],
+    ['M/M/1', dispatcher('balance: random', 4), 'poisson(2400/s)', 'sojourn', 'api'],
+    ['GI/M/1', dispatcher('balance: round-robin', 4), 'poisson(2400/s)', 'sojourn', 'api'],
+    ['redundancy-2 over 6', dispatcher('balance: redundant', 6), 'poisson(3000/s)', 'latency mean', 'users'],
     ['fork-join of 2 M/M/1', fan(2, 'service: exponential(1ms)'), 'poisson(600/s)', 'latency mean', 'users'],
     [
       'slowest of 5',
@@ -76,7 +76,7 @@ describe('an exact form agrees with the simulation, at a level of 0.001 for each
 
 test('nothing is claimed of a dispatcher that waits for connections or asks again', () => {
   const theories = (calls: string) => {
-    const nodes = dispatcher('policy: random', 4).replace(
+    const nodes = dispatcher('balance: random', 4).replace(
       'params: {',
       `calls: { api: { ${calls} } }, params: {`,
     );
@@ -89,7 +89,7 @@ test('nothing is claimed of a dispatcher that waits for connections or asks agai
 
 test('the power of two choices is a limit, and near for twenty servers', () => {
   const data = results(
-    parsed(file(dispatcher('policy: power-of-d', 20), 'lb', 'poisson(14000/s)', effort(8, 20))),
+    parsed(file(dispatcher('balance: power-of-d', 20), 'lb', 'poisson(14000/s)', effort(8, 20))),
     3,
   );
   expect(data.theories).toMatchObject([{ exact: false, limit: 'of infinitely many servers' }]);

@@ -34,7 +34,7 @@ const QUEUES: readonly (readonly [string, QueueText])[] = [
   [
     'M/M/5+M',
     {
-      station: 'servers: 5, service: exponential(5ms), patience: exponential(10ms)',
+      station: 'servers: 5, service: exponential(5ms), queueTimeout: exponential(10ms)',
       arrivals: 'poisson(1000/s)',
     },
   ],

@@ -46,7 +46,7 @@ describe('MSER-5', () => {
   test('takes sojourn times where there are no clients', () => {
     const text = queueText({ warmUp: 'mser-5' }).replace(
       /clients:[\s\S]*/,
-      '  source: { model: queueing/source, params: { interarrival: exponential(2ms), targets: server } }\n',
+      '  source: { model: queueing/source, params: { interarrival: exponential(2ms), upstream: server } }\n',
     );
     const scenario = settled(text);
     expect(scenario.warmUpBy).toEqual({ kind: 'mser-5', found: 'found' });

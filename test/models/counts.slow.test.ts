@@ -24,8 +24,8 @@ test.each(counts)('$model rejects $param above $max, and states the range', ({ m
 test.each([
   ['nodes.it.count', 'nodes: { it: { model: consensus/raft, count: 100000 } }'],
   [
-    'nodes.it.params.points',
-    'nodes: { it: { model: partitioning/placement, params: { members: 2000, points: 10000 } } }',
+    'nodes.it.params.virtualNodes',
+    'nodes: { it: { model: partitioning/placement, params: { members: 2000, virtualNodes: 10000 } } }',
   ],
   [
     'nodes.it.params.slots',

@@ -77,7 +77,7 @@ test.each([
 test.each([
   ['traffic/gateway', 'store', 'servers: api, store: redis', 'servers: api, store: counters'],
   ['traffic/gateway', 'store', 'servers: api, store: api', 'servers: api'],
-  ['queueing/station', 'patience', 'patience: 1s, queueLimit: 0', 'patience: 1s, queueLimit: 1'],
+  ['queueing/station', 'queueTimeout', 'queueTimeout: 1s, queueLimit: 0', 'queueTimeout: 1s, queueLimit: 1'],
   ['transactions/saga', 'steps', 'steps: [task, db]', 'steps: [task, api]'],
   ['transactions/saga', 'steps', 'style: choreographed, steps: api', 'style: choreographed, steps: task'],
   ['replication/leader-follower', 'heartbeat', 'heartbeat: 1s', 'heartbeat: 1s, replication: async'],
@@ -104,7 +104,7 @@ describe.each([
   ['traffic/load-balancer', 'queueLimit: 4, maxConnections: 1, servers: api', 'queue', 'common', 'none'],
   ['service', 'discipline: lifo, threads: 2', 'queue', '1', '0'],
   ['caching/cache', 'capacity: 5', 'memory', '0B', '1MB'],
-  ['queueing/fork-join', 'hedgeAfter: 1s, leaves: api', 'timeout', '2s', '1s'],
+  ['queueing/fork-join', 'hedgeAfter: 1s, upstream: api', 'timeout', '2s', '1s'],
   ['messaging/queue', 'retryFactor: 2', 'retryDelay', '1s', '0s'],
   ['messaging/queue', 'prefetch: 5', 'ack', 'manual', 'auto'],
   ['messaging/queue', 'maxDeliveries: 5', 'ack', 'manual', 'auto'],

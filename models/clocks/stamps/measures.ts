@@ -16,7 +16,7 @@ export function measureEvent(
   const isAfter = (first: Happened) => clock.isBefore(first.event.stamp, stamp);
   if (cause !== undefined) measure('inverted', !isAfter(truth.find(cause)!));
   else if (answered !== undefined) measure('misordered', !isAfter(answered));
-  if (clock.timeOf !== undefined) measure('off', Math.abs(clock.timeOf(stamp) - it.at));
+  if (clock.timeOf !== undefined) measure('offset', Math.abs(clock.timeOf(stamp) - it.at));
   if (typeof stamp === 'object' && 'count' in stamp) measure('count', stamp.count);
   measure('bytes', bytesOf(stamp));
 }

@@ -5,6 +5,6 @@ import type { ClockName } from './clocks.js';
 const NAMES = ['wall', 'lamport', 'hybrid', 'vector', 'true-time'] as const satisfies readonly ClockName[];
 
 export const params = {
-  clock: choice(NAMES, 'hybrid', 'kind of clock for timestamps'),
-  uncertainty: duration('7ms', 'uncertainty: how far a clock may be from true time (true-time)'),
+  clock: choice(NAMES, 'hybrid', 'Kind of clock that generates timestamps'),
+  uncertainty: duration('7ms', 'Assumed maximum difference between a clock and true time'),
 };

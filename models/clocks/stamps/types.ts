@@ -45,7 +45,7 @@ export type Message =
 export const measures = {
   inverted: share('effects not stamped after their cause'),
   misordered: share('writes not stamped after one answered before'),
-  off: duration('stamps off true time'),
+  offset: duration('stamps off true time'),
   wait: duration('commit wait'),
   bytes: count('bytes of a stamp'),
   count: count('events counted under one time'),

@@ -27,7 +27,9 @@ export const params = {
   maxBatch: count(64, 'Log entries in one AppendEntries message', { min: 1 }),
   pipeline: count(16, 'Batches sent to one follower before the first is acknowledged', { min: 1 }),
   snapshotEvery: count(10_000, 'Entries applied between two snapshots; 0: never compact the log', { min: 0 }),
-  members: count(0, 'Voters at the start: the first so many nodes; 0: all. The others are spare', { min: 0 }),
+  initialMembers: count(0, 'Voters at the start: the first so many nodes; 0: all. The others are spare', {
+    min: 0,
+  }),
   catchUpTimeout: duration(
     '5s',
     'A membership change is given up if the new servers lag for longer than this',

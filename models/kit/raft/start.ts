@@ -39,8 +39,8 @@ export function start(ctx: Ctx): State {
 
 /** The state before the first entry: only the configuration, the same on every node. */
 function beginning(ctx: Ctx): Snapshot {
-  const { members } = ctx.params;
-  const voters = members > 0 ? ctx.members.slice(0, members) : ctx.members;
+  const { initialMembers } = ctx.params;
+  const voters = initialMembers > 0 ? ctx.members.slice(0, initialMembers) : ctx.members;
   return { index: 0, term: 0, config: { voters, outgoing: [] }, data: [], sessions: [] };
 }
 

@@ -114,29 +114,29 @@ export interface Kept {
 }
 
 export function start(ctx: Ctx): State {
-  const { shards, algorithm, points, sketchWidth, sketchDepth, watched, window } = ctx.params;
+  const { upstream, partitioner, virtualNodes, sketchWidth, sketchDepth, topK, window } = ctx.params;
   ctx.setTimer({ kind: 'fade' }, window);
   const layout = layoutOf(
-    algorithm,
-    shards.map((shard) => member(ctx.name(shard))),
-    { points },
+    partitioner,
+    upstream.map((shard) => member(ctx.name(shard))),
+    { points: virtualNodes },
   );
-  const partitioner = partitionerOf(layout);
+  const lookup = partitionerOf(layout);
   const sketch = countMin.create(sketchWidth, sketchDepth);
-  const frequent = spaceSaving.create(watched);
+  const frequent = spaceSaving.create(topK);
   return {
     sketch,
     frequent,
     hot: new Map(),
     shardsOf: (key, count) =>
-      replicasOf(partitioner, keyOf(key, layout.settings.hash), count).map((place) => shards[place]!),
+      replicasOf(lookup, keyOf(key, layout.settings.hash), count).map((place) => upstream[place]!),
     cache: new Map(),
     writing: new Map(),
     doubtful: new Map(),
     version: 0,
     periods: 0,
     requests: 0,
-    sent: new Map(shards.map((shard) => [shard, 0])),
+    sent: new Map(upstream.map((shard) => [shard, 0])),
     acknowledged: new Map(),
     reads: { strict: 0, missed: 0 },
     fade() {

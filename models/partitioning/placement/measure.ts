@@ -32,7 +32,7 @@ export interface PlacementMetrics {
   /** Load of the busiest member relative to the mean, with all keys equally popular. */
   readonly busiest?: number;
   /** Mean cost of a lookup; absent if not counted. */
-  readonly looks?: number;
+  readonly probes?: number;
 }
 
 /** Shares of keys. */
@@ -71,7 +71,7 @@ export function measure(
       ? { busiest: busiestOf(before.owners.subarray(cached), before.count, keys.length) }
       : {}),
     ...(changes === undefined ? {} : { moves: changes.moves }),
-    ...(probes === undefined ? {} : { looks: probes }),
+    ...(probes === undefined ? {} : { probes }),
   };
 }
 

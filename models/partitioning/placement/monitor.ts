@@ -10,7 +10,7 @@ export function monitor({ name, check }: Watched<Placement>): Monitor<Placement>
     after(node, state) {
       if (checked.get(node) === state) return undefined;
       checked.set(node, state);
-      const { layout, figures: metrics } = state;
+      const { layout, metrics } = state;
       const { lost, moves, keys } = metrics;
       const found = check(
         'owned',

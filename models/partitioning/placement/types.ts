@@ -1,31 +1,31 @@
 /** Parameters, measures, invariants and state of the placement model. */
-import { type Context, choice, count, ratio, share } from '../../../src/model/index.js';
+import { type Context, choice, count, orNone, ratio, share } from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
 import { ALGORITHMS, HASHES, type HashName, type Layout } from '../../kit/partitioners/index.js';
 import { METRICS, type PlacementMetrics } from './measure.js';
 
 export const params = {
-  algorithm: choice(
+  partitioner: shared.partitioner(
     ALGORITHMS.map(({ name }) => name),
     'ring',
-    'how keys are assigned to members',
   ),
-  hash: choice(Object.keys(HASHES) as HashName[], 'murmur3-128', 'hash function of keys and members'),
-  members: count(10, 'number of members, all with the same weight', { min: 2, max: 2000 }),
-  keys: count(10_000, 'number of keys, which differ from run to run', { min: 1, max: 1_000_000 }),
-  points: count(100, 'virtual nodes of each member (ring, bounded; ketama: a multiple of 4)', {
-    min: 1,
-    max: 10_000,
+  hash: choice(Object.keys(HASHES) as HashName[], 'murmur3-128', 'Hash function for keys and member names'),
+  members: count(10, 'Number of members, all with the same weight', { min: 2, max: 2000 }),
+  keys: count(10_000, 'Number of keys. Each run generates different keys', { min: 1, max: 1_000_000 }),
+  virtualNodes: shared.virtualNodes(100, 'For ketama, use a multiple of 4'),
+  probes: count(21, 'Number of probes per key in multi-probe hashing', { min: 1, max: 200 }),
+  tableSize: count(65_537, 'Number of entries in the Maglev lookup table. It must be a prime', {
+    min: 2,
+    max: 10_000_000,
   }),
-  probes: count(21, 'probes for each key (multi-probe)', { min: 1, max: 200 }),
-  tableSize: count(65_537, 'entries of the table, a prime number (maglev)', { min: 2, max: 10_000_000 }),
-  cached: count(0, 'size of a cache in front of the members, in keys (figures: cache)', { min: 0 }),
-  figures: choice(
+  cacheKeys: orNone(shared.cacheKeys('none', 'The cache is in front of all members'), 0),
+  metrics: choice(
     METRICS,
     'all',
-    'what is measured. balance: of the loads; movement: keys moved by changes of members; cost: of a lookup; ' +
-      'cache: load of the busiest member behind a cache, with equally popular keys',
+    'What is measured. `balance`: how evenly keys are spread. `movement`: how many keys a membership change moves. ' +
+      '`cost`: probes per lookup. `cache`: the load of the busiest member behind a cache, with equally popular keys',
   ),
-  above: ratio('25%', 'how far the load of a member may exceed the mean (bounded)'),
+  maxImbalance: ratio('25%', 'How far the load of a member may exceed the mean, with bounded loads'),
 };
 
 export const measures = {
@@ -35,14 +35,14 @@ export const measures = {
   leave: count('keys moved when one leaves, over the least possible'),
   join: count('keys moved when one joins, over the least possible'),
   double: count('keys moved when one counts twice, over the least possible'),
-  looks: count('looks per lookup'),
+  probes: count('looks per lookup'),
 };
 
 export const RULES = ['owned', 'moves-least'] as const;
 
 export interface State {
   readonly layout: Layout;
-  readonly figures: PlacementMetrics;
+  readonly metrics: PlacementMetrics;
 }
 
 export interface Placement {

@@ -22,7 +22,7 @@ const PANELS = [
   [MOVED, 'keys that moved'],
   ['change', 'time it took (ms)'],
   ['sent', 'KiB sent'],
-  ['handed', 'requests handed on'],
+  ['forwarded', 'requests handed on'],
 ] as const;
 
 export const moves: Chart<SweepResult> = {

@@ -6,23 +6,26 @@ import {
   duration,
   type Message,
   type NodeId,
-  nodes,
   type Request,
   share,
 } from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
 
 export const params = {
-  shards: nodes('the shards; they get the operations query, fetch and write'),
+  upstream: shared.upstream(
+    'Their nodes are the shards, which receive the operations query, fetch and write',
+  ),
   index: choice(
     ['local', 'global'],
     'local',
-    'local: each shard indexes its own rows; global: the index is partitioned by term',
+    'How the index is partitioned. `local`: each shard indexes its own rows. `global`: by the indexed term',
   ),
-  rows: count(0, 'rows that a query fetches after reading a global index; 0 if the index covers the query', {
-    min: 0,
-    max: 10_000,
-  }),
-  slowAfter: duration('10ms', 'an answer that takes longer counts as slow'),
+  rows: count(
+    0,
+    'Number of rows that a query fetches after reading a global index. Use 0 for a covering index',
+    { min: 0, max: 10_000 },
+  ),
+  slowAfter: duration('10ms', 'Latency above which a response counts as slow'),
 };
 
 /** To the router itself: one part of a request, to be sent to a shard. */

@@ -44,12 +44,16 @@ export function firstConfig(group: Group): Durable {
 /** The coordinator holds slots only if it is the only node; spare nodes hold none at first. */
 function firstLayout(group: Group): Layout {
   const { params, members } = group;
-  const { partitioner, points } = params;
-  const last = params.members === 0 ? members.length : 1 + params.members;
+  const { partitioner, virtualNodes } = params;
+  const last = params.initialMembers === 0 ? members.length : 1 + params.initialMembers;
   const nodes = members.length === 1 ? members : members.slice(1, last);
   const holders = nodes.map((node) => memberNamed(group.name(node), group));
   // Adds members before removing others, because AnchorHash needs a bucket for each.
-  return layoutOf(partitioner, holders, { points, tableSize: TABLE_SIZE, capacity: 2 * members.length });
+  return layoutOf(partitioner, holders, {
+    points: virtualNodes,
+    tableSize: TABLE_SIZE,
+    capacity: 2 * members.length,
+  });
 }
 
 /** A member with its zone; nodes are assigned to zones in turn. */

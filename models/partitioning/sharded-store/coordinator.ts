@@ -116,7 +116,7 @@ export function detectFailures(state: State, lead: Lead, ctx: Ctx): void {
   lead.lookedAt = now;
   for (const id of others)
     if ((wasAway || !lead.heardAt.has(id)) && !config.gone.includes(id)) lead.heardAt.set(id, now);
-  const gone = others.filter((id) => now - (lead.heardAt.get(id) ?? -Infinity) > ctx.params.goneAfter);
+  const gone = others.filter((id) => now - (lead.heardAt.get(id) ?? -Infinity) > ctx.params.nodeTimeout);
   // If it hears from no node, it is probably partitioned itself.
   if (gone.length === others.length || isSameSet(gone, config.gone)) return;
   if (config.gone.some((id) => !gone.includes(id))) ctx.sometimes('a node that was gone is back');

@@ -23,7 +23,7 @@ export function measureChanges(measure: Watched<ShardedStore>['measure']) {
     since: Map<number, Instant>,
     slot: number,
     now: Instant,
-    what: 'ownerless' | 'short',
+    what: 'ownerless' | 'under-replicated',
   ): void => {
     const at = since.get(slot);
     if (at !== undefined) measure(what, now - at);
@@ -43,7 +43,7 @@ export function measureChanges(measure: Watched<ShardedStore>['measure']) {
     decided(config: Config, keysOf: (slot: number) => number, now: Instant): void {
       for (const [slot, { owner, holders }] of config.views.entries()) {
         if (owners.has(slot) && owners.get(slot) !== owner) idle(slot, now);
-        if (holders.length >= config.targets[slot]!.length) end(shortSince, slot, now, 'short');
+        if (holders.length >= config.targets[slot]!.length) end(shortSince, slot, now, 'under-replicated');
         else if (!shortSince.has(slot)) shortSince.set(slot, now);
       }
       if (config.change > change && !config.complete) {
@@ -54,7 +54,7 @@ export function measureChanges(measure: Watched<ShardedStore>['measure']) {
       if (!config.complete || begun === undefined) return;
       measure('change', now - begun.at);
       measure('sent', (bytes - begun.bytes) / KIB);
-      measure('handed', requests - begun.requests);
+      measure('forwarded', requests - begun.requests);
       begun = undefined;
     },
     owns(slot: number, node: NodeId, now: Instant): void {

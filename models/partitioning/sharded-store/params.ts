@@ -1,8 +1,9 @@
 /** Parameters of the sharded store. */
-import { bandwidth, choice, count, delay, duration, size } from '../../../src/model/index.js';
+import { bandwidth, choice, count, delay } from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
 
 export const params = {
-  partitioner: choice(
+  partitioner: shared.partitioner(
     [
       'ring',
       'modulo',
@@ -16,47 +17,42 @@ export const params = {
       'ketama',
     ],
     'ring',
-    'How slots are assigned to members',
+    'It places whole slots',
   ),
-  points: count(100, 'Points of each member on a ring (partitioners ring and bounded)', {
-    min: 1,
-    max: 10_000,
-  }),
-  slots: count(64, 'Slots, into which keys are partitioned; a slot is owned and moved as a whole', {
+  virtualNodes: shared.virtualNodes(100),
+  slots: count(64, 'Number of slots that keys are hashed into. A slot is owned and moved as a whole', {
     min: 1,
     max: 16_384,
   }),
-  members: count(
+  initialMembers: shared.initialMembers(
     0,
-    'Number of nodes that hold keys at the start, not counting the first, which is the coordinator; the others are spare. 0: all',
+    'The first node is the coordinator and is not counted. The remaining nodes are spares. 0 means all nodes',
     { max: 10_000 },
   ),
-  replicas: count(1, 'Number of nodes that hold each slot, if there are as many', { min: 1 }),
+  replicas: shared.replicas(1, 'If there are fewer members, all of them do'),
   zones: count(
     1,
-    'Number of zones; nodes are assigned to them in turn, and the holders of a slot are in different zones if possible',
+    'Number of zones. Nodes are assigned to zones round-robin, and the replicas of a slot are placed in different zones if possible',
     { min: 1, max: 1000 },
   ),
-  moveRate: bandwidth('1MiB/s', 'Bandwidth at which a node sends copies of its slots to new holders'),
-  chunk: count(16, 'Keys and sessions in one message of a move', { min: 1 }),
-  valueSize: size('1KiB', 'Size of a key and its value when they move'),
-  service: delay('exponential(100us)', 'Service time of the owner for each request, one at a time; 0s: none'),
+  moveRate: bandwidth('1MiB/s', 'Bandwidth at which a node copies its slots to new replicas'),
+  chunk: count(16, 'Number of keys and sessions per message when a slot is copied', { min: 1 }),
+  valueSize: shared.valueSize('1KiB', 'It includes the key'),
+  service: shared.service('exponential(100us)', 'The owner of a slot serves one request at a time'),
   moveService: delay(
     'exponential(100us)',
-    'Service time of a node for each chunk that it sends or receives, on the same server as requests',
+    'Service time for each chunk that a node sends or receives. Chunks wait in the same queue as requests',
   ),
   routing: choice(
     ['forward', 'redirect'],
     'forward',
-    'What a node does with a request for another one: forward it (Dynamo, §4.5), or redirect the client and send it the owners of all slots (Redis: MOVED), from which clients with `balance: by-key` learn them',
+    'What a node does with a request for a slot that it does not own. `forward` sends it to the owner (Dynamo, §4.5). `redirect` returns the slot map to the client (Redis MOVED), and clients with `balance: by-key` cache that map',
   ),
-  heartbeat: duration(
+  heartbeat: shared.heartbeat(
     '50ms',
-    'Interval at which nodes report, the coordinator sends the configuration, and unconfirmed messages are repeated',
+    'At the same interval, the coordinator broadcasts the configuration and nodes resend unacknowledged messages',
   ),
-  goneAfter: duration(
-    '2s',
-    'Silence after which the coordinator considers a node gone, and others take over its slots',
-    { unlimited: true },
-  ),
+  nodeTimeout: shared.nodeTimeout('2s', 'The coordinator then assigns its slots to other nodes', {
+    unlimited: true,
+  }),
 } as const;

@@ -21,9 +21,9 @@ export const measures = {
   moved: share('keys that moved'),
   change: duration('change of members'),
   ownerless: duration('slot without an owner'),
-  short: duration('slot with too few copies'),
+  'under-replicated': duration('slot with too few copies'),
   sent: count('KiB sent in a change'),
-  handed: count('requests handed on by old owners in a change'),
+  forwarded: count('requests handed on by old owners in a change'),
 };
 
 export interface ShardedStore {

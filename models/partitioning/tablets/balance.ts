@@ -10,7 +10,7 @@ import { type Ctx, fresh, type State, type Tablet } from './types.js';
 const REQUESTS_MIN = 50;
 
 export function balance(state: State, ctx: Ctx): void {
-  const loads = loadsOf(state.tablets, ctx.params.servers);
+  const loads = loadsOf(state.tablets, ctx.params.upstream);
   const all = [...loads.values()];
   const total = all.reduce((sum, load) => sum + load, 0);
   if (total >= REQUESTS_MIN) {

@@ -9,7 +9,7 @@ const TEXTS = 2821109907456;
 
 export function rowKey(request: Request, ctx: Ctx): string {
   const { keyedBy, prefixes } = ctx.params;
-  if (keyedBy === 'asked') return digits(Number(request.key));
+  if (keyedBy === 'request') return digits(Number(request.key));
   // Uniform like a hash, and the same in every attempt.
   const hash = ctx.draw(request, 'row key');
   if (keyedBy === 'hash') return digits(Math.floor(hash * TEXTS));

@@ -6,26 +6,36 @@ import {
   duration,
   type Message,
   type NodeId,
-  nodes,
+  orNone,
   type Request,
 } from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
 import { layoutOf, member, rangeOf } from '../../kit/partitioners/index.js';
 
 export const params = {
-  servers: nodes('the servers'),
+  upstream: shared.upstream('Their nodes are the tablet servers'),
   keyedBy: choice(
-    ['asked', 'time', 'hash', 'prefix'],
-    'asked',
-    'the key of a row: that of the request, in decimal order; the time; a hash of the time; or the time after one of several prefixes',
+    ['request', 'time', 'hash', 'prefix'],
+    'request',
+    'How row keys are built. `request`: the key of the request, in numeric order. `time`: the current time. `hash`: a hash of the time. `prefix`: a random prefix (salt) followed by the time',
   ),
-  prefixes: count(16, 'number of prefixes', { min: 1, max: 36 }),
-  splitAbove: count('unlimited', 'a tablet is split from this number of requests in a window on', {
-    min: 1,
-    unlimited: true,
-  }),
-  mergeBelow: count(0, 'two neighbours are merged below this number of requests in a window', { min: 0 }),
-  window: duration('1s', 'length of a window, after which the master balances'),
-  handOff: duration('20ms', 'time for which a moving tablet is not served'),
+  prefixes: count(16, 'Number of distinct key prefixes', { min: 1, max: 36 }),
+  splitAbove: orNone(
+    count('none', 'A tablet is split when it receives more than this number of requests in a window', {
+      min: 1,
+    }),
+    Infinity,
+  ),
+  mergeBelow: orNone(
+    count(
+      'none',
+      'Two adjacent tablets are merged when together they receive fewer than this number of requests in a window',
+      { min: 0 },
+    ),
+    0,
+  ),
+  window: shared.window('1s', 'Tablets are split and merged at the end of each window'),
+  handOff: duration('20ms', 'Time for which a tablet is unavailable while it moves to another server'),
 };
 
 interface Balance extends Message {
@@ -67,7 +77,7 @@ export type Ctx = Context<Tablets>;
 
 /** The initial state: one tablet per server, with equal key ranges. */
 export function start(ctx: Ctx): State {
-  const { servers } = ctx.params;
+  const { upstream: servers } = ctx.params;
   const { bounds } = layoutOf(
     'range',
     servers.map((server) => member(ctx.name(server))),

@@ -5,19 +5,19 @@ import type { Ctx, State, StationMessage } from './types.js';
 
 /** Which features the parameters use. One draw tells whether patience is unlimited, because then it is constant. */
 export function featuresOf({ params }: Ctx): Omit<State, 'options'> {
-  const { balking, retries, patience, priorities, service, discipline, answer, next } = params;
+  const { balking, retries, queueTimeout, priorities, service, discipline, reply, next } = params;
   const byUrgency = discipline === 'priority' || discipline === 'preemptive';
   const alike = priorities.length === 0 && service.operations.length === 0 && !byUrgency;
-  const plain = alike && balking === 'none' && retries === 0 && patience() === Infinity;
+  const plain = alike && balking === 'none' && retries === 0 && queueTimeout() === Infinity;
   const controlled = overloadOf(params) !== undefined;
-  return { plain: plain && !controlled, controlled, silent: !answer && next.length === 0 };
+  return { plain: plain && !controlled, controlled, silent: !reply && next.length === 0 };
 }
 
 /** Serves a request at a station without optional features. */
 export function serve({ silent }: State, request: Request, ctx: Ctx): void {
-  const { service, answer } = ctx.params;
+  const { service, reply } = ctx.params;
   const ticket = ctx.serve('servers', service(request.f), silent ? undefined : { kind: 'served', request });
-  if (ticket === undefined && answer) ctx.fail(request, 'queue full');
+  if (ticket === undefined && reply) ctx.fail(request, 'queue full');
 }
 
 /** Admits a request, with retries if the queue is full. */
@@ -28,17 +28,17 @@ export function arrive(state: State, request: Request, ctx: Ctx): void {
   }
   const { params } = ctx;
   const done: StationMessage | undefined = state.silent ? undefined : { kind: 'served', request };
-  const { retries: times, retryAfter: after, answer } = params;
+  const { retries: times, retryAfter: after, reply } = params;
   const options = optionsOf(state, request, ctx);
-  const refused: StationMessage | undefined = answer ? { kind: 'refused', request } : undefined;
+  const refused: StationMessage | undefined = reply ? { kind: 'refused', request } : undefined;
   const all = times === 0 ? options : { ...options, comesBack: { times, after, refused } };
   const ticket = ctx.serve('servers', params.service(request.f), done, all);
-  if (ticket === undefined && answer) ctx.fail(request, 'queue full');
+  if (ticket === undefined && reply) ctx.fail(request, 'queue full');
 }
 
 function turnAway(request: Request, ctx: Ctx): void {
   ctx.turnAway('servers', 'balked');
-  if (ctx.params.answer) ctx.fail(request, 'balked');
+  if (ctx.params.reply) ctx.fail(request, 'balked');
 }
 
 /** Whether a request balks. Always draws once, so that two variants keep the same random numbers. */
@@ -55,9 +55,10 @@ function balks(ctx: Ctx): boolean {
 /** Options of the job; `undefined` if there are none. */
 function optionsOf(state: State, request: Request, ctx: Ctx): ServeOptions<StationMessage> | undefined {
   // Requests are not served after their deadline.
-  const patience = Math.min(ctx.params.patience(), ctx.timeLeft(request));
+  const queueTimeout = Math.min(ctx.params.queueTimeout(), ctx.timeLeft(request));
   const work = workOf(state, request, ctx);
-  if (patience < Infinity) return { ...work, patience, gaveUp: { kind: 'gave-up', request } };
+  if (queueTimeout < Infinity)
+    return { ...work, patience: queueTimeout, gaveUp: { kind: 'gave-up', request } };
   return state.controlled ? { ...work, gaveUp: { kind: 'gave-up', request } } : work;
 }
 

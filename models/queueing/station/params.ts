@@ -1,45 +1,43 @@
 /** The parameters of a station. */
-import { choice, count, delay, delays, flag, names, ratio, routes } from '../../../src/model/index.js';
+import { choice, count, delay, ratio, routes } from '../../../src/model/index.js';
 import { overloadParams } from '../../kit/overload.js';
+import { shared } from '../../kit/params.js';
 
 export const params = {
-  servers: count(1, 'number of servers: requests served at the same time', { min: 1, unlimited: true }),
-  queueLimit: count(
+  servers: shared.servers(1, undefined, { unlimited: true }),
+  queueLimit: shared.queueLimit(
     'unlimited',
-    'capacity of the queue, not counting those in service; further requests are rejected',
-    {
-      min: 0,
-      unlimited: true,
-    },
+    'Requests in service do not count. Requests that arrive at a full queue are rejected',
   ),
-  discipline: choice(
+  discipline: shared.discipline(
     ['fifo', 'lifo', 'random', 'priority', 'preemptive', 'processor-sharing', 'srpt'],
     'fifo',
-    'order of service',
   ),
   ...overloadParams,
-  service: delays('exponential(1ms)', 'service time of a request'),
-  priorities: names(
-    'operations by priority, the most urgent first; others come last (disciplines priority and preemptive, and shed). If ' +
-      'none is named, the priority of the clients decides',
+  service: shared.serviceByOperation('exponential(1ms)'),
+  priorities: shared.priorities(
+    'The disciplines `priority` and `preemptive` and load shedding use this order. If the list is empty, the priority set by the client applies',
   ),
-  patience: delay('unlimited', 'waiting time after which a request leaves unserved', {
-    unlimited: true,
-  }),
+  queueTimeout: shared.queueTimeout('unlimited', 'After that time the request leaves unserved (reneging)'),
   balking: choice(
     ['none', 'at-length', 'discouraged'],
     'none',
-    'which requests do not join. at-length: of those that find balkLength or more in the station, the share ' +
-      'balkShare; discouraged: one that finds n joins with probability 1/(n+1)',
+    'Which arriving requests refuse to join the queue. `at-length`: the share `balkShare` of those that find at least ' +
+      '`balkLength` requests in the station. `discouraged`: a request that finds n others joins with probability 1/(n+1)',
   ),
-  balkLength: count(10, 'number in the station from which on some balk', { min: 1 }),
-  balkShare: ratio('100%', 'share of those that balk then'),
-  retries: count(0, 'number of retries of a request that finds the queue full, before it is rejected', {
+  balkLength: count(10, 'Number of requests in the station at which arrivals start to balk', { min: 1 }),
+  balkShare: ratio('100%', 'Share of arrivals that balk once `balkLength` is reached'),
+  retries: count(0, 'Number of times that a request retries a full queue before it is rejected', {
     unlimited: true,
   }),
   retryAfter: delay('exponential(10ms)', 'time between these retries'),
-  contention: ratio('0%', 'Universal Scalability Law: sigma, the share of the work that is serial'),
-  crosstalk: ratio('0%', 'Universal Scalability Law: kappa, the cost of coordination for each pair'),
-  next: routes('groups to which served requests go next; the rest are answered'),
-  answer: flag(true, 'whether the sender gets an answer'),
+  contention: ratio('0%', 'Share of the work that is serial (sigma in the Universal Scalability Law)'),
+  crosstalk: ratio(
+    '0%',
+    'Coordination cost per pair of concurrent requests (kappa in the Universal Scalability Law)',
+  ),
+  next: routes(
+    'Node groups that served requests go to next, each with its share. The remaining requests are complete',
+  ),
+  reply: shared.reply(),
 };

@@ -1,19 +1,18 @@
-/** Parameters of chain replication. */
-import { choice, duration, ratio } from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
 
 export const params = {
-  reads: choice(
+  reads: shared.reads(
     ['tail', 'any'],
     'tail',
-    'Which nodes answer reads: the tail, or any node, which asks the tail about keys with a pending write (CRAQ, §2.3)',
+    '`tail`: only the tail serves them. `any`: every node does, and queries the tail for keys with a pending write (CRAQ, §2.3)',
   ),
-  heartbeat: duration(
+  heartbeat: shared.heartbeat(
     '50ms',
-    'Interval at which nodes renew their leases and tell each other their positions',
+    'With each heartbeat, a node renews its lease and reports its log position',
   ),
-  lease: duration(
+  lease: shared.lease(
     '200ms',
-    'Length of a lease, from its request on; a node may answer reads during it, and the master drops no node sooner',
+    'It starts when the node requests it. A node serves reads only under a lease, and the master removes a node only after its lease expires',
   ),
-  driftBound: ratio('1%', 'Assumed bound on the drift of clocks; the master waits longer accordingly'),
+  driftBound: shared.driftBound('1%', 'The master waits correspondingly longer for a lease to expire'),
 } as const;

@@ -37,8 +37,8 @@ export function heardLeader(state: State, beat: boolean, ctx: Ctx): void {
 
 /** Starts the timer of the failure detector. */
 export function watch(state: State, ctx: Ctx): void {
-  const { detector, timeout, threshold, heartbeat } = ctx.params;
-  const after = detector === 'phi' ? silenceAt(threshold, state.intervals, heartbeat) : timeout();
+  const { detector, electionTimeout, phiThreshold, heartbeat } = ctx.params;
+  const after = detector === 'phi' ? silenceAt(phiThreshold, state.intervals, heartbeat) : electionTimeout();
   ctx.setTimer({ kind: 'suspect' }, after);
 }
 

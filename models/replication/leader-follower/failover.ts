@@ -16,7 +16,7 @@ import type { Claim, Ctx, Granted, Position, State } from './types.js';
 /** The leader is suspected. Waits for a short random time, so that not all nodes claim an epoch at once. */
 export function onSuspect(state: State, ctx: Ctx): void {
   if (state.role === 'leader') return;
-  ctx.setTimer({ kind: 'claiming' }, Math.round(ctx.random() * ctx.params.collect));
+  ctx.setTimer({ kind: 'claiming' }, Math.round(ctx.random() * ctx.params.electionWait));
   watch(state, ctx);
 }
 
@@ -30,7 +30,7 @@ export function onClaiming(state: State, ctx: Ctx): void {
   state.grants.clear();
   state.grants.set(state.id, positionOf(state));
   ctx.broadcast({ kind: 'claim', epoch });
-  ctx.setTimer({ kind: 'decide' }, ctx.params.collect);
+  ctx.setTimer({ kind: 'decide' }, ctx.params.electionWait);
   watch(state, ctx);
 }
 

@@ -121,7 +121,7 @@ function reached(state: State, copies: number): number {
 /** For `sync`: the last entry that all responsive nodes have on disk. */
 function keptUp(state: State, ctx: Ctx): number {
   if (ctx.params.replication !== 'sync') return Number.POSITIVE_INFINITY;
-  const since = ctx.monotonicClock() - ctx.params.laggardAfter;
+  const since = ctx.monotonicClock() - ctx.params.syncTimeout;
   let index = Number.POSITIVE_INFINITY;
   for (const { match, heardAt } of state.peers.values()) {
     if (heardAt >= since) index = Math.min(index, match);

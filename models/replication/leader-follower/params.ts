@@ -1,49 +1,50 @@
 /** Parameters of leader-follower replication. */
-import { choice, count, delay, duration, flag } from '../../../src/model/index.js';
+import { choice, count, duration, flag } from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
 
 export const params = {
-  replication: choice(
+  replication: shared.replication(
     ['sync', 'semi-sync', 'async'],
     'sync',
-    'When a write is acknowledged: when all followers that keep up and a majority of the group have it on disk; when `acks` followers have it; or when the leader has it',
+    '`sync` acknowledges a write when it is on disk at a majority and at all responsive followers. `semi-sync` waits for `acks` followers. `async` waits only for the leader’s disk',
   ),
   acks: count(
     1,
-    'semi-sync: followers that must have a write on disk before it is acknowledged. None is lost in a failover if they and the leader are more than half of the group (with fencing)',
+    'Number of followers that must have a write on disk before it is acknowledged. With fencing, a failover loses no write if these followers and the leader form a majority',
     { min: 1 },
   ),
-  reads: choice(
+  reads: shared.reads(
     ['leader', 'any', 'token'],
     'leader',
-    'Which nodes answer reads: the leader; any node, from its applied state; or any node that has applied what the session last saw (a token that clients pass from answer to request)',
+    '`leader`: only the leader serves them. `any`: every node does, possibly with stale data. `token`: any node that has caught up with the session token, which the client received with its last response',
   ),
   fencing: flag(
     true,
-    'Whether a leader needs an epoch granted by a majority, and nodes reject leaders of lower epochs; without it any node that suspects the leader takes over, and nodes follow any leader',
+    'Whether a new leader needs an epoch granted by a majority, and nodes reject leaders of lower epochs. Without fencing, any node that suspects the leader takes over, and nodes follow any leader',
   ),
   promote: choice(
     ['most-up-to-date', 'in-order'],
     'most-up-to-date',
-    'Which of the reachable nodes takes over: the one with the longest log of the latest epoch, or the one with the lowest number',
+    'Which reachable node becomes leader in a failover. `most-up-to-date`: the node with the longest log of the latest epoch. `in-order`: the node with the lowest number',
   ),
   detector: choice(
     ['timeout', 'phi'],
     'timeout',
-    'When a follower suspects its leader: after a fixed silence, or when the silence is unlikely given the intervals of past heartbeats (phi accrual)',
+    'How a follower detects that the leader has failed. `timeout`: after `electionTimeout`. `phi`: with a phi accrual detector, which adapts to past heartbeat intervals',
   ),
-  timeout: delay(
-    'uniform(150ms, 300ms)',
-    'detector timeout: silence after which the leader is suspected; drawn anew each time',
-  ),
-  threshold: count(
+  electionTimeout: shared.electionTimeout('uniform(150ms, 300ms)'),
+  phiThreshold: count(
     8,
-    'detector phi: suspicion level; at phi the chance to be wrong is 10^-phi if intervals are normal (Hayashibara et al., §4.3)',
+    'Value of phi at which a follower suspects the leader. With normally distributed heartbeat intervals, the probability of a false suspicion is 10^-phi (Hayashibara et al., §4.3)',
     { min: 1, max: 16 },
   ),
-  heartbeat: duration('50ms', 'Interval of the leader’s heartbeats'),
-  collect: duration('20ms', 'How long a node that claims an epoch waits for the positions of the others'),
-  laggardAfter: duration(
+  heartbeat: shared.heartbeat('50ms'),
+  electionWait: duration(
+    '20ms',
+    'Time that a candidate waits for the other nodes to report their log positions',
+  ),
+  syncTimeout: duration(
     '500ms',
-    'sync: silence after which a follower no longer counts as one that keeps up, until it answers again',
+    'Time without a response after which synchronous writes stop waiting for a follower, until it responds again',
   ),
 } as const;

@@ -20,7 +20,7 @@ export function onRequest(state: State, request: Request, ctx: Ctx): void {
   else if (f === 'read') beginRead(state, JSON.stringify(key), { request, probedAfter: undefined }, ctx);
   else {
     const operation = begin(state, JSON.stringify(key), { request, probedAfter: undefined }, ctx);
-    const asksFirst = ctx.params.versions === 'version-vector' && ctx.params.context === 'quorum';
+    const asksFirst = ctx.params.conflicts === 'version-vector' && ctx.params.context === 'quorum';
     if (asksFirst) ask(operation, 'context', ctx);
     else write(state, operation, lookUp(state, operation.slot), ctx);
   }
@@ -73,9 +73,9 @@ const ownFirst = (owners: readonly NodeId[], self: NodeId): readonly NodeId[] =>
 
 /** The replicas to ask when `needed` answers are required. */
 function chosen({ owners }: Operation, needed: number, ctx: Ctx): readonly NodeId[] {
-  const { send } = ctx.params;
-  if (send === 'all') return owners;
-  if (send === 'quorum') return owners.slice(0, needed);
+  const { sendTo } = ctx.params;
+  if (sendTo === 'all') return owners;
+  if (sendTo === 'quorum') return owners.slice(0, needed);
   const left = [...owners];
   return Array.from({ length: needed }, () => left.splice(Math.floor(ctx.random() * left.length), 1)[0]!);
 }
@@ -89,7 +89,7 @@ function ask(operation: Operation, phase: 'context' | 'read', ctx: Ctx): void {
 /** Creates a version that descends from those seen, and sends it to the replicas. */
 function write(state: State, operation: Operation, seen: Versions, ctx: Ctx): void {
   const { slot, request } = operation;
-  const { w, versions } = ctx.params;
+  const { w, conflicts } = ctx.params;
   const time = nextNumber(state, Math.max(0, ...seen.map((each) => each.time)), ctx);
   const deleted = request!.f === 'delete';
   const version: Version = {
@@ -98,7 +98,7 @@ function write(state: State, operation: Operation, seen: Versions, ctx: Ctx): vo
     at: ctx.wallClock(),
     node: ctx.self,
     time,
-    past: versions === 'lww' ? [] : successor(seen, ctx.self, time),
+    past: conflicts === 'lww' ? [] : successor(seen, ctx.self, time),
   };
   state.notes.push({ kind: 'issued', slot, version });
   if (!deleted) ctx.version(request!.key ?? null, version.value, rankOf(state.rule, version));

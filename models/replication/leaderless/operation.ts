@@ -7,7 +7,7 @@ import { liveValues, winningValue } from './versions.js';
 export function enter(operation: Operation, phase: Phase, ctx: Ctx): void {
   operation.phase = phase;
   operation.asked = [];
-  ctx.after(ctx.params.patience, { kind: 'patience', id: operation.id, phase });
+  ctx.after(ctx.params.replicaTimeout, { kind: 'patience', id: operation.id, phase });
 }
 
 export function sendToNodes(operation: Operation, nodes: readonly NodeId[], ctx: Ctx): void {
@@ -41,7 +41,7 @@ export function answer(state: State, operation: Operation, ctx: Ctx): void {
   }
   state.notes.push({ kind: 'read', id, slot, versions, probedAfter });
   if (request === undefined) return;
-  ctx.ok(request, ctx.params.answers === 'one' ? winningValue(versions) : liveValues(versions));
+  ctx.ok(request, ctx.params.readResult === 'one' ? winningValue(versions) : liveValues(versions));
 }
 
 /** Schedules a probe: the coordinator's own read of the key, after each time of `probeAfter` in turn. */

@@ -1,66 +1,81 @@
 /** Parameters of leaderless replication. */
-import { choice, count, delay, duration, durations, flag } from '../../../src/model/index.js';
+import { choice, count, delay, duration, durations, flag, orNone } from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
 
 export const params = {
-  replicas: count(
-    3,
-    'N: number of nodes that hold each key, the first ones from its place on the ring; 0, or more than there are: all',
-    { min: 0 },
-  ),
-  r: count(2, 'R: replicas that must answer a read', { min: 1 }),
-  w: count(2, 'W: replicas that must have stored a write before it is acknowledged', { min: 1 }),
-  send: choice(
+  replicas: shared.replicas(3, 'These N nodes follow the key’s position on the ring. 0 means all nodes', {
+    min: 0,
+  }),
+  r: count(2, 'Number of replicas that must respond to a read (R)', { min: 1 }),
+  w: count(2, 'Number of replicas that must store a write before it is acknowledged (W)', { min: 1 }),
+  sendTo: choice(
     ['all', 'quorum', 'random'],
     'all',
-    'Which replicas the coordinator asks: all N (Dynamo); or only as many as it needs, and others if those are silent, itself first or chosen at random each time',
+    'Which replicas the coordinator sends a request to. `all`: all N, as in Dynamo. `quorum`: only R or W of them, starting with itself. `random`: R or W random ones. If a replica does not respond, the coordinator tries another',
   ),
-  versions: choice(
+  conflicts: shared.conflicts(
     ['version-vector', 'lww'],
     'version-vector',
-    'Which of two versions wins: the one that descends from the other, and both are kept if neither does; or the last write by the wall clocks of the coordinators',
+    '`version-vector` keeps concurrent versions as siblings. `lww` keeps the last write according to the coordinators’ wall clocks',
   ),
   context: choice(
     ['quorum', 'coordinator'],
     'quorum',
-    'With version vectors, the versions from which a write descends: those of r replicas, read first (get before put, §4.3), or those of its coordinator, which saves a round trip',
+    'Which versions a write supersedes. `quorum`: the versions that it first reads from R replicas (Dynamo, §4.3). `coordinator`: the versions stored at the coordinator, which saves a round trip',
   ),
-  answers: choice(
+  readResult: choice(
     ['one', 'siblings'],
     'one',
-    'What a read returns for conflicting versions: the one with the highest number, the same on all nodes, so that a key is a register; or a list of all, which checkers of registers cannot judge',
+    'What a read returns when versions conflict. `one`: the highest-numbered version, so that a key behaves as a register. `siblings`: a list of all versions, which register checkers cannot check',
   ),
   readRepair: choice(
     ['background', 'blocking', 'none'],
     'background',
-    'Read repair: whether a read updates stale replicas after its answer, before it (until w replicas are up to date, so that later reads cannot see less), or not at all',
+    'When a read updates stale replicas. `background`: after it responds. `blocking`: before it responds, until W replicas are up to date, so that later reads cannot return an older value',
   ),
   hintedHandoff: flag(
     true,
-    'Hinted handoff: whether a write that a replica missed is kept by another node and delivered when the replica is back (§4.6)',
+    'Whether another node keeps a write that a replica missed, and delivers it when the replica is reachable again (Dynamo, §4.6)',
   ),
   sloppy: flag(
     false,
-    'Sloppy quorum: whether the next nodes on the ring stand in for silent replicas and count for r and w (§4.6); needs hintedHandoff',
+    'Whether the next nodes on the ring replace unresponsive replicas and count towards R and W (sloppy quorum; Dynamo, §4.6). It requires `hintedHandoff`',
   ),
   handoffEvery: duration('500ms', 'Interval at which a node tries to deliver hints'),
-  antiEntropy: duration(
-    '1s',
-    'Interval at which a node compares Merkle trees with another one, chosen at random (§4.7); unlimited: never',
-    { unlimited: true },
+  antiEntropy: orNone(shared.antiEntropy('1s', 'The nodes compare Merkle trees (Dynamo, §4.7)'), Infinity),
+  tombstoneTtl: orNone(
+    duration(
+      'unlimited',
+      'Time for which tombstones are kept. Once a tombstone is dropped, the deleted value can reappear',
+      { unlimited: true },
+    ),
+    0,
   ),
-  grace: duration('unlimited', 'Lifetime of tombstones; 0s: none, so that deleted values may reappear', {
-    unlimited: true,
-  }),
-  patience: duration('50ms', 'Silence after which a coordinator considers a replica gone'),
-  timeout: duration('500ms', 'Timeout of a coordinator: a read fails, the outcome of a write is unknown'),
+  replicaTimeout: duration(
+    '50ms',
+    'Time without a response after which the coordinator treats a replica as unavailable',
+  ),
+  timeout: shared.timeout(
+    '500ms',
+    'If the coordinator has no quorum by then, a read fails and the outcome of a write is unknown',
+  ),
   writeDelay: delay(
     '0s',
-    'Delay from the arrival of a write at a replica until it is stored; with the network, W of the WARS model',
+    'Time from the arrival of a write at a replica until it is stored. Together with network latency, this is W in the WARS model',
   ),
-  ackDelay: delay('0s', 'Delay from the storing of a write until its acknowledgement is sent: A'),
-  readDelay: delay('0s', 'Delay from the arrival of a read at a replica until it is executed: R'),
-  responseDelay: delay('0s', 'Delay from the execution of a read until its response is sent: S'),
+  ackDelay: delay(
+    '0s',
+    'Time from storing a write until the replica sends its acknowledgement (A in the WARS model)',
+  ),
+  readDelay: delay(
+    '0s',
+    'Time from the arrival of a read at a replica until it is executed (R in the WARS model)',
+  ),
+  responseDelay: delay(
+    '0s',
+    'Time from executing a read until the replica sends its response (S in the WARS model)',
+  ),
   probeAfter: durations(
-    'Time after the acknowledgement of a write at which its coordinator reads the key, to measure t-visibility; several times are used in turn; none: never',
+    'Times after the acknowledgement of a write at which the coordinator reads the key, to measure t-visibility. Successive writes use the times in rotation',
   ),
 } as const;

@@ -16,13 +16,13 @@ export const quorums: Quorums<typeof params, keyof typeof measures> = {
   read: 'readDelay',
   response: 'responseDelay',
   probes: 'probeAfter',
-  sees: 'sees',
+  sees: 'visible',
   misses: 'stale',
   within: { 2: 'within-2', 3: 'within-3', 5: 'within-5', 10: 'within-10' },
-  plain: ({ versions, send, readRepair, hintedHandoff, sloppy, antiEntropy }) => {
+  plain: ({ conflicts, sendTo, readRepair, hintedHandoff, sloppy, antiEntropy }) => {
     const spreads =
       readRepair !== 'none' || hintedHandoff === true || sloppy === true || antiEntropy !== Infinity;
-    if (versions !== 'lww' || spreads || send === 'quorum') return undefined;
-    return send === 'all' ? 'all' : 'random';
+    if (conflicts !== 'lww' || spreads || sendTo === 'quorum') return undefined;
+    return sendTo === 'all' ? 'all' : 'random';
   },
 };

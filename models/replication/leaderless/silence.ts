@@ -1,5 +1,5 @@
 /**
- * Replicas that do not answer: after `patience` a coordinator asks others, uses stand-ins, or keeps a hint.
+ * Replicas that do not answer: after `replicaTimeout` a coordinator asks others, uses stand-ins, or keeps a hint.
  *
  * DeCandia et al., SOSP 2007, §4.6. A stand-in stores versions for the owner and hands them over later (`hints.ts`). A
  * replica that is down, partitioned or slow looks the same.

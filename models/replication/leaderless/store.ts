@@ -28,7 +28,7 @@ export function start(durable: unknown, ctx: Ctx): State {
   const replicas = replicasOf(ctx.members.length, ctx.params.replicas);
   const state: State = {
     id: ctx.self,
-    rule: ctx.params.versions,
+    rule: ctx.params.conflicts,
     holdsAll: replicas === ctx.members.length,
     replicas,
     time: reserved,
@@ -139,8 +139,8 @@ export function forgetHint(state: State, name: string, hint: Hint, ctx: Ctx): bo
 
 /** Schedules the next removal of tombstones, once per grace period. */
 export function armPurge(ctx: Ctx): void {
-  const { grace } = ctx.params;
-  if (grace > 0 && grace < Infinity) ctx.setTimer({ kind: 'purge' }, grace);
+  const { tombstoneTtl } = ctx.params;
+  if (tombstoneTtl > 0 && tombstoneTtl < Infinity) ctx.setTimer({ kind: 'purge' }, tombstoneTtl);
 }
 
 /** Removes tombstones past their grace period, also on disk. */
@@ -159,10 +159,10 @@ export function onPurge(state: State, ctx: Ctx): void {
 
 /** Without tombstones past their grace period. */
 export function remembered(versions: Versions, ctx: Ctx): Versions {
-  const { grace } = ctx.params;
-  if (grace === Infinity || !versions.some(({ deleted }) => deleted)) return versions;
+  const { tombstoneTtl } = ctx.params;
+  if (tombstoneTtl === Infinity || !versions.some(({ deleted }) => deleted)) return versions;
   const now = ctx.wallClock();
-  return versions.filter(({ deleted, at }) => !deleted || (grace > 0 && at + grace > now));
+  return versions.filter(({ deleted, at }) => !deleted || (tombstoneTtl > 0 && at + tombstoneTtl > now));
 }
 
 export const nameOf = ({ owner, slot }: Place): string => `${owner} ${slot}`;

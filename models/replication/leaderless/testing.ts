@@ -8,21 +8,21 @@ type Settings = SettingsOf<typeof params>;
  * Requests are not deduplicated, so a duplicated one is carried out twice. Clocks matter for last-write-wins and for
  * the grace period of tombstones; drift within a run is much shorter than that.
  */
-export const assumes = ({ versions, grace }: Settings): Assumptions => ({
+export const assumes = ({ conflicts, tombstoneTtl }: Settings): Assumptions => ({
   never: [
     'message-altered',
     'record-lost',
     'message-duplicated',
-    ...(versions === 'lww' || grace !== Infinity ? (['clock-jump'] as const) : []),
+    ...(conflicts === 'lww' || tombstoneTtl !== Infinity ? (['clock-jump'] as const) : []),
   ],
 });
 
 /** The conditions that are possible with these parameters. */
-export const sometimes = ({ versions, readRepair, hintedHandoff, sloppy, antiEntropy }: Settings) =>
+export const sometimes = ({ conflicts, readRepair, hintedHandoff, sloppy, antiEntropy }: Settings) =>
   [
     'a read finds replicas apart',
     'a quorum does not answer in time',
-    versions === 'version-vector' && 'a read finds versions in conflict',
+    conflicts === 'version-vector' && 'a read finds versions in conflict',
     readRepair !== 'none' && 'a read repairs a replica',
     hintedHandoff && 'a hint is handed over',
     sloppy && 'a node stands in for a replica',

@@ -194,11 +194,11 @@ export const measures = {
   'within-5': share('reads of one of the last 5 versions'),
   'within-10': share('reads of one of the last 10 versions'),
   /** A curve over the time since the write. */
-  sees: share('reads that see a write'),
-  apart: share('reads that found replicas apart'),
+  visible: share('reads that see a write'),
+  'divergent-reads': share('reads that found replicas apart'),
   lost: share('acknowledged writes lost to an earlier one'),
   'hint-wait': duration('time a hint waited'),
-  differ: share('keys whose replicas differ at the end'),
+  'divergent-keys': share('keys whose replicas differ at the end'),
 };
 
 export interface Leaderless {

@@ -64,7 +64,7 @@ export function onRequest(
 }
 
 function ticketOf(state: State, ctx: Ctx): Ticket {
-  const isWall = state.conflicts === 'lww' && ctx.params.stamps === 'wall';
+  const isWall = state.conflicts === 'lww' && ctx.params.timestamps === 'wall';
   return {
     time: isWall ? ctx.wallClock() : afterAll(state, ctx.wallClock()),
     origin: state.self,

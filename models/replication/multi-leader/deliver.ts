@@ -36,7 +36,7 @@ export function takeEffect(state: State, op: Op, resolution: Resolution<unknown,
   }
   if (loss === undefined) return;
   ctx.sometimes('a write is lost to another');
-  if (loss.isKnowing && ctx.params.stamps === 'wall')
+  if (loss.isKnowing && ctx.params.timestamps === 'wall')
     ctx.sometimes('a write is lost to one that it had seen');
 }
 

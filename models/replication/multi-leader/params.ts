@@ -1,42 +1,39 @@
 /** Parameters of multi-leader replication. */
-import { choice, count, duration } from '../../../src/model/index.js';
+import { choice, count, duration, orNone } from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
 
 export const params = {
   topology: choice(
     ['all-to-all', 'ring', 'star'],
     'all-to-all',
-    'Replication topology: each member sends to all; each to the next, which forwards; or all to the first, which forwards',
+    'Replication topology. `all-to-all`: each member sends to all others. `ring`: each member forwards to the next. `star`: the first member forwards between all others',
   ),
   object: choice(
     ['register', 'counter', 'set', 'list-append'],
     'register',
-    'Data type of all keys, which determines the operations besides read: write; add, inc, dec; add, remove, contains; or append, insert, remove',
+    'Data type of all keys. In addition to read, a register supports write; a counter add, inc and dec; a set add, remove and contains; and a list append, insert and remove',
   ),
-  conflicts: choice(
+  conflicts: shared.conflicts(
     ['lww', 'merge', 'crdt'],
     'lww',
-    'Resolution of concurrent writes: the value with the later timestamp wins; both values are kept and merged by a function; or the object is a CRDT (LWW-register, PN-counter, OR-set, RGA)',
+    '`lww` keeps the value with the later timestamp. `merge` keeps both values and merges them on read. `crdt` uses an LWW-register, PN-counter, OR-set or RGA',
   ),
-  stamps: choice(
+  timestamps: choice(
     ['wall', 'hybrid'],
     'wall',
-    'Timestamps of writes with lww: the node’s wall clock, or at least one more than any timestamp it has seen. CRDTs always use the latter',
+    'Clock for the timestamps of last-write-wins. `wall`: the node’s wall clock. `hybrid`: a hybrid logical clock, which is later than every timestamp the node has seen. CRDTs always use `hybrid`',
   ),
   delivery: choice(
     ['causal', 'fifo'],
     'causal',
-    'Order of delivery: an operation waits for all operations that its writer had seen, or only for that writer’s earlier ones. CRDTs of sets and lists need causal',
+    'Order in which replicated operations are applied. `causal`: after all operations that the writer had seen. `fifo`: after the same writer’s earlier operations. Set and list CRDTs require `causal`',
   ),
   elements: count(
     'unlimited',
-    'With sets and lists: number of different elements. The clients’ unique values are taken modulo this, so that elements recur and can be removed',
+    'Number of distinct elements in sets and lists. The clients’ unique values are taken modulo this number, so that elements recur and can be removed',
     { min: 1, unlimited: true },
   ),
   resendAfter: duration('200ms', 'Time after which an unacknowledged message is sent again'),
-  antiEntropy: duration(
-    '1s',
-    'Interval of anti-entropy: a node and a random neighbour compare their operations and send each other the missing ones',
-    { unlimited: true },
-  ),
-  maxBatch: count(100, 'Largest number of operations in one message', { min: 1 }),
+  antiEntropy: orNone(shared.antiEntropy('1s', 'The peer is a neighbour in the topology'), Infinity),
+  maxBatch: shared.maxBatch(100),
 } as const;

@@ -16,7 +16,7 @@ export const assumes = ({ topology, antiEntropy }: Settings): Assumptions => ({
 });
 
 /** The conditions that are possible with these parameters. */
-export const sometimes = ({ topology, conflicts, stamps }: Settings) =>
+export const sometimes = ({ topology, conflicts, timestamps }: Settings) =>
   [
     'two members write the same key without knowing of each other',
     'an operation comes twice',
@@ -27,7 +27,7 @@ export const sometimes = ({ topology, conflicts, stamps }: Settings) =>
     'an operation waits for another',
     topology !== 'all-to-all' && 'an operation is passed on',
     conflicts === 'lww' && 'a write is lost to another',
-    conflicts === 'lww' && stamps === 'wall' && 'a write is lost to one that it had seen',
+    conflicts === 'lww' && timestamps === 'wall' && 'a write is lost to one that it had seen',
   ] as const;
 
 export type Condition = Exclude<ReturnType<typeof sometimes>[number], false>;

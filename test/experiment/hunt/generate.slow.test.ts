@@ -56,7 +56,7 @@ const oneNode = file(sturdy, {
   nodes: [nodeGroup({ name: 'db', model: sturdy.name, count: 1 })],
   clients: [],
 });
-const withRaft = file(raft, { nodes: [raftGroup(5, { members: 3, reads: 'lease' })] });
+const withRaft = file(raft, { nodes: [raftGroup(5, { initialMembers: 3, reads: 'lease' })] });
 const short = file(sturdy, { duration: 3 * MS });
 const MANY = { faults: { min: 0, max: 9 } };
 

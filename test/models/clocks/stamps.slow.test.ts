@@ -179,10 +179,10 @@ describe('measured', () => {
 
   // Kulkarni et al. 2014, corollary 1: l is at most the error of clocks from the node's own.
   test('hybrid stamps are as near to true time as clocks are', () => {
-    const { values } = measure(runOf('hybrid'), 'off');
+    const { values } = measure(runOf('hybrid'), 'offset');
     expect(Math.max(...values)).toBeLessThanOrEqual(20 * MS);
     expect(Math.max(...values)).toBeGreaterThan(5 * MS);
-    expect(measure(runOf('lamport'), 'off').values).toEqual([]);
+    expect(measure(runOf('lamport'), 'offset').values).toEqual([]);
   });
 
   test.each([3, 6])('vectors of %i nodes have as many pairs of numbers, others as many as ever', (nodes) => {

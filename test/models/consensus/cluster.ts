@@ -79,7 +79,7 @@ const DEFAULTS: Params = {
   maxBatch: 64,
   pipeline: 16,
   snapshotEvery: 0,
-  members: 0,
+  initialMembers: 0,
   catchUpTimeout: 5 * S,
 };
 

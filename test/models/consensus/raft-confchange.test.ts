@@ -41,7 +41,7 @@ test.skipIf(!isThere)(title('entering and leaving a joint configuration comes ou
     const joint = /^voters=\(([\d ]+)\)&&\(1\)( autoleave)?$/.exec(expected);
     if (command !== 'enter-joint' || joint === null || !operations.some((o) => /^v/.test(o))) continue;
     const voters = numbers(joint[1]!);
-    const c = createCluster(Math.max(...voters) + 1, { members: 1 });
+    const c = createCluster(Math.max(...voters) + 1, { initialMembers: 1 });
     c.elect(0);
     const asked = c.ask(0, 'change-membership', null, voters);
     c.deliver(); // without syncs nothing is committed: the configuration stays joint

@@ -13,7 +13,7 @@ const configs = (c: Cluster, node: number) =>
 
 // Raft §6: C_old,new, then C_new; a configuration holds as soon as it is in the log.
 test('members change through a joint configuration', () => {
-  const c = createCluster(5, { members: 3 });
+  const c = createCluster(5, { initialMembers: 3 });
   c.elect(0);
   const id = c.ask(0, 'change-membership', null, ['db/1', 'db/4', 'db/5']);
   for (let i = 0; i < 3; i++) beat(c, 0);
@@ -28,7 +28,7 @@ test('members change through a joint configuration', () => {
 
 // Raft §6: new servers catch up without a vote before the change begins.
 test('nothing is logged before the new servers have caught up', () => {
-  const c = createCluster(4, { members: 3, maxBatch: 2 });
+  const c = createCluster(4, { initialMembers: 3, maxBatch: 2 });
   c.elect(0);
   for (let i = 0; i < 9; i++) c.ask(0, 'write', 'x', i);
   c.settle([0, 1, 2]);
@@ -41,7 +41,7 @@ test('nothing is logged before the new servers have caught up', () => {
 });
 
 test('a change whose new servers never catch up is given up', () => {
-  const c = createCluster(4, { members: 3 });
+  const c = createCluster(4, { initialMembers: 3 });
   c.elect(0);
   for (let i = 0; i < 99; i++) c.ask(0, 'write', 'x', i);
   c.settle();
@@ -58,7 +58,7 @@ test('no entry is committed with the new majority alone, or the old one alone', 
     [0, 3, 4],
     [0, 1, 2],
   ]) {
-    const c = createCluster(5, { members: 3 });
+    const c = createCluster(5, { initialMembers: 3 });
     c.elect(0);
     c.ask(0, 'change-membership', null, [0, 3, 4]);
     c.deliver(({ from, to }) => from >= 3 || to >= 3); // the new ones catch up, and so the joint one is logged
@@ -103,7 +103,7 @@ test('a configuration that is overwritten no longer holds', () => {
 
 // Raft §6: whoever leads next finishes a change that is in its log.
 test('the next leader finishes a change that is under way', () => {
-  const c = createCluster(4, { members: 3 });
+  const c = createCluster(4, { initialMembers: 3 });
   c.elect(0);
   c.ask(0, 'change-membership', null, [1, 2, 3]);
   c.deliver(({ from, to }) => from === 3 || to === 3);
@@ -119,7 +119,7 @@ test('the next leader finishes a change that is under way', () => {
 });
 
 test('one change at a time; the same one asked again is one; nonsense is refused', () => {
-  const c = createCluster(4, { members: 3 });
+  const c = createCluster(4, { initialMembers: 3 });
   c.elect(0);
   const first = c.ask(0, 'change-membership', null, [0, 1, 2, 3]);
   const again = c.ask(0, 'change-membership', null, [0, 1, 2, 3]);

@@ -21,7 +21,7 @@ export const defaults: Readonly<Record<string, ParamSetting>> = {
   maxBatch: 64,
   pipeline: 16,
   snapshotEvery: 10_000,
-  members: 0,
+  initialMembers: 0,
   catchUpTimeout: 5 * S,
 };
 
@@ -164,7 +164,7 @@ export const chaos = (
 ): Scenario =>
   scenario({
     duration: 23 * S,
-    nodes: [raftGroup(6, { members: 5, snapshotEvery: 100, maxBatch: 16, ...params })],
+    nodes: [raftGroup(6, { initialMembers: 5, snapshotEvery: 100, maxBatch: 16, ...params })],
     network: lossy,
     clients: [
       app({

@@ -74,7 +74,7 @@ describe('who is found', () => {
   });
 
   test('with too few counters the celebrity is not found: Space-Saving cannot tell it from the others', () => {
-    expect(run('mitigation: none, watched: 1', 'hot(1000, 1, 30%)').statistic('keys found hot')).toBe(0);
+    expect(run('mitigation: none, topK: 1', 'hot(1000, 1, 30%)').statistic('keys found hot')).toBe(0);
   });
 
   test('a sketch that is far too narrow finds nobody more, as both have to agree', () => {

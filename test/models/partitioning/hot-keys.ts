@@ -23,7 +23,7 @@ question: Who is found?
 duration: 3s
 runs: 1
 nodes:
-  router: { model: partitioning/hot-keys, params: { shards: shard, hotAbove: ${hotAbove}, ${params} } }
+  router: { model: partitioning/hot-keys, params: { upstream: shard, hotAbove: ${hotAbove}, ${params} } }
   shard: { model: partitioning/shard, count: 5, params: { service: exponential(1ms), ${shard} } }
 network: { latency: exponential(${latency}) }
 clients:
@@ -35,7 +35,7 @@ expect: [ linearizable(app), invariant(router) ]
 export function runHotKeys({ seed = '1', ...options }: HotKeysOptions) {
   const all = {
     hotAbove: '10%',
-    shard: 'servers: 2',
+    shard: 'threads: 2',
     keys: 'zipf(200, 1.2)',
     later: '',
     latency: '1ms',

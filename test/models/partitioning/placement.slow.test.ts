@@ -97,7 +97,7 @@ describe('closed forms', () => {
     ['anchor', 10],
     ['anchor', 60],
   ])('looks of %s with %i members', (algorithm, members) => {
-    const probes = runsOf(algorithm, members).map((metrics) => metrics.looks!);
+    const probes = runsOf(algorithm, members).map((metrics) => metrics.probes!);
     const expected = probesExpected(layout(algorithm, members, 0))!;
     expect(apart(probes, expected)).toBeLessThan(4);
     expect(apart(probes, 1.1 * expected)).toBeGreaterThan(4);
@@ -139,7 +139,7 @@ test('lookups cost what they are said to', () => {
 describe('the monitor', () => {
   const state = (algorithm: string, parts: Partial<PlacementMetrics> = {}) => {
     const own = layout(algorithm, 5, 0);
-    return { layout: own, figures: { ...measure(own, randomKeys(500, 'm'), 1, 'all'), ...parts } };
+    return { layout: own, metrics: { ...measure(own, randomKeys(500, 'm'), 1, 'all'), ...parts } };
   };
   const evaluate = (algorithm: string, parts?: Partial<PlacementMetrics>) => {
     return placement.monitor!(watched(placement).group).after(0, state(algorithm, parts), 0)?.rule;
@@ -160,5 +160,5 @@ test('what is not told is not measured', () => {
     Object.keys(measure(layout('ring', 5, 0), randomKeys(100, 'm'), 1, told));
   expect(metrics('balance')).toEqual(['keys', 'lost', 'balance']);
   expect(metrics('movement')).toEqual(['keys', 'lost', 'moves']);
-  expect(metrics('cost')).toEqual(['keys', 'lost', 'looks']);
+  expect(metrics('cost')).toEqual(['keys', 'lost', 'probes']);
 });

@@ -37,7 +37,7 @@ function apart(values: readonly number[], expected: number): number {
 
 describe('tenants', () => {
   const hurt = (isolation: string, name: string, file = 'shuffle-sharding') =>
-    metrics(file, name, { 'nodes.router.params.isolation': isolation });
+    metrics(file, name, { 'nodes.router.params.sharding': isolation });
 
   test.each([
     ['cells', 1 / 4],
@@ -123,10 +123,10 @@ describe('tablets', () => {
     uneven({ 'nodes.router.params.keyedBy': by, 'nodes.router.params.splitAbove': splitAbove }).values[0]!;
 
   test('keys that begin with the time go to one server, and splitting only moves it', () => {
-    expect(keyed('time', 'unlimited')).toBe(8);
+    expect(keyed('time', 'none')).toBe(8);
     expect(keyed('time', '500')).toBeGreaterThan(6);
-    expect(keyed('hash', 'unlimited')).toBeLessThan(1.4);
-    expect(keyed('prefix', 'unlimited')).toBeLessThan(1.4);
+    expect(keyed('hash', 'none')).toBeLessThan(1.4);
+    expect(keyed('prefix', 'none')).toBeLessThan(1.4);
   });
 
   test('a hot range splits until all have a share, and comes together when it cools', {
@@ -147,7 +147,7 @@ describe('tablets', () => {
     );
     expect(violations).toEqual([]);
     const still = record({
-      'nodes.router.params.splitAbove': 'unlimited',
+      'nodes.router.params.splitAbove': 'none',
       'nodes.router.params.mergeBelow': '0',
     });
     expect(still.measures.find(({ name }) => name === BUSIEST)!.values[10]).toBe(8);

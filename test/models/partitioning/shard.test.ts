@@ -40,7 +40,7 @@ describe('in a run', () => {
   const run = (memory: number) =>
     runHotKeys({
       params: 'mitigation: none',
-      shard: `servers: 1, memory: ${memory}${memory > 0 ? ', remembered: exponential(50us)' : ''}`,
+      shard: `threads: 1, cacheKeys: ${memory}${memory > 0 ? ', cacheService: exponential(50us)' : ''}`,
       keys: 'hot(1000, 5, 60%)',
     });
   test('its answers are fresh, and reads are quicker', () => {

@@ -32,7 +32,7 @@ const SHORT: Settings = {
 /** Nine nodes beside the coordinator. */
 const groupWith = (params: Partial<Group['params']>): Group => ({
   params: {
-    ...{ partitioner: 'ring', points: 50, slots: 64, members: 0, replicas: 3, zones: 3 },
+    ...{ partitioner: 'ring', virtualNodes: 50, slots: 64, initialMembers: 0, replicas: 3, zones: 3 },
     ...params,
   } as Group['params'],
   members: Array.from({ length: 10 }, (_, i) => i),
@@ -79,7 +79,7 @@ describe('a node that is gone for good', { timeout: TIMEOUT }, () => {
         expect(late.filter(({ outcome }) => outcome !== 'ok')).toEqual([]);
         // Every slot that it held has all its copies again.
         expect(measured(record, 'change')).toHaveLength(1);
-        expect(measured(record, 'short').length).toBeGreaterThan(0);
+        expect(measured(record, 'under-replicated').length).toBeGreaterThan(0);
       }
     },
   );
@@ -93,7 +93,7 @@ describe('a node that is gone for good', { timeout: TIMEOUT }, () => {
 
   test('is replaced the sooner, the more is sent per second', () => {
     const restored = (moveRate: string) =>
-      Math.max(...measured(lossOf({ [`${P}.moveRate`]: moveRate }), 'short')) / MS;
+      Math.max(...measured(lossOf({ [`${P}.moveRate`]: moveRate }), 'under-replicated')) / MS;
     const [slow, fast] = [restored('100KiB/s'), restored('1MiB/s')];
     // A ninth of three times 300 keys of 4 KiB, most of them written by then, from several nodes at once.
     expect(slow).toBeGreaterThan(300);
@@ -112,7 +112,7 @@ describe('a node that is gone for good', { timeout: TIMEOUT }, () => {
 describe('the coordinator', { timeout: TIMEOUT }, () => {
   /** How many slots were left with too few copies. */
   const shortened = (fault: string) =>
-    measured(lossOf({ faults: `[{ at: 2s, for: 3s, ${fault} }]` }), 'short').length;
+    measured(lossOf({ faults: `[{ at: 2s, for: 3s, ${fault} }]` }), 'under-replicated').length;
 
   test.each([
     ['was paused itself', 'pause: store/1'],
@@ -130,7 +130,7 @@ describe('the coordinator', { timeout: TIMEOUT }, () => {
 describe('a newcomer that is gone for good in the middle of its copies', { timeout: TIMEOUT }, () => {
   const GONE: Settings = {
     [`${P}.replicas`]: '2',
-    [`${P}.members`]: '8',
+    [`${P}.initialMembers`]: '8',
     [`${P}.moveRate`]: '100KiB/s',
     faults:
       "[{ at: 1s, ask: coordinator(store), f: change-membership, nodes: 'others(store/1)' }, { at: 1200ms, crash: store/10 }]",
@@ -187,7 +187,7 @@ test('a router knows what it was told last, whatever comes late', () => {
 
 test.each([
   ['moveRate', '0'],
-  ['goneAfter', '60ms'],
+  ['nodeTimeout', '60ms'],
 ])('%s of %s makes no sense, and the file is told so', (param, value) => {
   const read = load('partitioning/node-loss.yaml', { [`${P}.${param}`]: value });
   expect(read.ok ? [] : read.problems.map(({ path }) => path)).toEqual([`${P}.${param}`]);

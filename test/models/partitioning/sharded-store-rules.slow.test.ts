@@ -14,7 +14,7 @@ const SMALL = {
   [`${P}.slots`]: '16',
   [`${P}.chunk`]: '1',
   [`${P}.replicas`]: '2',
-  [`${P}.goneAfter`]: '300ms',
+  [`${P}.nodeTimeout`]: '300ms',
   faults:
     "[{ at: 1s, for: 1s, partition: 'split(store/1, store/3)' }, { at: 3s, ask: coordinator(store), f: change-membership, nodes: 'others(store/1)' }]",
 };

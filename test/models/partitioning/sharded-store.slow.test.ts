@@ -40,7 +40,7 @@ describe('while nothing moves', () => {
   });
 
   test('one node alone is a store, too', () => {
-    const record = runOf({ ...NOTHING, 'nodes.store.count': '1', [`${P}.members`]: '0' });
+    const record = runOf({ ...NOTHING, 'nodes.store.count': '1', [`${P}.initialMembers`]: '0' });
     expect(record.violations).toEqual([]);
     expect(new Set([...answeredBy(record).values()].flatMap((each) => [...each]))).toEqual(
       new Set(['store/1']),
@@ -86,7 +86,7 @@ describe('a node that joins', { timeout: TIMEOUT }, () => {
 
   test('is found by clients that look keys up: old owners tell them, the more of them the more moves', () => {
     const byKey = { [`${P}.routing`]: 'redirect', 'clients.app.balance': 'by-key' };
-    const [many, few] = ['modulo', 'ring'].map((each) => meanOf(measured(joined(each, byKey), 'handed')));
+    const [many, few] = ['modulo', 'ring'].map((each) => meanOf(measured(joined(each, byKey), 'forwarded')));
     expect(many).toBeGreaterThan(20);
     expect(few).toBeLessThan(many! / 2);
   });

@@ -29,13 +29,13 @@ const station = fc
     discipline: wordOf('fifo', 'lifo', 'random', 'priority', 'preemptive', 'processor-sharing', 'srpt'),
     service: wordOf('2ms', 'exponential(4ms)', '{ a: 1ms, other: uniform(0ms, 9ms) }', '0ms'),
     priorities: wordOf('[]', '[a]', '[b, a]'),
-    patience: wordOf('unlimited', '3ms', 'exponential(5ms)', '0ms'),
+    queueTimeout: wordOf('unlimited', '3ms', 'exponential(5ms)', '0ms'),
     balking: wordOf('none', 'at-length', 'discouraged'),
     balkLength: wordOf('1', '4'),
     retries: wordOf('0', '2', 'unlimited'),
     contention: wordOf('0%', '10%'),
     crosstalk: wordOf('0%', '2%'),
-    answer: wordOf('true', 'false'),
+    reply: wordOf('true', 'false'),
   })
   .map(
     (params) =>
@@ -48,17 +48,17 @@ const station = fc
   );
 
 const front = fc.oneof(
-  wordOf('random', 'round-robin', 'least-outstanding', 'power-of-d', 'redundant').chain((policy) =>
+  wordOf('random', 'round-robin', 'least-connections', 'power-of-d', 'redundant').chain((policy) =>
     wordOf('never', 'on-start', 'on-completion').map(
       (cancel) =>
-        `queueing/dispatcher, params: { servers: [q], policy: ${policy}, ${policy === 'redundant' ? `cancel: ${cancel}, ` : ''}timeout: 20ms }`,
+        `queueing/dispatcher, params: { upstream: [q], balance: ${policy}, ${policy === 'redundant' ? `cancel: ${cancel}, ` : ''}timeout: 20ms }`,
     ),
   ),
   fc
-    .tuple(wordOf('0', '2'), wordOf('0', '1'), wordOf('unlimited', '4ms'), wordOf('true', 'false'))
+    .tuple(wordOf('0', '2'), wordOf('0', '1'), wordOf('none', '4ms'), wordOf('true', 'false'))
     .map(
       ([fanOut, need, hedge, cancel]) =>
-        `queueing/fork-join, params: { leaves: [q], fanOut: ${fanOut}, need: ${need}, hedgeAfter: ${hedge}, ` +
+        `queueing/fork-join, params: { upstream: [q], fanOut: ${fanOut}, quorum: ${need}, hedgeAfter: ${hedge}, ` +
         `cancelLosers: ${cancel}, timeout: 20ms }`,
     ),
   wordOf('1', '4').map(
@@ -90,7 +90,7 @@ const scenario = fc
 duration: 400ms
 warmUp: 50ms
 nodes:
-  s: { model: queueing/source, params: { interarrival: exponential(4ms), targets: [q, front], operations: [a, b] } }
+  s: { model: queueing/source, params: { interarrival: exponential(4ms), upstream: [q, front], operationNames: [a, b] } }
   front: { model: ${model} }
   q: { model: queueing/station, count: 3, params: ${params} }
 network: { latency: ${latency} }

@@ -5,8 +5,8 @@ import { average, metrics, misfits, simulated, type Tally } from './simulated.js
 
 /** 1 customer per ms; as many of each operation as of any other. */
 const open = (station: string, operations = '') => `
-  source: { model: queueing/source, params: { interarrival: exponential(1ms), targets: [q], operations: [${operations}] } }
-  q: { model: queueing/station, params: { answer: false, ${station} } }`;
+  source: { model: queueing/source, params: { interarrival: exponential(1ms), upstream: [q], operationNames: [${operations}] } }
+  q: { model: queueing/station, params: { reply: false, ${station} } }`;
 
 const measured = (
   nodes: string,

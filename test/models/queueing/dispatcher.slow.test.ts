@@ -7,7 +7,7 @@ import { average, LEVEL, metrics, misfits, simulated } from './simulated.js';
 /** Customers at 1 per ms ask a dispatcher with so many servers. */
 const farm = (servers: number, service: string, params: string, pause = 'exponential(1ms)') => `
   users: { model: test/asker, params: { pause: ${pause}, targets: [front] } }
-  front: { model: queueing/dispatcher, params: { servers: [q], ${params} } }
+  front: { model: queueing/dispatcher, params: { upstream: [q], ${params} } }
   q: { model: queueing/station, count: ${servers}, params: { service: ${service} } }`;
 
 const sojourns = (nodes: string) =>
@@ -18,14 +18,14 @@ const sojourns = (nodes: string) =>
 
 describe('one server for each', () => {
   test('at random: as many queues as servers', () => {
-    const of = sojourns(farm(2, 'exponential(1.2ms)', 'policy: random'));
+    const of = sojourns(farm(2, 'exponential(1.2ms)', 'balance: random'));
     const truth = (rho: number) => ({ sojournMs: 1.2 / (1 - rho), present: (2 * rho) / (1 - rho) });
     expect(misfits(of, truth(0.6))).toEqual([]);
     expect(misfits(of, truth(0.7)).length).toBe(2);
   });
 
   test('in turn: arrivals at each are more even (E2/M/1; Kleinrock, volume 1, §6.4)', () => {
-    const of = sojourns(farm(2, 'exponential(1.2ms)', 'policy: round-robin'));
+    const of = sojourns(farm(2, 'exponential(1.2ms)', 'balance: round-robin'));
     const truth = (phases: number) => {
       let sigma = 0.5;
       // Each server's customers come every `phases` arrivals; the wait of an arrival is geometric in sigma.
@@ -39,7 +39,7 @@ describe('one server for each', () => {
   });
 
   test('the fewest of two: join the shorter queue', () => {
-    const of = sojourns(farm(2, 'exponential(1.6ms)', 'policy: least-outstanding'));
+    const of = sojourns(farm(2, 'exponential(1.6ms)', 'balance: least-connections'));
     expect(
       misfits(
         of,
@@ -53,7 +53,7 @@ describe('one server for each', () => {
       ).length,
     ).toBe(2);
     // With two servers, the two that are drawn are all there are.
-    const two = sojourns(farm(2, 'exponential(1.6ms)', 'policy: power-of-d, choices: 2'));
+    const two = sojourns(farm(2, 'exponential(1.6ms)', 'balance: power-of-d, choices: 2'));
     expect(
       misfits(
         two,
@@ -63,7 +63,7 @@ describe('one server for each', () => {
   });
 
   test('of servers that have as few, each as often as any other', () => {
-    const nodes = farm(4, '1ms', 'policy: least-outstanding', '2ms');
+    const nodes = farm(4, '1ms', 'balance: least-connections', '2ms');
     simulated(nodes, { seed: '1', warmUp: 0, duration: 8 }, (world) => {
       const audits = world.stations.audits().filter(({ node }) => node.startsWith('q/'));
       const came = audits.map(({ arrivals }) => arrivals);
@@ -72,7 +72,7 @@ describe('one server for each', () => {
   });
 
   test('the fewer of two that were drawn of three', () => {
-    const of = sojourns(farm(3, 'exponential(2ms)', 'policy: power-of-d, choices: 2'));
+    const of = sojourns(farm(3, 'exponential(2ms)', 'balance: power-of-d, choices: 2'));
     // Longest first: the longest never, the middle one only together with the longest.
     expect(
       misfits(
@@ -96,7 +96,7 @@ describe('one server for each', () => {
 });
 
 describe('copies for several', () => {
-  const redundant = (cancel: string) => `policy: redundant, choices: 2, cancel: ${cancel}`;
+  const redundant = (cancel: string) => `balance: redundant, choices: 2, cancel: ${cancel}`;
 
   /**
    * n servers of rate mu, d copies, arrivals 1 for all together: while i servers are at work, only those whose
@@ -142,15 +142,15 @@ describe('copies for several', () => {
 test('two choices instead of one: the queues of many servers nearly vanish', () => {
   const mean = (policy: string) => average(sojourns(farm(20, 'exponential(18ms)', policy)).sojournMs!);
   // In the limit of many servers sum of rho^(2^i - 1) services, 2.6 at 90 %; one server alone has ten.
-  expect(mean('policy: power-of-d')).toBeLessThan(0.4 * mean('policy: random'));
+  expect(mean('balance: power-of-d')).toBeLessThan(0.4 * mean('balance: random'));
 });
 
-test.each(['random', 'least-outstanding', 'redundant'])(
+test.each(['random', 'least-connections', 'redundant'])(
   'the answer may come from elsewhere: %s',
   (policy) => {
     const nodes = `
   users: { model: test/asker, params: { pause: 10ms, targets: [front] } }
-  front: { model: queueing/dispatcher, params: { servers: [app], policy: ${policy} } }
+  front: { model: queueing/dispatcher, params: { upstream: [app], balance: ${policy} } }
   app: { model: queueing/station, count: 2, params: { service: 1ms, next: { db: 100% } } }
   db: { model: service, params: { operations: [compute 1ms, wait 1ms] } }`;
     const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true });
@@ -161,7 +161,7 @@ test.each(['random', 'least-outstanding', 'redundant'])(
 
 test('a server that refuses fails the request; one that never answers is given up', () => {
   const refusing = simulated(
-    farm(1, '1h', 'policy: random', '1ms').replace('service: 1h', 'service: 1h, queueLimit: 0'),
+    farm(1, '1h', 'balance: random', '1ms').replace('service: 1h', 'service: 1h, queueLimit: 0'),
     { seed: '1', warmUp: 0, duration: 1, freeze: true },
   );
   expect(refusing('users.asked').dropped.get('cancelled')).toBeGreaterThan(990);
@@ -177,7 +177,7 @@ test('a server that refuses fails the request; one that never answers is given u
 test.each(['never', 'on-start', 'on-completion'])(
   'what is over is forgotten: copies taken back %s',
   (cancel) => {
-    const nodes = farm(4, 'exponential(2.5ms)', `policy: redundant, choices: 3, cancel: ${cancel}`, '4ms');
+    const nodes = farm(4, 'exponential(2.5ms)', `balance: redundant, choices: 3, cancel: ${cancel}`, '4ms');
     simulated(nodes, { seed: '1', warmUp: 0, duration: 4 }, (world) => {
       const audits = world.stations.audits();
       const inSystem = (group: string) =>

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { average, metrics, misfits, share, simulated } from './simulated.js';
 
 const tree = (params: string, leaf: string, count: number, pause = 'exponential(1ms)') => `
-  users: { model: queueing/source, params: { interarrival: ${pause}, targets: [root] } }
-  root: { model: queueing/fork-join, params: { leaves: [leaf], ${params} } }
+  users: { model: queueing/source, params: { interarrival: ${pause}, upstream: [root] } }
+  root: { model: queueing/fork-join, params: { upstream: [leaf], ${params} } }
   leaf: { model: queueing/station, count: ${count}, params: { ${leaf} } }`;
 
 const harmonic = (n: number): number =>
@@ -35,8 +35,8 @@ describe('leaves without queues: order statistics of exponentials', () => {
     const all = joinMs('', 10);
     expect(misfits(all, { joinMs: harmonic(10) })).toEqual([]);
     expect(misfits(all, { joinMs: harmonic(9) }).length).toBe(1);
-    expect(misfits(joinMs('need: 3', 10), { joinMs: harmonic(10) - harmonic(7) })).toEqual([]);
-    expect(misfits(joinMs('fanOut: 5, need: 3', 10), { joinMs: harmonic(5) - harmonic(2) })).toEqual([]);
+    expect(misfits(joinMs('quorum: 3', 10), { joinMs: harmonic(10) - harmonic(7) })).toEqual([]);
+    expect(misfits(joinMs('fanOut: 5, quorum: 3', 10), { joinMs: harmonic(5) - harmonic(2) })).toEqual([]);
   });
 
   test('all of two thousand', () => {
@@ -98,8 +98,8 @@ describe('hedging', () => {
 
   test('asks again only for those that are late', () => {
     const nodes = `
-  users: { model: queueing/source, params: { interarrival: 10ms, targets: [root] } }
-  root: { model: queueing/fork-join, params: { leaves: [quick, slow], hedgeAfter: 2ms } }
+  users: { model: queueing/source, params: { interarrival: 10ms, upstream: [root] } }
+  root: { model: queueing/fork-join, params: { upstream: [quick, slow], hedgeAfter: 2ms } }
   quick: { model: queueing/station, count: 3, params: { service: 1ms } }
   slow: { model: queueing/station, params: { service: 5ms } }`;
     const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true }, (world) => {
@@ -132,7 +132,12 @@ describe('hedging', () => {
 });
 
 test('what is over is forgotten, by the root and by the leaves', () => {
-  const nodes = tree('hedgeAfter: 2ms, cancelLosers: true, need: 2', 'service: exponential(1.5ms)', 3, '4ms');
+  const nodes = tree(
+    'hedgeAfter: 2ms, cancelLosers: true, quorum: 2',
+    'service: exponential(1.5ms)',
+    3,
+    '4ms',
+  );
   simulated(nodes, { seed: '1', warmUp: 0, duration: 4 }, (world) => {
     const audits = world.stations.audits();
     const of = (name: string) => audits.filter(({ node }) => node.startsWith(name));
@@ -160,7 +165,7 @@ describe('what goes wrong', () => {
     expect(run('', 'service: 1ms, queueLimit: 0', 2)).toEqual({ joined: 99, lost: 0 });
     const mixed = `
   users: { model: test/asker, params: { pause: 10ms, targets: [root] } }
-  root: { model: queueing/fork-join, params: { leaves: [good, bad], need: NEED } }
+  root: { model: queueing/fork-join, params: { upstream: [good, bad], quorum: NEED } }
   good: { model: queueing/station, count: 2, params: { service: 1ms } }
   bad: { model: queueing/station, params: { ${oneShot} } }`;
     const joined = (need: string) =>

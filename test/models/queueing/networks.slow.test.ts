@@ -6,9 +6,9 @@ import { average, LEVEL, metrics, misfits, simulated } from './simulated.js';
 
 describe('an open network with feedback', () => {
   const nodes = `
-  source: { model: queueing/source, params: { interarrival: exponential(1ms), targets: [cpu] } }
-  cpu: { model: queueing/station, params: { answer: false, service: exponential(0.5ms), next: { disk: 40% } } }
-  disk: { model: queueing/station, params: { answer: false, service: exponential(1.2ms), next: { cpu: 50% } } }`;
+  source: { model: queueing/source, params: { interarrival: exponential(1ms), upstream: [cpu] } }
+  cpu: { model: queueing/station, params: { reply: false, service: exponential(0.5ms), next: { disk: 40% } } }
+  disk: { model: queueing/station, params: { reply: false, service: exponential(1.2ms), next: { cpu: 50% } } }`;
 
   /** Jackson, Operations Research 5(4), 1957: stations as if alone, at the rates of the traffic equations. */
   const truth = (feedback: number) => {
@@ -98,11 +98,11 @@ test('a request goes through all stations, and the last one answers who asked', 
 
 test('of those served, each group gets its share, its members alike, and the rest is answered', () => {
   const nodes = `
-  source: { model: queueing/source, params: { interarrival: 0.1ms, targets: [a] } }
-  a: { model: queueing/station, params: { answer: false, service: 0s, next: { b: 30%, c: 20%, d: 10% } } }
-  b: { model: queueing/station, count: 2, params: { answer: false, service: 0s } }
-  c: { model: queueing/station, params: { answer: false, service: 0s } }
-  d: { model: queueing/station, params: { answer: false, service: 0s } }`;
+  source: { model: queueing/source, params: { interarrival: 0.1ms, upstream: [a] } }
+  a: { model: queueing/station, params: { reply: false, service: 0s, next: { b: 30%, c: 20%, d: 10% } } }
+  b: { model: queueing/station, count: 2, params: { reply: false, service: 0s } }
+  c: { model: queueing/station, params: { reply: false, service: 0s } }
+  d: { model: queueing/station, params: { reply: false, service: 0s } }`;
   simulated(nodes, { seed: '1', warmUp: 0, duration: 1 }, (world) => {
     const came = world.stations.audits().map(({ arrivals }) => arrivals);
     const [all, first, second, c, d] = came as [number, number, number, number, number];

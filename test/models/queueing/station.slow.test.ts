@@ -5,8 +5,8 @@ import { average, dropShare, type Metrics, metrics, misfits, share, type Tally }
 
 /** 1 customer per ms on average; `station` and `source` are more parameters. */
 const open = (station: string, source = '') => `
-  source: { model: queueing/source, params: { interarrival: exponential(1ms), targets: [q] ${source} } }
-  q: { model: queueing/station, params: { answer: false, ${station} } }`;
+  source: { model: queueing/source, params: { interarrival: exponential(1ms), upstream: [q] ${source} } }
+  q: { model: queueing/station, params: { reply: false, ${station} } }`;
 
 const measured = (
   nodes: string,
@@ -108,7 +108,7 @@ test('as many servers as customers: nobody waits, and their number is Poisson', 
   expect(of.delayed?.every((n) => n === 0)).toBe(true);
 });
 
-test('patience: Erlang-A, overloaded, loses those who wait too long', () => {
+test('queueTimeout: Erlang-A, overloaded, loses those who wait too long', () => {
   // Garnett, Mandelbaum and Reiman, M&SOM 4(3), 2002: M/M/2+M.
   const truth = (servers: number) => {
     const p = birthDeath(
@@ -120,7 +120,7 @@ test('patience: Erlang-A, overloaded, loses those who wait too long', () => {
     return { reneged: queue / 3, present: expectation(p, (n) => n) };
   };
   const of = measured(
-    open('servers: 2, service: exponential(2.4ms), patience: exponential(3ms)'),
+    open('servers: 2, service: exponential(2.4ms), queueTimeout: exponential(3ms)'),
     10,
     (q) => ({
       reneged: dropShare(q, 'reneged'),

@@ -47,8 +47,8 @@ describe('the recovery time', () => {
     rto(recordOf('leader-semi-sync-failover', settings)).at(-1)! / MS;
 
   test('grows with the timeout', () => {
-    const short = recoveryMs({ [`${P}.timeout`]: '100ms' });
-    const long = recoveryMs({ [`${P}.timeout`]: '1s', [`${P}.heartbeat`]: '50ms' });
+    const short = recoveryMs({ [`${P}.electionTimeout`]: '100ms' });
+    const long = recoveryMs({ [`${P}.electionTimeout`]: '1s', [`${P}.heartbeat`]: '50ms' });
     expect(short).toBeGreaterThan(50);
     expect(short).toBeLessThan(200);
     expect(long).toBeGreaterThan(900);
@@ -56,7 +56,7 @@ describe('the recovery time', () => {
 
   test('grows with the threshold of phi', () => {
     const phi = (threshold: string) =>
-      recoveryMs({ [`${P}.detector`]: 'phi', [`${P}.threshold`]: threshold });
+      recoveryMs({ [`${P}.detector`]: 'phi', [`${P}.phiThreshold`]: threshold });
     expect(phi('2')).toBeLessThan(phi('14'));
   });
 });

@@ -9,7 +9,7 @@ describe('with fencing and enough copies the store is linearizable, and no ackno
   test.each([
     ['sync', {}],
     ['semi-sync, one follower of two', { [`${P}.replication`]: 'semi-sync' }],
-    ['suspected by phi', { [`${P}.detector`]: 'phi', [`${P}.threshold`]: '3' }],
+    ['suspected by phi', { [`${P}.detector`]: 'phi', [`${P}.phiThreshold`]: '3' }],
   ])('%s', { timeout: TIMEOUT }, (_, settings) => {
     const { failures, unknown, checked: evaluated, missed } = covered('leader-hunt', settings, SEEDS);
     expect({ failures, unknown }).toEqual({ failures: {}, unknown: [] });

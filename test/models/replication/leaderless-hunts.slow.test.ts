@@ -53,7 +53,7 @@ describe('holds whatever goes wrong', () => {
   });
 
   test('so does the last write by the clock', { timeout: 60_000 }, () => {
-    expect(holds(FILE, { [param('versions')]: 'lww' }, ALWAYS)).toBeGreaterThan(OPERATIONS_MIN);
+    expect(holds(FILE, { [param('conflicts')]: 'lww' }, ALWAYS)).toBeGreaterThan(OPERATIONS_MIN);
   });
 
   test('what was deleted stays deleted while it is remembered', { timeout: 60_000 }, () => {
@@ -74,7 +74,7 @@ describe('is found out', () => {
     ['writes that do not ask first', { [param('context')]: 'coordinator' }, 'linearizable(app)'],
     [
       'LWW under skew',
-      { [param('versions')]: 'lww', 'nodes.db.clock': '{ offset: "uniform(0ms, 100ms)" }' },
+      { [param('conflicts')]: 'lww', 'nodes.db.clock': '{ offset: "uniform(0ms, 100ms)" }' },
       'read-your-writes(app)',
     ],
   ] as const)('%s', { timeout: 60_000 }, (_name, settings, expectation) => {
@@ -104,11 +104,11 @@ describe('is found out', () => {
   });
 
   test('read repair that resurrects deletes', { timeout: 60_000 }, () => {
-    fails(DELETES, { [param('grace')]: '0s' }, ['invariant(db)']).toThrow('deleted-stays-deleted');
+    fails(DELETES, { [param('tombstoneTtl')]: 'none' }, ['invariant(db)']).toThrow('deleted-stays-deleted');
   });
 
   test('replicas that nobody brings up to date', { timeout: 60_000 }, () => {
-    const settings = { [param('antiEntropy')]: 'unlimited', [param('hintedHandoff')]: 'false' };
+    const settings = { [param('antiEntropy')]: 'none', [param('hintedHandoff')]: 'false' };
     fails(FILE, settings, ['converges(db) within 2.5s']).toThrow('converges(db) within 2.5s does not hold');
   });
 });

@@ -36,7 +36,7 @@ function parse({
 duration: 8s
 nodes:
   db: { model: replication/leaderless, count: ${count}, params: { ${params} } }
-  ${target === 'front' ? 'front: { model: queueing/dispatcher, params: { servers: db } }' : ''}
+  ${target === 'front' ? 'front: { model: queueing/dispatcher, params: { upstream: db } }' : ''}
 network: { latency: 1ms }
 clients:
   app: { count: 4, target: ${target}, arrivals: poisson(${rate}), operations: ${operations}, keys: uniform(4), balance: random, until: 5s }
@@ -86,12 +86,12 @@ describe('answers', () => {
 
   // §4.4: versions that nobody had seen together are siblings.
   test('siblings are kept, and returned if one asks for them', () => {
-    const settings = { params: 'answers: siblings, context: coordinator, r: 1, w: 1', rate: '400/s' };
+    const settings = { params: 'readResult: siblings, context: coordinator, r: 1, w: 1', rate: '400/s' };
     const lists = run(settings)
       .operations.filter(({ f }) => f === 'read')
       .map(({ output }) => output as number[]);
     expect(Math.max(...lists.map(({ length }) => length))).toBeGreaterThan(1);
-    const one = run({ ...settings, params: 'r: 1, w: 1, versions: lww' });
+    const one = run({ ...settings, params: 'r: 1, w: 1, conflicts: lww' });
     expect(one.operations.every(({ output }) => !Array.isArray(output) || output.length <= 1)).toBe(true);
   });
 });
@@ -101,7 +101,7 @@ describe('mistakes in parameters', () => {
     ['r: 4', 'r', 'at most replicas'],
     ['w: 4', 'w', 'at most replicas'],
     ['sloppy: true, hintedHandoff: false', 'sloppy', 'needs hintedHandoff'],
-    ['patience: 1s', 'patience', 'shorter than the timeout'],
+    ['replicaTimeout: 1s', 'replicaTimeout', 'shorter than the timeout'],
   ])('%s', (params, _param, words) => {
     const parsed = parse({ params });
     expect(parsed.ok).toBe(false);
@@ -117,9 +117,9 @@ describe('replicas that were away', () => {
       .reduce((a, b) => a + b, 0);
 
   test.each([
-    ['hints', 'antiEntropy: unlimited, readRepair: none'],
+    ['hints', 'antiEntropy: none, readRepair: none'],
     ['anti-entropy', 'hintedHandoff: false, readRepair: none'],
-    ['read repair', 'hintedHandoff: false, antiEntropy: unlimited'],
+    ['read repair', 'hintedHandoff: false, antiEntropy: none'],
   ])('are brought up to date by %s alone', (_by, params) => {
     expect(apart(params)).toBe(0);
   });
@@ -128,7 +128,7 @@ describe('replicas that were away', () => {
     // What is written again after the fault reaches all, so the last writes come before it ends.
     const parsed = parse({
       faults: CUT,
-      params: 'hintedHandoff: false, antiEntropy: unlimited, readRepair: none',
+      params: 'hintedHandoff: false, antiEntropy: none, readRepair: none',
     });
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
     const clients = parsed.scenario.clients.map((each) => ({ ...each, until: 2e9 }));
@@ -138,7 +138,7 @@ describe('replicas that were away', () => {
   });
 
   test('hints wait until their owner is back', () => {
-    const { values } = only('antiEntropy: unlimited, readRepair: none');
+    const { values } = only('antiEntropy: none, readRepair: none');
     const waited = values('a hint waited');
     expect(waited.length).toBeGreaterThan(0);
     expect(Math.max(...waited)).toBeGreaterThan(1e9);

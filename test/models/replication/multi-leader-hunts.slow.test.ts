@@ -154,7 +154,7 @@ describe('does not hold', () => {
   test.each<[string, Case, RegExp]>([
     [
       'wall clocks that differ',
-      { set: params({ stamps: 'wall' }), expectations: ['read-your-writes(app)'] },
+      { set: params({ timestamps: 'wall' }), expectations: ['read-your-writes(app)'] },
       /read-your-writes/,
     ],
     [
@@ -273,7 +273,7 @@ describe('a planted mistake is found', () => {
       'a ring whose relays send but once',
       {
         model: relayForgets,
-        set: { ...lossy, ...params({ topology: 'ring', antiEntropy: 'unlimited' }) },
+        set: { ...lossy, ...params({ topology: 'ring', antiEntropy: 'none' }) },
         expectations: [CONVERGES],
       },
       /converges/,

@@ -44,7 +44,7 @@ const heldBy = ({ record }: Run): Json => {
 };
 
 describe.each(['all-to-all', 'ring', 'star'])('%s', (topology) => {
-  const calm = { ...params({ topology, antiEntropy: 'unlimited' }), 'network.duplicate': '0%' };
+  const calm = { ...params({ topology, antiEntropy: 'none' }), 'network.duplicate': '0%' };
 
   test('everybody hears of everything once', () => {
     const run = runHunted(calm);
@@ -178,7 +178,7 @@ describe('what is asked', () => {
 describe('what tests are told', () => {
   test('conditions are all reached by a few runs with faults', () => {
     const settings = {
-      ...params({ stamps: 'wall', topology: 'ring' }),
+      ...params({ timestamps: 'wall', topology: 'ring' }),
       faults: '[{ at: 1s, for: 1s, partition: halves(db) }, { at: 2.5s, for: 500ms, crash: random(db) }]',
       'network.duplicate': '5%',
     };

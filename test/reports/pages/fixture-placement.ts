@@ -15,8 +15,8 @@ export function placement({
   runs = 3,
 }: PlacementOptions = {}): SweepResult {
   const parameters = [
-    words('nodes.keys.params.algorithm', 'algorithm', algorithms),
-    numbers('nodes.keys.params.points', 'points', 'count', points),
+    words('nodes.keys.params.partitioner', 'algorithm', algorithms),
+    numbers('nodes.keys.params.virtualNodes', 'points', 'count', points),
   ];
   const all = algorithms.flatMap((_, i) =>
     points.map((count, j) => {

@@ -67,7 +67,7 @@ test('waiting for a connection differs from waiting at the callee', () => {
 test('requests are followed when they are forwarded to several groups, and passed on', () => {
   const seen = followed(
     {
-      a: { model: 'queueing/dispatcher', params: { servers: ['b', 'c'], policy: 'round-robin' } },
+      a: { model: 'queueing/dispatcher', params: { upstream: ['b', 'c'], balance: 'round-robin' } },
       b: station({ service: '4ms', next: { c: '100%' } }),
       c: station({ service: '6ms' }),
     },
@@ -87,7 +87,7 @@ test('requests are followed when they are forwarded to several groups, and passe
 });
 
 test('calls from a model’s own messages belong to the request that it was handling', () => {
-  const a = { model: 'partitioning/secondary-index', params: { shards: 'b', index: 'global', rows: 1 } };
+  const a = { model: 'partitioning/secondary-index', params: { upstream: 'b', index: 'global', rows: 1 } };
   const seen = followed({ a, b: station({ service: '5ms' }) }, { operations: { query: '100%' } });
   expect(hopsOf(seen)).toEqual({ ...USERS, 'network a → b': 4, 'work at b': 10 });
 });

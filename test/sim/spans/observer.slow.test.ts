@@ -108,7 +108,7 @@ test('the median, the p99, the slowest and the slowest 1 % are those of the hist
 
 test('lost requests and those that are never answered are forgotten, and the export is a sample', () => {
   const client = { arrivals: 'constant(3000/s)', timeout: '5ms' };
-  const nodes = { a: station({ service: '10us', answer: false }) };
+  const nodes = { a: station({ service: '10us', reply: false }) };
   const scenario = scenarioWith(nodes, client, { network: { latency: '1ms', loss: '50%' } });
   let spans!: Spans;
   const { record } = simulate(scenario, models, {

@@ -48,8 +48,8 @@ describe('calls in a circle', () => {
 duration: 1s
 network: { latency: 0s }
 nodes:
-  a: { model: queueing/dispatcher, params: { servers: b } }
-  b: { model: queueing/dispatcher, params: { servers: a } }
+  a: { model: queueing/dispatcher, params: { upstream: b } }
+  b: { model: queueing/dispatcher, params: { upstream: a } }
 clients: { app: { target: a, arrivals: constant(10/s), operations: { order: 100% } } }`,
       {},
     );

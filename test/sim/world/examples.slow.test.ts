@@ -17,7 +17,7 @@ test('a station under half load answers everything, at about twice the service t
       nodeGroup({
         name: 'q',
         model: 'examples/station',
-        params: { servers: 1, service: exponential(10 * MS), queueLimit: 1000, answer: true },
+        params: { servers: 1, service: exponential(10 * MS), queueLimit: 1000, reply: true },
       }),
     ],
     clients: [clientGroup({ name: 'app', target: 'q', arrivals: { kind: 'poisson', rate: 50 } })],
@@ -50,7 +50,7 @@ test('a front end degrades while one of its services is down, and fails without 
         nodeGroup({
           name,
           model: 'examples/station',
-          params: { servers: 4, service: exponential(MS), queueLimit: 10, answer: true },
+          params: { servers: 4, service: exponential(MS), queueLimit: 10, reply: true },
         }),
       ),
     ],
@@ -102,7 +102,7 @@ test('the same seed gives the same digest with either queue; another seed anothe
       nodeGroup({
         name: 'q',
         model: 'examples/station',
-        params: { servers: 1, service: exponential(10 * MS), queueLimit: 1000, answer: true },
+        params: { servers: 1, service: exponential(10 * MS), queueLimit: 1000, reply: true },
       }),
     ],
     clients: [clientGroup({ name: 'app', target: 'q', arrivals: { kind: 'poisson', rate: 50 } })],

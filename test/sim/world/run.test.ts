@@ -12,7 +12,7 @@ const exponential = (mean: number) => ({ distribution: { kind: 'exponential', me
 
 /** A service that calls two others over a bad network, with every kind of fault. */
 function everything() {
-  const params = { servers: 2, service: exponential(MS), queueLimit: 10, answer: true };
+  const params = { servers: 2, service: exponential(MS), queueLimit: 10, reply: true };
   return scenario({
     duration: 6 * S,
     nodes: [

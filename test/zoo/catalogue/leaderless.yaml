@@ -60,8 +60,8 @@ mutants:
   - name: read repair resurrects deletes, as they leave no tombstones
     source: DeCandia et al., SOSP 2007, §4.4
     file: models/replication/leaderless/store.ts
-    find: if (grace === Infinity || !versions.some(({ deleted }) => deleted)) return versions;
-    replace: 'if (grace === Infinity) return versions.filter(({ deleted }) => !deleted);'
+    find: if (tombstoneTtl === Infinity || !versions.some(({ deleted }) => deleted)) return versions;
+    replace: 'if (tombstoneTtl === Infinity) return versions.filter(({ deleted }) => !deleted);'
     scenario: scenarios/replication/leaderless-deletes.yaml
     foundBy: [deleted-stays-deleted]
   - name: a coordinator counts a replica for each of its answers

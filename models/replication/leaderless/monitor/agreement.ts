@@ -22,7 +22,7 @@ export function measureAgreement(measure: Watched<Leaderless>['measure']) {
         }
       }
       for (const [slot, different] of copies)
-        measure('differ', different.size > 1 || holders.get(slot)! < replicas);
+        measure('divergent-keys', different.size > 1 || holders.get(slot)! < replicas);
     },
   };
 }

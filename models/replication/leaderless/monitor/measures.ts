@@ -62,7 +62,7 @@ export function measureNotes(measure: Watched<Leaderless>['measure']) {
   ): void {
     const missed = missedBy(slot, version, since, rule);
     if (probedAfter !== undefined) {
-      measure('sees', missed.length === 0, { after: probedAfter });
+      measure('visible', missed.length === 0, { after: probedAfter });
       return;
     }
     if (!commits.has(slot)) return; // no write yet that it could miss
@@ -80,7 +80,7 @@ export function measureNotes(measure: Watched<Leaderless>['measure']) {
       else if (note.kind === 'acknowledged') acknowledged(note.slot, note.version, rule, now);
       else if (note.kind === 'began') began.set(`${node}/${note.id}`, now);
       else if (note.kind === 'gave up') began.delete(`${node}/${note.id}`);
-      else if (note.kind === 'compared') measure('apart', note.differed);
+      else if (note.kind === 'compared') measure('divergent-reads', note.differed);
       else if (note.kind === 'handed over') measure('hint-wait', note.waited);
       else if (note.kind === 'read') {
         const since = began.get(`${node}/${note.id}`)!;
