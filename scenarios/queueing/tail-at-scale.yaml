@@ -23,7 +23,7 @@ network:
 clients:
   users: { target: root, arrivals: poisson(20/s), until: 20s, operations: { request: 100% }, timeout: 10s, history: false }
 sweep:
-  nodes.root.params.hedgeAfter: [ unlimited, 20ms ]
+  nodes.root.params.hedgeAfter: [ none, 20ms ]
   nodes.root.params.fanOut: [ 1, 10, 50, 100, 200, 500, 1000, 2000 ]
 expect:
   - availability(users) >= 100%

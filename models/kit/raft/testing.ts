@@ -11,10 +11,10 @@ type Settings = SettingsOf<typeof params>;
  * Nothing else depends on clocks. A record lost from disk may be a vote or an acknowledged entry, which Raft does not
  * tolerate.
  */
-export const assumes = ({ reads, driftBound, members }: Settings): Assumptions => ({
+export const assumes = ({ reads, driftBound, initialMembers }: Settings): Assumptions => ({
   never: ['message-altered', 'record-lost'],
   // Spare nodes do not vote.
-  ...(members > 0 && { goneMax: Math.ceil(members / 2) - 1 }),
+  ...(initialMembers > 0 && { goneMax: Math.ceil(initialMembers / 2) - 1 }),
   ...(reads === 'lease' && { clockDriftMax: driftBound }),
 });
 

@@ -42,7 +42,7 @@ const station = fc
       `{ ${Object.entries(params)
         .filter(([name]) => name !== 'balkLength' || params.balking === 'at-length')
         .filter(([name]) => name !== 'retries' || params.queueLimit !== 'unlimited')
-        .filter(([name]) => name !== 'patience' || params.queueLimit !== '0')
+        .filter(([name]) => name !== 'queueTimeout' || params.queueLimit !== '0')
         .map((pair) => pair.join(': '))
         .join(', ')} }`,
   );
