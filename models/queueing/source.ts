@@ -72,7 +72,7 @@ function send(state: State, ctx: Ctx): void {
   const choices = upstream.length;
   // Draws only if there is a choice.
   const place = choices === 1 ? 0 : balance === 'random' ? Math.floor(ctx.random() * choices) : n % choices;
-  ctx.tell(upstream[place]!, { f: operationOf(operationNames, ctx) });
+  ctx.notify(upstream[place]!, { f: operationOf(operationNames, ctx) });
 }
 
 function operationOf(operations: readonly string[], ctx: Ctx): string {
