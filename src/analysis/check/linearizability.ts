@@ -2,9 +2,9 @@
  * Linearizability: whether there is an order in which each operation takes effect at one instant between its invocation
  * and its completion (M. Herlihy and J. Wing, 1990).
  *
- * Histories over several keys are judged by key, which is equivalent (locality, ibid. §3.3). The searches take turns
+ * Histories over several keys are checked by key, which is equivalent (locality, ibid. §3.3). The searches take turns
  * and share a budget, so that a difficult key does not hide a simple violation. If a specification throws, the verdict
- * is `unknown`.
+ * is `inconclusive`.
  */
 import { filtered } from '../../kernel/collect.js';
 import { InvariantViolation } from '../../kernel/invariant.js';
@@ -43,9 +43,9 @@ export type PartitionResult = NonNullable<ModelResponse['partitions']>[number];
 
 export interface LinearizabilityResult {
   readonly verdict: Verdict;
-  /** Why the verdict is `unknown`. */
+  /** Why the verdict is `inconclusive`. */
   readonly reason?: string;
-  /** Number of operations judged: all that may have taken effect. Zero if there was nothing to judge. */
+  /** Number of operations checked: all that may have taken effect. Zero if there was nothing to check. */
   readonly checked: number;
   /** Number of operations ignored, because they failed and give no information. */
   readonly skipped: number;
@@ -54,14 +54,14 @@ export interface LinearizabilityResult {
   readonly steps: number;
 }
 
-/** Maximum number of steps for finding the earliest completion without an explanation. */
+/** Maximum number of steps for finding the earliest illegal completion. */
 const EXPLAIN_STEPS_MAX = 3_000_000;
 
 /** Number of steps of a key before the next one's turn; doubles in every round. */
 const SLICE = 10_000;
 
 /**
- * Judges operations, which must be sorted by invocation. Failed ones are considered only with `failed: 'observed'`, and
+ * Checks operations, which must be sorted by invocation. Failed ones are considered only with `failed: 'observed'`, and
  * if the specification uses them.
  */
 export function checkLinearizable(
@@ -92,7 +92,7 @@ interface Progressing {
   steps: number;
   /** Memory used by all active searches. */
   entries: number;
-  /** Failed operations, which are not judged. */
+  /** Failed operations, which are not checked. */
   readonly failed: readonly Operation[];
 }
 
@@ -103,7 +103,7 @@ function searchAll(
 ): LinearizabilityResult {
   const initial = spec.initial(options.initial);
   if (initial === ILLEGAL) {
-    const reason = `${showJson(options.initial ?? null)} cannot be the first state of a ${spec.name}`;
+    const reason = `${showJson(options.initial ?? null)} cannot be the initial state of a ${spec.name}`;
     return result(progress, 'inconclusive', { reason });
   }
   const decided = decideAll(spec, initial, progress);
@@ -147,7 +147,7 @@ function searchAll(
   return result(progress, 'pass', {});
 }
 
-/** Judges what it can without a search. Stops at the first violation. */
+/** Decides the keys that need no search. Stops at the first violation. */
 function decideAll(
   spec: Specification,
   initial: State,
@@ -190,7 +190,7 @@ function ranOut({ partitions }: Progressing, spent: string, undecided: number, p
   const reached = part.search?.explained();
   const far = reached === undefined ? '' : `: explained ${reached.events} of ${reached.of} events${where}`;
   const others = partitions.length > 1 ? `, ${undecided} of ${partitions.length} keys inconclusive` : '';
-  return `the budget of ${spent} ran out${far}${others}; nothing wrong was found so far`;
+  return `the budget of ${spent} ran out${far}${others}; no violation was found up to that point`;
 }
 
 function failureOf(

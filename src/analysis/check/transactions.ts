@@ -49,7 +49,7 @@ export interface TransactionOptions {
   readonly assume?: readonly Assumption[];
   /**
    * Initial value of every key, or a map from keys to initial values; `null` for none. If omitted, it is unknown, and
-   * reads of values that were never written are not judged, as in Elle.
+   * reads of values that were never written are not checked, as in Elle.
    */
   readonly initial?: Json;
   /** Maximum number of edges examined for examples. */
@@ -63,10 +63,10 @@ export interface Anomaly extends Finding {
 
 export interface TransactionResult {
   readonly verdict: Verdict;
-  /** Why it is not `valid`. */
+  /** Why the verdict is not `pass`. */
   readonly reason: string | undefined;
   readonly levels: readonly IsolationLevel[];
-  /** Types that are forbidden and were found, and reasons for an unknown verdict; sorted. */
+  /** Types that are forbidden and were found, and reasons for an inconclusive verdict; sorted. */
   readonly types: readonly string[];
   /** Everything found, forbidden or not: a few examples of each type. */
   readonly anomalies: readonly Anomaly[];
@@ -190,10 +190,10 @@ function whatIsUnknown(
 }
 
 const BECAUSE: Readonly<Record<string, string>> = {
-  'empty-transaction-graph': 'no transaction depends on another, so nothing could be judged',
-  'duplicate-writes': 'a value was written more than once to a key, so its reads tell nothing',
+  'empty-transaction-graph': 'no transaction depends on another, so nothing could be checked',
+  'duplicate-writes': 'a value was written to the same key more than once, so reads of it do not identify a write',
   'dependencies-omitted': 'there were too many anti-dependencies to keep them all',
-  'cycle-search-timeout': 'the budget did not suffice to look for all kinds of cycles',
+  'cycle-search-timeout': 'the search budget ran out before all kinds of cycles were checked',
 };
 
 function reasonOf(

@@ -50,7 +50,7 @@ export function readEdnHistory(text: string, unit?: TimeUnit): HistoryText {
         break;
       }
       complain(offset, expected, excerpt(text, offset), hint);
-      // After a thousand invalid maps, the text is probably no history.
+      // After a thousand invalid maps, the text is probably not a history.
       const next = errors > 1000 ? -1 : nextMap(text, at + 1);
       if (next === -1) break;
       reader.moveTo(next);

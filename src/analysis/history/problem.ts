@@ -1,8 +1,8 @@
 /**
  * Problems in a history file, as data.
  *
- * With a problem, an event is missing or cannot be ordered, so no verdict would be reliable. Events that could be
- * interpreted with doubts are notes instead.
+ * A problem means that an event is missing or cannot be ordered, so no verdict would be reliable. Ambiguous events that
+ * can still be interpreted produce notes instead.
  */
 export interface HistoryProblem {
   /** Line in the text, from 1; absent if the history is not from a text. */

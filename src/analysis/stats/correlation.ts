@@ -2,11 +2,11 @@
  * The correlation time of a queue's length, and so how much information a run of some length contains.
  *
  * A run of length T is worth T / (2 tau) independent observations, however many customers it has. At 90 % load, the
- * correlation time of one server is 190 service times. Estimating it from the run itself would give values that are too
- * small just when the run was too quiet, so it is computed from the load.
+ * correlation time of one server is 190 service times. An estimate from the run itself would be too small whenever the
+ * run happened to be quiet, so the time is computed from the load.
  *
  * Source: the number in an M/M/1 queue has tau = (1 + load) / ((1 - load)^2 mu), Whitt, "Planning queueing
- * simulations", Management Science 35 (1989), which also has c servers and other variability as here.
+ * simulations", Management Science 35 (1989), which also covers c servers and general variability.
  */
 import { invariant } from '../../kernel/invariant.js';
 

@@ -6,9 +6,9 @@
  * - *lost* if the last read without it began after it was known, and after the last one with it;
  * - *never read* otherwise: a read that overlaps the `add` may have come before it.
  *
- * Stable elements that a read lacked which began after they were known are *stale*, which `linearizable` forbids.
- * Latencies are whole milliseconds, as in Jepsen. Sets with removals cannot be judged. A read with a duplicate element
- * is wrong.
+ * A stable element is *stale* if it is missing from a read that began after it was known; `linearizable` forbids that.
+ * Latencies are whole milliseconds, as in Jepsen. Sets with removals cannot be checked. A read with a duplicate element
+ * is a violation.
  */
 import type { Json, Operation } from '../../history/history.js';
 import { compareJson, nameOfJson } from '../objects/value.js';
@@ -51,7 +51,7 @@ export const setFull: CountingChecker = {
     const byLatency = [...stale].sort((a, b) => b.latencyMs - a.latencyMs);
     return {
       verdict: isWrong ? 'fail' : stable.length === 0 ? 'inconclusive' : 'pass',
-      ...(stable.length === 0 && { reason: 'no read showed an element for good' }),
+      ...(stable.length === 0 && { reason: 'no element was stable, that is, present in all reads from some point on' }),
       checked: stable.length + lost.length,
       map: {
         'attempt-count': elements.length,

@@ -1,6 +1,6 @@
 /**
- * Lag: the time from the publish of a message to its acknowledgement. A message that still waits counts with its age,
- * and one that the broker has given up as slower than any bound.
+ * Lag: the time from publishing a message to its acknowledgement. A message that is still waiting counts with its age.
+ * A message that the broker has given up on counts as slower than any bound.
  */
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { formatDuration, formatInstant } from '../../format.js';
@@ -35,7 +35,7 @@ export function describeWait(wait: Wait, setting: Setting): string {
 
 function endOf({ message, to }: Wait): string {
   const { dead, dropped } = message;
-  if (to === Infinity) return 'still waited at the end';
+  if (to === Infinity) return 'was still waiting at the end of the run';
   if (fateOf(message) === 'acknowledged') return `waited until ${formatInstant(to)}`;
   if (dead !== undefined) return `became a dead letter at ${formatInstant(to)}`;
   return dropped === undefined ? 'was lost' : `was dropped at ${formatInstant(to)}: ${dropped.why}`;

@@ -10,7 +10,7 @@ import { successorsOf } from './successors.js';
 export interface SearchOptions {
   /** Maximum number of configurations per event before switching to depth-first search. */
   readonly frontMax: number;
-  /** More than this, and a quick attempt to find an order is worth it. */
+  /** The number of configurations above which a short depth-first attempt is worthwhile. */
   readonly attemptFrom: number;
 }
 

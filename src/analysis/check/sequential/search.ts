@@ -20,7 +20,7 @@ export interface Ordering {
   /** Key of each operation by number, and the number of keys. */
   readonly key: Int32Array;
   readonly keys: number;
-  /** Required and optional operations: those without an answer may be omitted. */
+  /** Required and optional operations. Operations with an unknown outcome are optional. */
   readonly lanes: Lanes;
   readonly links: readonly Link[];
 }
@@ -109,7 +109,7 @@ export function searchOrder(ordering: Ordering, stepsMax: number): Found {
     }
   }
 
-  /** Possible next operations, the most likely first: in the order of answers, with unanswered ones last. */
+  /** Possible next operations, most likely first: in completion order, with incomplete operations last. */
   function candidatesNow(): number[] {
     return progress
       .heads()

@@ -34,7 +34,7 @@ export interface SearchResult {
 
 const ALL = WW | WR | RW;
 const ORDERS = PROCESS | REALTIME;
-/** For one type of anomaly in one component. */
+/** The search budget for one type of anomaly in one component. */
 const STEPS_PER_SEARCH = 5_000_000;
 
 /** From worst to mildest; `plain`: kinds of all edges except the one that closes the cycle. */
@@ -102,7 +102,7 @@ function searchPart(
   }
 }
 
-/** What must have no cycle at a level: edges of these kinds, and whether anti-dependencies may be adjacent. */
+/** The edges that must be acyclic at a level: their kinds, and whether anti-dependencies may be adjacent. */
 interface Existence {
   readonly level: IsolationLevel;
   readonly name: string;

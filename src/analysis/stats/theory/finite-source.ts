@@ -11,7 +11,7 @@ import { birthDeath, meanOf } from './weights.js';
 
 export interface FiniteSource {
   readonly customers: number;
-  /** Mean time between an answer and the next request, s; exponential. */
+  /** Mean time between a response and the next request, s; exponential. */
   readonly think: number;
   readonly service: number;
   readonly servers: number;

@@ -1,7 +1,7 @@
 /**
- * Open networks of queues: Poisson arrivals from outside, exponential service, routing by chance.
+ * Open networks of queues: Poisson arrivals from outside, exponential service, probabilistic routing.
  *
- * Each station is an M/M/c of its own with the arrivals that the traffic equations give. Source: J. R. Jackson,
+ * Each station is an independent M/M/c with the arrival rate from the traffic equations. Source: J. R. Jackson,
  * "Networks of waiting lines", Operations Research 5 (1957); Kleinrock, Queueing Systems vol. 1 (1975), §4.8.
  */
 import { invariant } from '../../../kernel/invariant.js';
@@ -32,7 +32,7 @@ export function jackson(stations: readonly OpenStation[], routes: readonly Route
   const outside = stations.reduce((sum, { arrivals }) => sum + arrivals, 0);
   if (flows === undefined)
     return {
-      unstable: 'some customers can never leave: routes lead them round in a circle with probability 1',
+      unstable: 'some customers can never leave: the routes form a cycle with probability 1',
     };
   for (const [i, { name, service, servers }] of stations.entries()) {
     const load = flows[i]! * service;

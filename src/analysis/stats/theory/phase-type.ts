@@ -1,9 +1,9 @@
 /**
  * Percentiles of waiting and sojourn times in M/G/1, if service times are mixtures of sums of exponential phases.
  *
- * The wait is then a sum of phases too: of geometrically many residual services, each of which begins in a
- * phase as likely as time spent there (M. F. Neuts, Matrix-Geometric Solutions in Stochastic Models (1981),
- * §3.2). How long such a sum lasts is found by uniformisation: sums of positive terms only.
+ * The wait is then also a sum of phases. It consists of a geometric number of residual services, each of which starts
+ * in a phase with a probability proportional to the time spent there (M. F. Neuts, Matrix-Geometric Solutions in
+ * Stochastic Models (1981), §3.2). Its distribution is computed by uniformisation, which adds only positive terms.
  */
 import type { Distribution } from '../../../language/distributions/index.js';
 import { quantileOfTail } from './root.js';

@@ -1,5 +1,5 @@
 /**
- * The results of theories: figures with units, accuracy, sources and assumptions.
+ * The results of theories: statistics with units, accuracy, sources and assumptions.
  *
  * In this folder, times are in seconds and rates per second; predictions of times are in milliseconds, as in all
  * results.
@@ -84,7 +84,7 @@ interface Times {
 }
 
 /**
- * All figures of a station. Numbers of customers follow from Little's law (J. D. C. Little, Operations Research 9,
+ * All statistics of a station. Numbers of customers follow from Little's law (J. D. C. Little, Operations Research 9,
  * 1961).
  */
 export function ofStation(
@@ -114,6 +114,6 @@ export function overload(load: number, servers: number): Unstable {
       ? 'fully used, and the queue grows without bound'
       : 'not enough, and the queue grows without bound';
   return {
-    unstable: `arrivals times service time make a load of ${shown}, which needs more than ${shown} servers: ${had} would be ${grows}`,
+    unstable: `the offered load (arrival rate times service time) is ${shown}, which needs more than ${shown} servers: ${had} would be ${grows}`,
   };
 }

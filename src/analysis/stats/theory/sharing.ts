@@ -20,7 +20,7 @@ import {
 
 export interface Sharing {
   readonly arrivals: number;
-  /** In seconds, on a server of its own. */
+  /** Service time in seconds on a dedicated server. */
   readonly service: Distribution;
   /** n customers share min(n, servers) servers equally, each at most one. */
   readonly servers: number;

@@ -1,8 +1,8 @@
 /**
- * Judges a queue without a search, if each `dequeue` can be paired with its `enqueue`.
+ * Checks a queue without a search, if each `dequeue` can be paired with its `enqueue`.
  *
  * Combines the pairs (pairing.ts), the violations (patterns.ts), a valid order (order.ts), and the explanations
- * (tell.ts).
+ * (explain.ts).
  */
 import type { Json, Operation } from '../../../history/history.js';
 import type { Decision, Illegal, LegalEnd } from '../specification.js';
@@ -12,7 +12,7 @@ import { type Item, type Pairing, pairValues } from './pairing.js';
 import { overtaken, type Pattern, tooOften } from './patterns.js';
 
 /**
- * Judges operations, which must be sorted by invocation; `undefined` if a search is necessary.
+ * Checks operations, which must be sorted by invocation; `undefined` if a search is necessary.
  *
  * @param patterns violations of a FIFO or of an unordered queue
  * @param stateOf the state of a queue with these values, oldest first

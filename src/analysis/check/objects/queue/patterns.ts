@@ -14,7 +14,7 @@ import type { Operation } from '../../../history/history.js';
 import type { Item, Pairing } from './pairing.js';
 
 export type Violation =
-  /** When this `dequeue` was answered, all enqueues of its value that had begun were already paired. */
+  /** When this `dequeue` completed, all enqueues of its value that had begun were already paired. */
   | { readonly kind: 'too often'; readonly dequeue: Operation }
   /** `first` was in the queue before `second`, and still was when `second` had left. */
   | { readonly kind: 'overtaken'; readonly first: Item; readonly second: Item }
@@ -26,7 +26,7 @@ export type Pattern = (pairing: Pairing) => Violation | undefined;
 export const FIFO: readonly Pattern[] = [tooOften, overtaken, neverEmpty];
 export const UNORDERED: readonly Pattern[] = [tooOften, neverEmpty];
 
-/** The first one by completion. Also valid for equal values, and for stacks. */
+/** The first value, by completion, that was dequeued too often. Also applies to equal values and to stacks. */
 export function tooOften({ items, strays }: Pairing) {
   const early = items.filter(({ enqueueStart, dequeueEnd }) => dequeueEnd < enqueueStart);
   const dequeue = greatest([...strays, ...early.map((item) => item.dequeue!)], ({ end }) => -end);
@@ -43,7 +43,7 @@ export function overtaken({ items }: Pairing): Violation | undefined {
     }
     if (second.dequeueEnd >= latest) continue;
     const first = items.find((item) => second.dequeueEnd < item.dequeueStart);
-    invariant(first !== undefined && isBefore(first, second), 'the first one left behind must be in front');
+    invariant(first !== undefined && isBefore(first, second), 'the overtaken value was enqueued first');
     return { kind: 'overtaken', first, second };
   }
   return undefined;
@@ -85,10 +85,10 @@ function coverOf({ start, end }: Operation, items: readonly Item[]): readonly It
     for (; at < items.length && items[at]!.enqueueEnd < until; at++) {
       const item = items[at]!;
       const reached = best?.dequeueStart ?? until;
-      // Beyond the end of the `dequeue`, longer is not better, so the first one is taken.
+      // Once a value covers the end of the `dequeue`, a longer span adds nothing, so the first such value is used.
       if (item.dequeueStart > reached && (best === undefined || reached <= end)) best = item;
     }
-    invariant(best !== undefined, 'spans that overlap must lead on');
+    invariant(best !== undefined, 'overlapping spans cover the whole dequeue');
     held.push(best);
     until = best.dequeueStart;
   }
