@@ -19,6 +19,9 @@ const values = (model: string, param: string, names: Readonly<Record<string, str
 const measures = (model: string, names: Readonly<Record<string, string>>): Rename[] =>
   Object.entries(names).map(([from, to]) => ({ kind: 'measure', models: [model], from, to }));
 
+const options = (command: string, names: Readonly<Record<string, string>>): Rename[] =>
+  Object.entries(names).map(([from, to]) => ({ kind: 'option', commands: [command], from, to }));
+
 export const RENAMES: readonly Rename[] = [
   // Keys and keywords of scenario files
 
@@ -43,6 +46,8 @@ export const RENAMES: readonly Rename[] = [
     apart: 'divergent-reads',
     differ: 'divergent-keys',
   }),
+  ...values('replication/leaderless', 'antiEntropy', { unlimited: 'none' }),
+  ...values('replication/multi-leader', 'antiEntropy', { unlimited: 'none' }),
   ...measures('clocks/stamps', { off: 'offset' }),
 
   // Partitioning
@@ -69,13 +74,14 @@ export const RENAMES: readonly Rename[] = [
   }),
   ...params('partitioning/tablets', { servers: 'upstream' }),
   ...values('partitioning/tablets', 'keyedBy', { asked: 'request' }),
+  ...values('partitioning/tablets', 'splitAbove', { unlimited: 'none' }),
   ...params('partitioning/tenants', {
     workers: 'upstream',
     isolation: 'sharding',
     each: 'workersPerTenant',
     settled: 'measureFrom',
   }),
-  ...measures('partitioning/tenants', { affected: 'affected' }),
+  ...measures('partitioning/tenants', { touched: 'affected' }),
   ...params('partitioning/secondary-index', { shards: 'upstream' }),
 
   // Queueing and examples
@@ -84,6 +90,7 @@ export const RENAMES: readonly Rename[] = [
   ...params('queueing/dispatcher', { servers: 'upstream', policy: 'balance' }),
   ...values('queueing/dispatcher', 'balance', { 'least-outstanding': 'least-connections' }),
   ...params('queueing/fork-join', { leaves: 'upstream', need: 'quorum' }),
+  ...values('queueing/fork-join', 'hedgeAfter', { unlimited: 'none' }),
   ...params('examples/station', { answer: 'reply' }),
 
   // Services and traffic
@@ -136,4 +143,17 @@ export const RENAMES: readonly Rename[] = [
   // Pauses before retries
 
   // Options of commands
+  ...options('hunt', { '--seeds': '--runs' }),
+  ...options('worker', { '--redis': '--on' }),
+  ...options('open', { '--to': '--out' }),
+  ...options('cache', { '--policy': '--eviction' }),
+  ...options('partition', { '--points': '--virtual-nodes' }),
+  ...options('theory', { '--patience': '--queue-timeout' }),
+  ...options('check', {
+    '--model': '--object',
+    '--checker': '--expect',
+    '--guarantee': '--expect',
+    '--consistency-models': '--expect',
+    '--bound': '--expect',
+  }),
 ];

@@ -1,5 +1,5 @@
 /**
- * Checkers that count operations and answers, for queues, sets, counters and ids, and for two anomalies of reads over
+ * Checkers that count operations and results, for queues, sets, counters and ids, and for two anomalies of reads over
  * several keys. Defined like the checkers of Jepsen and Maelstrom with the same names, so that they give the same
  * results.
  *
@@ -49,7 +49,7 @@ const CHECKERS: { readonly [name in CountingCheckerName]: CountingChecker } = {
 
 export const countingCheckerOf = (name: CountingCheckerName): CountingChecker => CHECKERS[name];
 
-/** Judges each key separately. Operations must be sorted by invocation, and include failed ones. */
+/** Checks each key separately. Operations must be sorted by invocation, and include failed ones. */
 export function checkCounting(
   operations: readonly Operation[],
   name: CountingCheckerName,
@@ -58,7 +58,7 @@ export function checkCounting(
   const checker = countingCheckerOf(name);
   const refused = operations.find(({ f }) => checker.refuses?.[f] !== undefined);
   if (refused !== undefined) {
-    const reason = `there is a ${refused.f} (event ${refused.start}): ${checker.refuses?.[refused.f]}`;
+    const reason = `the history contains a ${refused.f} (event ${refused.start}): ${checker.refuses?.[refused.f]}`;
     return { verdict: 'inconclusive', reason, checked: 0, map: { error: reason }, failures: [] };
   }
   const known = operations.filter(({ f }) => COUNTING_FUNCTIONS[name].includes(f));

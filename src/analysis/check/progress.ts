@@ -1,8 +1,8 @@
 /**
- * Progress: after the last fault, an answer arrives at least once per interval while clients are active.
+ * Progress: after the last fault, an operation succeeds at least once per interval while clients are active.
  *
  * This is the liveness that a majority without faults must provide. `metrics/outages.ts` defines outages; here, the
- * wait for the first answer counts too. Operations that were invoked during faults are ignored, because their requests
+ * wait for the first success counts too. Operations that were invoked during faults are ignored, because their requests
  * may have been lost, unless the client retries.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -24,7 +24,7 @@ export function evaluateProgress(
 ): Evaluation {
   const group = scenario.clients.find(({ name }) => name === client);
   const operations = record.clients.find(({ name }) => name === client)?.operations ?? [];
-  if (group === undefined || operations.length === 0) return nothingChecked(`${client} did no operation`);
+  if (group === undefined || operations.length === 0) return nothingChecked(`${client} performed no operations`);
   const healing = healingOf(record);
   const told = ({ completedAt }: Operation) => completedAt ?? record.endedAt;
   const after = operations.filter((each) => told(each) >= healing.at);
@@ -53,14 +53,15 @@ export function evaluateProgress(
     const since =
       healing.last === undefined ? '' : ` after the last fault had ended (${formatInstant(healing.at)})`;
     return nothingChecked(
-      `${client} asked for ${formatDuration(left)}${since}, and ${formatDuration(within)} are allowed`,
+      `${client} sent requests for only ${formatDuration(left)}${since}, but the allowed wait is ${formatDuration(within)}`,
     );
   }
   return evaluation('pass', longestWait, asked.length, { value: wait });
 }
 
 /**
- * The operation as if it had been invoked after the faults; without any waiting time if it was not in progress then.
+ * Treats the operation as if it had been invoked when the faults ended. Its wait is zero if it was not in progress
+ * then.
  */
 function askedAfter(operation: Operation, healed: Instant, group: CheckedClients, told: Instant): Operation {
   const { intendedAt = operation.invokedAt } = operation;
@@ -81,16 +82,16 @@ function explain(
   const lost = waiting.filter(({ outcome }) => outcome === 'info').length;
   const outcomes = [
     failed === 0 ? '' : `${formatCount(failed)} failed`,
-    lost === 0 ? '' : `${formatCount(lost)} never answered`,
+    lost === 0 ? '' : `${formatCount(lost)} got no response`,
   ].filter((text) => text !== '');
   const came = outcomes.length === 0 ? '' : ` (${outcomes.join(', ')})`;
   const since =
     healing.last === undefined
-      ? 'No fault had ended before'
+      ? 'No fault ended before this period'
       : `The last fault, ${healing.last}, had ended at ${formatInstant(healing.at)}`;
   return (
-    `nobody was answered ok for ${formatDuration(to - from)}, from ${formatInstant(from)} to ${formatInstant(to)}, ` +
-    `though ${group.name} asked ${group.target} for ${formatCount(waiting.length, 'operation')} meanwhile${came}. ` +
-    `${since}; from then on somebody was to be answered every ${formatDuration(within)}.`
+    `no operation succeeded for ${formatDuration(to - from)}, from ${formatInstant(from)} to ${formatInstant(to)}, ` +
+    `although ${group.name} sent ${formatCount(waiting.length, 'operation')} to ${group.target} in that time${came}. ` +
+    `${since}. An operation was expected to succeed at least every ${formatDuration(within)}.`
   );
 }

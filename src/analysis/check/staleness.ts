@@ -6,7 +6,7 @@
  * "Replicated data consistency explained through baseball", 2013). The time counts from the first of those
  * acknowledgements to the start of the read.
  *
- * The order of versions is known if it was recorded (`order`); for lists, each answer shows it; otherwise it is
+ * The order of versions is known if it was recorded (`order`); for lists, each read shows it; otherwise it is
  * inferred from real time: a write that began after a version was in place is newer. So recorded histories give a lower
  * bound, and linearizable ones are never stale. For registers and lists whose written values are unique. Time:
  * operations times the logarithm of those per key.
@@ -42,7 +42,7 @@ export interface Staleness {
   readonly stale: readonly StaleRead[];
 }
 
-/** Judges operations, which must be sorted by invocation. */
+/** Checks operations, which must be sorted by invocation. */
 export function measureStaleness(operations: readonly Operation[], options: StalenessOptions): Staleness {
   const { object, of = () => true, order } = options;
   const isList = object === 'list-append';

@@ -13,9 +13,9 @@ export type { Json };
 export type Outcome = 'ok' | 'fail' | 'info';
 
 /**
- * What a client was told: an outcome; `no`, a negative answer that the operation provides for and that is recorded as
- * `fail`; or `degraded`, a substitute for the real answer that is recorded as `info`. `restarted`: a transaction
- * was aborted and is tried again; recorded as `fail`.
+ * The result that a client received. Besides the outcomes, there are three special cases. `no` is a regular negative
+ * response, recorded as `fail`. `degraded` is a fallback response, recorded as `info`. `restarted` is a transaction
+ * that was aborted and is retried, recorded as `fail`.
  */
 export type Reported = Outcome | 'no' | 'degraded' | 'restarted';
 
@@ -49,13 +49,12 @@ export interface Operation {
   readonly output: Json;
   readonly outcome: Outcome;
   /**
-   * Whether it ended as `fail` because of a negative answer that the operation provides for, such as a failed
-   * compare-and-set.
+   * Whether the operation ended as `fail` because of a regular negative response, such as a failed compare-and-set.
    */
   readonly no?: true;
-  /** Whether it ended as `info` because the client received a substitute for the answer. */
+  /** Whether the operation ended as `info` because the client received a fallback response. */
   readonly degraded?: true;
-  /** Whether it is an aborted transaction that a later operation continues. Only that one counts in latencies. */
+  /** Whether this is an aborted transaction that a later operation retries. Only the retry counts in latencies. */
   readonly restarted?: true;
   /** For a transaction of a script: its connection, such as `T1`, or `''`. */
   readonly connection?: string;
@@ -66,18 +65,18 @@ export interface Operation {
   readonly invokedAt: Instant;
   /** When it should have started, if known; latency counts from here. Before `invokedAt` if it had to wait. */
   readonly intendedAt?: Instant;
-  /** When the client received the answer (for `info`: gave up); `undefined` if the history ends first. */
+  /** When the client received the response (for `info`: gave up); `undefined` if the history ends first. */
   readonly completedAt: Instant | undefined;
   readonly error?: Json;
   /** The kind of `error`; only in simulated runs. */
   readonly code?: ErrorCode;
-  /** Name of the node that answered, if known. */
+  /** Name of the node that responded, if known. */
   readonly node?: string | undefined;
   /** Whether it was meant as a final read, after all faults had ended (Jepsen's `final?`). */
   readonly final?: true;
 }
 
-/** Whether the client received an answer, including `no` and `degraded`. */
+/** Whether the client received a response, including `no` and `degraded`. */
 export const isAnswered = ({
   outcome,
   no,

@@ -27,12 +27,12 @@ export function meanInterval(
 }
 
 /**
- * The interval of a figure that was estimated from all runs together (a quantile of their merged histogram,
- * a ratio of their sums), given what each run alone says: estimate ± t(n - 1) * S / sqrt(n), where S^2 is the
- * mean square of the runs' differences *from the estimate*. Known as sectioning; the estimate keeps the small
- * bias of the whole sample and lies inside its interval by construction, where a t-interval around the mean of
- * the runs' quantiles would carry the larger bias of a single run. `undefined` with fewer than two values.
- * Of a quantile beyond which values come in bursts (p99 of waits), it covers too seldom: see `pooled-quantile.ts`.
+ * The sectioning interval of a statistic that was estimated from all runs together, such as a quantile of the merged
+ * histogram or a ratio of sums. It is estimate ± t(n - 1) * S / sqrt(n), where S^2 is the mean square of the per-run
+ * values' differences *from the estimate*. The estimate has the small bias of the whole sample and always lies inside
+ * the interval. A t-interval around the mean of the per-run quantiles would have the larger bias of a single run.
+ * Returns `undefined` with fewer than two values. Coverage is too low for quantiles whose tail values come in bursts,
+ * such as the p99 of waits; see `pooled-quantile.ts`.
  * Source: Asmussen & Glynn, Stochastic Simulation (2007), §III.5; Nakayama, Proc. Winter Simulation Conf. 2014.
  */
 export function sectionedInterval(

@@ -18,10 +18,10 @@ const VALUES_MIN = 10;
 const SKEW_MIN = 1e-6;
 
 /**
- * The interval of an estimate, given how far each of two or more independent pieces is off it: their mean square is
- * taken about the estimate, as in `sectionedInterval`. `inflation` multiplies the variance. 95 % intervals of means of
- * exponential values cover 94.5 % with 10 and with 20 of them, where plain t covers 90.3 and 91.7 %; of normal values,
- * 94.7 and 94.8 % (20,000 experiments each).
+ * The confidence interval of an estimate, from the deviations of two or more independent batches from it, as in
+ * `sectionedInterval`. `inflation` multiplies the variance. For means of 10 or 20 exponential values, 95 % intervals
+ * cover 94.5 %, against 90.3 % and 91.7 % for plain t-intervals. For normal values they cover 94.7 % and 94.8 % (20,000
+ * experiments each).
  */
 export function skewedInterval(
   estimate: number,
@@ -53,7 +53,7 @@ export function skewedLimits(
 }
 
 /**
- * The value of Student's t that a mean speaks for which lies `errors` standard errors above what it is held against:
+ * The skewness-corrected t statistic of a mean that lies `errors` standard errors above the reference value. This is
  * the inverse of the limits of {@link skewedInterval}.
  */
 export function skewedStatistic(errors: number, deviations: readonly number[]): number {

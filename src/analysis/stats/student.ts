@@ -52,7 +52,7 @@ function logBeta(df: number): number {
 function upperTail(t: number, df: number, beta: number): number {
   if (t === 0) return 0.5;
   const [a, b] = [df / 2, 0.5];
-  // Both x and 1 - x, so that neither loses digits; and their logarithms.
+  // Compute x, 1 - x and their logarithms separately to avoid losing precision.
   const ratio = (t * t) / df;
   const x = 1 / (1 + ratio);
   const y = ratio / (1 + ratio);

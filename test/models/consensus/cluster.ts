@@ -79,7 +79,7 @@ const DEFAULTS: Params = {
   maxBatch: 64,
   pipeline: 16,
   snapshotEvery: 0,
-  members: 0,
+  initialMembers: 0,
   catchUpTimeout: 5 * S,
 };
 
@@ -133,12 +133,12 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       emit: absent,
       meter: () => new Meters().of({ id: 0, group: { name: 'raft', members: [] } }, { name: 'unread' }),
       groupName: absent,
-      answer: absent,
+      respond: absent,
       forward: absent,
       token: absent,
       draw: absent,
       timeLeft: absent,
-      tell: absent,
+      notify: absent,
       randomPeer: absent,
       ok: answer('ok'),
       no: answer('no'),

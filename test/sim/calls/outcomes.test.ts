@@ -87,7 +87,7 @@ test('what may have happened cannot be told as failed', () => {
     { params: passing.params },
   );
   const silent = server(() => undefined);
-  expect(() => run(system(''), { pass: careless, db: silent })).toThrow('cannot be answered with fail');
+  expect(() => run(system(''), { pass: careless, db: silent })).toThrow('cannot report an unknown outcome');
   defineModel({
     ...{ name: 'x', about: 'x', source: 'x', leavesOut: 'x', params: { next: nodes('x') }, init: () => ({}) },
     on: {
@@ -111,7 +111,7 @@ describe('what goes along', () => {
         yield* ctx.call(next, { f: 'reserve', key: Math.floor(ctx.draw(request, 'item') * 1e6) }, policy);
         yield* ctx.call(next, { f: 'pay' }, policy);
         const result = yield* ctx.call(next, { f: 'pay' }, policy);
-        ctx.answer(request, result);
+        ctx.respond(request, result);
       },
     },
     { params: passing.params },

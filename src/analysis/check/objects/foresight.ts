@@ -11,7 +11,7 @@ export const LOST = '\uffff';
 export const firstAfter = (operations: readonly Operation[], position: number): number =>
   countHolding(operations.length, (i) => operations[i]!.start <= position);
 
-/** For each operation, the latest end of it and all before it. */
+/** For each operation, the latest end among it and all earlier operations. */
 export function latestEndsOf(operations: readonly Operation[]): Float64Array {
   const ends = new Float64Array(operations.length);
   let latest = -1;
@@ -47,7 +47,7 @@ function seenUntil(
 /**
  * For objects that only grow: every later read contains everything that is there now.
  *
- * @param reads answered reads, sorted by invocation
+ * @param reads successful reads, sorted by invocation
  * @param has whether the state of one read can follow another state
  */
 export function foreseeGrowth(

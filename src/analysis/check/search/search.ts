@@ -1,5 +1,5 @@
 /**
- * Searches for an order of one partition's operations that explains all answers.
+ * Searches for an order of one partition's operations that explains all results.
  *
  * Processes the history event by event with all possible configurations (W. Wing and C. Gong 1993; G. Lowe 2017), so
  * that memory depends on the concurrency and not on the length. If there are too many, switches to depth-first search

@@ -1,13 +1,13 @@
 /**
  * The part of each list that shows the order of commits even if reads are dirty.
  *
- * A dirty read may end in appends that were rolled back without their client's knowledge. Taken for committed, they can
- * form a write cycle (G0) that never was.
+ * A dirty read may end in appends that were rolled back without their client's knowledge. Treating them as committed
+ * could produce a false write cycle (G0).
  */
 import type { MicroOp, Transaction } from '../../history/transaction.js';
 import { identityOf, indexWrites } from './writes.js';
 
-/** Cuts each read after the last append that was acknowledged before the reader began, or that nobody made. */
+/** Cuts each read after the last element that was acknowledged before the reader began, or that was never appended. */
 export function withSettledReads(transactions: readonly Transaction[]): readonly Transaction[] {
   const index = indexWrites(transactions, true);
   const settled = (step: MicroOp, start: number): MicroOp => {

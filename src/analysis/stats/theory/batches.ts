@@ -1,9 +1,9 @@
 /**
- * Batches: customers who come several at a time to one server, first come first served (M^X/G/1).
+ * Batch arrivals at a single FIFO server (M^X/G/1).
  *
- * `arrivals` are batches. Sources: M. L. Chaudhry & J. G. C. Templeton, A First Course in Bulk Queues (1983),
- * §3.1; percentiles, for exponential service, from the number that a customer finds before it: those present and
- * those of its own batch who go first.
+ * `arrivals` counts batches. Source: M. L. Chaudhry & J. G. C. Templeton, A First Course in Bulk Queues (1983), §3.1.
+ * For exponential service, percentiles follow from the number of customers ahead of an arrival, including earlier
+ * members of its own batch.
  */
 import type { Distribution } from '../../../language/distributions/index.js';
 import { timesOf } from './first-come.js';
@@ -71,7 +71,7 @@ function before(
   size: number,
   load: number,
 ): readonly number[] | undefined {
-  // larger[k]: the share of batches of more than k; flow up across n + 1/2 is flow down.
+  // larger[k] is the share of batches with more than k customers. The flows up and down across n + 1/2 balance.
   const larger = tailsOf(sizes).slice(1, sizes.length);
   const present = [1 - load];
   for (let n = 0; n < larger.length || present[n]! > NEGLIGIBLE; n++) {

@@ -2,7 +2,7 @@
  * Closed networks: N customers who circulate between stations, with exponential service at one or several servers, and
  * delays (think times) with any distribution.
  *
- * The figures are those of exact mean value analysis (M. Reiser & S. S. Lavenberg, Journal of the ACM 27, 1980).
+ * The statistics are those of exact mean value analysis (M. Reiser & S. S. Lavenberg, Journal of the ACM 27, 1980).
  * They are computed by convolution (J. P. Buzen, Communications of the ACM 16, 1973), which for several servers
  * does not subtract where MVA does: each station's weights are its steady state under one common throughput,
  * scaled to probabilities so that nothing overflows.

@@ -19,7 +19,7 @@ export type Groups =
 const FORKS_MAX = 1000;
 const COMPARISONS_MAX = 5_000_000;
 
-/** The operations `[f, key, value]` of a transaction, with answers if there are any. */
+/** The operations `[f, key, value]` of a transaction, with their results if known. */
 export const stepsOf = ({ input, output }: Operation): readonly (readonly Json[])[] =>
   (output ?? input ?? []) as readonly (readonly Json[])[];
 
