@@ -119,7 +119,7 @@ test('operations that are shed or never end count as unanswered', () => {
   const seen = followed({ a: service(['wait 30min']) }, client);
   expect(edgeTo(seen, 'a').errors).toEqual([
     { error: 'shed by the client', count: 15 },
-    { error: 'no answer', count: 5 },
+    { error: 'no response', count: 5 },
   ]);
 });
 

@@ -99,7 +99,13 @@ test('the size that a pool needs is not capped by the threads before it', () => 
   const faults = [{ at: '3s', for: '4s', slow: 'b', by: 9.8 }];
   const { timeline } = followed(nodes, { arrivals: 'constant(50/s)' }, { faults });
   // 50/s × 100 ms
-  expect(Number(/the usual \S+ need (\S+)/.exec(firstToFail(timeline)!.text)![1])).toBeCloseTo(5, 0);
+  expect(
+    Number(
+      /the usual rate of \S+ needs a mean connection count of (\d+(?:\.\d+)?)/.exec(
+        firstToFail(timeline)!.text,
+      )![1],
+    ),
+  ).toBeCloseTo(5, 0);
 });
 
 test('of several faults, the recovery names the one that it follows', () => {
@@ -108,8 +114,8 @@ test('of several faults, the recovery names the one that it follows', () => {
 });
 
 test.each([
-  ['remedies', { remedy: 'LIFO' }, 30, /^The clients are back.*busy then: api/],
-  ['store-gone', { mode: 'fail open', 'faults.0.for': '4s', duration: '30s' }, 28, /^The system is back/],
+  ['remedies', { remedy: 'LIFO' }, 30, /^The clients recover.*saturated at that time: api/],
+  ['store-gone', { mode: 'fail open', 'faults.0.for': '4s', duration: '30s' }, 28, /^The system recovers/],
 ])(
   'users are back in spite of a backlog, or of a scraper that always fails: %s',
   (name, settings, by, text) => {

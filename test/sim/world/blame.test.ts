@@ -76,7 +76,7 @@ describe('maxima and mistakes', () => {
   test('so are a message that nobody handles, a send to no node, and a resource that is none', () => {
     expect(blamed(modelOf({})).violations[0]![2]).toContain('handles no messages of kind go');
     const lost = modelOf({ go: (_s: unknown, _m: unknown, ctx: Ctx) => ctx.send(17, { kind: 'x' }) });
-    expect(blamed(lost).violations[0]![2]).toContain('17, which is no node');
+    expect(blamed(lost).violations[0]![2]).toContain('17, which is not a node');
     const idle = modelOf({ go: (_s: unknown, _m: unknown, ctx: Ctx) => ctx.serve('gpu', 1, { kind: 'x' }) });
     expect(blamed(idle).violations[0]![2]).toContain('no resource "gpu"');
   });

@@ -83,7 +83,9 @@ describe('a resource that', () => {
         return next();
       };
     };
-    expect(() => tampered(lose)).toThrow('20 came, but 19 were served, 0 dropped and 0 are there');
+    expect(() => tampered(lose)).toThrow(
+      '20 arrived, but 19 completed, 0 were dropped and 0 are still present',
+    );
   });
 
   test('forgets to note that a customer left is caught', () => {
@@ -104,7 +106,7 @@ describe('a resource that', () => {
         if (++calls === 5) left(job, served);
       };
     };
-    expect(() => tampered(twice)).toThrow('20 came, but 21 were served');
+    expect(() => tampered(twice)).toThrow('20 arrived, but 21 completed');
     const admit = ({ counters }: Parts) => {
       counters.arrivals++;
     };
@@ -134,7 +136,7 @@ describe('a resource that', () => {
       drive({ servers: 1, queueLimit: 9 }, [{ at: 5, work: 8 }], {
         events: [[1, ({ world, db }) => hurry(world.stations.of(db, 'cpu') as unknown as Parts)]],
       }),
-    ).toThrow('nobody is served faster than their work');
+    ).toThrow('a job takes at least its service time');
   });
 
   test('serves more at once than it has servers is caught', () => {
@@ -146,7 +148,7 @@ describe('a resource that', () => {
         parts.inService--;
       };
     };
-    expect(() => tampered(crowd)).toThrow('as many are with the servers');
+    expect(() => tampered(crowd)).toThrow('the servers hold exactly the jobs in service');
   });
 });
 
@@ -169,7 +171,7 @@ test('problems are told in words, also of numbers that are none', () => {
   expect(auditProblems({ ...sound, lambdaTimesW: 0.7 * (1 + 5e-10) })).toEqual([]);
   expect(auditProblems({ ...sound, numberInSystem: 0, lambdaTimesW: 0 })).toEqual([]);
   expect(auditProblems({ ...sound, arrivals: 6 })).toEqual([
-    "web/1's cpu: 6 came, but 3 were served, 1 dropped and 1 are there",
+    "web/1's cpu: 6 arrived, but 3 completed, 1 were dropped and 1 are still present",
   ]);
   expect(auditProblems({ ...sound, lambdaTimesW: 0.7 * (1 + 2e-9) })).toHaveLength(1);
   expect(auditProblems({ ...sound, lambdaTimesW: Number.NaN })).toHaveLength(1);
