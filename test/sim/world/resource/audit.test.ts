@@ -110,7 +110,7 @@ describe('a resource that', () => {
     const admit = ({ counters }: Parts) => {
       counters.arrivals++;
     };
-    expect(() => tampered(admit)).toThrow('21 came, but 20 were served');
+    expect(() => tampered(admit)).toThrow('21 arrived, but 20 completed');
   });
 
   test('stamps a customer wrong is caught, by a single ns', () => {
