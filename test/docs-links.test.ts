@@ -25,9 +25,9 @@ test('every relative link points to an existing file and heading', () => {
 
 test('control: a missing file or heading is reported', () => {
   const text = '[a](../README.md#foretell) [b](../README.md#absent) [c](absent.md) [d](#here)\n# Here\n';
-  expect(deadLinks('docs/page.md', text, files)).toEqual([
-    'docs/page.md: ../README.md#absent',
-    'docs/page.md: absent.md',
+  expect(deadLinks('docs/README.md', text, files)).toEqual([
+    'docs/README.md: ../README.md#absent',
+    'docs/README.md: absent.md',
   ]);
 });
 
