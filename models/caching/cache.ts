@@ -1,17 +1,17 @@
 /** A cache server: sharded, replicated, and empty after a restart. See README.md. */
+
 import {
   type Context,
-  choice,
-  count,
-  delay,
   duration,
   type Json,
   type Model,
   type NodeId,
+  orNone,
   type Process,
   type Request,
   type Router,
 } from '../../src/model/index.js';
+import { shared } from '../kit/params.js';
 import {
   ALGORITHMS,
   createReplicas,
@@ -29,21 +29,20 @@ import { type Caching, createState, isRead } from './cache/state.js';
 
 const params = {
   ...patternParams,
-  partitioner: choice(
+  partitioner: shared.partitioner(
     [...ALGORITHMS.map(({ name }) => name), 'none'],
     'rendezvous',
-    'How keys are assigned to nodes; none: each node caches what it is asked for',
+    'With none, each node caches the keys that are requested from it',
   ),
-  replicas: count(1, 'Number of nodes that hold each key, if there are as many', { min: 1 }),
-  warmFor: duration('0s', 'For this time after its start, a node that misses asks the other replicas first', {
-    unlimited: true,
-  }),
-  threads: count(
-    4,
-    'Number of requests that a node works on at the same time; waiting for the store takes none',
-    { min: 1, unlimited: true },
+  replicas: shared.replicas(1, 'A smaller group stores each key on all its nodes'),
+  warmFor: orNone(
+    duration('none', 'Time after its start during which a node tries the other replicas first on a miss', {
+      unlimited: true,
+    }),
+    0,
   ),
-  service: delay('20us', 'Service time of a request'),
+  threads: shared.threads(4, 'A request that is waiting for upstream does not hold a thread'),
+  service: shared.service('20us'),
 };
 
 interface Server extends Caching {
@@ -54,22 +53,22 @@ interface Server extends Caching {
 
 export const cache: Model<Server> = {
   name: 'caching/cache',
-  about: 'A cache server, in front of a store or beside it: sharded, replicated, and cold after a restart.',
+  about: 'A read-through or cache-aside server that is sharded, replicated, and empty after a restart.',
   ...common,
   leavesOut:
-    'snapshots on disk; changes of members: the keys of a node that is down go to their replicas only; sizes that ' +
-    'differ by key; the bound of the partitioner bounded, which is a plain ring here',
+    'snapshots on disk; membership changes (the keys of a failed node are served only by their replicas); value sizes ' +
+    'that differ by key; the load bound of the bounded partitioner, which acts as a plain ring here',
   params,
   callees: ['named', 'peers'],
   appliesWhen,
   checkParams: (p, groupsOf) => [
     ...checkPatterns(p, groupsOf),
     rule(p.partitioner === 'none' && p.replicas > 1, 'replicas', '1, or a partitioner', 'partitioner'),
-    rule(p.warmFor > 0 && p.replicas === 1, 'warmFor', '0s, or at least 2 replicas', 'replicas'),
+    rule(p.warmFor > 0 && p.replicas === 1, 'warmFor', 'none, or at least 2 replicas', 'replicas'),
     rule(
       p.warmFor > 0 && p.leases,
       'warmFor',
-      '0s with leases, which cannot tell whether a replica is stale',
+      'none, because with leases a node cannot detect that a replica is stale',
     ),
   ],
   resources: ({ threads }) => ({ threads: { servers: threads, queueLimit: Infinity } }),
@@ -91,7 +90,7 @@ export const cache: Model<Server> = {
       if (!holders.includes(ctx.self)) return yield* passOn(request, holders, ctx);
       yield* ctx.work('threads', ctx.params.service());
       if (request.f === 'invalidate') yield* serveInvalidate(state, request, ctx);
-      else if (ctx.params.store.length === 0) yield* serveAside(state, request, ctx);
+      else if (ctx.params.upstream.length === 0) yield* serveAside(state, request, ctx);
       else ctx.answer(request, yield* requestThrough(state, request, request, ctx));
     },
   },
@@ -114,7 +113,7 @@ function holdersIn(
   return (key) => placesOf(keyOf(String(key), layout.settings.hash)).map((place) => members[place]!);
 }
 
-/** Tries the holders in order. A write that may have arrived goes to no further one. */
+/** Tries the key's nodes in order. A write that may have arrived is not sent to another node. */
 function* passOn(request: Request, holders: readonly NodeId[], ctx: Context<Server>): Process {
   for (const holder of holders) {
     const result = yield* ctx.relay(request, holder);

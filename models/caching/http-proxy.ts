@@ -20,9 +20,9 @@ export const httpProxy: Model<HttpProxy> = {
   source:
     'RFC 9111; RFC 5861; measurements and manuals of Varnish 7.1.1, nginx 1.22.1, Squid 5.7 and Traffic Server 9.2',
   leavesOut:
-    'headers of requests, Vary, conditional requests (a revalidation is a full fetch), streaming of bodies, its own ' +
-    'CPU time, health checks, disk caches that survive a restart; races between the threads of Traffic Server, and its caching of a bare 301 or 410; ' +
-    'the repeated fetches of Squid and Varnish on a reused connection that breaks',
+    'request headers, Vary, conditional requests (a revalidation is a full fetch), streaming of bodies, the CPU time of ' +
+    'the proxy, health checks, disk caches that survive a restart; in Traffic Server, races between threads and the caching of a 301 or 410 without cache headers; ' +
+    'in Squid and Varnish, repeating a fetch when a reused connection breaks',
   params,
   callees: ['named', 'peers'],
   like: DEFAULTS_LIKE,
@@ -34,21 +34,21 @@ export const httpProxy: Model<HttpProxy> = {
   },
   checkParams,
   measures: {
-    hit: overTime(share('reads answered from the cache without waiting')),
+    hit: overTime(share('reads served from the cache without waiting')),
     fetch: overTime(share('reads that caused a fetch')),
-    wait: overTime(duration('wait of a read that missed')),
-    stale: overTime(share('reads answered with an expired response')),
+    wait: overTime(duration('waiting time after a miss')),
+    stale: overTime(share('reads that received an expired response')),
     age: duration('age of the content since it left the origin'),
   },
   resources: () => ({ queue: OWN_QUEUE }),
   init(_durable, ctx) {
-    const { like, policy, capacity, memory, valueSize, cached } = ctx.params;
+    const { like, eviction, capacity, memory, valueSize, cachedOperations } = ctx.params;
     const programDefaults = PROGRAM_DEFAULTS[like];
     const size = Math.ceil(valueSize / programDefaults.blockBytes) * programDefaults.blockBytes;
     return {
       programDefaults,
-      cached: [...READS, ...cached],
-      store: createCache({ policy, capacity, memory, valueSize: size }, ctx),
+      cached: [...READS, ...cachedOperations],
+      store: createCache({ eviction, capacity, memory, valueSize: size }, ctx),
       flights: new Map(),
       fetches: new Map(),
       waiters: new Map(),

@@ -1,4 +1,4 @@
-/** A service with a cache in its own memory: the calls of its steps to `store` go through that cache. See README.md. */
+/** A service with an in-process cache, which all calls from its steps to `upstream` go through. See README.md. */
 import type { Model } from '../../src/model/index.js';
 import { rule } from '../kit/rule.js';
 import { checkService, serve, serviceParams, serviceResources } from '../kit/service.js';
@@ -16,16 +16,16 @@ interface CachingService extends Caching {
 
 export const cachingService: Model<CachingService> = {
   name: 'caching/service',
-  about: 'A service whose nodes each cache the answers of one callee in their own memory.',
+  about: 'A service in which each node caches the responses of one upstream group in its own memory.',
   ...common,
-  leavesOut: 'the time of a lookup; garbage collection; sizes that differ by key',
+  leavesOut: 'the time of a lookup; garbage collection; value sizes that differ by key',
   params,
   callees: ['named', 'peers'],
   appliesWhen,
   checkParams: (p, groupsOf) => [
     ...checkService(p),
     ...checkPatterns(p, groupsOf),
-    rule(p.store.length !== 1, 'store', 'the one node group whose answers are cached'),
+    rule(p.upstream.length !== 1, 'upstream', 'exactly one node group, whose responses are cached'),
   ],
   resources: serviceResources,
   init: (_durable, ctx) => createState(ctx),
@@ -36,7 +36,7 @@ export const cachingService: Model<CachingService> = {
       if (request.f === 'invalidate') return serveInvalidate(state, request, ctx);
       return serve(request, ctx, {
         call: (to, spec) =>
-          typeof to !== 'number' && to[0] === ctx.params.store[0]
+          typeof to !== 'number' && to[0] === ctx.params.upstream[0]
             ? requestThrough(state, spec, request, ctx)
             : ctx.call(to, spec),
       });

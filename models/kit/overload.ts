@@ -1,23 +1,34 @@
 /** The parameters that protect a queue from overload, shared by services and stations. */
-import { choice, type Discipline, duration, type Overload, type ParamsOf } from '../../src/model/index.js';
+import {
+  choice,
+  type Discipline,
+  duration,
+  type Overload,
+  orNone,
+  type ParamsOf,
+} from '../../src/model/index.js';
 import { rule } from './rule.js';
 
 export const overloadParams = {
-  lifoAfter: duration(
-    'unlimited',
-    'adaptive LIFO: while the oldest request has waited longer than this, the newest is served first',
-    { unlimited: true },
+  lifoAfter: orNone(
+    duration(
+      'none',
+      'Threshold for adaptive LIFO. While the oldest request has waited longer than this, the newest is served first',
+    ),
+    Infinity,
   ),
-  codelTarget: duration(
-    'unlimited',
-    'CoDel (RFC 8289, which has 5ms): if waiting times stay above this for codelInterval, the oldest requests are dropped, faster and faster',
-    { unlimited: true },
+  codelTarget: orNone(
+    duration(
+      'none',
+      'Target waiting time for CoDel (RFC 8289 recommends 5ms). If waiting times stay above it for codelInterval, the oldest requests are dropped at an increasing rate',
+    ),
+    Infinity,
   ),
-  codelInterval: duration('0s', 'the interval of CoDel; 0s: twenty times codelTarget'),
+  codelInterval: orNone(duration('none', 'Interval for CoDel. If not set, it is 20 times codelTarget'), 0),
   shed: choice(
     ['newest', 'by-priority'],
     'newest',
-    'which request a full queue rejects. by-priority: a more urgent one displaces the least urgent that waits',
+    'Which request a full queue rejects. With by-priority, a new request displaces the waiting request of lowest priority if its own is higher',
   ),
 };
 
@@ -45,27 +56,27 @@ export function checkOverload<Limit extends string>(
     rule(
       p.lifoAfter < Infinity && p.discipline !== 'fifo',
       'lifoAfter',
-      'unlimited, or discipline: fifo',
+      'none, unless discipline is fifo',
       'discipline',
     ),
     rule(p.codelTarget === 0, 'codelTarget', 'a time above 0, such as 5ms'),
     rule(
       p.codelTarget < Infinity && !waits,
       'codelTarget',
-      'unlimited, because no request waits',
+      'none, because no request waits',
       limit,
       'discipline',
     ),
     rule(
       p.codelInterval > 0 && p.codelTarget === Infinity,
       'codelInterval',
-      '0s, or a codelTarget beside it',
+      'none, unless codelTarget is set',
       'codelTarget',
     ),
     rule(
       p.shed !== 'newest' && !(waits && p[limit] < Infinity),
       'shed',
-      'newest, or a queue of limited length',
+      'newest, unless requests wait in a queue of limited length',
       limit,
       'discipline',
     ),

@@ -10,11 +10,11 @@ import { type Database, params } from './database/types.js';
 export const database: Model<Database> = {
   name: 'messaging/database',
   about:
-    'A key-value database with a transactional outbox, published by a poller or by change data capture, and an inbox for idempotent consumers.',
+    'A key-value database with a transactional outbox (published by polling or change data capture) and an inbox for idempotent consumers.',
   source:
     'Richardson, Microservices Patterns, 2018, §3.3.6 (duplicate messages) and §3.3.7 (transactional messaging)',
   leavesOut:
-    'replicas, the load of polling, transactions that commit out of order, a relay that crashes without the database',
+    'replicas, the load of polling, transactions that commit out of order, a relay that crashes while the database stays up',
   operations: OPERATIONS,
   countMax: 1,
   params,
@@ -23,16 +23,16 @@ export const database: Model<Database> = {
     pollEvery: { outbox: ['poll'] },
     captureDelay: { outbox: ['cdc'] },
     checkpointEvery: { outbox: ['cdc'] },
-    batch: { outbox: ['poll', 'cdc'] },
+    maxBatch: { outbox: ['poll', 'cdc'] },
     retryDelay: { outbox: ['poll', 'cdc'] },
     inboxSize: { inbox: [true] },
   },
-  checkParams: ({ outbox, to, ...times }) => [
+  checkParams: ({ outbox, upstream, ...times }) => [
     ...(['pollEvery', 'checkpointEvery', 'retryDelay'] as const).map(
       (param) => times[param] === 0 && { param, problem: 'more than 0s' },
     ),
     outbox !== 'none' &&
-      to.length === 0 && { param: 'to', problem: 'the group that the outbox is published to' },
+      upstream.length === 0 && { param: 'upstream', problem: 'the group that the outbox is published to' },
   ],
   sometimes: ({ outbox, inbox }) => [
     outbox !== 'none' && 'a restart finds messages in the outbox',
@@ -41,7 +41,7 @@ export const database: Model<Database> = {
   traits: [
     broker<ParamsOf<Database['params']>, Database['state']>({
       publishes: ['write', 'cas', 'append'],
-      subscriptions: ({ outbox, to }) => (outbox === 'none' ? [] : [to]),
+      subscriptions: ({ outbox, upstream }) => (outbox === 'none' ? [] : [upstream]),
       held: ([node]) => node!.state?.outbox.map(({ id }) => id) ?? [],
     }),
   ],

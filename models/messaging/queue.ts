@@ -1,7 +1,7 @@
 /**
  * A message broker with one work queue or topic. README.md describes its use.
  *
- * `queue/machine.ts` holds the rules. The leader turns publishes, answers of consumers and timers into commands, which
+ * `queue/machine.ts` holds the rules. The leader turns publishes, consumer responses and timers into commands, which
  * reach the machine through a journal (one node, mirrors) or through Raft.
  */
 
@@ -41,8 +41,8 @@ export const queue: Model<Broker> = {
   source:
     'measurements and manuals of RabbitMQ 3.10.8, NATS 2.9.10 and BullMQ 6.7; the manual of Amazon SQS for visibility timeouts and FIFO groups',
   leavesOut:
-    'routing by pattern, sizes of messages, its own CPU time and flow control towards consumers, transactions, ' +
-    'priorities of consumers, replay of acknowledged messages, clean shutdowns; the guide lists differences from each real broker',
+    'routing by pattern, message sizes, the CPU time of the broker, flow control towards consumers, transactions, ' +
+    'consumer priorities, replay of acknowledged messages, clean shutdowns; the guide lists the differences from each real broker',
   countMax: 1000,
   params,
   callees: [],

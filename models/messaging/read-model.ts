@@ -12,22 +12,22 @@ import {
   duration,
   type Json,
   type Model,
-  nodes,
   type Request,
   share,
 } from '../../src/model/index.js';
+import { shared } from '../kit/params.js';
 import { delivery } from './api.js';
 import type { Change } from './database/types.js';
 
 const params = {
-  of: nodes('The messaging/database that it copies. Writes are forwarded to it'),
-  apply: delay('1ms', 'The time to apply one message; they are applied one at a time'),
+  upstream: shared.upstream('This is the messaging/database that the model copies and forwards writes to'),
+  apply: delay('1ms', 'Time to apply one message. Messages are applied one at a time'),
   whenBehind: choice(
-    ['answer', 'wait', 'ask-database'],
-    'answer',
+    ['read-stale', 'wait', 'read-database'],
+    'read-stale',
     'What a read does if the copy lacks a version that its session has written or read',
   ),
-  patience: duration('500ms', 'With wait: after this long the read asks the database'),
+  maxWait: duration('500ms', 'Time after which a waiting read is forwarded to the database'),
 };
 
 interface State {
@@ -55,15 +55,17 @@ type Ctx = Context<ReadModel>;
 export const readModel: Model<ReadModel> = {
   name: 'messaging/read-model',
   about:
-    'A copy of a database that consumes its messages and answers reads (CQRS). Version tokens let users read their own writes.',
+    'A read-only copy of a database that is updated by its messages (CQRS). Version tokens let users read their own writes.',
   source:
     'Richardson, Microservices Patterns, 2018, §7.2 and §7.3; Terry et al., Session Guarantees for Weakly Consistent Replicated Data, PDIS 1994, §4',
   leavesOut: 'replicas, joins of several databases, rebuilding the copy, the time that reads take',
   countMax: 1,
   params,
   callees: ['named'],
-  appliesWhen: { patience: { whenBehind: ['wait'] } },
-  checkParams: ({ of }) => [of.length !== 1 && { param: 'of', problem: 'the one database that it copies' }],
+  appliesWhen: { maxWait: { whenBehind: ['wait'] } },
+  checkParams: ({ upstream }) => [
+    upstream.length !== 1 && { param: 'upstream', problem: 'exactly one database' },
+  ],
   measures: {
     behind: share('reads that found the copy behind their session'),
     forwarded: share('reads forwarded to the database'),
@@ -80,7 +82,7 @@ export const readModel: Model<ReadModel> = {
       if (delivery.of(request) !== undefined)
         ctx.serve('projector', ctx.params.apply(), { kind: 'apply', request });
       else if (request.f === 'read') read(state, request, ctx);
-      else ctx.forward(request, ctx.params.of);
+      else ctx.forward(request, ctx.params.upstream);
     },
     apply(state, { request }, ctx) {
       store(state, request, ctx);
@@ -99,17 +101,17 @@ export const readModel: Model<ReadModel> = {
 };
 
 function read(state: State, request: Request, ctx: Ctx): void {
-  const { of, whenBehind, patience } = ctx.params;
-  const written = request.tokens?.[ctx.groupName(of[0]!)];
+  const { upstream, whenBehind, maxWait } = ctx.params;
+  const written = request.tokens?.[ctx.groupName(upstream[0]!)];
   const needed = Math.max(Number(written ?? 0), Number(ctx.token(request) ?? 0));
   const isBehind = needed > state.upTo;
   ctx.measure('behind', isBehind);
   if (isBehind) ctx.sometimes('a read finds the copy behind');
-  if (!isBehind || whenBehind === 'answer') answer(request, needed, ctx);
-  else if (whenBehind === 'ask-database') callDatabase(request, ctx);
+  if (!isBehind || whenBehind === 'read-stale') answer(request, needed, ctx);
+  else if (whenBehind === 'read-database') callDatabase(request, ctx);
   else {
     state.waiting.set(request, needed);
-    ctx.after(patience, { kind: 'impatient', request });
+    ctx.after(maxWait, { kind: 'impatient', request });
   }
 }
 
@@ -121,7 +123,7 @@ function answer(request: Request, needed: number, ctx: Ctx): void {
 
 function callDatabase(request: Request, ctx: Ctx): void {
   ctx.measure('forwarded', true);
-  ctx.forward(request, ctx.params.of);
+  ctx.forward(request, ctx.params.upstream);
 }
 
 /** Writes the row before the position, so that a crash never leaves the position ahead. */

@@ -5,12 +5,12 @@ import { checkService, serve, serviceParams, serviceResources } from '../kit/ser
 export const service = defineModel({
   name: 'service',
   about:
-    'A service defined by steps for each operation: it computes, waits, calls others, and branches on their answers.',
+    'A service defined by steps for each operation: it computes, waits, calls other services, and branches on their responses.',
   source:
     'Rolia and Sevcik, The Method of Layers, IEEE TSE 21(8), 1995, on software servers that hold one resource ' +
     'while they wait for another',
   leavesOut:
-    'memory, garbage collection, the cost of switching between threads, content of requests besides key and value',
+    'memory, garbage collection, the cost of switching between threads, request content other than the key and the value',
   params: serviceParams,
   callees: ['named'],
   checkParams: checkService,

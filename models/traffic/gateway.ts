@@ -41,26 +41,35 @@ type Ctx = Context<Gateway>;
 export const gateway: Model<Gateway> = {
   name: 'traffic/gateway',
   about:
-    'A rate limit in front of servers: for all, by key or by tenant, on each node or through a common store.',
+    'A rate limiter in front of servers. The limit is global, per key or per tenant, and is counted on each node or in a shared store.',
   source:
     'ITU-T I.371 for GCRA; RFC 6585 §4 and RFC 9110 §10.2.3 for refusals; measurements of nginx 1.22.1 and HAProxy 2.6.12',
   leavesOut:
-    'its own CPU time, eviction of keys, requests of different cost, counters that nodes exchange in the background; ' +
-    'X-Forwarded-For: behind a proxy, the proxy is the client and the tenant',
+    'the CPU time of the gateway, eviction of keys, requests of different cost, background exchange of counters between nodes; ' +
+    'X-Forwarded-For (behind a proxy, the proxy counts as the client and the tenant)',
   params,
   callees: ['named'],
   like: DEFAULTS_LIKE,
-  appliesWhen: { storeTimeout: { store: 'named' } },
+  appliesWhen: { storeTimeout: { limiterStore: 'named' } },
   checkParams,
-  measures: { unchecked: share('requests for which the store gave no answer') },
+  measures: { unchecked: share('requests for which the limiter store did not respond') },
   resources: (given) => ({ ...(holds(given) && { queue: OWN_QUEUE }) }),
   init(_durable, ctx) {
-    const { algorithm, limit, period, burst, delay, countRefused, divide, timeout, storeTimeout } =
+    const { algorithm, limit, period, burst, undelayedBurst, countRefused, divide, timeout, storeTimeout } =
       ctx.params;
     const { self, members } = ctx;
     const name = groupOf(self, ctx);
-    const rule = { name, algorithm, limit, period, burst, delay: Math.min(delay, burst), countRefused };
-    const rate = (limit * SECOND) / period / (divide && ctx.params.store.length === 0 ? members.length : 1);
+    const rule = {
+      name,
+      algorithm,
+      limit,
+      period,
+      burst,
+      delay: Math.min(undelayedBurst, burst),
+      countRefused,
+    };
+    const rate =
+      (limit * SECOND) / period / (divide && ctx.params.limiterStore.length === 0 ? members.length : 1);
     return {
       rule,
       meter: limit === Infinity ? undefined : ctx.meter({ name: 'rate limit', rate }),
@@ -73,7 +82,7 @@ export const gateway: Model<Gateway> = {
     request(state, request, ctx) {
       if (ctx.params.limit === Infinity) return forward(state, request, ctx);
       state.meter!.offered();
-      if (ctx.params.store.length > 0) return callStore(state, request, ctx);
+      if (ctx.params.limiterStore.length > 0) return callStore(state, request, ctx);
       return obey(state, request, decide(state, request, ctx), ctx);
     },
   },
@@ -82,7 +91,7 @@ export const gateway: Model<Gateway> = {
 const groupOf = (node: NodeId, ctx: Ctx): string => ctx.groupName(node);
 
 function keyOf({ key = null, from, f }: Request, ctx: Ctx): Key {
-  switch (ctx.params.per) {
+  switch (ctx.params.limitPer) {
     case 'all':
       return 0;
     case 'key':
@@ -98,32 +107,32 @@ function keyOf({ key = null, from, f }: Request, ctx: Ctx): Key {
   }
 }
 
-/** A node that counts by itself has its own limit for each key. */
+/** Without a shared store, each node has its own limit for each key. */
 function meterKeyOf(request: Request, ctx: Ctx): Key {
-  if (ctx.params.store.length > 0) return keyOf(request, ctx);
-  return ctx.params.per === 'all' ? ctx.self : `${ctx.self} ${keyOf(request, ctx)}`;
+  if (ctx.params.limiterStore.length > 0) return keyOf(request, ctx);
+  return ctx.params.limitPer === 'all' ? ctx.self : `${ctx.self} ${keyOf(request, ctx)}`;
 }
 
 const decide = ({ limiter, rule }: State, request: Request, ctx: Ctx): Decision =>
   limiter(keyOf(request, ctx), timeFor(rule, ctx));
 
 const forward = ({ toServer }: State, request: Request, ctx: Ctx): void =>
-  ctx.forward(request, ctx.params.servers, toServer);
+  ctx.forward(request, ctx.params.upstream, toServer);
 
 function* callStore(state: State, request: Request, ctx: Ctx): Process {
-  const { store, onStoreFailure } = ctx.params;
-  const ask = { f: 'throttle', key: keyOf(request, ctx), value: state.rule };
-  const result = yield* ctx.call(store, ask, state.toStore);
-  const told = result.ok && !result.degraded ? (result.value as Decision) : undefined;
-  ctx.measure('unchecked', told === undefined);
-  if (told !== undefined || onStoreFailure === 'local')
-    yield* obey(state, request, told ?? decide(state, request, ctx), ctx) ?? [];
+  const { limiterStore, onStoreFailure } = ctx.params;
+  const throttle = { f: 'throttle', key: keyOf(request, ctx), value: state.rule };
+  const result = yield* ctx.call(limiterStore, throttle, state.toStore);
+  const decision = result.ok && !result.degraded ? (result.value as Decision) : undefined;
+  ctx.measure('unchecked', decision === undefined);
+  if (decision !== undefined || onStoreFailure === 'local')
+    yield* obey(state, request, decision ?? decide(state, request, ctx), ctx) ?? [];
   else if (onStoreFailure === 'open') {
     state.meter!.completed(1, meterKeyOf(request, ctx));
     forward(state, request, ctx);
   } else {
     state.meter!.rejected();
-    ctx.fail(request, 'the store of the rate limit does not answer');
+    ctx.fail(request, 'the limiter store did not respond');
   }
 }
 
@@ -134,7 +143,7 @@ function obey(state: State, request: Request, decision: Decision, ctx: Ctx): Pro
   if (decision.delay > 0) return hold(state, request, decision.delay, ctx);
   if (decision.allowed) forward(state, request, ctx);
   else {
-    const { refuseAs: kind, retryAfter: how } = ctx.params;
+    const { refuseAs: kind, retryAfterHeader: how } = ctx.params;
     const unit = how === 'seconds' ? SECOND : 1;
     const retryAfter = how === 'none' ? undefined : Math.ceil(decision.retryAfter / unit) * unit;
     ctx.fail(request, 'over the rate limit', { kind, retryAfter });

@@ -9,14 +9,7 @@ import { administer, isCommand } from './load-balancer/admin.js';
 import { closeIfIdle } from './load-balancer/affinity.js';
 import { checkForever, startChecks } from './load-balancer/checks.js';
 import { measures } from './load-balancer/imbalance.js';
-import {
-  appliesWhen,
-  checkParams,
-  DEFAULTS_LIKE,
-  hasLimits,
-  params,
-  spreadOf,
-} from './load-balancer/params.js';
+import { appliesWhen, checkParams, DEFAULTS_LIKE, hasLimits, spreadOf } from './load-balancer/params.js';
 import { endEjection } from './load-balancer/passive.js';
 import { proxy } from './load-balancer/proxy.js';
 import { expire } from './load-balancer/queue.js';
@@ -35,19 +28,19 @@ export const loadBalancer: Model<LoadBalancer> = {
   leavesOut:
     'rate limits (see traffic/gateway), TLS, its own CPU time, reloads, ejection by success rate, agent checks; the hash functions of ' +
     'nginx and HAProxy (keys spread and move alike, but a given key may have another server); cookies that survive ' +
-    'a restart of the balancer or pass between its nodes; servers that close idle connections',
-  params,
-  callees: ['named'],
+    'rate limits (see traffic/gateway), TLS, the CPU time of the balancer, reloads, ejection by success rate, agent checks; the hash functions of ' +
+    'nginx and HAProxy (keys spread and move in the same way, but a given key may map to a different server); cookies that survive ' +
+    'a restart of the balancer or are shared between its nodes; servers that close idle connections',
   like: DEFAULTS_LIKE,
   appliesWhen,
   checkParams,
   measures,
-  // `queue` measures requests that wait for a server, `requests` all. The first is the station of `queue(lb)`.
+  // `queue` measures the requests that wait for a server, and `requests` measures all. `queue(lb)` refers to the first.
   resources: (given) => ({
     ...(given.maxConnections < Infinity && { queue: OWN_QUEUE }),
     ...(hasLimits(given) && { requests: { servers: given.maxRequests, queueLimit: Infinity } }),
   }),
-  queue: { kind: 'front', to: 'servers', spread: spreadOf },
+  queue: { kind: 'front', to: 'upstream', spread: spreadOf },
   init(_durable, ctx) {
     const state = createState(ctx);
     startChecks(state, ctx);

@@ -15,16 +15,16 @@ const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'traits'>)
     'Richardson, Microservices Patterns, 2018, §3.3.7 (outbox) and §4.3 (semantic locks, commutative updates)',
   leavesOut:
     'replication (several nodes divide the keys), deposits and restocking, a queue for semantic locks, row locks during a local transaction',
-  operations: { read: 'how much has been taken from the key, also by sagas that have not ended' },
+  operations: { read: 'returns the amount taken from the key, including by unfinished sagas' },
   params,
   appliesWhen: { lateConfirm: { expiresAfter: 'limited' } },
   traits: [...(own.traits ?? []), takesEvents(true)],
   measures: {
-    held: duration('time until a step is final or undone'),
-    unfinished: share('reads that met an unfinished saga'),
+    held: duration('time until a step is final or compensated'),
+    unfinished: share('reads that saw an unfinished saga'),
     expired: share('reservations that expired'),
   },
-  resources: ({ servers }) => ({ servers: { servers, queueLimit: Infinity } }),
+  resources: ({ threads }) => ({ servers: { servers: threads, queueLimit: Infinity } }),
   sometimes: ({ expiresAfter, semanticLock }) => [
     'a step arrives again',
     expiresAfter < Infinity && 'a reservation expires',
@@ -36,7 +36,7 @@ const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'traits'>)
     *request(state, request, ctx) {
       const saga = sagaIn(request);
       if (saga === undefined && request.f !== 'read')
-        return ctx.fail(request, 'neither a read nor a step of a saga', { kind: 'permanent' });
+        return ctx.fail(request, 'the request is neither a read nor a step of a saga', { kind: 'permanent' });
       if (saga !== undefined && passOn(request, saga, ctx)) return;
       const owner = memberFor(ctx.members, request.key);
       if (saga === undefined && owner !== ctx.self) return ctx.forward(request, owner);
@@ -93,17 +93,17 @@ function execute(state: State, request: Request, ctx: Ctx, saga: Saga): void {
 
 export const ledger = participant({
   name: 'transactions/ledger',
-  about: 'A participant of sagas that charges the amount of an order, and refunds it.',
+  about: 'A saga participant that charges the amount of an order, and refunds it as compensation.',
   traits: [sagaRole('ledger')],
 });
 
 export const stock = participant({
   name: 'transactions/stock',
-  about: 'A participant of sagas that takes one unit of an item, and puts it back.',
+  about: 'A saga participant that takes one unit of an item from stock, and returns it as compensation.',
   traits: [sagaRole('stock')],
 });
 
 export const task = participant({
   name: 'transactions/task',
-  about: 'A participant of sagas that does something once per order, such as shipping it.',
+  about: 'A saga participant that performs an action once per order, such as shipping it.',
 });

@@ -23,13 +23,13 @@ function isParticipant({ model, operations }: NamedGroup, style: string): boolea
 export const saga: Model<Coordinator> = {
   name: 'transactions/saga',
   about:
-    'Runs a saga for each request, orchestrated or choreographed: an order of one item, for an amount from 1 to 100.',
+    'Runs an orchestrated or choreographed saga for each request. Each request is an order for one item, with an amount from 1 to 100.',
   source: 'Garcia-Molina and Salem, Sagas, SIGMOD 1987; Richardson, Microservices Patterns, 2018, chapter 4',
   leavesOut:
     'parallel steps, branches, failover (the sagas of a crashed node wait for its restart), truncation of the log',
   params,
   callees: ['named', 'peers'],
-  appliesWhen: { events: { style: ['choreographed'] }, patience: { style: ['orchestrated'] } },
+  appliesWhen: { events: { style: ['choreographed'] }, stepDeadline: { style: ['orchestrated'] } },
   checkParams: ({ steps, pivot, style }, groupsOf) => [
     steps.length === 0 && {
       param: 'steps',

@@ -25,7 +25,7 @@ import { start } from './store/start.js';
 import { execute, onExecute } from './store/statements.js';
 import type { Ctx, Leader, Sent, State, Store, Transaction } from './store/types.js';
 
-/** How often a leader tells all nodes where to redirect its clients. */
+/** Interval at which a leader announces itself, so that all nodes can redirect clients to it. */
 const ADVERTISE_EVERY = SECOND;
 
 export const store: Model<Store> = {
@@ -36,24 +36,24 @@ export const store: Model<Store> = {
     'Berenson et al., A Critique of ANSI SQL Isolation Levels, 1995; Kung and Robinson 1981; Ports and Grittner, ' +
     'Serializable Snapshot Isolation in PostgreSQL, 2012; Mohan et al., Transaction Management in R*, 1986',
   leavesOut:
-    'One level for all transactions. No indexes, lock escalation, savepoints or resharding. Operations run one after the ' +
-    'other, and only at leaders. Locks and validation take no processor time. Shards that a transaction only read prepare ' +
-    'too, and aborts are logged. Participants in doubt do not ask each other. A transaction that its own condition rolls ' +
-    'back is not validated.',
+    'isolation levels that differ by transaction, indexes, lock escalation, savepoints, resharding, parallel operations ' +
+    'within a transaction, reads from followers, processor time for locks and validation, the read-only and unlogged-abort ' +
+    'optimisations of two-phase commit, cooperative termination between participants in doubt, validation of a ' +
+    'transaction that its own condition rolls back',
   operations: OPERATIONS,
   countMax: 1000,
   params,
   callees: [],
   appliesWhen: { conflicts: { isolation: ['snapshot-isolation', 'serializable-snapshot'] } },
-  checkParams: ({ isolation, conflicts, resendAfter, heartbeat, timeout }) => [
+  checkParams: ({ isolation, conflicts, resendAfter, heartbeat, waitTimeout }) => [
     isolation === 'serializable-snapshot' &&
       conflicts === 'ignored' && {
         param: 'conflicts',
-        problem: 'must let the first writer win under serializable-snapshot',
+        problem: 'first-updater-wins or first-committer-wins, which serializable-snapshot requires',
       },
-    resendAfter === 0 && { param: 'resendAfter', problem: 'must be longer than 0' },
-    heartbeat === 0 && { param: 'heartbeat', problem: 'must be longer than 0' },
-    timeout === 0 && { param: 'timeout', problem: 'must be longer than 0' },
+    resendAfter === 0 && { param: 'resendAfter', problem: 'more than 0s' },
+    heartbeat === 0 && { param: 'heartbeat', problem: 'more than 0s' },
+    waitTimeout === 0 && { param: 'waitTimeout', problem: 'more than 0s' },
   ],
   measures,
   sometimes,
@@ -125,7 +125,7 @@ function after(state: State, ctx: Ctx): void {
   while (leader.ready.length > 0) execute(leader, leader.ready.shift()!, ctx);
   if (leader.isTicking || leader.transactions.size + leader.branches.size === 0) return;
   leader.isTicking = true;
-  ctx.setTimer({ kind: 'tick' }, Math.min(ctx.params.resendAfter, ctx.params.timeout));
+  ctx.setTimer({ kind: 'tick' }, Math.min(ctx.params.resendAfter, ctx.params.waitTimeout));
 }
 
 function onTick(leader: Leader, _tick: Sent<'tick'>, ctx: Ctx): void {

@@ -1,4 +1,5 @@
 /** The parameters and measures that a cache server and a cache in a service share. */
+
 import {
   type AppliesWhen,
   choice,
@@ -9,72 +10,77 @@ import {
   type NamedGroup,
   names,
   nodes,
+  orNone,
   overTime,
   type ParamsOf,
   ratio,
   share,
 } from '../../../src/model/index.js';
+import { cachedOperations, lockTimeout, negativeTtl } from '../../kit/cache/params.js';
 import { cacheParams, checkCacheParams } from '../../kit/cache.js';
+import { shared } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 
 export const patternParams = {
-  store: nodes(
-    'The node group behind the cache. A server without one is used aside: its callers fetch and fill',
+  upstream: shared.upstream(
+    'This is the store behind the cache. Without it, a cache server works as cache-aside: its callers fetch values and fill the cache',
   ),
-  reads: names(
-    'Operations whose answers are cached, by key; all others are writes. If none is named: read, r, get, peek and request',
+  cachedOperations: cachedOperations(
+    'All other operations are writes. The default is read, r, get, peek and request',
   ),
-  sets: names(
-    'Operations that replace the value of their key, besides write, put and set. Only these are written behind',
+  setOperations: names(
+    'Operations that replace the value of their key, in addition to write, put and set. Write-behind applies only to these',
   ),
   ...cacheParams,
-  negativeTtl: duration(
+  negativeTtl: negativeTtl(
     'unlimited',
-    'Time to live of the answers null and no, if shorter than ttl; 0s: they are not cached',
-    { unlimited: true },
+    'It applies to the responses null and no, if it is shorter than ttl. With 0s, they are not cached',
   ),
-  writes: choice(
+  writePolicy: choice(
     ['around', 'through', 'behind'],
     'around',
-    'around: a write goes to the store only; through: then to the cache too; behind: it is acknowledged at once, and goes to the store after flushAfter',
+    'How writes are handled. around: the write goes only to the store. through: it goes to the store and then to the cache. behind: it is acknowledged immediately and goes to the store after flushAfter',
   ),
   flushAfter: duration(
     '100ms',
-    'writes behind: how long a write stays in memory only; also the pause after a flush that failed',
+    'Time for which a write-behind stays only in memory. This is also the pause after a failed flush',
   ),
   invalidation: choice(
     ['sync', 'event', 'ttl', 'versioned-keys'],
     'sync',
-    'How old entries go after a write. sync: at all nodes, before the write is acknowledged; event: by a message that nobody waits for; ttl: they expire; versioned-keys: the write changes the version of the key, which each read looks up first',
+    'How stale entries are removed after a write. sync: all nodes delete them before the write is acknowledged. event: an asynchronous message deletes them. ttl: they expire. versioned-keys: the write changes the version of the key, and each read looks up that version first',
   ),
-  eventDelay: delay('0s', 'invalidation by event: delay of each event. Random delays reorder events'),
-  eventLoss: ratio('0%', 'invalidation by event: share of the events that are lost'),
-  versions: nodes('versioned-keys: the key-value store of the versions; if left out, store'),
+  eventDelay: delay('0s', 'Delay of each invalidation event. Random delays can reorder events'),
+  eventLoss: ratio('0%', 'Share of the invalidation events that are lost'),
+  versionStore: nodes('Key-value store that holds the versions for versioned-keys. The default is upstream'),
   leases: flag(false, 'Whether a fill is rejected if its key was invalidated since the miss'),
-  holdOff: duration(
-    '0s',
-    'Fetches that begin within this time after an invalidation are not cached; for stores whose replicas lag',
+  holdOff: orNone(
+    duration(
+      'none',
+      'Time after an invalidation during which the results of new fetches are not cached. Use it if the replicas of the store lag',
+    ),
+    0,
   ),
   stampede: choice(
     ['none', 'lock', 'single-flight', 'xfetch'],
     'none',
-    'none: every miss fetches; lock: one does, and the others poll; single-flight: one does, and the others share its answer; xfetch: reads miss by chance shortly before the entry expires',
+    'Protection against cache stampedes. none: every miss causes a fetch. lock: one read fetches while the others poll. single-flight: one read fetches and the others share its response. xfetch: reads miss at random shortly before the entry expires',
   ),
-  lockRetry: duration('20ms', 'lock: interval at which a waiting read looks again'),
-  lockTimeout: duration('1s', 'lock: how long it lasts, and how long a read waits before it fetches itself'),
-  beta: count(1, 'xfetch: how early reads miss, in multiples of the time that the last fetch took', {
+  lockRetry: duration('20ms', 'Interval at which a read that waits for the lock polls the cache'),
+  lockTimeout: lockTimeout('1s', 'The lock expires after this time, and the read fetches the value itself'),
+  beta: count(1, 'How early xfetch refreshes an entry, as a multiple of the duration of the last fetch', {
     min: 1,
   }),
-  refreshAhead: duration(
-    '0s',
-    'A hit within this time before the entry expires starts a fetch in the background',
+  refreshAhead: orNone(
+    duration('none', 'Time before an entry expires during which a hit starts a background fetch'),
+    0,
   ),
 };
 
 export const measures = {
-  hit: overTime(share('reads answered from the cache')),
+  hit: overTime(share('reads served from the cache')),
   fetch: overTime(share('reads that caused a fetch')),
-  wait: overTime(duration('wait of a read that missed')),
+  wait: overTime(duration('waiting time after a miss')),
   lost: count('acknowledged writes not yet flushed at a crash'),
 };
 
@@ -83,7 +89,7 @@ type Params = ParamsOf<typeof patternParams>;
 /** Finds settings that contradict each other or would have no effect. */
 export function checkPatterns(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   const isQueue = (param: string) => groupsOf(param).some((group) => group.isQueue);
-  const isAside = p.store.length === 0;
+  const isAside = p.upstream.length === 0;
   const isVersioned = p.invalidation === 'versioned-keys';
   const hasDeletes = !isVersioned && p.invalidation !== 'ttl';
   return [
@@ -91,41 +97,50 @@ export function checkPatterns(p: Params, groupsOf: (param: string) => readonly N
     rule(
       p.memory > 0 && p.capacity !== cacheParams.capacity.default && p.capacity < Infinity,
       'capacity',
-      'either capacity or memory, because memory applies instead',
+      'either capacity or memory, because memory overrides capacity',
       'memory',
     ),
     rule(
-      groupsOf('store').some(({ isOwn }) => isOwn),
-      'store',
-      'another node group than the cache itself',
+      groupsOf('upstream').some(({ isOwn }) => isOwn),
+      'upstream',
+      'a node group other than the cache itself',
     ),
     rule(
-      isQueue('store') && p.writes !== 'around',
-      'writes',
-      'around, because the store is a queue and has no values to cache',
+      isQueue('upstream') && p.writePolicy !== 'around',
+      'writePolicy',
+      'around, because upstream is a queue and has no values to cache',
     ),
     rule(
-      isVersioned && isQueue(p.versions.length > 0 ? 'versions' : 'store'),
-      'versions',
-      'a key-value store; a queue would take each version for a message',
+      isVersioned && isQueue(p.versionStore.length > 0 ? 'versionStore' : 'upstream'),
+      'versionStore',
+      'a key-value store, because a queue would treat each version as a message',
     ),
-    rule(isAside && p.writes !== 'around', 'writes', 'around, or a store beside it'),
-    rule(isAside && p.refreshAhead > 0, 'refreshAhead', '0s, or a store to fetch from', 'store'),
-    rule(isAside && p.stampede === 'single-flight', 'stampede', 'lock, or a store to fetch from'),
+    rule(isAside && p.writePolicy !== 'around', 'writePolicy', 'around, unless upstream is set'),
+    rule(isAside && p.refreshAhead > 0, 'refreshAhead', 'none, unless upstream is set', 'upstream'),
     rule(
-      isAside && isVersioned && p.versions.length === 0,
-      'versions',
+      isAside && p.stampede === 'single-flight',
+      'stampede',
+      'lock, because single-flight requires upstream',
+    ),
+    rule(
+      isAside && isVersioned && p.versionStore.length === 0,
+      'versionStore',
       'the node group that stores the versions',
     ),
-    rule(!hasDeletes && p.holdOff > 0, 'holdOff', '0s, or invalidation: sync or event', 'invalidation'),
+    rule(
+      !hasDeletes && p.holdOff > 0,
+      'holdOff',
+      'none, unless invalidation is sync or event',
+      'invalidation',
+    ),
     rule(
       p.ttl === Infinity && p.stampede === 'xfetch',
       'stampede',
-      'a ttl beside it, because xfetch acts before an entry expires',
+      'a ttl as well, because xfetch acts before an entry expires',
       'ttl',
     ),
-    rule(p.refreshAhead > 0 && p.ttl === Infinity, 'refreshAhead', '0s, or a ttl beside it', 'ttl'),
-    rule(p.refreshAhead > 0 && p.refreshAhead >= p.ttl, 'refreshAhead', '0s, or a longer ttl beside it'),
+    rule(p.refreshAhead > 0 && p.ttl === Infinity, 'refreshAhead', 'none, unless ttl is set', 'ttl'),
+    rule(p.refreshAhead > 0 && p.refreshAhead >= p.ttl, 'refreshAhead', 'none, or a time shorter than ttl'),
     rule(
       p.negativeTtl < Infinity && p.negativeTtl > p.ttl,
       'negativeTtl',
@@ -139,10 +154,10 @@ export function checkPatterns(p: Params, groupsOf: (param: string) => readonly N
 
 export const appliesWhen: AppliesWhen<typeof patternParams> = {
   jitter: [{ ttl: 'limited' }, { negativeTtl: 'limited' }],
-  flushAfter: { writes: ['behind'] },
+  flushAfter: { writePolicy: ['behind'] },
   eventDelay: { invalidation: ['event'] },
   eventLoss: { invalidation: ['event'] },
-  versions: { invalidation: ['versioned-keys'] },
+  versionStore: { invalidation: ['versioned-keys'] },
   lockRetry: { stampede: ['lock'] },
   lockTimeout: { stampede: ['lock'] },
   beta: { stampede: ['xfetch'] },

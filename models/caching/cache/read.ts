@@ -29,7 +29,7 @@ export function* readThrough(
   const version = yield* versionOf(spec.key ?? null, ctx);
   if (version === undefined) {
     measureRead(ctx, false, true);
-    return yield* ctx.call(ctx.params.store, spec);
+    return yield* ctx.call(ctx.params.upstream, spec);
   }
   const name = nameOf(spec.key, version);
   const began = ctx.monotonicClock();
@@ -92,7 +92,7 @@ export function* fetch(state: State, request: RequestSpec, name: Json, ctx: Ctx)
   const { key = null } = request;
   const leases = yield* takeLeases(state, key, name, ctx);
   const began = ctx.monotonicClock();
-  const result = yield* ctx.call(ctx.params.store, request);
+  const result = yield* ctx.call(ctx.params.upstream, request);
   const item = { result, took: ctx.monotonicClock() - began };
   state.locks.delete(name);
   if (result.ok ? !result.degraded : result.status === 'no') fillAll(state, key, name, item, leases, ctx);

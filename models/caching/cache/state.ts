@@ -75,7 +75,7 @@ export const createState = (ctx: Ctx, placement = unsharded(ctx)): State => ({
   leases: new Map(),
   locks: new Map(),
   holdOffs: new Map(),
-  unflushed: ctx.params.writes === 'behind' ? new Map() : undefined,
+  unflushed: ctx.params.writePolicy === 'behind' ? new Map() : undefined,
   overdue: new Set(),
 });
 
@@ -90,11 +90,11 @@ const unsharded = ({ members, self }: Ctx): Placement => ({
 export const nameOf = (key: Json = null, version = 0): Json =>
   keyInData(version === 0 ? key : [key, version]);
 
-export const isRead = ({ f }: RequestSpec, { params: { reads } }: Ctx): boolean =>
+export const isRead = ({ f }: RequestSpec, { params: { cachedOperations: reads } }: Ctx): boolean =>
   reads.length > 0 ? reads.includes(f) : READS.includes(f) || f === 'request';
 
 /** Whether the operation sets its key to its value, unlike `cas` or `append`. */
-export const isSet = ({ f }: RequestSpec, { params: { sets } }: Ctx): boolean =>
+export const isSet = ({ f }: RequestSpec, { params: { setOperations: sets } }: Ctx): boolean =>
   f === 'write' || f === 'put' || f === 'set' || sets.includes(f);
 
 export const ok = (value: Json = null): CallResult => ({ ok: true, value, degraded: false });

@@ -5,7 +5,8 @@
 import type { Json, Process } from '../../../src/model/index.js';
 import type { Ctx } from './state.js';
 
-const storeOf = ({ params: { versions, store } }: Ctx) => (versions.length > 0 ? versions : store);
+const storeOf = ({ params: { versionStore: versions, upstream: store } }: Ctx) =>
+  versions.length > 0 ? versions : store;
 const keyOf = (key: Json): string => `version of ${JSON.stringify(key)}`;
 
 /** 0 without versioned keys; `undefined` if the store of versions does not answer. */

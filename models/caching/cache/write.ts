@@ -47,7 +47,7 @@ export function* write(state: State, spec: RequestSpec, request: Request, ctx: C
 /** A transaction goes around the cache, and then invalidates each key that it writes. */
 function* transact(state: State, request: RequestSpec, ctx: Ctx): Process<CallResult> {
   if (keysOf(request).some((key) => state.unflushed?.has(nameOf(key)))) return UNFLUSHED;
-  let outcome = yield* ctx.call(ctx.params.store, request);
+  let outcome = yield* ctx.call(ctx.params.upstream, request);
   if (ctx.params.invalidation === 'ttl' || !(outcome.ok || outcome.status === 'unknown')) return outcome;
   for (const key of keysOf({ ...request, value: microOpsOf(request).filter(isWrite) }))
     if (!(yield* invalidate(state, key, { name: nameOf(key) }, false, ctx)).ok) outcome = UNCONFIRMED;
@@ -75,7 +75,7 @@ export function* flush(state: State, name: Json, ctx: Ctx): Process {
 }
 
 function* writeToStore(state: State, request: RequestSpec, ctx: Ctx): Process<CallResult> {
-  const { store, writes, leases, invalidation, reads } = ctx.params;
+  const { upstream: store, writePolicy: writes, leases, invalidation, cachedOperations: reads } = ctx.params;
   const { key = null, value = null } = request;
   const result = yield* ctx.call(store, request);
   if (!result.ok && result.status !== 'unknown') return result;

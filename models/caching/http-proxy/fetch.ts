@@ -33,7 +33,7 @@ export function* fetchFromOrigin(state: State, id: number, ctx: Ctx): Process {
 }
 
 function* ask({ programDefaults }: State, request: Request, ctx: Ctx): Process<Response> {
-  const { origin, timeout, attempts } = ctx.params;
+  const { upstream: origin, timeout, attempts } = ctx.params;
   for (let attempt = 1; ; attempt++) {
     ctx.count('fetches');
     const result = yield* ctx.relay(request, origin, { timeout });
@@ -61,7 +61,7 @@ function deliver(state: State, read: Read, { response, copy, substitute = copy }
 }
 
 function store(state: State, fetched: Fetched, ctx: Ctx): void {
-  const { like, errorsReplace, uncacheableTtl, grace } = ctx.params;
+  const { like, errorsReplace, uncacheableTtl, staleWhileRevalidate } = ctx.params;
   const { response, copy, flight, mode, read } = fetched;
   const put = (stored: Copy) => replace(state, fetched, stored, ctx);
   if (like === VARNISH && response.broken && copy === undefined) {
@@ -73,7 +73,8 @@ function store(state: State, fetched: Fetched, ctx: Ctx): void {
     flight.locks.clear();
   } else if (isError(response) && mode === 'background' && (response.broken || !errorsReplace)) return;
   else if (copy !== undefined) put(copy);
-  else if (like === VARNISH) put(copyFor(undefined, uncacheableTtl, uncacheableTtl && grace, ctx));
+  else if (like === VARNISH)
+    put(copyFor(undefined, uncacheableTtl, uncacheableTtl && staleWhileRevalidate, ctx));
   else if (!isError(response)) put(copyFor(undefined, uncacheableTtl, 0, ctx));
   else if (mode === 'background') state.store.delete(read.url);
 }

@@ -22,12 +22,12 @@ export function copyOf(state: State, response: Response, beganAt: Duration, ctx:
   const { like } = ctx.params;
   const { status } = response.http;
   const lifetime = headers['no-cache'] ? 0 : lifetimeOf(state, status, headers, ctx);
-  const { grace, ifError, ifDown } = staleTimesOf(headers, ctx);
+  const { staleWhileRevalidate, ifError, ifDown } = staleTimesOf(headers, ctx);
   const { countsFetch, expires, statuses } = state.programDefaults;
   const keepsExpired =
     like === SQUID
       ? statuses!.includes(status)
-      : like === 'none' && headers['max-age'] === 0 && grace + ifError + ifDown > 0;
+      : like === 'none' && headers['max-age'] === 0 && staleWhileRevalidate + ifError + ifDown > 0;
   if (isPersonal(headers) || (lifetime === 0 && !keepsExpired)) return undefined;
   const now = ctx.monotonicClock();
   const age = seconds(headers.age, 0) + (countsFetch && status < 500 ? now - beganAt : 0);
@@ -40,14 +40,19 @@ export function copyOf(state: State, response: Response, beganAt: Duration, ctx:
     took: now - beganAt,
     bornAt,
     freshUntil,
-    graceUntil: freshUntil + grace,
+    graceUntil: freshUntil + staleWhileRevalidate,
     ifErrorUntil: freshUntil + ifError,
     ifDownUntil: freshUntil + ifDown,
   };
 }
 
 /** A copy, or a mark, with the given times from now. */
-export function copyFor(response: Response | undefined, ttl: Duration, grace: Duration, ctx: Ctx): Copy {
+export function copyFor(
+  response: Response | undefined,
+  ttl: Duration,
+  staleWhileRevalidate: Duration,
+  ctx: Ctx,
+): Copy {
   const now = ctx.monotonicClock();
   return {
     response,
@@ -55,7 +60,7 @@ export function copyFor(response: Response | undefined, ttl: Duration, grace: Du
     took: 0,
     bornAt: now,
     freshUntil: now + ttl,
-    graceUntil: now + ttl + grace,
+    graceUntil: now + ttl + staleWhileRevalidate,
     ifErrorUntil: now,
     ifDownUntil: now,
   };
@@ -73,20 +78,25 @@ function lifetimeOf({ programDefaults }: State, status: number, headers: HttpHea
 
 /** A header takes the place of the parameter. In Squid the shorter counts; in nginx the longer, but never for a 5xx. */
 function staleTimesOf(headers: HttpHeaders, { params }: Ctx) {
-  const { like, grace, staleIfError, staleIfDown } = params;
+  const { like, staleWhileRevalidate, staleIfError, staleIfDown } = params;
   const { 'stale-while-revalidate': whileRevalidate, 'stale-if-error': ifError } = headers;
-  if (headers['must-revalidate'] || headers['no-cache']) return { grace: 0, ifError: 0, ifDown: 0 };
+  if (headers['must-revalidate'] || headers['no-cache'])
+    return { staleWhileRevalidate: 0, ifError: 0, ifDown: 0 };
   const limit = seconds(ifError, Infinity);
   if (like === SQUID)
-    return { grace, ifError: Math.min(staleIfError, limit), ifDown: Math.min(staleIfDown, limit) };
+    return {
+      staleWhileRevalidate,
+      ifError: Math.min(staleIfError, limit),
+      ifDown: Math.min(staleIfDown, limit),
+    };
   if (like === NGINX)
     return {
-      grace: Math.max(grace, seconds(whileRevalidate, 0)),
+      staleWhileRevalidate: Math.max(staleWhileRevalidate, seconds(whileRevalidate, 0)),
       ifError: staleIfError,
       ifDown: Math.max(staleIfDown, seconds(ifError ?? whileRevalidate, 0)),
     };
   return {
-    grace: seconds(whileRevalidate, grace),
+    staleWhileRevalidate: seconds(whileRevalidate, staleWhileRevalidate),
     ifError: seconds(ifError, staleIfError),
     ifDown: seconds(ifError, staleIfDown),
   };

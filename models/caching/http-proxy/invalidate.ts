@@ -19,7 +19,7 @@ export function* purge(state: State, request: Request, ctx: Ctx): Process {
 }
 
 export function* pass(state: State, request: Request, ctx: Ctx): Process {
-  const { origin, timeout, invalidate } = ctx.params;
+  const { upstream: origin, timeout, invalidate } = ctx.params;
   const result = yield* ctx.relay(request, origin, { timeout });
   if (invalidate && (result.ok || result.status === 'unknown'))
     forget(state, urlsOf(state, request.key), ctx);

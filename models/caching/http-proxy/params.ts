@@ -1,69 +1,93 @@
 /** The parameters of the HTTP proxy. */
+
 import {
-  choice,
   count,
   duration,
   flag,
   type NamedGroup,
   names,
-  nodes,
+  orNone,
   type ParamsOf,
 } from '../../../src/model/index.js';
+import { cachedOperations, lockTimeout, negativeTtl } from '../../kit/cache/params.js';
 import { cacheParams } from '../../kit/cache.js';
+import { shared, upstreamParams } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { HEADERS } from '../api.js';
 import { NGINX, PROGRAMS, SQUID, TRAFFICSERVER, VARNISH } from './programs.js';
 
 const unlimited = { unlimited: true };
-const { policy, capacity, memory, valueSize } = cacheParams;
-
+const { eviction, capacity, memory, valueSize } = cacheParams;
+const staleTime = (when: string) =>
+  orNone(
+    duration('none', `Time after its expiry during which a response is still served ${when}`, unlimited),
+    0,
+  );
 export const params = {
-  like: choice(
-    PROGRAMS,
-    'none',
-    'a real program whose defaults and rules apply; none: RFC 9111 and RFC 5861',
-  ),
-  origin: nodes('the group that it fetches from: an origin, the next tier, or any other model'),
-  timeout: duration('60s', 'how long to wait for the origin', unlimited),
-  attempts: count(1, 'attempts of a fetch whose connection is refused or breaks', { min: 1, max: 100 }),
-  cached: names('operations that are cached besides read and get; all others pass through'),
+  like: shared.like(PROGRAMS, 'none', 'With none, the proxy follows RFC 9111 and RFC 5861'),
+  ...upstreamParams('60s', 'This is an origin, the next cache tier, or any other model'),
+  attempts: shared.attempts(1, 'A fetch is retried only if its connection is refused or breaks', {
+    max: 100,
+  }),
+  cachedOperations: cachedOperations('read and get are always cached, and all other operations pass through'),
   invalidate: flag(
     true,
-    'whether an operation that passes through removes its key from the cache of that node',
+    'Whether an operation that passes through a node removes its key from the cache of that node',
   ),
 
-  defaultTtl: duration('60s', 'lifetime of a successful response without max-age', unlimited),
-  negativeTtl: duration('0s', 'lifetime of a 404 or 410 without max-age', unlimited),
-  errorTtl: duration('0s', 'lifetime of a 5xx without max-age, and of a failed fetch', unlimited),
-  ignoreHeaders: names('headers that it does not obey, such as [set-cookie, age]'),
+  defaultTtl: duration('60s', 'Time to live of a successful response without max-age', unlimited),
+  negativeTtl: negativeTtl('0s', 'It applies to a 404 or 410 without max-age'),
+  errorTtl: duration(
+    '0s',
+    'Time to live of a 5xx response without max-age, and of a failed fetch',
+    unlimited,
+  ),
+  ignoreHeaders: names('Response headers that the proxy ignores, such as [set-cookie, age]'),
 
-  grace: duration('0s', 'how long after expiry a response is served while it is refreshed', unlimited),
-  backgroundUpdate: flag(true, 'whether the client that starts this refresh gets the expired response too'),
-  staleIfError: duration('0s', 'how long after expiry a response is served instead of a 5xx', unlimited),
-  staleIfDown: duration('0s', 'the same when a fetch fails: refused, closed or timed out', unlimited),
-  errorsReplace: flag(false, 'whether a 5xx in answer to a background refresh removes the expired response'),
+  staleWhileRevalidate: staleTime('while it is being refreshed'),
+  backgroundUpdate: flag(
+    true,
+    'Whether the client that triggers a refresh also receives the expired response',
+  ),
+  staleIfError: staleTime('in place of a 5xx response'),
+  staleIfDown: staleTime('if the fetch is refused, is disconnected or times out'),
+  errorsReplace: flag(false, 'Whether a 5xx response to a background refresh removes the expired response'),
 
-  collapse: flag(true, 'whether requests wait for a fetch of their key that is in progress'),
-  lockTimeout: duration('unlimited', 'longest such wait; then the request bypasses the cache', unlimited),
-  lockAge: duration('unlimited', 'age of a fetch at which one more request may fetch', unlimited),
-  lockPoll: duration('0s', 'interval in which waiting requests look again; 0s: they are woken'),
-  rush: count('unlimited', 'waiting requests that each uncacheable response lets fetch', {
-    min: 1,
-    unlimited: true,
-  }),
+  collapse: flag(true, 'Whether requests wait for a fetch of their key that is already in progress'),
+  lockTimeout: lockTimeout('unlimited', 'After this time, the request bypasses the cache', unlimited),
+  lockAge: duration(
+    'unlimited',
+    'Age of a fetch in progress at which one more request may fetch the same key',
+    unlimited,
+  ),
+  lockPoll: orNone(
+    duration(
+      'none',
+      'Interval at which waiting requests poll the cache. With none, they resume when the fetch ends',
+    ),
+    0,
+  ),
+  rush: count(
+    'unlimited',
+    'Number of waiting requests that may start a fetch after each uncacheable response',
+    {
+      min: 1,
+      unlimited: true,
+    },
+  ),
   uncacheableTtl: duration(
     '120s',
-    'how long requests are not collapsed after an uncacheable response',
+    'Time after an uncacheable response during which requests for its key are not collapsed',
     unlimited,
   ),
 
-  policy,
+  eviction,
   capacity,
   memory,
   valueSize,
   inactive: duration(
     'unlimited',
-    'time without a request after which even a fresh response is removed',
+    'Time without a request after which a response is removed, even if it is still fresh',
     unlimited,
   ),
 };
@@ -76,7 +100,7 @@ export const DEFAULTS_LIKE = {
   [VARNISH]: {
     defaultTtl: '120s',
     negativeTtl: '120s',
-    grace: '10s',
+    staleWhileRevalidate: '10s',
     errorsReplace: true,
     rush: 9,
     invalidate: false,
@@ -105,10 +129,10 @@ export const DEFAULTS_LIKE = {
 
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   return [
-    rule(p.origin.length === 0, 'origin', 'a node group'),
+    rule(p.upstream.length === 0, 'upstream', 'a node group'),
     rule(
-      groupsOf('origin').some(({ isOwn }) => isOwn),
-      'origin',
+      groupsOf('upstream').some(({ isOwn }) => isOwn),
+      'upstream',
       'a group other than the proxy itself',
     ),
     rule(

@@ -1,4 +1,4 @@
-/** Real proxies as measured: the rules that they have no setting for. */
+/** Measured behaviour of real proxies that their configuration cannot change. */
 
 export const VARNISH = 'varnish@7.1';
 export const NGINX = 'nginx@1.22';

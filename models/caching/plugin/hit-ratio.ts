@@ -53,7 +53,7 @@ export const hitRatio: Chart<SweepResult> = {
 function rowsOf(result: SweepResult) {
   const axis = axisOf(result);
   const others = varyingParameters(result).filter((i) => i !== axis?.index);
-  const policy = others.find((i) => result.parameters[i]!.path.endsWith('.params.policy'));
+  const policy = others.find((i) => result.parameters[i]!.path.endsWith('.params.eviction'));
   if (axis === undefined || policy === undefined) return [];
   const cache = result.parameters[policy]!.path.split('.')[1];
   const rest = others.filter((i) => i !== policy);

@@ -42,7 +42,7 @@ export function savePosition(state: State, ctx: Ctx): void {
 }
 
 function* publishBatch(state: State, ctx: Ctx): Process {
-  const { to, batch, retryDelay, outbox, pollEvery } = ctx.params;
+  const { upstream: to, maxBatch: batch, retryDelay, outbox, pollEvery } = ctx.params;
   const began = ctx.monotonicClock() - (outbox === 'poll' ? pollEvery : 0);
   let rows = state.outbox.slice(0, batch);
   const { length } = rows;

@@ -1,4 +1,5 @@
 /** Parameters, state and messages of `messaging/database`. */
+
 import {
   type Context,
   choice,
@@ -7,29 +8,30 @@ import {
   type Fifo,
   flag,
   type Json,
-  nodes,
   type Request,
 } from '../../../src/model/index.js';
 import type { Journal, JournalMessage } from '../../kit/journal.js';
 import type { Machine, Operation } from '../../kit/key-value.js';
+import { shared } from '../../kit/params.js';
+import { retryDelay } from '../retry-delay.js';
 
 export const params = {
   outbox: choice(
     ['none', 'poll', 'cdc'],
     'none',
-    'Whether each write stores a message in the same transaction, and what publishes it: a poller, or change data capture',
+    'How the outbox is published: by polling (poll) or by change data capture (cdc). With an outbox, each write stores a message in the same transaction',
   ),
-  to: nodes('The broker or consumer that the messages of the outbox are published to'),
-  pollEvery: duration('100ms', 'With poll: the pause between two batches'),
-  batch: count(100, 'Maximum number of messages that the relay reads at once', { min: 1 }),
-  captureDelay: duration('5ms', 'With cdc: the time until the relay notices new commits'),
-  checkpointEvery: duration('1s', 'With cdc: how often the relay saves its position'),
-  retryDelay: duration('100ms', 'The pause of the relay after a publish that was not confirmed'),
+  upstream: shared.upstream('This is the broker or consumer that receives the messages of the outbox'),
+  pollEvery: duration('100ms', 'Pause between two batches, with outbox: poll'),
+  maxBatch: shared.maxBatch(100, 'The relay reads this many messages from the outbox at a time'),
+  captureDelay: duration('5ms', 'Time until the relay detects a new commit, with outbox: cdc'),
+  checkpointEvery: duration('1s', 'Interval at which the relay saves its position, with outbox: cdc'),
+  retryDelay: retryDelay('100ms', 'The relay waits this long after a publish that was not confirmed'),
   inbox: flag(
     false,
-    'Whether each write stores the id of its message in the same transaction, so that a repeat is answered no',
+    'Whether each write stores the ID of its message in the same transaction, so that a duplicate receives the response no',
   ),
-  inboxSize: count(100_000, 'Number of ids in the inbox; beyond it the oldest is forgotten', {
+  inboxSize: count(100_000, 'Maximum number of IDs in the inbox. When it is full, the oldest ID is removed', {
     min: 1,
     unlimited: true,
   }),

@@ -22,14 +22,14 @@ interface Phase {
 const PLAIN = {
   ack: 'manual',
   ordering: 'none',
-  fanOut: 'group',
+  copyPer: 'group',
   pull: false,
-  maxLength: Infinity,
+  queueLimit: Infinity,
   maxUnacked: Infinity,
 };
 
 function isPlain({ model, params }: NodeGroup): boolean {
-  const { dispatch, delay, prefetchByGroup } = params;
+  const { dispatch, deliveryDelay: delay, prefetchByGroup } = params;
   return (
     model === 'messaging/queue' &&
     Object.entries(PLAIN).every(([name, value]) => params[name] === value) &&

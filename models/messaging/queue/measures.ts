@@ -30,7 +30,7 @@ export function measureAge(
   message: StoredMessage,
   now: Instant,
 ): void {
-  const { measured, ack } = queue.setup.params;
+  const { measuredOperations: measured, ack } = queue.setup.params;
   if (name === 'done' && ack === 'auto') return;
   if (measured.length === 0 || measured.includes(message.f))
     to.measure(name, Math.max(0, now - message.publishedAt));

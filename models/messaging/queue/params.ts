@@ -1,4 +1,5 @@
 /** The parameters of a queue. */
+
 import {
   type AppliesWhen,
   choice,
@@ -11,186 +12,220 @@ import {
   flag,
   nodes,
   operationNames,
+  orNone,
   type ParamsOf,
 } from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
+import { params as raftParams } from '../../kit/raft/params.js';
 import { logParams } from '../../kit/replicated-log.js';
 import { rule } from '../../kit/rule.js';
+import { retryDelay } from '../retry-delay.js';
 
 const unlimited = { unlimited: true };
 const fromOne = { min: 1, unlimited: true };
 
 export const params = {
-  like: choice(
+  like: shared.like(
     ['none', 'rabbitmq@3.10', 'rabbitmq-quorum@3.10', 'nats-jetstream@2.9', 'bullmq@6'],
     'none',
-    'a real broker whose defaults apply; rabbitmq is a classic queue',
+    'rabbitmq means a classic queue',
   ),
 
-  consumers: nodes('groups whose nodes all compete for one copy of each message'),
-  subscribers: nodes('groups that each get a copy of their own, for which their nodes compete'),
-  fanOut: choice(['group', 'node'], 'group', 'whether each group of subscribers gets a copy, or each node'),
+  consumers: nodes('Node groups whose nodes all compete for a single copy of each message'),
+  subscribers: nodes(
+    'Node groups that each receive their own copy of each message. The nodes of a group compete for it',
+  ),
+  copyPer: choice(
+    ['group', 'node'],
+    'group',
+    'Whether each subscriber group or each subscriber node receives a copy',
+  ),
   dispatch: choice(
     ['round-robin', 'rotation', 'random', 'single-active'],
     'round-robin',
-    'which consumer with room gets a message; rotation: a full one keeps its place until its turn; single-active: only the one that has been connected longest',
+    'How a consumer with free capacity is selected for a message. rotation: a full consumer keeps its position until its turn comes. single-active: only the longest-connected consumer receives messages',
   ),
-  prefetch: count(1, 'deliveries that each consumer may have unanswered', fromOne),
+  prefetch: count(1, 'Maximum number of unacknowledged deliveries per consumer', fromOne),
   prefetchByGroup: counts(
-    'instead of prefetch: one for each group in consumers and then in subscribers; 0: unlimited',
+    'Prefetch limit for each group, listed in the order of consumers and then subscribers. It overrides prefetch, and 0 means unlimited',
   ),
-  unlimitedPrefetch: count('unlimited', 'what an unlimited prefetch is replaced by', fromOne),
+  unlimitedPrefetch: count('unlimited', 'Limit that the broker applies when prefetch is unlimited', fromOne),
   maxUnacked: count(
     'unlimited',
-    'messages of a subscription that were delivered and not acknowledged; beyond it only redeliveries go on',
+    'Maximum number of delivered but unacknowledged messages per subscription. At the limit, only redeliveries are sent',
     fromOne,
   ),
-  pull: flag(false, 'whether consumers get only what the command fetch-messages asks for'),
-  measured: operationNames('operations that count for the measures wait and done; all if none is named'),
+  pull: flag(false, 'Whether consumers receive only the messages requested with the command fetch-messages'),
+  measuredOperations: operationNames(
+    'Operations that the measures wait and done include. The default is all operations',
+  ),
 
   ack: choice(
     ['manual', 'auto'],
     'manual',
-    'auto: a message is deleted when it is sent, and prefetch does not apply',
+    'Acknowledgement mode. With auto, a message is deleted when it is sent, and prefetch does not apply',
   ),
   onFailure: choice(
     ['requeue', 'reject', 'ignore'],
     'requeue',
-    'what a consumer does when its operation fails; ignore: the message stays unacknowledged',
+    'What a consumer does with a message when processing fails. With ignore, the message stays unacknowledged',
   ),
   requeue: choice(
     ['in-place', 'front', 'back', 'back-unless-limited'],
     'in-place',
-    'where a failed message goes; front: behind others that came back; back-unless-limited: to the front if there is maxDeliveries',
+    'Position at which a failed message is requeued. front: at the head, behind other requeued messages. back-unless-limited: at the back, or at the front if maxDeliveries is set',
   ),
-  retryDelay: duration('0s', 'time before a failed message is requeued'),
-  retryFactor: count(1, 'factor by which retryDelay grows with each delivery', { min: 1 }),
-  retryDelayMax: duration('1h', 'limit of that growth'),
+  retryDelay: retryDelay('0s', 'A failed message is requeued after this time'),
+  retryFactor: count(1, 'Factor by which retryDelay grows with each delivery', { min: 1 }),
+  retryDelayMax: duration('1h', 'Maximum to which retryDelay grows'),
   maxDeliveries: count(
     'unlimited',
-    'deliveries of a message, including the first, before it is a dead letter',
+    'Maximum number of deliveries of a message, including the first, before it becomes a dead letter',
     fromOne,
   ),
 
-  visibilityTimeout: duration('30s', 'how long a delivery may stay unacknowledged', unlimited),
-  visibilityTimeouts: durations('instead: timeouts for the first, second, … delivery; the last one repeats'),
-  renewEvery: duration(
-    'unlimited',
-    'how often a running consumer restarts the timeout of a delivery',
-    unlimited,
+  visibilityTimeout: duration('30s', 'Maximum time that a delivery may stay unacknowledged', unlimited),
+  visibilityTimeouts: durations(
+    'Timeouts for the first, second and later deliveries, which override visibilityTimeout. The last timeout repeats',
+  ),
+  renewEvery: orNone(
+    duration('none', 'Interval at which a running consumer renews the timeout of a delivery'),
+    Infinity,
   ),
   onTimeout: choice(
     ['redeliver', 'disconnect', 'stall'],
     'redeliver',
-    'redeliver at once; disconnect the consumer at its next check; or stall: redeliver when two checks in a row saw no renewal',
+    'What happens when a delivery times out. redeliver: it is redelivered immediately. disconnect: the next timeout check disconnects the consumer. stall: it is redelivered after two consecutive checks without a renewal',
   ),
-  checkEvery: duration('30s', 'interval of those checks, for each consumer from when it connects'),
+  checkEvery: duration(
+    '30s',
+    'Interval between timeout checks, counted for each consumer from when it connects',
+  ),
   maxStalls: count(
     'unlimited',
-    'stalls that a message survives; they do not count for maxDeliveries',
+    'Maximum number of times that a stalled message is redelivered. Stalls do not count towards maxDeliveries',
     unlimited,
   ),
   lateAck: choice(
     ['accept', 'ignore'],
     'accept',
-    'whether an acknowledgement counts after its delivery timed out or was taken back',
+    'Whether an acknowledgement is accepted after its delivery has timed out or been revoked',
   ),
   onDisconnect: choice(
     ['requeue', 'wait'],
     'requeue',
-    'whether the messages of a lost consumer return at once, or wait for their timeout',
+    'Whether the messages of a disconnected consumer are requeued immediately or wait for their timeout',
   ),
   heartbeatTimeout: duration(
     '60s',
-    'silence after which a paused or cut-off consumer is disconnected',
+    'Time without a heartbeat after which a paused or partitioned consumer is disconnected',
     unlimited,
   ),
 
   ordering: choice(
     ['none', 'key'],
     'none',
-    'key: FIFO groups; a message waits until all earlier ones of its key are done',
+    'Ordering guarantee. With key (FIFO groups), a message waits until all earlier messages with its key are done',
   ),
-  priorities: operationNames(
-    'operations by priority, the most urgent first; others come last. If none is named, the priority of the clients decides',
-  ),
-  delay: delays('0s', 'time before a message can be delivered, also by operation'),
+  priorities: {
+    ...shared.priorities('If the list is empty, the priority of the client applies'),
+    ofOperations: true as const,
+  },
+  deliveryDelay: delays('0s', 'Time before a new message can be delivered. It can be set per operation'),
   delayEnds: choice(
     ['on-time', 'on-fetch'],
     'on-time',
-    'when a delayed message or retry gets its place; on-fetch: at the back, when a consumer next takes a message',
+    'When a delayed message or retry enters the queue. With on-fetch, it is appended the next time that a consumer takes a message',
   ),
-  ttl: duration(
+  ttl: shared.ttl(
     'unlimited',
-    'time after which a message expires; noticed at the head of the queue',
+    'An expired message is removed when it reaches the head of the queue',
     unlimited,
   ),
-  messageTtl: delays('0s', 'the same for each message, also by operation; 0s: none'),
-  deduplicate: duration('0s', 'window in which a repeated publish is confirmed but not stored', unlimited),
+  messageTtl: delays(
+    '0s',
+    'Time to live that the publisher sets on each message. It can be set per operation, and 0s means no expiry',
+  ),
+  deduplicate: orNone(
+    duration('none', 'Time window in which a duplicate publish is confirmed but not stored', unlimited),
+    0,
+  ),
   deduplicateBy: choice(
     ['id', 'key', 'content'],
     'id',
-    'what makes a publish a repetition; retries keep the id; content is key and value',
+    'What identifies a duplicate publish. Retries keep their id, and content means the key and the value',
   ),
 
-  maxLength: count('unlimited', 'capacity of each subscription', unlimited),
-  lengthOf: choice(
+  queueLimit: shared.queueLimit('unlimited', 'It applies to each subscription'),
+  queueLimitCounts: choice(
     ['ready', 'all'],
     'ready',
-    'whether maxLength counts only ready messages, or also delayed and unacknowledged ones',
+    'Whether queueLimit counts only ready messages, or also delayed and unacknowledged messages',
   ),
   overflow: choice(
     ['drop-head', 'drop-new', 'reject-publish', 'reject-publish-dlx', 'block'],
     'reject-publish',
-    'at maxLength: the next or the new message is a dead letter; the publish fails; it fails and is a dead letter; or it waits',
+    'What happens to a publish at queueLimit. drop-head: the message at the head becomes a dead letter. drop-new: the new message becomes a dead letter. reject-publish: the publish fails. reject-publish-dlx: it fails and the message becomes a dead letter. block: it waits',
   ),
   softLimit: flag(
     false,
-    'whether reject-publish begins only above maxLength, spares publishes in flight, and ends at 80%',
+    'Whether reject-publish starts only above queueLimit, accepts publishes that are in flight, and stops at 80% of the limit',
   ),
-  publishWindow: count('unlimited', 'publishes that are being stored at a time; further ones wait', fromOne),
-  deadLetters: nodes('the group that gets dead letters, usually another queue; without one they are dropped'),
-  retryDeadLetters: flag(true, 'whether a dead letter is kept and sent again until that group confirms it'),
+  publishWindow: count(
+    'unlimited',
+    'Maximum number of publishes that are stored concurrently. Further publishes wait',
+    fromOne,
+  ),
+  deadLetters: nodes(
+    'Node group that receives dead letters, usually another queue. Without it, they are dropped',
+  ),
+  retryDeadLetters: flag(
+    true,
+    'Whether a dead letter is kept and resent until the deadLetters group confirms it',
+  ),
 
-  replication: choice(['raft', 'mirrors'], 'raft', 'how several nodes hold the queue'),
+  replication: shared.replication(['raft', 'mirrors'], 'raft', 'It applies if the broker has several nodes'),
   confirm: choice(
     ['memory', 'disk', 'mirrors'],
     'mirrors',
-    'where a message is before its publish is confirmed (one node, mirrors); mirrors: on the disks of all live nodes',
+    'Where a message must be stored before its publish is confirmed, on a single node or with mirrors. The value mirrors means the disks of all live nodes',
   ),
   deliverEarly: flag(
     false,
-    'whether a delivery leaves before the broker has stored it in that way (one node, mirrors)',
+    'Whether a message can be delivered before it is stored as confirm requires, on a single node or with mirrors',
   ),
-  nodeTimeout: duration('10s', 'silence after which a node of the broker is taken for dead'),
+  nodeTimeout: shared.nodeTimeout('10s', 'It applies to the nodes of the broker'),
   partitions: choice(
     ['ignore', 'pause-minority', 'autoheal'],
     'pause-minority',
-    'mirrors stay split; nodes in a minority stop; or the smaller side drops its messages when the sides meet',
+    'How mirrors handle a network partition. ignore: they stay split. pause-minority: nodes in a minority stop. autoheal: the smaller side drops its messages when the partition heals',
   ),
   ...logParams,
-  preVote: flag(true, 'whether a node asks if it could win before it starts an election'),
-  electionAfterCrash: delay(
-    'unlimited',
-    'election timeout when the leader closes its connections; unlimited: electionTimeout',
-    unlimited,
+  preVote: raftParams.preVote,
+  electionAfterCrash: orNone(
+    delay(
+      'none',
+      'Election timeout after the connections of the leader close. If not set, electionTimeout applies',
+    ),
+    Infinity,
   ),
   connectTo: choice(
     ['leader', 'any'],
     'leader',
-    'any (raft): consumers are spread over the nodes, and each node delivers from its own replica',
+    'Which node consumers connect to. With any (Raft only), consumers are spread over the nodes, and each node delivers from its own replica',
   ),
   defect: choice(
     ['none', 'keeps-uncommitted', 'deaf-publishers'],
     'none',
-    'a measured defect of a leader that was cut off (raft): it keeps its own messages in place of confirmed ones, or ignores its publishers',
+    'Defect of a partitioned Raft leader, as measured in a real broker. keeps-uncommitted: it keeps its uncommitted messages in place of confirmed ones. deaf-publishers: it ignores its publishers',
   ),
 };
 
 export type Params = ParamsOf<typeof params>;
 
-const NEEDS_ACK = 'ack: manual, without which it has no effect';
+const NEEDS_ACK = 'ack: manual as well, because this parameter has no effect otherwise';
 
-/** Problems of the parameters taken together. Here lists of nodes have one entry for each group. */
+/** Checks combinations of parameters. Here, lists of nodes have one entry for each group. */
 export function checkParams(
   p: Params,
   groupsOf: (param: string) => readonly { name: string; isOwn: boolean }[],
@@ -220,22 +255,22 @@ export function checkParams(
       `one number for each group of consumers and subscribers: ${groups}`,
     ),
     rule(
-      p.fanOut === 'node' && p.subscribers.length === 0,
-      'fanOut',
+      p.copyPer === 'node' && p.subscribers.length === 0,
+      'copyPer',
       'group, because there are no subscribers',
       'subscribers',
     ),
     rule(
       p.renewEvery < Infinity && p.renewEvery >= p.visibilityTimeout,
       'renewEvery',
-      'less than visibilityTimeout, or unlimited for consumers that never renew',
+      'less than visibilityTimeout, or none for consumers that never renew',
     ),
     rule(p.deadLetters.length > 1, 'deadLetters', 'one node group'),
     rule(p.retryFactor > 1 && p.retryDelay === 0, 'retryFactor', '1, or a retryDelay above 0s', 'retryDelay'),
     rule(
       p.onDisconnect === 'wait' && (neverTimesOut || p.onTimeout === 'disconnect'),
       'onDisconnect',
-      'requeue, because no timeout would return the messages of a lost consumer',
+      'requeue, because no timeout would return the messages of a disconnected consumer',
     ),
     rule(
       p.like === 'rabbitmq@3.10' && p.replication === 'raft',
@@ -261,6 +296,6 @@ export const appliesWhen: AppliesWhen<typeof params> = {
   checkEvery: { onTimeout: ['disconnect', 'stall'] },
   maxStalls: { onTimeout: ['stall'] },
   deduplicateBy: { deduplicate: { above: 0 } },
-  overflow: { maxLength: 'limited' },
+  overflow: { queueLimit: 'limited' },
   retryDeadLetters: { deadLetters: 'named' },
 };

@@ -37,7 +37,7 @@ export const PROGRAMS = {
     onDisconnect: 'wait',
     heartbeatTimeout: '6min',
     deduplicate: '2min',
-    lengthOf: 'all',
+    queueLimitCounts: 'all',
     overflow: 'drop-head',
     nodeTimeout: '6min',
     partitions: 'ignore',

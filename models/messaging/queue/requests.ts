@@ -40,7 +40,7 @@ function messageOf(
   { operationSeed, f, key = null, value = null, priority = 0, diedIn }: Publish,
   ctx: Ctx,
 ): StoredMessage {
-  const { priorities, delay, ttl, messageTtl } = ctx.params;
+  const { priorities, deliveryDelay: delay, ttl, messageTtl } = ctx.params;
   const named = priorities.includes(f) ? priorities.indexOf(f) : priorities.length;
   return {
     id: operationSeed,

@@ -17,10 +17,10 @@ function groupsOf(nodes: readonly NodeId[], name: Name): NodeId[][] {
 
 /** The consumers of each subscription. A queue without any has one subscription, which keeps its messages. */
 export function subscriptionsOf(
-  { consumers, subscribers, fanOut }: Params,
+  { consumers, subscribers, copyPer }: Params,
   name: Name,
 ): (readonly NodeId[])[] {
-  const copies = fanOut === 'node' ? subscribers.map((node) => [node]) : groupsOf(subscribers, name);
+  const copies = copyPer === 'node' ? subscribers.map((node) => [node]) : groupsOf(subscribers, name);
   return consumers.length > 0 || copies.length === 0 ? [consumers, ...copies] : copies;
 }
 

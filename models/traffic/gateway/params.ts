@@ -1,4 +1,5 @@
 /** The parameters of a gateway. */
+
 import {
   choice,
   count,
@@ -9,52 +10,65 @@ import {
   type ParamsOf,
 } from '../../../src/model/index.js';
 import { ALGORITHMS } from '../../kit/limiters.js';
+import { shared, upstreamParams } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 import { isWindow } from './rule.js';
 
 export const params = {
-  servers: nodes('the group that gets the allowed requests'),
-  like: choice(['none', 'nginx@1.22', 'haproxy@2.6'], 'none', 'a real program, which supplies the defaults'),
+  ...upstreamParams('60s', 'They receive the requests that the limit allows'),
+  like: shared.like(['none', 'nginx@1.22', 'haproxy@2.6'], 'none'),
   algorithm: choice(
     ALGORITHMS,
     'token-bucket',
-    'the rate limiter; limit-req is that of nginx, stick-table that of HAProxy',
+    'Rate-limiting algorithm. limit-req is the algorithm of nginx, and stick-table that of HAProxy',
   ),
-  limit: count(100, 'requests allowed in each period', { min: 1, unlimited: true }),
-  period: duration('1s', 'the time that the limit refers to, and the length of a window'),
+  limit: count(100, 'Number of requests allowed per period', { min: 1, unlimited: true }),
+  period: duration('1s', 'Period that the limit refers to. This is also the length of a window'),
   burst: count(
     0,
-    'token-bucket: its size, 0 for as many as limit. gcra, leaky-bucket, limit-req: requests accepted at once besides the first',
+    'Burst size. For token-bucket, it is the size of the bucket, and 0 means the same as limit. For gcra, leaky-bucket and limit-req, it is the number of simultaneous requests accepted in addition to the first',
   ),
-  delay: count(0, 'leaky-bucket, limit-req: this many of the burst are not held; unlimited is nodelay', {
-    unlimited: true,
-  }),
-  countRefused: flag(false, 'windows and stick-table: whether refused requests count too'),
-  per: choice(
+  undelayedBurst: count(
+    0,
+    'Number of requests in a burst that leaky-bucket and limit-req forward without delay. unlimited corresponds to nodelay in nginx',
+    { unlimited: true },
+  ),
+  countRefused: flag(false, 'Whether window algorithms and stick-table also count rejected requests'),
+  limitPer: choice(
     ['all', 'key', 'tenant', 'tenant-and-key', 'client', 'operation'],
     'all',
-    'what has a limit of its own. A client is the node that sends the request to the gateway, a tenant is its group',
+    'Scope of the limit. A client is the node that sends the request to the gateway, and a tenant is the group of that node',
   ),
-  divide: flag(false, 'whether each node allows only its share of limit and burst when it counts by itself'),
-  store: nodes('a traffic/limiter-store that counts for all nodes; without it each node counts by itself'),
-  storeTimeout: duration('50ms', 'how long a request waits for the store'),
+  divide: flag(false, 'Whether limit and burst are divided among the nodes when they count locally'),
+  limiterStore: nodes(
+    'The traffic/limiter-store that holds the counters of all nodes. Without it, each node counts locally',
+  ),
+  storeTimeout: duration('50ms', 'Maximum time that a request waits for the limiter store'),
   onStoreFailure: choice(
     ['open', 'closed', 'local'],
     'open',
-    'if the store does not answer: allow the request, refuse it, or count on this node',
+    'What happens if the limiter store does not respond. open: the request is allowed. closed: it is rejected. local: the node counts locally',
   ),
-  refuseAs: choice(['throttled', 'error', 'permanent'], 'throttled', 'the refusal: as HTTP 429, 503 or 403'),
-  retryAfter: choice(
+  refuseAs: choice(
+    ['throttled', 'error', 'permanent'],
+    'throttled',
+    'Error for a rejected request: throttled (HTTP 429), error (503) or permanent (403)',
+  ),
+  retryAfterHeader: choice(
     ['seconds', 'exact', 'none'],
     'seconds',
-    'Retry-After of a refusal; seconds are rounded up',
+    'Precision of the Retry-After header of a rejection. With seconds, the time is rounded up',
   ),
-  timeout: duration('60s', 'how long a request waits for its server', { unlimited: true }),
 };
 
 export const DEFAULTS_LIKE = {
-  'nginx@1.22': { algorithm: 'limit-req', refuseAs: 'error', retryAfter: 'none' },
-  'haproxy@2.6': { algorithm: 'stick-table', countRefused: true, refuseAs: 'permanent', retryAfter: 'none' },
+  'nginx@1.22': { algorithm: 'limit-req', refuseAs: 'error', retryAfterHeader: 'none' },
+  'haproxy@2.6': {
+    algorithm: 'stick-table',
+    countRefused: true,
+    refuseAs: 'permanent',
+    retryAfterHeader: 'none',
+  },
 };
 
 export type Params = ParamsOf<typeof params>;
@@ -65,7 +79,7 @@ export const holds = ({ algorithm }: Params): boolean =>
 
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   return [
-    rule(p.servers.length === 0, 'servers', 'at least one node group'),
+    rule(p.upstream.length === 0, 'upstream', 'at least one node group'),
     ...(['period', 'storeTimeout', 'timeout'] as const).map((time) =>
       rule(p[time] === 0, time, 'a time above 0'),
     ),
@@ -75,7 +89,12 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       `0, because ${p.algorithm} has no burst`,
       'algorithm',
     ),
-    rule(p.delay > 0 && !holds(p), 'delay', `0, because ${p.algorithm} holds no request`, 'algorithm'),
+    rule(
+      p.undelayedBurst > 0 && !holds(p),
+      'undelayedBurst',
+      `0, because ${p.algorithm} does not delay requests`,
+      'algorithm',
+    ),
     rule(
       p.countRefused && !isWindow(p.algorithm),
       'countRefused',
@@ -83,10 +102,17 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'algorithm',
     ),
     rule(
-      groupsOf('store').some(({ model }) => model !== undefined && model.operations?.throttle === undefined),
-      'store',
+      groupsOf('limiterStore').some(
+        ({ model }) => model !== undefined && model.operations?.throttle === undefined,
+      ),
+      'limiterStore',
       'a group whose model has the operation throttle, such as traffic/limiter-store',
     ),
-    rule(p.onStoreFailure !== 'open' && p.store.length === 0, 'onStoreFailure', 'a store beside it', 'store'),
+    rule(
+      p.onStoreFailure !== 'open' && p.limiterStore.length === 0,
+      'onStoreFailure',
+      'open, unless limiterStore is set',
+      'limiterStore',
+    ),
   ];
 }

@@ -10,7 +10,7 @@ import type { Binding, Ctx, Server, State } from './types.js';
 
 /** The server that the request's client is bound to, if the binding still holds. */
 export function boundServer(state: State, { from }: Request, ctx: Ctx): Server | undefined {
-  const { per, keepAliveRequests } = ctx.params;
+  const { balancePer: per, keepAliveRequests } = ctx.params;
   const binding = per === 'request' ? undefined : state.bindings.get(from);
   if (binding?.server === undefined) return undefined;
   const isUsedUp = per === 'connection' && binding.requests >= keepAliveRequests;
@@ -22,7 +22,7 @@ export function boundServer(state: State, { from }: Request, ctx: Ctx): Server |
 }
 
 export function bind(state: State, client: NodeId, server: Server, ctx: Ctx): void {
-  const { per, keepAliveTimeout } = ctx.params;
+  const { balancePer: per, keepAliveTimeout } = ctx.params;
   const before = state.bindings.get(client);
   if (before?.server === server) return;
   unbind(state, before, ctx);
@@ -52,6 +52,6 @@ export function closeIfIdle(state: State, client: NodeId, ctx: Ctx): void {
 
 function unbind(state: State, binding: Binding | undefined, ctx: Ctx): void {
   if (binding?.server === undefined) return;
-  if (ctx.params.per === 'connection') addLoad(state, binding.server, -1);
+  if (ctx.params.balancePer === 'connection') addLoad(state, binding.server, -1);
   binding.server = undefined;
 }

@@ -34,7 +34,7 @@ function drawLevel(levels: readonly Level[], ctx: Ctx): number {
 
 /** Whether a request waits for the server that was picked, even if another one is free. */
 export const waitsForOne = (params: Params): boolean =>
-  params.queue === 'per-server' || (params.queue === 'common' && isHash(params));
+  params.queueScope === 'per-server' || (params.queueScope === 'common' && isHash(params));
 
 function untried({ servers, picker }: Level, { request, tried }: Job, ctx: Ctx): Choice {
   const eligible = (server: Server) =>
@@ -44,7 +44,7 @@ function untried({ servers, picker }: Level, { request, tried }: Job, ctx: Ctx):
     request,
   );
   if (server === undefined)
-    return ctx.params.queue === 'common' && servers.some(eligible) ? 'any' : undefined;
+    return ctx.params.queueScope === 'common' && servers.some(eligible) ? 'any' : undefined;
   notePick(server, ctx);
   return server;
 }

@@ -1,4 +1,5 @@
 /** The parameters of the load balancer, and the defaults of the programs that it can behave like. */
+
 import {
   type AppliesWhen,
   choice,
@@ -9,10 +10,12 @@ import {
   type NamedGroup,
   names,
   nodes,
+  orNone,
   type ParamsOf,
   ratio,
   type SettingsOf,
 } from '../../../src/model/index.js';
+import { shared, upstreamParams } from '../../kit/params.js';
 import { rule } from '../../kit/rule.js';
 
 export const NGINX = 'nginx@1.22';
@@ -24,32 +27,32 @@ const unlimited = { unlimited: true };
 const fromOne = { min: 1, unlimited: true };
 
 export const params = {
-  like: choice(['none', NGINX, HAPROXY], 'none', 'a real program whose defaults and algorithms apply'),
+  like: shared.like(['none', NGINX, HAPROXY], 'none'),
 
-  servers: nodes('groups that get the requests'),
+  ...upstreamParams('10s', 'Their nodes are the servers'),
   weights: counts(
-    'one weight for each group in servers if there are several, or one for each server and then each backup; the rest have 1',
+    'Weights of the servers. List one weight per group if upstream has several groups, or one per server followed by one per backup. Missing weights are 1',
   ),
-  local: nodes('groups in the zone of the balancer; they come before the other servers'),
-  backup: nodes('groups that come after the servers'),
+  local: nodes('Node groups in the same zone as the balancer. They are preferred over the other servers'),
+  backup: nodes('Node groups that are used when the other servers are unavailable'),
   backups: choice(
     ['all', 'by-group', 'first'],
     'by-group',
-    'which backups work together: all, the first group with a healthy server, or only the first healthy server',
+    'Which backups are used together: all of them, the first group with a healthy server, or only the first healthy server',
   ),
   spillBelow: ratio(
     '0%',
-    'if less than this share of a priority level (local, servers, backup) is in rotation, the next level gets requests in proportion',
+    'Threshold for spilling over to the next priority level (local, upstream, backup). If a smaller share of a level is in rotation, the next level receives a proportional share of the requests',
   ),
 
-  balance: choice(
+  balance: shared.balance(
     [
       'round-robin',
       'smooth-weighted',
       'static-round-robin',
       'first',
       'least-connections',
-      'least-time',
+      'peak-ewma',
       'random',
       'power-of-d',
       'hash',
@@ -57,88 +60,111 @@ export const params = {
       'consistent-hash',
     ],
     'round-robin',
-    'how a server is picked',
   ),
-  choices: count(2, 'd: number of servers drawn (power-of-d; like HAProxy also random)', {
-    min: 1,
-    max: 10_000,
-  }),
-  decay: duration('10s', 'time constant of the moving average of latency (least-time)'),
-  hashBy: choice(['key', 'client'], 'key', 'what is hashed (hash, consistent-hash)'),
-  loadBound: count('unlimited', 'most requests at a server, in percent of its fair share (consistent-hash)', {
-    min: 100,
-    unlimited: true,
-  }),
-  per: choice(
+  choices: shared.choices(2, 'With like: haproxy, it also applies to random', { max: 10_000 }),
+  decay: duration('10s', 'Time constant of the moving average of latency that peak-ewma uses'),
+  hashBy: choice(['key', 'client'], 'key', 'Input of the hash function for hash and consistent-hash'),
+  loadBound: count(
+    'unlimited',
+    'Maximum load of a server with consistent-hash, in percent of its fair share',
+    {
+      min: 100,
+      unlimited: true,
+    },
+  ),
+  balancePer: choice(
     ['request', 'connection', 'cookie'],
     'request',
-    'when a server is picked: for each request, for each connection of a client, or once for each client',
+    'When a server is selected: for each request, for each client connection, or once per client (cookie)',
   ),
   keepAliveRequests: count(
     'unlimited',
-    'requests after which a client connects anew (per: connection)',
+    'Number of requests after which a client reconnects, with balancePer: connection',
     fromOne,
   ),
-  keepAliveTimeout: duration('60s', 'time without a request after which it does so', unlimited),
+  keepAliveTimeout: duration(
+    '60s',
+    'Idle time after which the connection or cookie of a client expires',
+    unlimited,
+  ),
 
   connections: choice(
     ['open', 'keep-alive', 'close'],
     'open',
-    'connections to servers: always open; a handshake if none is idle; or a handshake for each request',
+    'How connections to servers are managed. open: they are always open. keep-alive: a handshake is needed if no connection is idle. close: every request needs a handshake',
   ),
-  connectTimeout: duration('1s', 'timeout of a handshake', unlimited),
-  timeout: duration('10s', 'how long to wait for the answer of a server', unlimited),
-  abortOnClose: flag(true, 'whether a request is dropped when its client cancels it'),
+  connectTimeout: duration('1s', 'Timeout for the handshake with a server', unlimited),
+  abortOnClose: flag(true, 'Whether a request is dropped when its client cancels it'),
 
-  maxRequests: count('unlimited', 'requests in the balancer at a time; further ones wait outside', fromOne),
-  maxConnections: count('unlimited', 'requests at each server at a time', fromOne),
-  queue: choice(
+  maxRequests: count(
+    'unlimited',
+    'Maximum number of concurrent requests in the balancer. Further requests wait to be accepted',
+    fromOne,
+  ),
+  maxConnections: count('unlimited', 'Maximum number of concurrent requests to each server', fromOne),
+  queueScope: choice(
     ['none', 'common', 'per-server'],
     'common',
-    'where requests wait beyond maxConnections; one that is bound to a server by hash, connection or cookie waits for that server',
+    'Where requests wait when maxConnections is reached. A request that is bound to a server by hash, connection or cookie waits for that server',
   ),
-  queueLimit: count('unlimited', 'capacity of each queue (like HAProxy: not of the common one)', unlimited),
-  queueTimeout: duration(
+  queueLimit: shared.queueLimit(
     'unlimited',
-    'longest wait in a queue (like HAProxy: connectTimeout if unlimited)',
-    unlimited,
+    'It applies to each queue, except the common queue with like: haproxy',
+  ),
+  queueTimeout: shared.queueTimeout(
+    'unlimited',
+    'With like: haproxy, connectTimeout applies if this is unlimited',
   ),
   priorityOffset: duration(
     'unlimited',
-    'head start in a queue for each step of the priority of clients; unlimited: strict priority',
+    'Head start that a queued request receives for each level of client priority. unlimited means strict priority',
     unlimited,
   ),
 
-  attempts: count(
-    1,
-    'attempts for a request, including the first; a failure to connect is always retried',
-    fromOne,
-  ),
-  redispatch: flag(true, 'whether a retry goes to another server'),
-  retryResets: flag(true, 'whether a request is retried when its server crashes'),
-  retryTimeouts: flag(false, 'whether a request is retried after a timeout'),
+  attempts: shared.attempts(1, 'A failure to connect is always retryable', unlimited),
+  redispatch: flag(true, 'Whether a retry goes to another server'),
+  retryResets: flag(true, 'Whether a request is retried when its server crashes'),
+  retryTimeouts: flag(false, 'Whether a request is retried after a timeout'),
   retryErrors: flag(
     false,
-    'whether a request is retried when the server answers with an error other than 400 or 429',
+    'Whether a request is retried when the server responds with an error other than 400 or 429',
   ),
-  resend: choice(['idempotent', 'all'], 'idempotent', 'operations that may be retried once they were sent'),
-  idempotent: names('idempotent operations besides reads (like nginx also head, put and delete)'),
+  resend: choice(
+    ['idempotent', 'all'],
+    'idempotent',
+    'Which operations may be retried after they were sent to a server',
+  ),
+  idempotent: names(
+    'Operations that are idempotent, in addition to reads. With like: nginx, head, put and delete are included too',
+  ),
 
   check: choice(
     ['none', 'connect', 'request'],
     'none',
-    'active health check: a handshake, or checkOperation',
+    'Type of active health check: a handshake (connect), or a request for checkOperation (request)',
   ),
-  checkOperation: names('the operation that checks ask for; health if none is named'),
-  checkInterval: duration('2s', 'time from the end of a check to the next'),
-  checkTimeout: duration('unlimited', 'timeout of a check; checkInterval if unlimited', unlimited),
-  fall: count(3, 'failed checks in a row that take a server out', { min: 1 }),
-  rise: count(2, 'passed checks in a row that bring it back', { min: 1 }),
-  maxFails: count(0, 'passive health check: failed requests that eject a server; 0: never'),
-  failTimeout: duration('10s', 'how long an ejection lasts'),
-  maxEjected: ratio('50%', 'largest share of servers that are ejected at a time (not with like)'),
-  panicBelow: ratio('0%', 'if less than this share of the servers is healthy, health is ignored'),
-  slowStart: duration('0s', 'time in which the weight of a returning server rises to its full value'),
+  checkOperation: names('Operation that a health check requests. The default is health'),
+  checkInterval: duration('2s', 'Time from the end of one health check to the start of the next'),
+  checkTimeout: orNone(
+    duration('none', 'Timeout for a health check. If not set, checkInterval applies'),
+    Infinity,
+  ),
+  fall: count(3, 'Number of consecutive failed health checks that take a server out of rotation', { min: 1 }),
+  rise: count(2, 'Number of consecutive passed health checks that return a server to rotation', { min: 1 }),
+  maxFails: orNone(
+    count('none', 'Number of failed requests after which the passive health check ejects a server'),
+    0,
+  ),
+  failTimeout: duration('10s', 'Duration of an ejection'),
+  maxEjected: ratio(
+    '50%',
+    'Maximum share of the servers that can be ejected at one time. It does not apply with like',
+  ),
+  panicBelow: ratio('0%', 'Panic threshold. If a smaller share of the servers is healthy, health is ignored'),
+  slowStart: orNone(
+    duration('none', 'Time over which the weight of a recovered server rises to its full value'),
+    0,
+  ),
 };
 
 export type Params = ParamsOf<typeof params>;
@@ -149,7 +175,7 @@ export const DEFAULTS_LIKE = {
     connections: 'close',
     connectTimeout: '60s',
     timeout: '60s',
-    queue: 'none',
+    queueScope: 'none',
     attempts: 'unlimited',
     retryTimeouts: true,
     maxFails: 1,
@@ -175,15 +201,15 @@ export const hasLimits = (p: Pick<Params, 'maxConnections' | 'maxRequests'>): bo
 export const isHash = ({ balance }: Params): boolean =>
   balance === 'hash' || balance === 'ip-hash' || balance === 'consistent-hash';
 
-/** Problems of the parameters taken together. Here `servers` has one entry for each group. */
+/** Checks combinations of parameters. Here, `upstream` has one entry for each group. */
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   const weighted = new Map(
-    ['servers', 'backup'].flatMap(groupsOf).map(({ name, count: size }) => [name, size ?? Infinity]),
+    ['upstream', 'backup'].flatMap(groupsOf).map(({ name, count: size }) => [name, size ?? Infinity]),
   );
   const weightsMax = [...weighted.values()].reduce((sum, size) => sum + size, 0);
   const isStatic = ['static-round-robin', 'first', 'hash', 'ip-hash'].includes(p.balance);
   const mayWait =
-    p.maxConnections < Infinity && p.queue !== 'none' && (p.queueLimit > 0 || p.like === HAPROXY);
+    p.maxConnections < Infinity && p.queueScope !== 'none' && (p.queueLimit > 0 || p.like === HAPROXY);
   const times = [
     'decay',
     'keepAliveTimeout',
@@ -193,8 +219,8 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
     'checkTimeout',
   ] as const;
   return [
-    rule(p.servers.length === 0, 'servers', 'at least one node group'),
-    ...(['servers', 'local', 'backup'] as const).map((param) =>
+    rule(p.upstream.length === 0, 'upstream', 'at least one node group'),
+    ...(['upstream', 'local', 'backup'] as const).map((param) =>
       rule(
         groupsOf(param).some(({ isOwn }) => isOwn),
         param,
@@ -202,12 +228,12 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       ),
     ),
     rule(
-      p.servers.length > 0 && p.weights.length > weightsMax,
+      p.upstream.length > 0 && p.weights.length > weightsMax,
       'weights',
-      `no more weights than servers and backups, which are ${weightsMax}`,
+      `at most ${weightsMax} weights, which is the number of servers and backups`,
     ),
     rule(
-      p.weights.length > 0 && p.weights.length < p.servers.length,
+      p.weights.length > 0 && p.weights.length < p.upstream.length,
       'weights',
       'a weight for each group, or for each server',
     ),
@@ -222,7 +248,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'unlimited, or balance: consistent-hash',
       'balance',
     ),
-    rule(p.slowStart > 0 && isStatic, 'slowStart', `0s, because ${p.balance} has no slow start`, 'balance'),
+    rule(p.slowStart > 0 && isStatic, 'slowStart', `none, because ${p.balance} has no slow start`, 'balance'),
     rule(
       p.attempts === Infinity && (p.like === HAPROXY || !p.redispatch),
       'attempts',
@@ -232,21 +258,21 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
     rule(
       p.checkOperation.length > 0 && p.check !== 'request',
       'checkOperation',
-      'check: request beside it',
+      'check: request as well',
       'check',
     ),
     rule(
       p.queueTimeout < Infinity && !mayWait,
       'queueTimeout',
-      'unlimited, because no request waits: that needs maxConnections and a queue with room',
+      'unlimited, because requests wait only if maxConnections is set and the queue has room',
       'maxConnections',
-      'queue',
+      'queueScope',
       'queueLimit',
     ),
     rule(
       p.like === HAPROXY && p.maxFails > 0 && p.check === 'none',
       'check',
-      'connect or request, because only a check brings a server back after maxFails',
+      'connect or request, because only an active health check restores a server after maxFails',
     ),
     ...times.map((time) => rule(p[time] === 0, time, 'more than 0s')),
   ];
@@ -256,7 +282,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
 export function spreadOf(p: SettingsOf<typeof params>) {
   const isPlain =
     p.like === 'none' &&
-    p.per === 'request' &&
+    p.balancePer === 'request' &&
     p.connections === 'open' &&
     p.check === 'none' &&
     p.attempts === 1 &&
@@ -271,12 +297,12 @@ export function spreadOf(p: SettingsOf<typeof params>) {
 
 export const appliesWhen: AppliesWhen<typeof params> = {
   choices: [{ balance: ['power-of-d'] }, { balance: ['random'], like: [HAPROXY] }],
-  decay: { balance: ['least-time'] },
+  decay: { balance: ['peak-ewma'] },
   hashBy: { balance: ['hash', 'consistent-hash'] },
-  keepAliveRequests: { per: ['connection'] },
-  keepAliveTimeout: { per: ['connection', 'cookie'] },
+  keepAliveRequests: { balancePer: ['connection'] },
+  keepAliveTimeout: { balancePer: ['connection', 'cookie'] },
   backups: { backup: 'named' },
-  queueLimit: { maxConnections: 'limited', queue: ['common', 'per-server'] },
+  queueLimit: { maxConnections: 'limited', queueScope: ['common', 'per-server'] },
   retryResets: { attempts: { above: 1 } },
   retryTimeouts: { attempts: { above: 1 } },
   retryErrors: { attempts: { above: 1 } },

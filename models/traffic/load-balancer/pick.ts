@@ -36,7 +36,7 @@ export function createPicker(servers: readonly Server[], ctx: Ctx): RequestPicke
       return { pick: (allowed) => servers.find(allowed) };
     case 'least-connections':
       return like === NGINX ? nginxLeastConnections(servers) : leastConnections(servers);
-    case 'least-time':
+    case 'peak-ewma':
       return peakEwma(servers, decay, () => ctx.monotonicClock());
     case 'random':
     case 'power-of-d':

@@ -56,7 +56,7 @@ function dispatch(state: State, job: Job, ctx: Ctx): boolean {
 
 /** Sends the request to the server once, and updates `job.result`. */
 function* attempt(state: State, job: Job, server: Server, ctx: Ctx): Process<Failure | undefined> {
-  const { per, connections } = ctx.params;
+  const { balancePer: per, connections } = ctx.params;
   const { request } = job;
   const began = ctx.monotonicClock();
   noteAttempt(state, server, ctx);

@@ -17,7 +17,7 @@ export function enqueue(state: State, job: Job, server: Server | undefined, ctx:
   const { like, queueLimit, queueTimeout, connectTimeout } = ctx.params;
   const { queue } = server ?? state;
   const { request } = job;
-  if (ctx.params.queue === 'none') {
+  if (ctx.params.queueScope === 'none') {
     reject(job, 'the server is full', ctx);
     return false;
   }

@@ -14,7 +14,7 @@ export function addLoad({ levels }: State, server: Server, by: number): void {
 
 /** Counts requests as load. A balancer of connections does not see them. */
 export function addRequests(state: State, server: Server, by: number, ctx: Ctx): void {
-  if (ctx.params.per !== 'connection') addLoad(state, server, by);
+  if (ctx.params.balancePer !== 'connection') addLoad(state, server, by);
 }
 
 export function takeSlot(state: State, job: Job, server: Server, ctx: Ctx): void {

@@ -35,7 +35,7 @@ export function createState(ctx: Ctx): State {
 }
 
 function openSlots(ctx: Ctx): Slots | undefined {
-  const { maxConnections, servers, backup, per } = ctx.params;
+  const { maxConnections, upstream: servers, backup, balancePer: per } = ctx.params;
   if (maxConnections === Infinity) return undefined;
   const isByServer = waitsForOne(ctx.params) || per !== 'request';
   const regular = Math.max(1, servers.filter((id) => !backup.includes(id)).length);
@@ -60,7 +60,7 @@ const policyOf = (timeout: Duration): Partial<Policy> => ({ timeout, balance: { 
 
 /** The servers by priority: local ones, the others, then the backups. */
 function levelsOf(ctx: Ctx): readonly (readonly NodeId[])[] {
-  const { servers, local, backup, backups } = ctx.params;
+  const { upstream: servers, local, backup, backups } = ctx.params;
   const spare =
     backups === 'all' ? [backup] : backups === 'first' ? backup.map((id) => [id]) : byGroup(backup, ctx);
   const levels = [local, servers.filter((id) => !backup.includes(id)), ...spare];
@@ -71,7 +71,7 @@ function levelsOf(ctx: Ctx): readonly (readonly NodeId[])[] {
 }
 
 function weightsOf(ctx: Ctx): ReadonlyMap<NodeId, number | undefined> {
-  const { servers, backup, weights } = ctx.params;
+  const { upstream: servers, backup, weights } = ctx.params;
   const groups = byGroup(servers, ctx);
   if (groups.length > 1 && groups.length === weights.length)
     return new Map(groups.flatMap((ids, i) => ids.map((id) => [id, weights[i]])));

@@ -23,7 +23,7 @@ export function decide(state: State, ctx: Ctx, saga: Saga, amount: number): Deci
   };
   switch (action) {
     case 'do':
-      if (known === undefined || fresh.at - known.at >= ctx.params.keysKept)
+      if (known === undefined || fresh.at - known.at >= ctx.params.idempotencyKeyTtl)
         return take(state, ctx, saga, fresh);
       ctx.sometimes('a step arrives again');
       return { result: resultOf(known) };
@@ -41,13 +41,13 @@ export function decide(state: State, ctx: Ctx, saga: Saga, amount: number): Deci
 }
 
 function take(state: State, ctx: Ctx, saga: Saga, fresh: Step): Decision {
-  const { semanticLock, available, refuses, expiresAfter } = ctx.params;
+  const { semanticLock, available, rejectShare, expiresAfter } = ctx.params;
   if (semanticLock && rowOf(state, saga.key).open > 0) {
     ctx.sometimes('a step meets a lock');
     return LOCKED;
   }
   const taken = fresh.before + fresh.amount;
-  const why = taken > available ? 'not enough is left' : ctx.random() < refuses ? 'refused' : undefined;
+  const why = taken > available ? 'not enough is left' : ctx.random() < rejectShare ? 'refused' : undefined;
   if (why !== undefined) return mayBeRefused(saga) ? { result: refused(why), change: { step: fresh } } : why;
   const step: Step = {
     ...fresh,

@@ -1,9 +1,9 @@
 /** Parameters, state and messages of the participants of sagas. */
+
 import {
   type Context,
   choice,
   count,
-  delays,
   duration,
   flag,
   type Instant,
@@ -12,47 +12,58 @@ import {
   ratio,
 } from '../../../src/model/index.js';
 import type { Journal, JournalMessage } from '../../kit/journal.js';
+import { shared } from '../../kit/params.js';
 import { retryParams } from '../saga/events.js';
 import type { Result, Saga } from '../saga/flow.js';
 
 const unlimited = { unlimited: true };
 
 export const params = {
-  service: delays('1ms', 'Time for a request, or by do, confirm, undo, release and read'),
-  servers: count('unlimited', 'Requests in progress at the same time', { min: 1, ...unlimited }),
-  available: count('unlimited', 'What each key has at first: units of an item, or money of an account', {
-    min: 0,
-    ...unlimited,
-  }),
-  refuses: ratio('0%', 'Share of the steps that are refused for another reason, such as a declined card'),
+  service: shared.serviceByOperation(
+    '1ms',
+    'It can be set separately for do, confirm, undo, release and read',
+  ),
+  threads: shared.threads('unlimited'),
+  available: count(
+    'unlimited',
+    'Initial quantity for each key: the units of an item, or the balance of an account',
+    {
+      min: 0,
+      ...unlimited,
+    },
+  ),
+  rejectShare: ratio(
+    '0%',
+    'Share of the steps that are rejected regardless of the quantity, as with a declined card',
+  ),
   expiresAfter: duration(
     'unlimited',
-    'A step before the pivot is a reservation, which is undone unless it is confirmed in this time',
+    'Time after which an unconfirmed reservation is undone. If this is set, a step before the pivot is a reservation',
     unlimited,
   ),
   lateConfirm: choice(
     ['refuse', 'accept'],
     'refuse',
-    'The answer to the confirmation of an expired reservation',
+    'Whether the confirmation of an expired reservation is refused or accepted',
   ),
   compensation: choice(
     ['commutative', 'restore'],
     'commutative',
-    'Whether a compensation gives back what the step took, or writes the value from before the step',
+    'Whether a compensation adds back what the step took (commutative) or writes the value from before the step (restore)',
   ),
   semanticLock: flag(
     false,
-    'Whether other sagas and reads of a key are turned away until its saga has ended',
+    'Whether a saga locks its key until it ends, so that reads and other sagas are rejected',
   ),
-  keysKept: duration(
+  idempotencyKeyTtl: duration(
     'unlimited',
-    'How long an idempotency key is remembered; a later retry takes effect again',
+    'Time for which an idempotency key is stored. A retry after this time takes effect again',
     unlimited,
   ),
   ...retryParams,
 };
 
-/** What a participant knows of one saga. */
+/** A participant's record of one saga. */
 export interface Step {
   readonly id: string;
   readonly key: Json;
@@ -95,7 +106,7 @@ export interface State {
   readonly unit: number | undefined;
   readonly rows: Map<Json, Row>;
   readonly steps: Map<string, Step>;
-  /** By saga: the sum of its changes to rows. Only claims use it. */
+  /** By saga: the sum of its changes to rows. Only expectations use it. */
   readonly nets: Map<string, number>;
   /** By saga: the version of the last event that this node produced, and that event until it is acknowledged. */
   readonly versions: Map<string, number>;

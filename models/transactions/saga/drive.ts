@@ -42,7 +42,7 @@ export function* drive(state: State, { saga }: { readonly saga: Saga }, ctx: Ctx
 
 function* perform(state: State, saga: Saga, ctx: Ctx): Process<Result> {
   const to = actorOf(saga);
-  const giveUpAt = isUndoable(saga) ? ctx.monotonicClock() + ctx.params.patience : Infinity;
+  const giveUpAt = isUndoable(saga) ? ctx.monotonicClock() + ctx.params.stepDeadline : Infinity;
   for (;;) {
     const result = yield* ctx.relay(requestFor(state, saga, ctx), to);
     if (result.ok && !result.degraded)

@@ -17,7 +17,7 @@ const orderOf = (request: Request, ctx: Ctx) => ({
 export const groupOf = (node: NodeId, ctx: Ctx): string => ctx.groupName(node);
 
 export function order(state: State, request: Request, ctx: Ctx): void {
-  const { reusedKeys, otherAmount } = ctx.params;
+  const { reusedKeys, onKeyConflict } = ctx.params;
   const owner = memberFor(ctx.members, request.session);
   if (owner !== ctx.self) {
     ctx.forward(request, owner);
@@ -27,7 +27,7 @@ export function order(state: State, request: Request, ctx: Ctx): void {
   const id = `${request.session}.${request.sequence - (isReused ? 1 : 0)}`;
   const { key, amount } = orderOf(request, ctx);
   const known = state.sagas.get(id)?.saga;
-  if (known !== undefined && otherAmount === 'reject' && (known.amount !== amount || known.key !== key)) {
+  if (known !== undefined && onKeyConflict === 'reject' && (known.amount !== amount || known.key !== key)) {
     ctx.fail(request, 'the idempotency key was used for another order', { kind: 'permanent' });
     return;
   }

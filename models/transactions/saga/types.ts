@@ -14,30 +14,30 @@ import { retryParams } from './events.js';
 import type { Saga } from './flow.js';
 
 export const params = {
-  steps: nodes('The participants, in order'),
-  pivot: nodes('The first step that cannot be undone. Later steps are repeated until they succeed'),
+  steps: nodes('Participants of the saga, in order'),
+  pivot: nodes('First step that cannot be compensated. Later steps are retried until they succeed'),
   style: choice(
     ['orchestrated', 'choreographed'],
     'orchestrated',
-    'Whether this node calls each step, or each participant reacts to the event of the one before',
+    'Whether this node calls each step (orchestrated) or each participant reacts to the event of the previous one (choreographed)',
   ),
   events: nodes(
-    'Choreographed: a queue that this group and all participants subscribe to; without it, events are sent directly',
+    'Queue that this group and all participants of a choreographed saga subscribe to. Without it, events are sent directly',
   ),
-  patience: duration(
+  stepDeadline: duration(
     '2s',
-    'Orchestrated: a step before the pivot is not tried again after this time, and the saga is compensated',
+    'Time after which the orchestrator stops retrying a step before the pivot and compensates the saga',
     { unlimited: true },
   ),
   ...retryParams,
   reusedKeys: ratio(
     '0%',
-    'Share of the orders that carry the idempotency key of their session’s previous order',
+    'Share of the orders that reuse the idempotency key of the previous order in their session',
   ),
-  otherAmount: choice(
+  onKeyConflict: choice(
     ['reject', 'replay'],
     'reject',
-    'For a known key with another amount or item: an error, or the first answer',
+    'Response to an order that reuses an idempotency key with a different amount or item: an error (reject) or the original response (replay)',
   ),
 };
 

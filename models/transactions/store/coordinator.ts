@@ -154,7 +154,7 @@ export function onInquire(leader: Leader, { id, from }: Received<Sent<'inquire'>
 export function watchTransaction(leader: Leader, transaction: Transaction, ctx: Ctx): void {
   const waited = ctx.monotonicClock() - transaction.since;
   if (isDecided(transaction)) return;
-  if (waited >= ctx.params.timeout)
+  if (waited >= ctx.params.waitTimeout)
     abort(leader, transaction, 'fail', 'waited too long for a lock or a shard', ctx);
   else if (waited >= ctx.params.resendAfter)
     for (const { shard, unanswered } of transaction.participants)

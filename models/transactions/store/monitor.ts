@@ -37,7 +37,7 @@ export function monitor(group: Watched<Store>): Monitor<Store> {
     if (record.kind !== 'resolve') return undefined;
     const { since = now, isCommitted = false } = inDoubt.get(id) ?? {};
     inDoubt.delete(id);
-    group.measure('doubt', now - since);
+    group.measure('in-doubt', now - since);
     return group.check('atomic-commit', isCommitted === (record.commit !== undefined), () =>
       isCommitted
         ? `shard ${at} aborts transaction ${id}, which its coordinator has committed.`
@@ -74,7 +74,7 @@ export function monitor(group: Watched<Store>): Monitor<Store> {
     ended() {
       for (const { inDoubt, leader } of shards)
         for (const [id, { since }] of inDoubt) {
-          group.measure('doubt', now - since);
+          group.measure('in-doubt', now - since);
           group.measure('victims', leader?.branches.get(id)?.victims ?? 0);
         }
     },

@@ -1,5 +1,7 @@
 /** Parameters, isolation levels, measures and conditions of the transactional store. */
+
 import { choice, count, delay, duration, type SettingsOf, share } from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
 import { logParams } from '../../kit/replicated-log.js';
 
 export const params = {
@@ -14,35 +16,34 @@ export const params = {
       'optimistic',
     ],
     'two-phase-locking',
-    'The concurrency control of all transactions. The last three are serializable. repeatable-read locks the rows that it reads; PostgreSQL’s level of that name is snapshot-isolation',
+    'Concurrency control for all transactions. serializable-snapshot, two-phase-locking and optimistic are serializable. repeatable-read locks the rows that it reads; PostgreSQL’s level of that name corresponds to snapshot-isolation',
   ),
-  conflicts: choice(
+  conflicts: shared.conflicts(
     ['first-updater-wins', 'first-committer-wins', 'ignored'],
     'first-updater-wins',
-    'With snapshots, when two transactions write a key: the second waits and aborts (PostgreSQL), aborts at its commit, or waits and overwrites (MySQL’s repeatable read)',
+    'It applies to the snapshot levels. first-updater-wins: the second writer waits and aborts, as in PostgreSQL. first-committer-wins: it aborts at commit. ignored: it waits and overwrites, as in MySQL’s repeatable read',
   ),
-  replicas: count(
-    1,
-    'Nodes of each shard, replicated by Raft if more than one. There are count / replicas shards',
-    { min: 1 },
-  ),
-  service: delay(
+  replicas: shared.replicas(1, 'The replicas of a shard use Raft. The number of shards is count / replicas'),
+  service: shared.service(
     'exponential(100us)',
-    'Processor time of one read or write, and of announcing a commit to other shards',
+    'This is the processor time for one read or write, and for announcing a commit to other shards',
   ),
-  cores: count('unlimited', 'Processor cores of each node', { min: 1, unlimited: true }),
+  cores: shared.cores('unlimited'),
   roundTrip: delay(
     '0ms',
-    'Time that the application takes after each read or write of a txn, while it holds its locks',
+    'Time that the application spends after each read or write of a transaction, while it holds its locks',
   ),
-  deadlockTimeout: duration('0ms', 'How long a transaction waits for a lock before it looks for a deadlock'),
-  timeout: duration(
+  deadlockTimeout: duration(
+    '0ms',
+    'Time that a transaction waits for a lock before deadlock detection starts',
+  ),
+  waitTimeout: duration(
     '5s',
-    'A transaction fails if it waits this long for a lock, a shard or its client. A prepared participant waits for ever',
+    'Maximum time that a transaction waits for a lock, a shard or its client before it fails. A prepared participant waits indefinitely',
   ),
   resendAfter: duration(
     '100ms',
-    'Coordinators repeat unanswered messages, and participants ask for the decision, after one to two of these intervals',
+    'Time after which an unacknowledged message is sent again. Coordinators resend, and participants request the decision, after one to two of these intervals',
   ),
   ...logParams,
 } as const;
@@ -87,10 +88,10 @@ export function levelOf({ isolation, conflicts }: Settings): Level {
 }
 
 export const measures = {
-  doubt: duration('time of a participant in doubt'),
-  blocked: duration('waits for a participant in doubt'),
-  victims: count('transactions that meet the locks of a participant in doubt'),
-  waited: duration('waits for another transaction'),
+  'in-doubt': duration('time that a participant is in doubt'),
+  blocked: duration('time waiting for a participant in doubt'),
+  victims: count('transactions blocked by a participant in doubt'),
+  waited: duration('time waiting for another transaction'),
   distributed: share('commits that need two-phase commit'),
 } as const;
 

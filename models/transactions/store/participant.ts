@@ -85,7 +85,7 @@ export function recover(leader: Leader, { id, at, writes, locks, marked }: Prepa
 export function watchBranch(leader: Leader, { id, phase, heardAt }: Branch, ctx: Ctx): void {
   const silence = ctx.monotonicClock() - heardAt;
   if (silence < ctx.params.resendAfter || leader.transactions.has(id)) return;
-  if (phase === 'active' && silence >= ctx.params.timeout) close(leader, id, ctx);
+  if (phase === 'active' && silence >= ctx.params.waitTimeout) close(leader, id, ctx);
   else resend(leader, coordinatorOf(leader, id), { kind: 'inquire', id }, ctx);
 }
 

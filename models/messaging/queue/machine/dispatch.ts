@@ -4,14 +4,14 @@ import { insert, remove } from './heap.js';
 import { detach, finish, kill, promoteDue } from './items.js';
 import { type Consumer, type Item, lengthOf, type Queue, type Subscription } from './state.js';
 
-/** A soft limit ends at this share of `maxLength`. */
+/** A soft limit ends at this share of `queueLimit`. */
 const REOPEN = 0.8;
 /** A channel of RabbitMQ that was idle for this long restarts its checks. */
 const IDLE = SECOND;
 
 /** Call it after each change of the subscription. */
 export function dispatch(queue: Queue, subscription: Subscription): void {
-  const { maxLength, softLimit } = queue.setup.params;
+  const { queueLimit, softLimit } = queue.setup.params;
   const { ready } = subscription;
   remove(queue.timers, subscription);
   while (ready.length > 0) {
@@ -27,7 +27,7 @@ export function dispatch(queue: Queue, subscription: Subscription): void {
   }
   if (softLimit)
     subscription.isOverLimit =
-      lengthOf(queue, subscription) > maxLength * (subscription.isOverLimit ? REOPEN : 1);
+      lengthOf(queue, subscription) > queueLimit * (subscription.isOverLimit ? REOPEN : 1);
 }
 
 const expiryOf = ({ message }: Item): Instant => message.publishedAt + message.delay + message.ttl;

@@ -4,7 +4,7 @@ import { deadLetter, discard } from './items.js';
 import { type Item, lengthOf, type Queue, type Subscription } from './state.js';
 
 /**
- * Dispatches, and keeps the subscription within `maxLength`. As measured on RabbitMQ 3.10: a classic queue drops before
+ * Dispatches, and keeps the subscription within `queueLimit`. As measured on RabbitMQ 3.10: a classic queue drops before
  * it serves idle consumers; a quorum queue (`softLimit`) afterwards, and passes its dead letters on in reverse order.
  */
 export function dispatchWithinLimit(queue: Queue, subscription: Subscription): void {
@@ -14,10 +14,10 @@ export function dispatchWithinLimit(queue: Queue, subscription: Subscription): v
 }
 
 export function dropHeads(queue: Queue, subscription: Subscription): void {
-  const { overflow, maxLength, softLimit } = queue.setup.params;
-  if (overflow !== 'drop-head' || lengthOf(queue, subscription) <= maxLength) return;
+  const { overflow, queueLimit, softLimit } = queue.setup.params;
+  if (overflow !== 'drop-head' || lengthOf(queue, subscription) <= queueLimit) return;
   const dropped: Item[] = [];
-  while (lengthOf(queue, subscription) > maxLength) {
+  while (lengthOf(queue, subscription) > queueLimit) {
     dropped.push(headOf(queue, subscription));
     discard(queue, dropped.at(-1)!);
   }
@@ -28,4 +28,4 @@ export function dropHeads(queue: Queue, subscription: Subscription): void {
 
 /** The next message; the oldest if all count for the length, or if all that wait are blocked. */
 const headOf = ({ setup }: Queue, { ready, items }: Subscription): Item =>
-  setup.params.lengthOf === 'ready' && ready.length > 0 ? ready[0]! : items.values().next().value!;
+  setup.params.queueLimitCounts === 'ready' && ready.length > 0 ? ready[0]! : items.values().next().value!;

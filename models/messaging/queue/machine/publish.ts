@@ -36,10 +36,10 @@ export function publish(queue: Queue, message: StoredMessage, body?: StoredMessa
 
 /** A subscription that is full after `coming` more messages. */
 export function fullOne(queue: Queue, coming: number): Subscription | undefined {
-  const { maxLength } = queue.setup.params;
-  return maxLength === Infinity
+  const { queueLimit } = queue.setup.params;
+  return queueLimit === Infinity
     ? undefined
-    : queue.subscriptions.find((each) => lengthOf(queue, each) + coming >= maxLength);
+    : queue.subscriptions.find((each) => lengthOf(queue, each) + coming >= queueLimit);
 }
 
 function idOf({ setup }: Queue, { id, key, value }: StoredMessage): Json {
@@ -48,8 +48,8 @@ function idOf({ setup }: Queue, { id, key, value }: StoredMessage): Json {
 }
 
 function store(queue: Queue, subscription: Subscription, message: StoredMessage): void {
-  const { overflow, maxLength } = queue.setup.params;
-  if (overflow === 'drop-new' && lengthOf(queue, subscription) >= maxLength) {
+  const { overflow, queueLimit } = queue.setup.params;
+  if (overflow === 'drop-new' && lengthOf(queue, subscription) >= queueLimit) {
     queue.effects.push({ kind: 'discarded', message, subscription: subscription.index, wasDelivered: false });
     deadLetter(queue, message, subscription.index, 'overflowed');
     return;

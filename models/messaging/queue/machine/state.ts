@@ -130,6 +130,6 @@ export const emptyQueue = (setup: Setup): Queue => ({
   effects: [],
 });
 
-/** The length that `maxLength` limits. */
+/** The length that `queueLimit` limits. */
 export const lengthOf = ({ setup }: Queue, { items, ready, blocked }: Subscription): number =>
-  setup.params.lengthOf === 'all' ? items.size : ready.length + blocked;
+  setup.params.queueLimitCounts === 'all' ? items.size : ready.length + blocked;
