@@ -1,4 +1,4 @@
-/** A service with an in-process cache, which all calls from its steps to `upstream` go through. See README.md. */
+/** A service with an in-process cache, which all calls from its steps to `upstream` go through. See docs/how-to/caches.md. */
 import type { Model } from '../../src/model/index.js';
 import { rule } from '../kit/rule.js';
 import { checkService, serve, serviceParams, serviceResources } from '../kit/service.js';

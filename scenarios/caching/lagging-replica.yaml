@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Followers are 50 ms behind their leader, and answer reads. A write invalidates its key; the next read fetches the old
+# Followers are 50 ms behind their leader, and serve reads. A write invalidates its key; the next read fetches the old
 # value from a follower, and the cache keeps it. So a lag of 50 ms becomes a staleness of a whole TTL. Leases do not
 # help, because the fetch began after the invalidation.
 #
@@ -9,7 +9,7 @@ name: A cache in front of a replica that lags
 question: Replicas lag by 50 ms. How stale are reads through a cache that is invalidated at each write?
 duration: 20s
 nodes:
-  cache: { model: caching/cache, params: { store: db, ttl: 3s } }
+  cache: { model: caching/cache, params: { upstream: db, ttl: 3s } }
   db: { model: replication/leader-follower, count: 3, params: { replication: async, reads: any, timeout: 'uniform(400ms, 800ms)' } }
 network:
   latency: 0.5ms

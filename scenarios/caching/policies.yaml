@@ -1,18 +1,18 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # A cache gets three kinds of traffic over 500 keys. With steady popularity, policies that count uses beat LRU. When
-# popularity shifts, LFU clings to yesterday's keys and loses. A loop that is larger than the cache gives LRU no hit at
-# all, since each key is evicted just before it comes again; LIRS keeps a part of the loop.
+# popularity shifts, LFU keeps formerly popular keys and does worse. A loop that is larger than the cache gives LRU no hit at
+# all, since each key is evicted just before its next use; LIRS keeps a part of the loop.
 #
 #     foretell sweep scenarios/caching/policies.yaml
 #
 # For hit ratios alone, `foretell cache` takes the same keys or a trace, and is much faster.
 name: Hit ratio by policy, size and traffic
-question: Which eviction policy hits most, for steady popularity, shifting popularity and a loop?
+question: Which eviction policy has the highest hit ratio with steady popularity, shifting popularity and a loop?
 duration: 10s
 warmUp: 3s
 nodes:
-  cache: { model: caching/cache, params: { store: db, policy: lru, capacity: 100 } }
+  cache: { model: caching/cache, params: { upstream: db, eviction: lru, capacity: 100 } }
   db: { model: service, params: { threads: 100, operations: [ wait 0.1ms ] } }
 network: { latency: 0ms }
 clients:
@@ -23,5 +23,5 @@ sweep:
     steady popularity: {}
     shifting popularity: { clients.users.keys: 'shifting(500, 0.9, every=1000)' }
     a loop: { clients.users.keys: scan(500) }
-  nodes.cache.params.policy: [ lru, lfu, arc, lirs, sieve, s3-fifo ]
+  nodes.cache.params.eviction: [ lru, lfu, arc, lirs, sieve, s3-fifo ]
   nodes.cache.params.capacity: [ 50, 100, 200, 400 ]

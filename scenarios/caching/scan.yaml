@@ -1,18 +1,18 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # The keys of the users fit into the cache. At 20 s an export reads 4,000 rows through it in one second. LRU stores
-# each of them and evicts what the users need, so they miss for long after the export has ended. ARC, SIEVE and S3-FIFO
+# each of them and evicts the users' keys, so users get misses for long after the export has ended. ARC, SIEVE and S3-FIFO
 # evict the rows that were read only once. So does admission at the second miss, in front of LRU. The hit ratio in
 # the chart includes the export's own misses.
 #
 #     foretell sweep scenarios/caching/scan.yaml
 name: A scan wipes the cache
-question: An export reads a table through the cache. With which policy do the users keep their hits?
+question: An export reads a table through the cache. Which eviction policy preserves the hit ratio of the users?
 duration: 30s
 warmUp: 17s
 runs: 3
 nodes:
-  cache: { model: caching/cache, params: { store: db, policy: lru, capacity: 1200 } }
+  cache: { model: caching/cache, params: { upstream: db, eviction: lru, capacity: 1200 } }
   db: { model: service, params: { threads: 100, operations: [ wait 10ms ] } }
 network: { latency: 0.25ms }
 clients:
@@ -25,6 +25,6 @@ sweep:
   policy:
     lru: {}
     lru with admission: { nodes.cache.params.admitAfter: 2 }
-    arc: { nodes.cache.params.policy: arc }
-    sieve: { nodes.cache.params.policy: sieve }
-    s3-fifo: { nodes.cache.params.policy: s3-fifo }
+    arc: { nodes.cache.params.eviction: arc }
+    sieve: { nodes.cache.params.eviction: sieve }
+    s3-fifo: { nodes.cache.params.eviction: s3-fifo }

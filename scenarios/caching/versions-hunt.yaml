@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Each node of a service has its own cache, and none is told of a write. Small and short, for hunts.
+# Each node of a service has its own cache, and writes do not invalidate any of them. The system is small and runs are short, for hunts.
 name: Versioned keys in front of Raft, hunted
 question: Does any read through the caches miss an acknowledged write?
 duration: 2s
@@ -8,7 +8,7 @@ nodes:
   web:
     model: caching/service
     count: 2
-    params: { operations: [ call db ], store: db, invalidation: versioned-keys, lockTimeout: 100ms }
+    params: { operations: [ call db ], upstream: db, invalidation: versioned-keys, lockTimeout: 100ms }
     calls: { db: { timeout: 150ms, attempts: 2, balance: sticky } }
   db: { model: consensus/raft, count: 3 }
 network:
@@ -35,4 +35,4 @@ hunt:
   kinds: [partition, hold, hold-next, drop-next, crash, restart, pause, slow, fail, delay, degrade, clock]
   vary:
     nodes.web.params.stampede: [none, lock, single-flight]
-    nodes.web.params.writes: [around, through]
+    nodes.web.params.writePolicy: [around, through]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # Pages have max-age=60. Four edges fetch them from a shield, and the shield from the origin. nginx ignores the header
-# Age: an edge that gets a page of 59 s keeps it for another 60 s. Varnish counts the age, but adds 10 s of grace.
+# Age: an edge that receives a 59 s old page keeps it for another 60 s. Varnish counts the age, but adds 10 s of grace.
 #
 #     foretell sweep scenarios/cdn/two-tiers.yaml
 #
@@ -10,8 +10,8 @@ name: Two tiers show content twice as old as max-age
 question: With max-age=60, how old can a page be that passes two caches?
 duration: 10min
 nodes:
-  edge: { model: caching/http-proxy, count: 4, params: { like: nginx, origin: shield } }
-  shield: { model: caching/http-proxy, params: { like: nginx, origin: origin } }
+  edge: { model: caching/http-proxy, count: 4, params: { like: nginx, upstream: shield } }
+  shield: { model: caching/http-proxy, params: { like: nginx, upstream: origin } }
   origin: { model: caching/http-origin, params: { headers: [ max-age=60 ], service: 50ms } }
 network: { latency: 5ms }
 clients:

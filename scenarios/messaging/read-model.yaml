@@ -2,7 +2,7 @@
 #
 # Writes go to the database; reads go to a copy that a poller and a queue update about 100 ms later. Users who read
 # right after a write miss it, unless the copy compares their version with its own. Then it can wait, which makes those
-# reads slow, or ask the database, which takes a share of the reads again.
+# reads slow, or read from the database, which then carries part of the read load.
 #
 #     foretell sweep scenarios/messaging/read-model.yaml
 name: A read model that lags
@@ -11,9 +11,9 @@ duration: 20s
 runs: 3
 nodes:
   api: { model: service, params: { operations: { write: [ call db ], read: [ call view ] } } }
-  db: { model: messaging/database, params: { outbox: poll, pollEvery: 200ms, to: changes }, disk: { sync: 1ms } }
+  db: { model: messaging/database, params: { outbox: poll, pollEvery: 200ms, upstream: changes }, disk: { sync: 1ms } }
   changes: { model: messaging/queue, params: { consumers: view, prefetch: 20 } }
-  view: { model: messaging/read-model, params: { of: db, whenBehind: wait } }
+  view: { model: messaging/read-model, params: { upstream: db, whenBehind: wait } }
 network: { latency: lognormal(p50=1ms, p99=5ms) }
 clients:
   users:
@@ -30,4 +30,4 @@ judge:
   - monotonic-reads(users)
   - linearizable(users)
 sweep:
-  nodes.view.params.whenBehind: [ answer, wait, ask-database ]
+  nodes.view.params.whenBehind: [ answer, wait, read-database ]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # A customer may send 100 requests per second, and sends 300. If each of ten nodes allows 100, all get through. If each
-# allows a tenth, the limit is right only while the requests are spread evenly: over three connections, 30 get through.
+# allows a tenth, the total is right only while the requests are spread evenly: over three connections, 30 get through.
 #
 #     foretell sweep scenarios/overload/ten-nodes.yaml
 name: One limit on ten nodes
@@ -9,7 +9,7 @@ question: Can ten nodes keep a limit of 100 requests per second without a common
 duration: 20s
 warmUp: 2s
 nodes:
-  gateway: { model: traffic/gateway, count: 10, params: { servers: api, limit: 100, period: 1s, divide: true } }
+  gateway: { model: traffic/gateway, count: 10, params: { upstream: api, limit: 100, period: 1s, divide: true } }
   counters: { model: traffic/limiter-store }
   api: { model: service }
 network: { latency: 0.5ms }
@@ -24,4 +24,4 @@ sweep:
     10/s each, 10 nodes in use: {}
     10/s each, 3 nodes in use: { clients.customer.balance: pinned }
     100/s each, 10 nodes in use: { nodes.gateway.params.divide: false }
-    common store, 3 nodes in use: { clients.customer.balance: pinned, nodes.gateway.params.store: counters }
+    common store, 3 nodes in use: { clients.customer.balance: pinned, nodes.gateway.params.limiterStore: counters }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Orders write key 0 on the first shard, which coordinates, and key 1 on the second. Neighbours need only key 1, and
-# strangers only key 3, both on the second shard. The coordinator dies for three seconds.
+# Orders write key 0 on the first shard, which coordinates, and key 1 on the second. The clients `neighbours` need only key 1,
+# and `strangers` only key 3, both on the second shard. The coordinator is down for three seconds.
 #
 # Before the prepare, the second shard gives up after its timeout. After it, the shard is in doubt, and blocks the
-# neighbours until the coordinator is back. With replicas, they wait for an election. Strangers notice nothing.
+# neighbours until the coordinator is back. With replicas, they wait for an election. Strangers are not affected.
 #
 #     foretell sweep scenarios/transactions/coordinator-dies.yaml
 name: A coordinator dies between prepare and commit
@@ -16,7 +16,7 @@ nodes:
   db:
     model: transactions/store
     count: 2
-    params: { timeout: 500ms, service: 1ms }
+    params: { waitTimeout: 500ms, service: 1ms }
     disk: { sync: 2ms }
 clients:
   neighbours: { target: db, balance: by-key, arrivals: poisson(50/s), transactions: { look: exactly(r(1)) } }
@@ -28,7 +28,7 @@ expect:
   - invariant(db.atomic-commit)
   - strict-serializable(orders)
   - availability(strangers) > 99%
-  - max(db.doubt) < 3.5s
+  - max(db.in-doubt) < 3.5s
   - max(db.blocked) < 1s # a neighbour gives up after the timeout
   - max(db.victims) < 250
 sweep:

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Sagas are not isolated. While a payment takes its time, visitors see stock that may still be given back. A
+# Sagas are not isolated. While a payment is in progress, visitors see a stock count that may still be compensated. A
 # compensation that restores the old count erases the sales of others. One that adds the unit back commutes with them.
-# A semantic lock makes restoring safe and hides unfinished sagas, but buyers wait and visitors are turned away.
+# A semantic lock makes restoring safe and hides unfinished sagas, but buyers wait and visitors are rejected.
 #
 #     foretell sweep scenarios/transactions/saga-in-between.yaml
 name: What others see during a saga
@@ -11,7 +11,7 @@ duration: 20s
 nodes:
   orders: { model: transactions/saga, params: { steps: [stock, ledger], pivot: ledger } }
   stock: { model: transactions/stock, params: { available: 50 } }
-  ledger: { model: transactions/ledger, params: { service: exponential(80ms), refuses: 30% } }
+  ledger: { model: transactions/ledger, params: { service: exponential(80ms), rejectShare: 30% } }
 clients:
   buyers: { target: orders, arrivals: poisson(40/s), operations: { buy: 100% }, keys: uniform(8), timeout: 5s }
   visitors: { target: stock, arrivals: poisson(50/s), operations: { read: 100% }, keys: uniform(8) }

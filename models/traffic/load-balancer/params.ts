@@ -210,6 +210,8 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
   const isStatic = ['static-round-robin', 'first', 'hash', 'ip-hash'].includes(p.balance);
   const mayWait =
     p.maxConnections < Infinity && p.queueScope !== 'none' && (p.queueLimit > 0 || p.like === HAPROXY);
+  // `checkParams` receives `unlimited` as a number, and a distribution as a function.
+  const hasQueueTimeout = typeof p.queueTimeout === 'function';
   const times = [
     'decay',
     'keepAliveTimeout',
@@ -262,7 +264,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       'check',
     ),
     rule(
-      p.queueTimeout < Infinity && !mayWait,
+      hasQueueTimeout && !mayWait,
       'queueTimeout',
       'unlimited, because requests wait only if maxConnections is set and the queue has room',
       'maxConnections',

@@ -36,7 +36,8 @@ export function enqueue(state: State, job: Job, server: Server | undefined, ctx:
   addWaiting(state, 1);
   state.places.set(number, place);
   if (server !== undefined) addRequests(state, server, 1, ctx);
-  const timeout = like === HAPROXY && queueTimeout === Infinity ? connectTimeout : queueTimeout;
+  const limit = queueTimeout();
+  const timeout = like === HAPROXY && limit === Infinity ? connectTimeout : limit;
   const patience = Math.min(timeout, ctx.timeLeft(request));
   if (patience < Infinity) ctx.after(patience, { kind: 'queue-timeout', place: number });
   return true;

@@ -98,7 +98,7 @@ test('many faults last about as long as the longest of these times', () => {
 test('the edge from a load balancer to its servers is known', () => {
   const { probeResults } = casesOf(`
 duration: 1s
-nodes: { lb: { model: traffic/load-balancer, params: { servers: api } }, api: { model: service } }
+nodes: { lb: { model: traffic/load-balancer, params: { upstream: api } }, api: { model: service } }
 clients: { users: { target: lb, arrivals: poisson(50/s) } }
 `);
   expect(probeResults?.groups.map(({ sendsTo }) => sendsTo)).toEqual([['api'], []]);

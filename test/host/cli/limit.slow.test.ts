@@ -207,7 +207,7 @@ test('the initial burst of a rate limit does not count as capacity', () => {
 duration: 20s
 warmUp: 2s
 nodes:
-  gate: { model: traffic/gateway, params: { servers: api, limit: 50, burst: 200 } }
+  gate: { model: traffic/gateway, params: { upstream: api, limit: 50, burst: 200 } }
   api: { model: service, params: { operations: [wait 1ms] } }
 clients:
   users: { target: gate, arrivals: constant(30/s), operations: { get: 100% } }
@@ -221,7 +221,7 @@ test('recovery includes a backlog that no expectation depends on', () => {
   const text = `
 duration: 20s
 nodes:
-  db: { model: messaging/database, params: { outbox: poll, to: jobs, batch: 2, pollEvery: 100ms } }
+  db: { model: messaging/database, params: { outbox: poll, upstream: jobs, maxBatch: 2, pollEvery: 100ms } }
   jobs: { model: messaging/queue, params: { consumers: worker } }
   worker: { model: service, params: { operations: [wait 1ms] } }
 clients:

@@ -309,7 +309,7 @@ test('size: a few values without a miss do not prove a hit ratio', () => {
 duration: 2s
 warmUp: 1s
 nodes:
-  cache: { model: caching/cache, params: { store: db } }
+  cache: { model: caching/cache, params: { upstream: db } }
   db: { model: service }
 clients:
   users: { target: cache, arrivals: constant(50/s), keys: uniform(1), operations: { read: 100% } }

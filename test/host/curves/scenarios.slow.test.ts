@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { pointOf, type Settings } from '../../support/small-scenario.js';
 
-const POLICY = 'nodes.cache.params.policy';
+const POLICY = 'nodes.cache.params.eviction';
 
 test.each([
   ['steady popularity', 'lfu', 'lru'],

@@ -39,7 +39,7 @@ export function parsed({
   writer,
   faults = [],
 }: Parts) {
-  const own = { server: { store: 'db' }, program: { store: 'db', operations: ['call db'] }, aside: {} }[
+  const own = { server: { upstream: 'db' }, program: { upstream: 'db', operations: ['call db'] }, aside: {} }[
     place
   ];
   const clients = (f: string, at: readonly number[]) => ({

@@ -31,13 +31,13 @@ function run(params: object, rest: object = {}): string {
   return said('run', 'q.yaml', '--jobs', '1', '--no-report');
 }
 
-test.each([{ priorities: ['mial'] }, { measured: 'mial' }])('%j is rejected', (params) => {
+test.each([{ priorities: ['mial'] }, { measuredOperations: 'mial' }])('%j is rejected', (params) => {
   expect(run(params)).toMatch(/^64 q.yaml:1:\d+.*the scenario sends: mail .*did you mean mail\?/);
 });
 
 test('an operation that only a step sends is known', () => {
   const web = service([{ 'by chance': { '50%': ['call a.mail'] } }]);
-  expect(() => scenarioWith({ ...nodes({ measured: 'mail' }), web }, { target: 'web' })).not.toThrow();
+  expect(() => scenarioWith({ ...nodes({ measuredOperations: 'mail' }), web }, { target: 'web' })).not.toThrow();
 });
 
 test('shrinking keeps an operation that a parameter names', () => {

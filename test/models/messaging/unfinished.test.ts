@@ -20,8 +20,8 @@ describe('lag and the measures of a queue', () => {
   test.each([
     ['expire', 'ttl: 500ms'],
     ['expire into a dead-letter queue', 'ttl: 500ms, deadLetters: parked'],
-    ['overflow at the head', 'maxLength: 5, overflow: drop-head'],
-    ['overflow at the tail', 'maxLength: 5, overflow: drop-new'],
+    ['overflow at the head', 'queueLimit: 5, overflow: drop-head'],
+    ['overflow at the tail', 'queueLimit: 5, overflow: drop-new'],
   ])('fail if messages %s', (_, params) => {
     const { evaluations } = evaluated(queue(params, `${BOUNDS}, p90(jobs.wait) < 1min`));
     expect(evaluations.map(({ verdict, value }) => [verdict, value])).toEqual(

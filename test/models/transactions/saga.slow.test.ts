@@ -28,7 +28,7 @@ const VALID = ['pass', 'pass'];
 
 describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
   const run = (settings: Settings) => shop({ 'nodes.orders.params.style': style, ...settings });
-  const refusal = { 'nodes.ship.params.refuses': '100%' };
+  const refusal = { 'nodes.ship.params.rejectShare': '100%' };
   const compensated = { course: '+stock +ledger -ship -ledger -stock', verdicts: VALID };
 
   // Garcia-Molina and Salem, §1
@@ -55,7 +55,7 @@ describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
   // Richardson, §4.3
   test('a step after the pivot is repeated, and a saga that cannot finish is reported', () => {
     const pivot = { 'nodes.orders.params.pivot': 'ledger' };
-    expect(run({ ...pivot, 'nodes.ship.params.refuses': '80%' }).course).toBe('+stock +ledger +ship');
+    expect(run({ ...pivot, 'nodes.ship.params.rejectShare': '80%' }).course).toBe('+stock +ledger +ship');
     expect(run({ ...pivot, ...refusal }).evaluations[0]!.reason).toContain('had not ended');
   });
 
@@ -123,8 +123,8 @@ test.each([
 });
 
 test.each([
-  ['idempotency-keys', { 'nodes.ledger.params.keysKept': '500ms' }, 'money-is-kept(ledger)', 'fail'],
-  ['idempotency-keys', { 'nodes.orders.params.otherAmount': 'replay' }, 'money-is-kept(ledger)', 'fail'],
+  ['idempotency-keys', { 'nodes.ledger.params.idempotencyKeyTtl': '500ms' }, 'money-is-kept(ledger)', 'fail'],
+  ['idempotency-keys', { 'nodes.orders.params.onKeyConflict': 'replay' }, 'money-is-kept(ledger)', 'fail'],
   ['idempotency-keys', {}, 'money-is-kept(ledger)', 'pass'],
   ['saga-in-between', {}, 'mean(stock.unfinished) > 10%', 'pass'],
   ['saga-in-between', { 'nodes.stock.params.compensation': 'restore' }, 'never-oversold(stock)', 'fail'],
@@ -163,9 +163,9 @@ test('a hot row takes one increment per lock time, and 16 rows several times as 
 test.each(['stock', 'ship'])(
   'a step at %s that is repeated after its key has expired is reported',
   (group) => {
-    const ends = (keysKept: string) =>
+    const ends = (idempotencyKeyTtl: string) =>
       shop({
-        [`nodes.${group}.params`]: `{ service: 300ms, keysKept: ${keysKept} }`,
+        [`nodes.${group}.params`]: `{ service: 300ms, idempotencyKeyTtl: ${idempotencyKeyTtl} }`,
         faults: '[{ at: 200ms, for: 1s, crash: orders }]',
       }).evaluations[0]!;
     expect(ends('500ms').reason).toContain(`more than once at ${group}`);

@@ -91,8 +91,8 @@ describe('nginx', () => {
   });
 
   test.each([
-    ['grace: unlimited', '5.0', '9*v0.0@5.0 v5.0@6.0'],
-    ['grace: unlimited, backgroundUpdate: true', '5.0', '10*v0.0@5.0'],
+    ['staleWhileRevalidate: unlimited', '5.0', '9*v0.0@5.0 v5.0@6.0'],
+    ['staleWhileRevalidate: unlimited, backgroundUpdate: true', '5.0', '10*v0.0@5.0'],
     ['collapse: true', '10*5.0', '10*v5.0@6.0'],
     ['backgroundUpdate: true', '10*5.0', '10*v5.0@6.0'],
   ])('an expired response with %s', (params, fetched, answered) => {
@@ -115,7 +115,7 @@ describe('nginx', () => {
 duration: 5s
 network: { latency: 0ms }
 nodes:
-  proxy: { model: caching/http-proxy, params: { like: nginx, origin: origin, memory: 5MiB, valueSize: 10kB } }
+  proxy: { model: caching/http-proxy, params: { like: nginx, upstream: origin, memory: 5MiB, valueSize: 10kB } }
   origin: { model: caching/http-origin, params: { headers: max-age=600, service: 0ms } }
 clients: { users: { target: proxy, arrivals: constant(1000/s), operations: { read: 100% }, keys: uniform(${keys}) } }`,
         {},
@@ -201,7 +201,7 @@ describe('compared', () => {
 
   test.each([
     [NGINX, '7.9', '8.1'],
-    [`${VARNISH}, grace: 0s`, '4.9', '5.0'],
+    [`${VARNISH}, staleWhileRevalidate: 0s`, '4.9', '5.0'],
   ])('two tiers, %s, show content with max-age=4 until %s s', (params, last, next) => {
     const seen = answers(
       `${params} > ${params}`,
