@@ -1,6 +1,15 @@
 /** The parameters that all models with a cache share. */
 
-import { choice, count, duration, orNone, type ParamsOf, ratio, size } from '../../../src/model/index.js';
+import {
+  choice,
+  count,
+  duration,
+  names,
+  orNone,
+  type ParamsOf,
+  ratio,
+  size,
+} from '../../../src/model/index.js';
 import { POLICIES, type PolicyName, REDIS_EMPTY_BYTES } from '../eviction/index.js';
 import { shared } from '../params.js';
 

@@ -88,9 +88,9 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
 
   test('write-through caches what is written; write-around does not', () => {
     const hits = (params: object) => run({ place, params, writes: [1000], reads: [1100] }).total('hit');
-    expect([{}, { leases: true }, VERSIONS].map((more) => hits({ writePolicy: 'through', ...more }))).toEqual([
-      1, 1, 1,
-    ]);
+    expect([{}, { leases: true }, VERSIONS].map((more) => hits({ writePolicy: 'through', ...more }))).toEqual(
+      [1, 1, 1],
+    );
     expect(hits({ writePolicy: 'around' })).toBe(0);
   });
 
@@ -106,9 +106,9 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
   });
 
   test('reordered updates leave the older value; reordered deletes do not', () => {
-    const reordered = (writes: string) =>
+    const reordered = (writePolicy: string) =>
       run({
-        ...two({ writes, invalidation: 'event' }),
+        ...two({ writePolicy, invalidation: 'event' }),
         writes: [1000, 1100],
         reads: [1200, 1210, 5000, 5010],
         faults: [hold(1000, 500, 'event', 'cache/2')],

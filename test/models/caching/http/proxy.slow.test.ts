@@ -70,7 +70,7 @@ test('every read is answered, whatever the parameters and responses', () => {
   fc.assert(property, { numRuns: effort(40, 1000), seed: 1 });
 });
 
-const site = ({ proxy = 'origin: origin', headers = 'max-age=3', fault = '', users = '' }) => `
+const site = ({ proxy = 'upstream: origin', headers = 'max-age=3', fault = '', users = '' }) => `
 duration: 10s
 nodes:
   cdn: { model: caching/http-proxy, count: 2, params: { ${proxy} } }
@@ -83,7 +83,7 @@ const misses = (parts: Parameters<typeof site>[0]) =>
   run(site(parts), {}).measures[0]!.values.filter((hit) => hit === 0).length;
 
 test('headers pass a balancer and a gateway', () => {
-  expect(misses({ proxy: 'origin: lb' })).toBe(2 * 4);
+  expect(misses({ proxy: 'upstream: lb' })).toBe(2 * 4);
 });
 
 test('a fetch outlives the deadline and the cancellation of its client', () => {
@@ -107,7 +107,7 @@ test.each([
   [{ headers: '{ max-age: 3 }' }, 'cache headers, such as'],
   [{ fault: 'respond: origin, headers: [private=1]' }, 'private without a value'],
   [{ fault: 'respond: lb, status: 503' }, 'nodes of the model caching/http-origin'],
-  [{ proxy: 'origin: cdn' }, 'other than the proxy itself'],
+  [{ proxy: 'upstream: cdn' }, 'other than the proxy itself'],
   [{ proxy: '' }, 'a node group'],
 ])('%o is rejected', (parts, message) => {
   expect(() => parsed(site(parts))).toThrow(message);
