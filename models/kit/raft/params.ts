@@ -1,35 +1,36 @@
 /** Parameters of Raft. */
-import { choice, count, delay, duration, flag, ratio } from '../../../src/model/index.js';
+import { count, duration, flag, orNone } from '../../../src/model/index.js';
+import { shared } from '../params.js';
 
 export const params = {
-  electionTimeout: delay(
-    'uniform(150ms, 300ms)',
-    'How long a follower waits for its leader before it campaigns; drawn anew each time (§5.2)',
-  ),
-  heartbeat: duration('50ms', 'How often a leader tells everybody that it is there'),
-  lease: duration(
+  electionTimeout: shared.electionTimeout('uniform(150ms, 300ms)', 'A new value is drawn each time (§5.2)'),
+  heartbeat: shared.heartbeat('50ms', 'The leader sends them to all followers'),
+  lease: shared.lease(
     '150ms',
-    'For this long after hearing from a leader nobody grants a vote; a read lease lasts that long. At most the shortest election timeout (dissertation §4.2.3, §6.4.1)',
+    'A node grants no vote for this long after a message from a leader, which makes lease reads safe. It must not exceed the shortest election timeout (dissertation §4.2.3, §6.4.1)',
   ),
-  driftBound: ratio(
-    '1%',
-    'How far the rate of any clock is assumed to be from true time; leases are shortened by it',
-  ),
+  driftBound: shared.driftBound('1%', 'Leases are shortened accordingly'),
   preVote: flag(
     true,
-    'Whether a node asks if it could win before it starts an election (dissertation §9.6); the paper does without',
+    'Whether a node checks that it could win before it starts an election (dissertation §9.6). The original paper has no pre-vote',
   ),
-  reads: choice(
+  reads: shared.reads(
     ['log', 'read-index', 'lease', 'stale'],
     'log',
-    'How reads are answered: through the log, after a heartbeat round, under a lease, or by any node from what it has (not linearizable)',
+    'log: through the log. read-index: after a round of heartbeats. lease: by the leader, under a lease. stale: by any node from its local state, which is not linearizable',
   ),
-  maxBatch: count(64, 'Log entries in one AppendEntries message', { min: 1 }),
-  pipeline: count(16, 'Batches sent to one follower before the first is acknowledged', { min: 1 }),
-  snapshotEvery: count(10_000, 'Entries applied between two snapshots; 0: never compact the log', { min: 0 }),
-  members: count(0, 'Voters at the start: the first so many nodes; 0: all. The others are spare', { min: 0 }),
+  maxBatch: shared.maxBatch(64, 'A batch is one AppendEntries message'),
+  pipeline: count(16, 'Maximum number of unacknowledged batches per follower', { min: 1 }),
+  snapshotEvery: orNone(
+    count(10_000, 'Number of entries applied between two snapshots. With none, the log is never compacted'),
+    0,
+  ),
+  initialMembers: shared.initialMembers(
+    0,
+    'The first nodes of the group are voters, and the rest are spares. 0 means all nodes',
+  ),
   catchUpTimeout: duration(
     '5s',
-    'A membership change is given up if the new servers lag for longer than this',
+    'Time after which a membership change is abandoned if the new servers have not caught up',
   ),
 } as const;

@@ -8,15 +8,15 @@ export interface GuaranteeOptions {
   readonly object: string;
   /** Initial value of all registers; default `null`. */
   readonly initial?: Json;
-  /** Selects the operations to judge; default all. The others still count as part of the history. */
+  /** Selects the operations to check; default all. The others still count as part of the history. */
   readonly of?: (operation: Operation) => boolean;
 }
 
 export interface SessionResult {
   readonly verdict: Verdict;
-  /** Why the verdict is `unknown`, or why nothing was judged. */
+  /** Why the verdict is `inconclusive`, or why nothing was checked. */
   readonly reason?: string;
-  /** Number of operations that the guarantee applies to and whose answers can show a violation. */
+  /** Number of operations that the guarantee applies to and whose results can show a violation. */
   readonly checked: number;
   readonly failure?: Explanation;
 }

@@ -1,4 +1,4 @@
-/** Judges the transactions of a run by an isolation level, or by one anomaly. */
+/** Checks the transactions of a run by an isolation level, or by one anomaly. */
 import { formatCount } from '../format.js';
 import { type MicroOp, plainReads, type Transaction } from '../history/transaction.js';
 import { type Evaluation, evaluation, nothingChecked } from './evaluation.js';
@@ -25,7 +25,9 @@ export const evaluateLevel = (
   evidence: TransactionEvidence,
 ): Evaluation => evaluate(client, evidence, { levels: [level] });
 
-/** Invalid if the anomaly or a special case of it occurs. A write is assumed to follow its transaction's read of the key. */
+/**
+ * Fails if the anomaly or a special case of it occurs. A write is assumed to follow its transaction's read of the key.
+ */
 export const evaluateAbsence = (
   anomaly: string,
   client: string,
@@ -116,7 +118,9 @@ function explain({ type, cycle, explanation }: Anomaly, involved: readonly Sent[
   return text.replace(/\bT(\d+)\b/g, (name, number) => nameInScript(involved, number - 1) ?? name);
 }
 
-/** The name of the connection, with a prime for each earlier transaction of it; `T0` for lines that name none. */
+/**
+ * The name of the connection, with a prime for each of its earlier transactions; `T0` for lines without a connection.
+ */
 function nameInScript(involved: readonly Sent[], place: number): string | undefined {
   const own = involved[place]?.operation;
   if (own === undefined || involved.some(({ operation }) => operation.connection === undefined))

@@ -1,16 +1,16 @@
 /**
- * Finds what operations have in common: the nodes that answered them, the time, and a preceding fault. If many
+ * Finds what operations have in common: the nodes that served them, the time, and a preceding fault. If many
  * operations went wrong, they often have the same cause.
  */
 import type { Operation } from '../history/history.js';
 import { when } from './explain.js';
 import { faultsBefore, type RecordedFault } from './recorded-faults.js';
 
-/** Minimum share of operations for naming the node that answered them. */
+/** Minimum share of operations for naming the node that served them. */
 const MOSTLY = 0.9;
 
 /**
- * Describes at least one answered operation: `all acknowledged by n3 between 21.7 s and 30.7 s, after "freeze n1"
+ * Describes at least one successful operation: `all acknowledged by n3 between 21.7 s and 30.7 s, after "freeze n1"
  * began`.
  */
 export function whatTheyShare(operations: readonly Operation[], faults: readonly RecordedFault[]): string {

@@ -1,5 +1,5 @@
 /**
- * Batch means: the confidence interval of a figure from consecutive parts of one long run.
+ * Batch means: the confidence interval of a statistic from consecutive parts of one long run.
  *
  * Neighbouring observations of a run are correlated, so they contain less information than independent ones; long parts
  * hardly are. The parts are merged until no correlation is detected, and further to at most 20, because that hardly
@@ -80,7 +80,7 @@ export function batchMeanInterval(
   return batches.length < BATCHES_MIN ? { kind: 'too few' } : { kind: 'dependent', correlation };
 }
 
-/** Distributes consecutive parts over 20 groups of neighbours, whose sizes differ by at most one. */
+/** Splits consecutive parts into 20 contiguous groups whose sizes differ by at most one. */
 export function groupsOf<B>(pieces: readonly B[], groups: number = BATCHES_MAX): readonly (readonly B[])[] {
   const start = (group: number) => Math.floor((group * pieces.length) / groups);
   return Array.from({ length: Math.min(groups, pieces.length) }, (_, group) =>
@@ -96,7 +96,7 @@ const deviationsOf = (
 ): readonly number[] => groupsOf(batches, groups).map((group) => deviation(group, groups));
 
 /**
- * Von Neumann's ratio as a correlation: 1 - sum((x' - x)^2) / (2 sum((x - mean)^2)), 0 of equal values.
+ * Von Neumann's ratio as a correlation: 1 - sum((x' - x)^2) / (2 sum((x - mean)^2)), or 0 if all values are equal.
  * Source: Fishman, "Grouping observations in digital simulation", Management Science 24 (1978).
  */
 export function neighbourCorrelation(values: readonly number[]): number {
@@ -109,7 +109,7 @@ export function neighbourCorrelation(values: readonly number[]): number {
   return squares === 0 ? 0 : 1 - steps / (2 * squares);
 }
 
-/** Of n independent values the correlation is about normal, with mean 0 and variance (n - 2) / (n^2 - 1). */
+/** For n independent values, the correlation is approximately normal with mean 0 and variance (n - 2) / (n^2 - 1). */
 function seemsDependent(correlation: number, n: number): boolean {
   return correlation * Math.sqrt((n * n - 1) / (n - 2)) > normalQuantile(1 - TEST_LEVEL);
 }

@@ -5,8 +5,9 @@
  * little, and sectioning gives intervals that are much too narrow. But the number of values beyond a given one varies
  * correctly between runs. So the interval contains all values for which a share of 1 - q beyond them is plausible.
  *
- * M/M/1 at load 0.8, p99 of waits, 2,000 to a run, 95 %, 300 experiments: 20 runs cover 95 % and 10 cover 91 %, where
- * sectioning covers 81 and 76 %. Of independent values both cover 95 %.
+ * Measured coverage of 95 % intervals for the p99 wait in M/M/1 at load 0.8 (2,000 values per run, 300 experiments): 95
+ * % with 20 runs and 91 % with 10, against 81 % and 76 % for sectioning. For independent values, both methods cover 95
+ * %.
  *
  * Source: Woodruff, "Confidence intervals for medians and other position measures", J. Amer. Statist. Assoc. 47
  * (1952), for samples in clusters; here each candidate is tested with its own spread, corrected for skewness.
@@ -43,14 +44,14 @@ export function pooledQuantileInterval(
   if (n < 2) return undefined;
   const t = studentQuantile((1 + confidence) / 2, n - 1);
   const shares = (index: number) => shareInterval(runsAt(index), t);
-  // The share above falls from one candidate to the next; outwards from where it passes 1 - q.
+  // The share above a candidate decreases monotonically. Search outwards from where it crosses 1 - q.
   let middle = firstIndex(last, (index) => pooledShare(tailsAt(candidates[index]!)) <= beyond);
   let low = middle;
   while (low > 0 && shares(low - 1).low <= beyond) low--;
   // A candidate is too high if too few values reach it, that is, lie above the previous one.
   while (middle <= last && shares(middle).high >= beyond) middle++;
   if (middle > last) return undefined;
-  // If no value lies above it, it is accepted only if it is frequent itself, such as a timeout.
+  // A candidate with no values above it is accepted only if it is frequent itself, such as a timeout.
   const reaching = middle === 0 ? 1 : pooledShare(tailsAt(candidates[middle - 1]!));
   if (pooledShare(tailsAt(candidates[middle]!)) === 0 && reaching < beyond) return undefined;
   return { low: candidates[low]!, high: candidates[middle]! };

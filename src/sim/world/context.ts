@@ -116,12 +116,14 @@ export class NodeContext implements ContextWithTimers {
   }
 
   abort(request: Request, why: string, code: 'aborted' | 'deadlock' = 'aborted'): void {
-    this.answer(request, { ok: false, status: 'no', error: `aborted: ${why}`, code });
+    this.respond(request, { ok: false, status: 'no', error: `aborted: ${why}`, code });
   }
 
   fail(request: Request, error: string, failure?: Failure): void {
     if (typeof error !== 'string')
-      throw new Error('what may have happened cannot be answered with fail: use ctx.answer or ctx.unknown');
+      throw new Error(
+        'ctx.fail cannot report an unknown outcome, because the request may have taken effect; use ctx.respond or ctx.unknown',
+      );
     this.world.callers.answer(
       this.node,
       request,
@@ -148,7 +150,7 @@ export class NodeContext implements ContextWithTimers {
     );
   }
 
-  answer(request: Request, result: Relayed): void {
+  respond(request: Request, result: Relayed): void {
     const { callers } = this.world;
     const { failure, meta } = result;
     const code = result.ok ? undefined : result.code;
@@ -204,8 +206,8 @@ export class NodeContext implements ContextWithTimers {
     return effect?.value as Value | undefined;
   }
 
-  tell(to: Callee, request: RequestSpec): void {
-    this.world.callers.tell(this.node, to, request);
+  notify(to: Callee, request: RequestSpec): void {
+    this.world.callers.notify(this.node, to, request);
   }
 
   setTimer(message: Message, after: Duration): void {
@@ -223,10 +225,10 @@ export class NodeContext implements ContextWithTimers {
   serve(
     resource: string,
     service: Duration,
-    told: Message | undefined,
+    message: Message | undefined,
     options?: ServeOptions<Message>,
   ): Ticket | undefined {
-    const done = told && signed(told, this.self);
+    const done = message && signed(message, this.self);
     const request = (done as { readonly request?: Request } | undefined)?.request;
     this.world.spans?.requests.serves(this.node, request);
     const { operation, freeze } = this.world;
@@ -329,7 +331,7 @@ export class NodeContext implements ContextWithTimers {
   }
 
   *relay(request: Request, to: Callee, policy?: Partial<Policy>): Process<Relayed> {
-    return (yield { kind: 'relay', to, request: request, policy }) as Relayed;
+    return (yield { kind: 'relay', to, request, policy }) as Relayed;
   }
 
   *callAll(calls: readonly Call[]): Process<readonly CallResult[]> {

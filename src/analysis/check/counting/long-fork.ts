@@ -4,7 +4,7 @@
  * parallel snapshot isolation allows. As in Jepsen.
  *
  * Reads form one sequence if each contains the next smaller one, so sorting is enough. Only the list of differing pairs
- * needs a search, which is limited. `unknown` if the history is unsuitable: a key is written twice or seen with two
+ * needs a search, which is limited. `inconclusive` if the history is unsuitable: a key is written twice or seen with two
  * values, or reads have different numbers of keys.
  */
 import type { Json, Operation } from '../../history/history.js';
@@ -88,6 +88,6 @@ function explainFork([a, b]: readonly [Read, Read]): Explanation {
   const [first, second] = [a, b].map(
     ({ operation: { process, end } }) => `process ${process} (event ${end})`,
   );
-  const explanation = `${first} saw the write of key ${x} but not that of ${y}; ${second} saw that of ${y} but not that of ${x}: no order of the two writes explains both`;
+  const explanation = `${first} saw the write of key ${x} but not of key ${y}, while ${second} saw the write of key ${y} but not of key ${x}; no order of the two writes explains both reads`;
   return { explanation, window: [a.operation, b.operation].sort((one, other) => one.start - other.start) };
 }

@@ -22,7 +22,7 @@ interface Access {
 }
 
 /**
- * All registers are initially `null`, or as in the given map. With `nullReads: 'unknown'`, reads with the answer `null`
+ * All registers are initially `null`, or as in the given map. With `nullReads: 'unknown'`, reads with the result `null`
  * are ignored, as in Knossos.
  */
 export function multiRegister(nullReads: 'value' | 'unknown' = 'value'): Specification<Registers> {

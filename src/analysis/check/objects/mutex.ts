@@ -31,7 +31,7 @@ interface Hold {
   release: Operation | undefined;
 }
 
-/** The last two processes that held it at the same time before the completion without an explanation. */
+/** Explains the last overlap of two lock holders before the illegal completion. */
 function explainBothHeld(operations: readonly Operation[], stuckAt: Operation): Contradiction | undefined {
   const last = new Map<Operation['process'], Hold>();
   const holds: Hold[] = [];

@@ -1,6 +1,6 @@
 /**
- * Quick dives, in the hope of an order that is found without looking at all configurations: of a history that is right there are
- * mostly many. They take little time and memory, and where they fail nothing is lost: the walk goes on.
+ * Short depth-first attempts to find a valid order without visiting all configurations. A correct history usually has
+ * many valid orders. Attempts use little time and memory, and if one fails, the full search continues.
  */
 import type { Configuration } from './configuration.js';
 import { createDive, type Dive } from './dive.js';
@@ -9,8 +9,8 @@ import type { Space } from './space.js';
 
 export interface Attempts {
   /**
-   * Goes on with an attempt, or begins one at event `at` with the configurations just before it if that is worth it. Unless it is
-   * `running` or has `found` an order, the tables of the space are where they were.
+   * Continues the current attempt, or starts one at event `at` from the configurations before it, if that is
+   * worthwhile. The tables of the search space are restored unless the result is `running` or `found`.
    */
   run(at: number, front: readonly Configuration[]): 'none' | 'running' | 'found' | 'failed';
   /** The event that the present attempt has reached. */
@@ -19,20 +19,20 @@ export interface Attempts {
 }
 
 const STEPS_AT_ONCE = 1000;
-/** An attempt fails when it takes more steps than this for an event, on the average. */
+/** An attempt fails if it averages more steps per event than this. */
 const STEPS_PER_EVENT = 16;
-/** It does not go back over more events than this. */
+/** Maximum number of events over which an attempt backtracks. */
 const EVENTS_BACK = 1024;
-/** There is another one when all so far took less than this part of all steps. */
+/** A new attempt starts only while attempts have used less than this share of all steps. */
 const SHARE_MAX = 0.2;
 
-/** `from`: begins only where more configurations than this are possible. */
+/** `from`: an attempt starts only if more than this many configurations are possible. */
 export function createAttempts(space: Space, schedule: Schedule, from: number): Attempts {
   let dive: Dive | undefined;
-  /** Steps of this attempt, and of all. */
+  /** Steps used by the current attempt, and by all attempts. */
   let own = 0;
   let total = 0;
-  // Where states are values they are few and small, so that all can be kept.
+  // If states are single values, they are few and small, so the full search can keep them all.
   const isWorthIt = (front: readonly Configuration[]) =>
     space.values !== undefined && front.length > from && total <= SHARE_MAX * space.states.steps();
   return {

@@ -31,9 +31,9 @@ export interface SessionHistory {
   readonly writes: Uint8Array;
   /** By operation: the version that its session saw; for a list that of the last element. */
   readonly saw: Int32Array;
-  /** By operation: 1 if some answer contains the version that it wrote. */
+  /** By operation: 1 if some read contains the version that it wrote. */
   readonly seen: Uint8Array;
-  /** For a compare-and-set, answered or not: the version that it replaces. */
+  /** For a compare-and-set, completed or not: the version that it replaces. */
   readonly replaces: Int32Array;
   /** An operation that overlaps another one of its session, which is not allowed. */
   readonly overlap: number | undefined;
@@ -202,8 +202,8 @@ function numberOf<T>(numbers: Map<T, number>, name: T): number {
   return numbers.size - 1;
 }
 
-/** Explains that a history cannot be judged because a session has overlapping operations. */
+/** Explains that a history cannot be checked because a session has overlapping operations. */
 export function overlapping({ operations }: SessionHistory, operation: number): string {
   const { process, start } = operations[operation]!;
-  return `process ${process} invokes another operation (event ${start}) before it was answered: it is no session`;
+  return `process ${process} invokes another operation (event ${start}) before the previous one completed, so it is not a sequential session`;
 }

@@ -2,20 +2,20 @@
  * Finds servers that show a write without an earlier one that they must have.
  *
  * For monotonic writes and writes-follow-reads, a server that has a write must also have the earlier writes that its
- * session had written or seen (Terry et al., §3.3 and §3.4). An answer shows one key, so this needs two answers of the
+ * session had written or seen (Terry et al., §3.3 and §3.4). A read shows one key, so this needs two reads of the
  * same server to one session: the first shows the later write, the second, for any key, a version from before the
- * earlier write. Answers without the name of the server are ignored, because a session may move to a lagging replica,
+ * earlier write. Reads without the name of the server are ignored, because a session may move to a lagging replica,
  * which only violates monotonic reads.
  */
 import type { GuaranteeName } from '../../history/guarantee-names.js';
 import { NONE, pairsOf, type SessionHistory } from './history.js';
 import type { VersionOrder } from './order.js';
 
-/** Two answers of one server, and the write that the second one lacks. */
+/** Two reads of one server, and the write that the second one lacks. */
 export interface Gap {
-  /** The answer that shows the later write. */
+  /** The read that shows the later write. */
   readonly showed: number;
-  /** The answer that lacks the earlier one. */
+  /** The read that lacks the earlier one. */
   readonly lacked: number;
   /** The earlier write. */
   readonly earlier: number;
@@ -28,8 +28,8 @@ const LATER_MAX = 32;
 const SESSIONS_MAX = 32;
 
 /**
- * Finds the first gap. `server`: name of the server that an answer comes from, if known; `of`: selects the sessions to
- * judge.
+ * Finds the first gap. `server`: name of the server that a read comes from, if known; `of`: selects the sessions to
+ * check.
  */
 export function gapOfServer(
   history: SessionHistory,
@@ -42,11 +42,11 @@ export function gapOfServer(
   const known: Known = { links, order, history, of };
   const observer = observersOf(history, server);
   const { slot, slots } = pairsOf(observer, key, keys);
-  /** By server and observing session, and by writing session: the answer that shows its latest write. */
+  /** By server and observing session, and by writing session: the read that shows its latest write. */
   const showed = new Map<number, number>();
   /** By server and observing session: the latest write that it showed. */
   const latest = new Int32Array(operations.length).fill(NONE);
-  /** …and by key: the previous answer. */
+  /** For each server, observing session and key, the previous read. */
   const before = new Int32Array(slots).fill(NONE);
   for (let i = 0; i < operations.length; i++) {
     const told = saw[i]!;
@@ -66,7 +66,7 @@ export function gapOfServer(
   return undefined;
 }
 
-/** By answer: the pair of server and observing session, numbered by first appearance; {@link NONE} if unknown. */
+/** By read: the pair of server and observing session, numbered by first appearance; {@link NONE} if unknown. */
 function observersOf(
   { operations, session, sessions, saw }: SessionHistory,
   server: (operation: number) => string | undefined,
@@ -95,7 +95,7 @@ interface Links {
   readonly before: Int32Array;
   /** The first operations of each session after which its writes come after this version. */
   because(version: number): readonly number[];
-  /** The same for all versions after the initial one of a key. */
+  /** Like `because`, for all versions of a key after the initial one. */
   fromAny(first: number): readonly number[];
   /** The version that such an operation wrote or saw. */
   earlierBy(because: number): number;
@@ -120,7 +120,7 @@ function linksOf(history: SessionHistory, guarantee: GuaranteeName): Links {
     if (writes[i] === 1) before[i] = last[at]!;
     if (operations[i]!.outcome !== 'ok') continue;
     const version = earlierBy(i);
-    // The initial value requires nothing of other answers.
+    // The initial value requires nothing of other reads.
     if (version === NONE || version >= operations.length) continue;
     // Only a session's own write links to itself.
     if (version !== i) link(from, version, i);
@@ -153,7 +153,7 @@ function sameKey(
   if (because === NONE) return undefined;
   const earlier = links.earlierBy(because);
   if (earlier !== saw[i] || !of(later)) return undefined;
-  // If the order is known to be right, the server has lost the later write.
+  // If the recorded order of the writes is correct, the server has instead lost the later write.
   if (rank[later]! > rank[earlier]!) return undefined;
   return { showed: earlierAnswer, lacked: i, earlier, because };
 }

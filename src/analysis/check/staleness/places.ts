@@ -1,5 +1,5 @@
 /**
- * Positions of versions, such that a version with a higher position than an answer is certainly newer. `NaN` if
+ * Positions of versions, such that a version with a higher position than a read is certainly newer. `NaN` if
  * unknown.
  */
 import { NONE, type SessionHistory } from '../sessions/history.js';
@@ -9,7 +9,7 @@ import type { KnownOrder } from '../sessions/order.js';
 export interface Places {
   /** By operation: the position of the version that it wrote. */
   readonly write: Float64Array;
-  /** By operation: the position of its answer; newer versions have higher ones. */
+  /** By operation: the position of its read; newer versions have higher ones. */
   readonly shown: Float64Array;
 }
 
@@ -50,7 +50,7 @@ function ranksOf(
 }
 
 /**
- * For each version, the first event after which it was certainly in place: its acknowledgement, or an answer that
+ * For each version, the first event after which it was certainly in place: its acknowledgement, or a read that
  * contains it.
  */
 function inPlaceOf({ operations, saw }: SessionHistory): Float64Array {
@@ -63,7 +63,7 @@ function inPlaceOf({ operations, saw }: SessionHistory): Float64Array {
   return inPlace;
 }
 
-/** For lists, answers show all elements; those that are not in the longest answer are newer than all others. */
+/** For lists, reads show all elements; those that are not in the longest read are newer than all others. */
 function placesInLists({ operations, key, saw, writes, first }: SessionHistory, { longest }: Lists): Places {
   const write = new Float64Array(operations.length).fill(NaN);
   const shown = new Float64Array(operations.length).fill(NaN);

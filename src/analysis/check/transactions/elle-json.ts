@@ -1,7 +1,7 @@
 /**
  * The result in Elle's format: `valid?`, `anomaly-types`, `anomalies`, `not`, `also-not`.
  *
- * As in Elle, a valid result lists no violated levels, even if our own result does.
+ * As in Elle, a passing result lists no violated levels, even if our own result does.
  */
 import type { Json } from '../../history/history.js';
 import type { Transaction } from '../../history/transaction.js';

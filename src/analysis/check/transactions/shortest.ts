@@ -25,7 +25,7 @@ export interface CycleQuery {
   readonly accepts: (cycle: readonly number[]) => boolean;
 }
 
-/** `found`: consecutive edges of the cycle; `timeout`: there may be one. */
+/** `found` contains the consecutive edges of a cycle. `timeout` means that a cycle may still exist. */
 export type CycleAnswer =
   | { readonly kind: 'found'; readonly cycle: readonly number[] }
   | { readonly kind: 'none' }

@@ -1,6 +1,6 @@
 /**
- * GI/G/1 and GI/G/c approximately: the wait from two coefficients of variation; and many servers under the
- * square-root rule.
+ * Approximations: the mean wait in GI/G/1 and GI/G/c from two coefficients of variation, and the square-root staffing
+ * rule for many servers.
  *
  * Not exact, except where arrivals are Poisson and service exponential (Kingman: service of any kind).
  */
@@ -31,7 +31,8 @@ export function kingman(queue: Omit<TwoMoments, 'servers'>): Steady {
   return twoMoments({ ...queue, servers: 1 }, wait, {
     name: 'GI/G/1 (Kingman)',
     source: 'Kingman, Math. Proc. Cambridge Phil. Soc. 57 (1961)',
-    assumes: 'independent times between arrivals and of service, one server, FIFO; close under heavy traffic',
+    assumes:
+      'independent times between arrivals and of service, one server, FIFO; accurate under heavy traffic',
   });
 }
 
@@ -48,7 +49,7 @@ export function allenCunneen(queue: TwoMoments): Steady {
     name: `GI/G/${servers} (Allen-Cunneen)`,
     source: 'Allen, Probability, Statistics, and Queueing Theory (2nd ed., 1990), §5.3',
     assumes:
-      'independent times between arrivals and of service, FIFO; exact for M/M/c, else within some 10 %',
+      'independent times between arrivals and of service, FIFO; exact for M/M/c, otherwise within about 10 %',
   });
 }
 
@@ -81,7 +82,7 @@ export interface ManyServers {
   readonly servers: number;
 }
 
-/** `GI/M/c` near M/M/c as the limit sees it. */
+/** Approximates M/M/c by the Halfin-Whitt limit for many servers. */
 export function halfinWhitt(
   { arrivals, service, servers }: ManyServers,
   quantiles: readonly number[],
@@ -108,8 +109,8 @@ export function halfinWhitt(
 }
 
 /**
- * Square-root staffing: the servers at which at most `waitProbability` of customers wait, in the limit and by
- * Erlang C exactly.
+ * Square-root staffing: the number of servers at which at most `waitProbability` of the customers wait, both by the
+ * limit formula and exactly by Erlang C.
  */
 export function squareRootStaffing(of: {
   readonly arrivals: number;
@@ -125,7 +126,7 @@ export function squareRootStaffing(of: {
   return {
     name: 'square-root staffing',
     exact: false,
-    source: 'Halfin & Whitt, Operations Research 29 (1981), prop. 1; Erlang C beside it',
+    source: 'Halfin & Whitt, Operations Research 29 (1981), prop. 1; Erlang C for comparison',
     assumes: 'Poisson arrivals, exponential service, one FIFO queue without a limit',
     predictions: [
       count('load', load),
@@ -138,7 +139,7 @@ export function squareRootStaffing(of: {
   };
 }
 
-/** The fewest servers above `enough`'s predecessor by bisection: Erlang C falls with every server. */
+/** Finds the smallest sufficient server count above `tooFew` by bisection. Erlang C decreases with every server. */
 function fewest(load: number, waitProbability: number, tooFew: number): number {
   let [low, high] = [tooFew, tooFew + 1];
   while (erlangC(high, load) > waitProbability) [low, high] = [high, 2 * high - tooFew + 1];

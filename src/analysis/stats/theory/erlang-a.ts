@@ -7,9 +7,9 @@
  * Mandelbaum, M. Reiman, "Designing a call center with impatient customers", Manufacturing & Service Operations
  * Management 4 (2002); S. Zeltyn & A. Mandelbaum, "The Palm/Erlang-A queue, with applications to call centers" (2005).
  *
- * A customer who finds j waiting is served after stages of rate c mu + i theta, i = 0 .. j, unless he leaves.
- * exp(-theta times) of such a sum is Beta(c mu / theta, j + 1) distributed, whose distribution is a sum of negative
- * binomial probabilities.
+ * A customer who finds j others waiting is served after stages of rate c mu + i theta, i = 0 .. j, unless it abandons.
+ * For the sum T of these stages, exp(-theta T) has the distribution Beta(c mu / theta, j + 1), whose CDF is a sum of
+ * negative binomial probabilities.
  */
 import { exp, expm1 } from '../../../kernel/math.js';
 import type { Mmc } from './mmc.js';
@@ -28,7 +28,9 @@ export function erlangA(station: ErlangA, quantiles: readonly number[]): Steady 
   const { arrivals, service, servers, patience, capacity } = station;
   const waiting = Math.min((arrivals - servers / service) * patience, capacity);
   if (waiting > STATES_MAX / 4)
-    return { unstable: `some ${Math.round(waiting)} customers would wait, more than this is computed for` };
+    return {
+      unstable: `about ${Math.round(waiting)} customers would wait, which is more than this calculation supports`,
+    };
   const states = birthDeath(
     () => arrivals,
     (n) => Math.min(n, servers) / service + Math.max(0, n - servers) / patience,
@@ -101,7 +103,7 @@ function waitsOf({ service, servers, patience, capacity }: ErlangA, states: read
   };
 }
 
-/** P(stages of rate (shape + i) / patience, i = 0 .. j, take longer than t), j being as likely as `behind` says. */
+/** P(stages of rate (shape + i) / patience, i = 0 .. j, take longer than t), where `behind` is the distribution of j. */
 function stagesTail(behind: readonly number[], shape: number, patience: number): (t: number) => number {
   const tails = tailsOf(behind);
   return (t) => {
