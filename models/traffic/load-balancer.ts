@@ -9,7 +9,14 @@ import { administer, isCommand } from './load-balancer/admin.js';
 import { closeIfIdle } from './load-balancer/affinity.js';
 import { checkForever, startChecks } from './load-balancer/checks.js';
 import { measures } from './load-balancer/imbalance.js';
-import { appliesWhen, checkParams, DEFAULTS_LIKE, hasLimits, spreadOf } from './load-balancer/params.js';
+import {
+  appliesWhen,
+  checkParams,
+  DEFAULTS_LIKE,
+  hasLimits,
+  params,
+  spreadOf,
+} from './load-balancer/params.js';
 import { endEjection } from './load-balancer/passive.js';
 import { proxy } from './load-balancer/proxy.js';
 import { expire } from './load-balancer/queue.js';
