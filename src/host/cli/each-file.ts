@@ -19,7 +19,7 @@ export interface FileOutcome {
 export const eachFile = (
   files: readonly string[],
   options: RunnerOptions & CiOptions,
-  /** `first`: nothing was printed yet. Returns `undefined` if it was interrupted without a result. */
+  /** Handles one file. `first` is true if nothing has been printed yet. Returns `undefined` if it was interrupted without a result. */
   one: (file: string, runner: Runner, first: boolean) => Promise<FileOutcome | undefined>,
 ): Promise<number> =>
   withRunner(options, async (runner) => {

@@ -1,7 +1,7 @@
 /**
- * Keeps the outcomes from a fleet on disk, one file each, so that a command that is started again sends only the missing runs.
+ * Saves each outcome from remote workers in a file, so that a restarted command sends only the missing runs.
  *
- * A file is named by everything that determines its outcome, so an edited scenario or model finds none.
+ * A file's name is a hash of all inputs of the run, so editing a scenario or model invalidates the saved outcomes.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -41,7 +41,7 @@ export function withJournal(fleet: Executor, folder: string, context: unknown): 
   return Object.assign(Object.create(fleet), { run });
 }
 
-/** `undefined` if the file is missing, or was not written whole. */
+/** `undefined` if the file is missing, or is incomplete. */
 function read(path: string, seed: string): Outcome | undefined {
   try {
     return unpackOutcomes(readFileSync(path, 'utf8'), [seed]).outcomes[0];

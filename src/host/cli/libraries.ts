@@ -25,7 +25,7 @@ export const describeLibrary = ({
 
 export const librariesText = (): string =>
   writeTerminal({
-    title: 'Client libraries, for like: in clients and calls.',
+    title: 'Client library presets. Select one with like: in a client group or a call policy.',
     blocks: [
       facts(
         PROGRAMS.map(({ name, about, source, leavesOut }) => [
@@ -49,7 +49,7 @@ export function libraryText(program: Program): string {
       { kind: 'details', summary: 'Policy', blocks: [facts(Object.entries(policy))] },
       {
         kind: 'details',
-        summary: 'Its options, and what to write beside like',
+        summary: 'Library options and their equivalents in a scenario',
         blocks: Object.entries(options).map(([option, words]) => paragraph(`${option} → ${words}`)),
       },
     ],

@@ -44,8 +44,8 @@ export async function pageWith(packed?: PackedFile): Promise<string> {
 }
 
 /**
- * The page with this file and its data files. The page shows mistakes in the file itself. Throws {@link UsageError} for
- * mistakes with settings, and for models or words from files.
+ * The page with this file and its data files. Errors in the file are shown on the page. Throws {@link UsageError} if
+ * there are errors and the command line overrides values, or if the file uses custom models or plugins.
  */
 export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOptions): Promise<string> {
   const settings = [
@@ -70,13 +70,13 @@ export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOpti
 const codeOf = ({ own, plugins }: ModelFiles): readonly string[] =>
   [...own, ...plugins].map(({ path }) => path);
 
-/** For a report: the link to the page beside it, or the command that writes one; nothing if no page can run the file. */
+/** A report's link to the page, or the command that writes the page. Empty if the page cannot run this scenario. */
 export function wayToPage(
   file: string,
   { modelFiles }: LoadedScenario,
   { open, set = [] }: PageOptions,
 ): readonly Block[] {
-  const about = 'Change it and run it again';
+  const about = 'Edit and rerun this scenario in the browser';
   if (open) return [{ kind: 'link', text: about, path: 'page.html' }];
   const text = `foretell open ${quoted(file)}${flagsText({ settings: set })}`;
   return codeOf(modelFiles).length > 0 ? [] : [{ kind: 'code', about, text }];

@@ -1,4 +1,4 @@
-/** The line of progress on a terminal. */
+/** The progress line on a terminal. */
 import { basename } from 'node:path';
 import { formatCount } from '../../analysis/format.js';
 import type { Progress, Runner } from '../../experiment/runs.js';
@@ -9,7 +9,7 @@ const EVERY_MS = 100;
 const SHOW_AFTER_MS = 300;
 export const WIPE = '\r\u001b[K';
 
-/** @param workers their current number, if the runs go to a fleet */
+/** @param workers returns the current number of remote workers, if there are any */
 export function createProgress(work: Shown, workers: () => number | undefined): Progress {
   const { show, end } = progressLine(work.label);
   return {
@@ -18,7 +18,7 @@ export function createProgress(work: Shown, workers: () => number | undefined): 
   };
 }
 
-/** Silent in a pipe, and for short work. `text` gets the time since the start. */
+/** Prints nothing if stderr is not a terminal or the work ends quickly. `text` receives the time since the start. */
 export function progressLine(path: string): { show(text: (ms: number) => string): void; end(): void } {
   const { stderr } = process;
   if (stderr.isTTY !== true) return { show() {}, end() {} };

@@ -1,7 +1,7 @@
 /**
  * Common parts of commands that run scenarios: options, threads, Ctrl-C and progress.
  *
- * The first Ctrl-C completes the current runs and keeps the results; the second one exits at once.
+ * The first Ctrl-C completes the current runs and keeps the results; the second one exits immediately.
  */
 import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -19,13 +19,13 @@ export interface RunnerOptions extends RunOptions {
   readonly on?: string;
 }
 
-const tell = (line: string): void =>
+const printLine = (line: string): void =>
   void process.stderr.write(`${process.stderr.isTTY ? WIPE : ''}${line}\n`);
 
-/** Fewer runs are faster without threads. */
+/** With fewer runs than this, starting threads costs more time than it saves. */
 const RUNS_WORTH_THREADS = 4;
 
-/** With `out`, outcomes from a fleet are kept there until the command is complete. */
+/** With `out`, the outcomes from remote workers are saved in that folder until the command is complete. */
 export async function withRunner<T>(
   {
     jobs,
@@ -66,7 +66,7 @@ export async function withRunner<T>(
         if (on !== undefined) {
           const { createFleet } = await import('../fleet/sender.js');
           const { openQueue } = await import('../fleet/queue.js');
-          others ??= createFleet(await openQueue(on, tell), options);
+          others ??= createFleet(await openQueue(on, printLine), options);
           if (out === undefined || journal !== undefined) return others;
           const { journalFolder, withJournal } = await import('./journal.js');
           const { buildDigest } = await import('../fleet/build.js');
@@ -74,14 +74,14 @@ export async function withRunner<T>(
           others = withJournal(others, journal, [buildDigest(), options]);
           return others;
         }
-        const atOnce = jobs ?? (runs < RUNS_WORTH_THREADS ? 1 : availableParallelism());
-        if (atOnce === 1) return here;
+        const threads = jobs ?? (runs < RUNS_WORTH_THREADS ? 1 : availableParallelism());
+        if (threads === 1) return here;
         const { createWorkerPool } = await import('../executors/worker-pool.js');
-        others ??= createWorkerPool(options, atOnce);
+        others ??= createWorkerPool(options, threads);
         return others;
       },
       progress: (work) => createProgress(work, () => others?.workers),
-      report: tell,
+      report: printLine,
       within(ms) {
         const until = performance.now() + ms;
         return () => performance.now() < until;

@@ -26,7 +26,9 @@ export function sweptOf(texts: readonly string[]): readonly SweptPath[] {
     const twice = swept.find((other) => other.path === path);
     if (twice !== undefined) {
       const all = [...twice.values, value].join(',');
-      throw new UsageError(`--set ${path} is there twice; list its values: --set ${path}=${all}`);
+      throw new UsageError(
+        `--set ${path} is given twice; list all values in one option: --set ${path}=${all}`,
+      );
     }
     const values = parseValues(value);
     if (!values.ok) {
@@ -54,7 +56,7 @@ export function formatInOption(
   { offset, expected, received, hint }: SettingProblem,
 ): string {
   const lines = [
-    `${option} cannot be read`,
+    `${option} cannot be parsed`,
     `  ${option} ${text}`,
     `  ${' '.repeat(option.length + 1 + offset)}^`,
     `  expected  ${expected}`,

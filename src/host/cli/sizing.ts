@@ -53,7 +53,7 @@ function addingFaults(values: readonly Setting[], surviving: readonly string[]):
   return length === 0 && added.length > 0 ? [{ path: 'faults', value: '[]' }, ...added] : added;
 }
 
-/** `slow(api/1, by=3)` as an entry of the section `faults`. */
+/** Converts `slow(api/1, by=3)` into an entry of `faults`. */
 function faultOf(text: string): string {
   const read = parseExpression(text);
   if (!read.ok || read.value.kind !== 'call' || read.value.args.length === 0)
@@ -67,14 +67,14 @@ function faultOf(text: string): string {
 /** The number that `--vary` names. Throws {@link UsageError}. */
 export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Setting[]): Axis {
   const read = parseVary(vary, (path) => {
-    const known = whatStandsAt(source.loadAgain(fixed), path);
+    const known = defaultAt(source.loadAgain(fixed), path);
     const set = [...fixed, ...source.values(fixed)].findLast((setting) => setting.path === path)?.value;
     return { ...known, text: set ?? source.valueAt(path) ?? known.text };
   });
   if (!read.ok) throw new UsageError(formatInOption('--vary', vary, read.problem));
   const { whole, open, to } = read.value;
   const at = (number: number) => [...fixed, ...axisOf(read.value).settingsAt(number)];
-  source.loadAgain(at(to)); // throws if that is impossible
+  source.loadAgain(at(to)); // throws if the upper end of the range is not a valid value
   // A fault that names api/3 needs three nodes.
   let { from } = read.value;
   while (whole && open && !accepts(source, at(from))) from++;
@@ -82,7 +82,7 @@ export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Set
 }
 
 /** Default and limits of a path that is not in the file. */
-function whatStandsAt({ scenario, models }: LoadedScenario, path: string): Current {
+function defaultAt({ scenario, models }: LoadedScenario, path: string): Current {
   const [section, group, key, param] = path.split('.');
   if (section !== 'nodes' && section !== 'clients') return { text: undefined };
   if (key === 'count') return { text: '1' };

@@ -2,7 +2,7 @@
  * Keeps the completed points of a sweep in a file, one JSON line each, in any order. Only their positions in the file are
  * in memory: 12 bytes for each point.
  *
- * Each point is written at once. If the process is killed, only points in progress are lost, and an incomplete last line
+ * Each point is written immediately. If the process is killed, only points in progress are lost, and an incomplete last line
  * is detected.
  */
 import { appendFileSync, closeSync, existsSync, openSync, readSync, statSync, truncateSync } from 'node:fs';
@@ -64,7 +64,7 @@ export function openStore(path: string, resume: boolean, parameters: readonly Sw
           const point = pointIn(read(file, offsets[index]!, length), parameters);
           if (point === undefined || indexOf(parameters, point.at) !== index)
             throw new UsageError(
-              `${path}: changed meanwhile; does the same sweep run twice? Give each its own --out`,
+              `${path}: another process changed this file; if the same sweep is running twice, give each its own --out`,
             );
           yield point;
         }

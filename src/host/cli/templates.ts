@@ -1,4 +1,4 @@
-/** Whole systems to start from, for `foretell new` and `foretell open`. */
+/** Starter scenarios for `foretell new` and `foretell open`. */
 
 interface Template {
   readonly title: string;
@@ -11,8 +11,8 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
     title: 'A service with its database',
     text: (
       name,
-    ) => `# Users ask an API; it asks a database and, for orders, a payment provider that is slow for a while.
-# Everything here can be changed; \`npx foretell models service\` says what steps there are.
+    ) => `# Users call an API. The API calls a database and, for orders, a payment provider that is slow for a while.
+# Change any value. \`npx foretell models service\` lists the available steps.
 name: ${name}
 question: Do users notice when payments are slow?
 duration: 60s
@@ -62,7 +62,7 @@ expect:
   },
   balancer: {
     title: 'Three servers behind a balancer',
-    text: (name) => `# Requests fail until health checks find the dead server. Try 2 attempts.
+    text: (name) => `# Requests fail until health checks find the dead server. Try attempts: 2.
 name: ${name}
 question: Do users notice when one of three servers dies?
 duration: 60s
@@ -141,7 +141,7 @@ expect:
   },
   'work-queue': {
     title: 'A work queue',
-    text: (name) => `# A worker dies with messages in its hands. Try ack: auto, or like: bullmq.
+    text: (name) => `# A worker dies while it holds unacknowledged messages. Try ack: auto, or like: bullmq.
 name: ${name}
 question: Is every order billed when a worker dies, and how late?
 duration: 20s
@@ -176,7 +176,7 @@ expect:
     title: 'Transactions on three shards',
     text: (
       name,
-    ) => `# Each transaction reads two rows and writes one. Snapshot isolation lets two of them miss each other's write.
+    ) => `# Each transaction reads two rows and writes one. Snapshot isolation lets two of them miss each other's write (write skew).
 # Try isolation: serializable-snapshot, two-phase-locking or optimistic, and compare the aborts.
 name: ${name}
 question: Is snapshot isolation enough for these transactions?

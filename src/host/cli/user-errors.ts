@@ -5,7 +5,7 @@ import { describeThrown, ModelMistake, placeInModel } from '../../kernel/thrown.
 import { UsageError } from './exit.js';
 
 const REPEATABLE =
-  'A model may draw from ctx.random and read its node’s clocks; Math.random(), Date.now() and variables of its module differ from run to run.';
+  'Use ctx.random and the node’s clocks in a model. Math.random(), Date.now() and module variables differ from run to run.';
 
 /** The message for an error in the command, in `file` or in a model; `undefined` for bugs. */
 export function mistakeOf(error: unknown, file = 'FILE'): string | undefined {

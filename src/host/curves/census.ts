@@ -1,5 +1,5 @@
 /**
- * Counts the different keys of a trace, their sizes and their requests, in bounded memory.
+ * Counts the distinct keys of a trace, their sizes and their requests, in bounded memory.
  *
  * When there are too many keys, half of them are dropped by their hash and the others count double (P. Gibbons,
  * "Distinct sampling for highly-accurate answers to distinct values queries", VLDB 2001). Their number is then off by about 0.1 %.
@@ -14,7 +14,7 @@ export class Census {
   requests = 0;
   /** The share of the keys that is counted. */
   rate = 1;
-  /** Requests, and the size in the first one. */
+  /** For each key: its number of requests, and its size in the first request. */
   private readonly seen = new KeyMap(2);
   private readonly keysMax: number;
 
@@ -40,7 +40,7 @@ export class Census {
     }
   }
 
-  /** The keys by their number of requests and the power of two of their size, which is in bytes. */
+  /** Groups the keys by their number of requests and by their size in bytes, rounded to a power of two. */
   classes(): KeyClass[] {
     const { cells } = this.seen;
     const classes = new Map<number, { keys: number; share: number; size: number }>();

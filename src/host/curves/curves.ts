@@ -11,7 +11,7 @@ import { type Plan, Point } from './point.js';
 
 export interface CurveOptions extends Plan {
   readonly policies: readonly PolicyName[];
-  /** In ascending order; bytes or entries, as the settings say. */
+  /** In ascending order; bytes or entries, depending on the settings. */
   readonly sizes: readonly number[];
   /** The number of requests at the start that fill the caches, but are not counted. */
   readonly warmUp: number;
@@ -19,14 +19,14 @@ export interface CurveOptions extends Plan {
 
 export class Curves {
   readonly census = new Census();
-  /** The reads that count, and the sum of their sizes. */
+  /** The number of counted reads, and the sum of their sizes. */
   requests = 0;
   bytes = 0;
   /** Writes and deletes in the trace. */
   changes = 0;
-  readonly asked: CurveOptions;
+  readonly requested: CurveOptions;
   private readonly points: readonly Point[];
-  /** The points with caches of their own; the others are in `lru`. */
+  /** The points that are simulated with separate caches. The others share `lru`. */
   private readonly separate: readonly Point[];
   private readonly lru: LruLog | undefined;
   private readonly salt: number;
@@ -34,27 +34,29 @@ export class Curves {
   private readonly indices = new Int32Array(BATCH);
 
   /** @param first the first batch, which shows how large entries are; it is not replayed */
-  constructor(asked: CurveOptions, first: Requests) {
-    const entrySize = asked.settings.bytes ? typicalSize(first) : 1;
-    this.asked = asked;
-    this.salt = 1 + Math.floor(createStreams(asked.seed).named('sample')() * 2 ** 30);
-    this.points = asked.sizes.flatMap((size) =>
-      asked.policies.map((policy) => new Point(policy, size, entrySize, asked)),
+  constructor(requested: CurveOptions, first: Requests) {
+    const entrySize = requested.settings.bytes ? typicalSize(first) : 1;
+    this.requested = requested;
+    this.salt = 1 + Math.floor(createStreams(requested.seed).named('sample')() * 2 ** 30);
+    this.points = requested.sizes.flatMap((size) =>
+      requested.policies.map((policy) => new Point(policy, size, entrySize, requested)),
     );
-    const shared = this.points.filter(({ policy, rate }) => policy === 'lru' && rate === 1 && isPlain(asked));
+    const shared = this.points.filter(
+      ({ policy, rate }) => policy === 'lru' && rate === 1 && isPlain(requested),
+    );
     this.separate = this.points.filter((point) => !shared.includes(point));
-    this.lru = shared.length > 0 ? new LruLog(shared, asked.settings.bytes === true) : undefined;
+    this.lru = shared.length > 0 ? new LruLog(shared, requested.settings.bytes === true) : undefined;
   }
 
   /** Times are in ns from 0. */
   add(batch: Requests): void {
-    const { lots, asked } = this;
-    const countFrom = asked.warmUp - this.census.requests;
+    const { lots, requested } = this;
+    const countFrom = requested.warmUp - this.census.requests;
     this.census.add(batch);
     for (let i = 0; i < batch.length; i++) {
-      if (asked.sample < 1) lots[i] = lotOf(batch.keys[i]!, this.salt);
+      if (requested.sample < 1) lots[i] = lotOf(batch.keys[i]!, this.salt);
       if (batch.operations[i] !== READ) this.changes++;
-      if (i < countFrom || (asked.operations && batch.operations[i] !== READ)) continue;
+      if (i < countFrom || (requested.operations && batch.operations[i] !== READ)) continue;
       this.requests++;
       this.bytes += batch.sizes[i]!;
     }
@@ -67,15 +69,17 @@ export class Curves {
   }
 
   /**
-   * The figures so far, by policy and size.
+   * The results so far, by policy and size.
    *
    * @param popularity of the keys, for Che's approximation
    * @param sized whether requests have sizes
    */
   rows(popularity: readonly KeyClass[], sized: boolean): CacheRow[] {
-    const { requests, bytes, asked } = this;
-    const theory = new Map(asked.sizes.map((size) => [size, isPlain(asked) ? che(popularity, size) : null]));
-    return asked.policies
+    const { requests, bytes, requested } = this;
+    const theory = new Map(
+      requested.sizes.map((size) => [size, isPlain(requested) ? che(popularity, size) : null]),
+    );
+    return requested.policies
       .flatMap((policy) => this.points.filter((point) => point.policy === policy))
       .map((point) => {
         const { count, ratio, low, high } = point.estimate(point.misses, requests);

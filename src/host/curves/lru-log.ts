@@ -1,5 +1,5 @@
 /**
- * LRU caches of many sizes at once, with the same misses as separate caches and several times as fast.
+ * Simulates LRU caches of many sizes together, with the same misses as separate caches and several times as fast.
  *
  * All sizes order their entries alike, so they share a log of requests and one lookup of the key. Each cache notes at a
  * key's latest position how large its entry is, and evicts by moving its tail along the log. Stack distances would not be
@@ -23,7 +23,7 @@ export class LruLog {
   private readonly caches: readonly Cache[];
   /** Sizes of 1, if the caches count entries. */
   private readonly ones: Float64Array | undefined;
-  /** By position, from 1 to before `end`. */
+  /** The key at each position of the log. Positions run from 1 to `end - 1`. */
   private keys = new Float64Array(0);
   private end = 1;
   /** A hash table of the latest position of each key; 0 is empty. */
@@ -120,6 +120,6 @@ export class LruLog {
   }
 }
 
-/** The smallest kind of array for sizes up to this. */
+/** The narrowest typed array that can hold this size. */
 const arrayFor = (size: number): (new (length: number) => Sizes) =>
   size < 2 ** 8 ? Uint8Array : size < 2 ** 16 ? Uint16Array : size < 2 ** 32 ? Uint32Array : Float64Array;

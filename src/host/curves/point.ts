@@ -1,9 +1,9 @@
 /**
  * One point of a miss-ratio curve: a policy at a size, over all keys or a sample of them.
  *
- * A sample is SHARDS (C. Waldspurger et al., FAST 2015; for any policy: USENIX ATC 2017): a cache of a share of the size
- * gets the same share of the keys. Misses are divided by the expected number of requests, not by those in the sample,
- * which depends on a few hot keys. The sample is cut into independent parts, whose spread gives the error.
+ * Sampling uses SHARDS (C. Waldspurger et al., FAST 2015; for any policy: USENIX ATC 2017): the cache size and the key
+ * space are scaled down by the same factor. Misses are divided by the expected number of requests, because the actual
+ * number in the sample depends on a few hot keys. The error is estimated from independent parts of the sample.
  */
 import {
   createKeyCache,
@@ -19,7 +19,7 @@ import { createStreams } from '../../kernel/random.js';
 import { READ, type Requests, WRITE } from '../traces/requests.js';
 
 const PARTS = 8;
-/** A smaller cache no longer behaves like the large one, so its sample is raised. */
+/** A scaled-down cache with fewer entries behaves differently from the full one, so its sample is enlarged. */
 const ENTRIES_MIN = 200;
 
 export interface Plan {
@@ -35,7 +35,7 @@ export interface Plan {
 export interface Selection {
   readonly batch: Requests;
   readonly indices: Int32Array;
-  /** For each request of the batch, a number in [0, 1) that follows from its key. */
+  /** For each request of the batch, a number in [0, 1) derived from its key. */
   readonly lots: Float64Array;
   /** The index at which the warm-up ends. */
   readonly countFrom: number;
@@ -48,10 +48,10 @@ export class Point {
   readonly size: number;
   /** The share of the keys that is simulated. */
   readonly rate: number;
-  /** By part. */
+  /** The misses in each part of the sample. */
   readonly misses: Float64Array;
   readonly bytesMissed: Float64Array;
-  /** Refusals, if the point is replayed by `LruLog`. */
+  /** Entries rejected as too large, if the point is replayed by `LruLog`. */
   tooLarge = 0;
   private readonly caches: readonly KeyCache[];
   private readonly bytes: boolean;

@@ -13,7 +13,7 @@ import { invariant } from '../../kernel/invariant.js';
 import { withoutKeywords } from '../../language/outside.js';
 import type { RunRequest, WorkerReply } from './worker.js';
 
-/** A thread that always answers; if it dies, the answer says so. */
+/** A worker thread. Every request gets a reply, which is `Died` if the thread has exited. */
 export interface Thread {
   ask(job: Job): Promise<WorkerReply | Died>;
   end(): Promise<unknown>;
@@ -79,7 +79,7 @@ function createThread(worker: Worker): Thread {
     why = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   });
   worker.on('messageerror', (error) => {
-    why = `its answer cannot be read: ${error.message}`;
+    why = `its result cannot be deserialised: ${error.message}`;
     void worker.terminate();
   });
   worker.on('exit', (code) => {

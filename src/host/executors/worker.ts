@@ -1,5 +1,5 @@
 /**
- * A worker thread: receives a seed, with its scenario if that has changed, and answers with the outcome of the run.
+ * A worker thread: receives a seed, with its scenario if that has changed, and replies with the outcome of the run.
  * Loads the models itself.
  */
 
@@ -24,9 +24,9 @@ const port = parentPort;
 const options = workerData as RunOptions;
 let ready: Point | undefined;
 
-port.on('message', async (ask: RunRequest | 'end') => {
-  if (ask === 'end') process.exit(); // ends only this thread
-  const { seed, point } = ask;
+port.on('message', async (request: RunRequest | 'end') => {
+  if (request === 'end') process.exit(); // ends only this thread
+  const { seed, point } = request;
   try {
     if (point !== undefined) {
       const { models, families, problems } = await loadModels(point.modelFiles);

@@ -1,7 +1,7 @@
 /**
  * Loads the chunks of the bundle (`bundle.js`) with V8's code cache, so that a command compiles them only once.
  *
- * Node 20 has this cache only for scripts, so chunks are CommonJS. The cache lies beside the bundle, because it is code
+ * Node 20 has this cache only for scripts, so chunks are CommonJS. The cache is stored next to the bundle, because it is code
  * and needs the same protection. If that folder cannot be written, commands just start more slowly.
  */
 import { createRequire } from 'node:module';
@@ -14,7 +14,7 @@ const { Script }: typeof import('node:vm') = require('node:vm');
 
 const BUNDLE = fileURLToPath(new URL('.', import.meta.url));
 const CACHE = fileURLToPath(new URL('../cache/', import.meta.url));
-/** From this exit code on, a command has ended before it has run its usual code. */
+/** Exit codes from this one up mean that the command ended early, so its code cache is not worth saving. */
 const EXIT_EARLY = 64;
 
 const loaded = new Map<string, unknown>();

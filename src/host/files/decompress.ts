@@ -25,7 +25,7 @@ export async function loadDecompressors(): Promise<Decompressors> {
   return { gzip, zstd };
 }
 
-/** zlib's code for a window of 32 KiB behind a gzip header. */
+/** zlib's code for a window of 32 KiB with a gzip header. */
 const GZIP = 15 + 16;
 
 function* gzip(chunks: Chunks): Chunks {
@@ -46,7 +46,7 @@ function* gzip(chunks: Chunks): Chunks {
   if (status !== Z_STREAM_END) throw new BrokenTrace('the gzip data ends early; the file is truncated');
 }
 
-/** The decoder reports no errors: it yields empty chunks and stays where it is. Empty frames do that once for 8 bytes. */
+/** On damaged data the decoder yields empty chunks endlessly. Valid data yields at most one per 8 bytes. */
 function* zstd(chunks: Chunks): Chunks {
   let emptyChunksLeft = 0;
   let ended = false;

@@ -25,7 +25,7 @@ const REQUIRED: Readonly<Record<string, readonly string[]>> = {
   chart: ['name', 'title', 'question', 'howToRead', 'needs', 'applies', 'spec'],
 };
 
-/** The first problem of the family; `others` are those that were loaded before it. */
+/** Returns the family's first problem. `others` are the families that were loaded before it. */
 export function problemOfFamily(family: Family, others: readonly Family[]): string | undefined {
   const parts = [
     ...family.keywords.map((each) => [each.keyword, each] as const),

@@ -21,7 +21,7 @@ export const readText = (path: string, limit: number): string => readBytes(path,
 export function statOf(path: string): Stats {
   try {
     const stat = statSync(path);
-    if (stat.isDirectory()) throw new UsageError(`${path}: this is a folder; name a file in it`);
+    if (stat.isDirectory()) throw new UsageError(`${path}: this is a folder; specify a file in it`);
     return stat;
   } catch (error) {
     throw error instanceof UsageError ? error : new UsageError(`${path}: ${reason(error)}${similar(path)}`);
@@ -41,7 +41,7 @@ export function readBytes(path: string, limit: number): Buffer {
   }
 }
 
-/** A text may come in parts. */
+/** The content of a file. A long text can be an iterable of parts. */
 export type Content = string | Uint8Array | Iterable<string>;
 
 /** Writes a file, and creates its folders. */
@@ -109,14 +109,14 @@ export function reason(error: unknown): string {
   if (code === 'EACCES' || code === 'EPERM') return 'permission denied';
   if (code === 'ENOSPC') return 'the disk is full';
   if (code === 'EROFS') return 'the file system is read-only';
-  if (code === 'ENOTDIR' || code === 'EEXIST') return 'a folder above it is a file';
+  if (code === 'ENOTDIR' || code === 'EEXIST') return 'a component of the path is a file, not a folder';
   return code ?? String(error);
 }
 
 /** A hint with the most similar file name in the same folder. */
 function similar(path: string): string {
   const folder = dirname(path);
-  if (!existsSync(folder)) return `, nor a folder ${folder}`;
+  if (!existsSync(folder)) return `, and the folder ${folder} does not exist`;
   const wanted = basename(path).replace(/\.ya?ml$/, '');
   const found = readdirSync(folder).find(
     (name) => name.replace(/\.ya?ml$/, '') === wanted || name.startsWith(wanted),

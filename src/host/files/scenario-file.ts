@@ -125,7 +125,7 @@ const isFile = (path: string): boolean => existsSync(path) && statSync(path).isF
 const modelPaths = (text: string): readonly string[] =>
   [...text.matchAll(/\bmodel:\s*["']?(\.{1,2}\/[^\s"',}]+)/g)].map((match) => match[1]!);
 
-/** Throws a {@link UsageError} if one does not exist. The parser reports entries that are no relative paths. */
+/** Throws a {@link UsageError} if a plugin file does not exist. The parser reports entries that are not relative paths. */
 function pluginsOf(file: string, text: string): readonly ModuleFile[] {
   const paths = pluginPaths(text);
   const found = modulesIn(paths, dirname(file));
@@ -145,7 +145,7 @@ function checkPlugins(families: readonly Family[], plugins: readonly ModuleFile[
   }
 }
 
-/** Finds paths in the section `plugins`, and in `words`, its former name. */
+/** Finds paths under `plugins`, and under `words`, its former name. */
 function pluginPaths(text: string): readonly string[] {
   if (!/plugins|words/.test(text)) return [];
   const read = readDocument(text);

@@ -13,7 +13,7 @@ const CHUNK_BYTES = 2 ** 16;
 
 interface Opening extends Stated {
   readonly decompressors: Decompressors | undefined;
-  /** How to name the columns. */
+  /** Tells the user how to specify the columns if they cannot be detected. */
   readonly hint: string;
   /** Receives the UTF-8 bytes of the keys that are not whole numbers. */
   readonly texts?: Map<number, Uint8Array>;
@@ -25,7 +25,7 @@ interface Opening extends Stated {
 export const openTrace = (path: string, opening: Opening): Trace =>
   readTrace(path, contentOf(path, opening), opening, opening.hint, new KeyNumbers(opening.texts));
 
-/** The keys of a trace's first requests, as a scenario holds them. Throws {@link UsageError} for a broken line among them. */
+/** The keys of a trace's first requests, packed for a scenario. Throws {@link UsageError} for a malformed line. */
 export function readKeys(
   { path, requests, column }: Excerpt,
   decompressors: Decompressors | undefined,
@@ -37,7 +37,7 @@ export function readKeys(
     texts,
     columns: column === 0 ? undefined : { key: [column] },
     decompressors,
-    hint: 'name the column of the keys, as in trace("file.csv", column=2)',
+    hint: 'specify the key column, as in trace("file.csv", column=2)',
   });
   const keys: number[] = [];
   for (const batch of trace)
@@ -65,7 +65,8 @@ function* contentOf(path: string, { decompressors, onRead }: Opening): Generator
     const kind = /^1f8b08[01]/.test(magic) ? 'gzip' : /^(28b52ffd|5.2a4d18)/.test(magic) ? 'zstd' : undefined;
     if (kind === undefined) yield* chunks;
     else if (decompressors !== undefined) yield* decompressors[kind](chunks);
-    else throw new UsageError(`${path}: foretell/testing reads no ${kind}; decompress the trace first`);
+    else
+      throw new UsageError(`${path}: foretell/testing cannot read ${kind} files; decompress the trace first`);
   } catch (error) {
     throw (error as NodeJS.ErrnoException).syscall ? new UsageError(`${path}: ${reason(error)}`) : error;
   } finally {
@@ -73,7 +74,7 @@ function* contentOf(path: string, { decompressors, onRead }: Opening): Generator
   }
 }
 
-/** Reads until the buffer is full or the file ends, since a pipe gives only what it has. Returns the number of bytes. */
+/** Reads until the buffer is full or the file ends, because a pipe may return fewer bytes. Returns the number of bytes. */
 function fill(file: number, buffer: Buffer): number {
   let length = 0;
   for (let more = 1; more > 0 && length < buffer.length; length += more)

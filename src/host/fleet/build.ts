@@ -1,4 +1,4 @@
-/** Identifies the build, because only equal builds have equal results. */
+/** Identifies the build, because only identical builds are guaranteed to produce identical results. */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -7,7 +7,7 @@ import { buildDigest } from './build.js';
 
 export interface Fleet {
   readonly bull: typeof import('bullmq');
-  /** Reconnects for ever; commands wait meanwhile. */
+  /** Reconnects indefinitely. Redis commands wait until the connection is back. */
   readonly connection: Redis;
   /** The address without its password, for messages. */
   readonly address: string;
@@ -25,15 +25,19 @@ export interface SeenWorker {
 const RETRY_MS = 250;
 
 /**
- * Throws a `UsageError` if Redis refuses the password, or does not answer within `patienceMs`.
+ * Throws a `UsageError` if Redis refuses the password, or does not respond within `timeoutMs`.
  *
- * @param tell prints a line each time that the connection is lost
+ * @param printLine prints a line each time that the connection is lost
  */
-export async function connect(url: string, tell: (line: string) => void, timeoutMs: number): Promise<Fleet> {
+export async function connect(
+  url: string,
+  printLine: (line: string) => void,
+  timeoutMs: number,
+): Promise<Fleet> {
   const address = url.replace(/(^|\/\/)(?!.*:\/\/).*@/, '$1…@');
   if (!/^rediss?:\/\//.test(url) || !URL.canParse(url))
     throw new UsageError(
-      `the queue is named by its address, such as redis://localhost:6379, not "${address}"`,
+      `--on takes the address of a Redis server, such as redis://localhost:6379, not "${address}"`,
     );
   const { bull, io } = packages();
   const connection = new io.Redis(url, { maxRetriesPerRequest: null, retryStrategy: () => RETRY_MS });
@@ -45,32 +49,32 @@ export async function connect(url: string, tell: (line: string) => void, timeout
   connection.on('error', ({ message, code }: NodeJS.ErrnoException) => {
     const isNew = problem === '';
     problem = code ?? message;
-    if (isNew && !isRefused()) tell(`${address}: no connection (${problem}); trying again`);
+    if (isNew && !isRefused()) printLine(`${address}: no connection (${problem}); trying again`);
   });
   for (const until = performance.now() + timeoutMs; connection.status !== 'ready'; await setTimeout(5)) {
     if (!isRefused() && performance.now() < until) continue;
     connection.disconnect();
     throw new UsageError(
       isRefused()
-        ? `${address}: the password is wrong or missing; give it as in redis://:password@host:6379`
-        : `${address}: no Redis answers there (${problem || 'timeout'})`,
+        ? `${address}: the password is wrong or missing; include it in the address, as in redis://:password@host:6379`
+        : `${address}: cannot connect to Redis (${problem || 'timeout'})`,
     );
   }
   const build = buildDigest();
   return { bull, connection, address, build, name: `foretell-${build}` };
 }
 
-/** They are CommonJS, and `import()` takes twice as long. */
+/** Loads BullMQ and ioredis with `require`, which is twice as fast as `import()` for these CommonJS packages. */
 function packages(): { readonly bull: Fleet['bull']; readonly io: typeof import('ioredis') } {
   const require = createRequire(import.meta.url);
   try {
     return { bull: require('bullmq'), io: require('ioredis') };
   } catch {
-    throw new UsageError('runs on other machines need two packages more: npm install bullmq ioredis');
+    throw new UsageError('running on other machines needs two more packages: npm install bullmq ioredis');
   }
 }
 
-/** BullMQ puts it into the name of the worker's connection, where senders of all builds see it. */
+/** BullMQ includes this name in the worker's connection name, which senders of any build can list. */
 export const workerName = ({ build, threads }: SeenWorker): string => `foretell-${build}-threads-${threads}`;
 
 /** The workers of all builds that are connected to the same database. */

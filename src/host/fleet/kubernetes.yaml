@@ -1,4 +1,4 @@
-# Workers for `foretell … --on redis://…`, as many as there is work for. Needs KEDA, an image with foretell, bullmq and ioredis,
+# Workers for `foretell … --on redis://…`, scaled by the length of the queue. Needs KEDA, an image with foretell, bullmq and ioredis,
 # and a secret with the password of Redis. BUILD is in the name of the queue, which a worker prints when it starts.
 apiVersion: apps/v1
 kind: Deployment
@@ -28,6 +28,6 @@ spec:
   minReplicaCount: 1
   maxReplicaCount: 100
   triggers:
-    # A sender keeps two chunks waiting for each thread, 8 for a worker. With a lower target, the workers multiply.
+    # A sender keeps two chunks waiting for each thread, 8 for a worker. A lower target adds more workers.
     - type: redis
       metadata: { address: foretell-queue:6379, passwordFromEnv: PASSWORD, listName: 'bull:foretell-BUILD:wait', listLength: '4' }

@@ -1,7 +1,7 @@
 /**
- * The user's own models and plugins, which travel to the workers by content, with all that they import by relative paths.
+ * Sends the source of custom models and plugins to the workers, with every file that they import by a relative path.
  *
- * What they import from packages must be installed in the worker's working directory; `foretell` itself always is.
+ * The packages that they import must be installed in the worker's working directory; `foretell` itself always is.
  */
 import { createHash } from 'node:crypto';
 import {
@@ -24,7 +24,7 @@ export interface Modules {
   /** `path` as in the scenario; `file` is its key in `texts`. */
   readonly own: readonly { readonly path: string; readonly file: string }[];
   readonly plugins: readonly { readonly path: string; readonly file: string }[];
-  /** By path relative to the folder that holds them all, with `/`. */
+  /** The source of each file, by its path relative to the common parent folder, with `/` as the separator. */
   readonly texts: Readonly<Record<string, string>>;
 }
 
@@ -65,8 +65,8 @@ function commonFolder(files: readonly string[]): string {
 }
 
 /**
- * A folder of this process alone, where the modules of senders are written. Not shared and not to be guessed, as its
- * content is executed.
+ * Creates the folder for the modules that senders submit. It is private to this process and has a random name, because
+ * its contents are executed.
  */
 export function createModuleFolder(): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'foretell-models-')));
@@ -97,7 +97,7 @@ export function unpackModules({ own, plugins, texts }: Modules, folder: string):
 function inside(folder: string, file: string): string {
   const path = resolve(folder, file);
   if (path.startsWith(folder + sep)) return path;
-  throw new Error(`a module of the queue lies outside of its folder: ${file}`);
+  throw new Error(`a submitted module has a path outside its folder: ${file}`);
 }
 
 /** The folder of this package. */

@@ -1,8 +1,8 @@
 /**
- * What travels through the queue: chunks of runs to the workers, and their outcomes back.
+ * The messages in the queue: chunks of runs for the workers, and the outcomes that they return.
  *
- * In the format of structured clones, as between threads, whose parser executes nothing. Compressed, because histograms
- * are mostly zeros. Whatever comes from the queue is checked before it is used.
+ * Messages use the structured clone format, whose parser executes no code. They are compressed, because histograms are
+ * mostly zeros. Everything that is read from the queue is validated before use.
  */
 import { Deserializer, Serializer } from 'node:v8';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
@@ -12,7 +12,7 @@ import type { Outcome } from '../../experiment/runs.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Modules } from './modules.js';
 
-/** A scenario with what it loads from outside. */
+/** A scenario with the modules that it loads. */
 export interface SentPoint extends Pick<Point, 'name' | 'scenario' | 'cases' | 'followed'> {
   readonly modules: Modules;
 }
@@ -24,7 +24,7 @@ export interface Chunk {
   readonly runs: readonly { readonly point: number; readonly seed: string }[];
 }
 
-/** The outcomes of a chunk's first runs, in order; usually of all. */
+/** The outcomes of a chunk's first runs, in order. Usually all runs are included. */
 export interface Outcomes {
   readonly outcomes: readonly Outcome[];
   /** How long the worker took, ms. */
@@ -96,10 +96,10 @@ function pack(data: unknown): string {
 export const packChunk = (data: Chunk): string => pack(data);
 export const packOutcomes = (data: Outcomes): string => pack(data);
 
-/** Throws a `UsageError` that names what does not fit. */
+/** Throws a `UsageError` that describes what is malformed. */
 export const unpackChunk = (text: unknown): Chunk => unpack<Chunk>(chunk, text).data;
 
-/** The same, also if these are not the outcomes of these seeds. `bytes`: their size without compression. */
+/** Throws a `UsageError` if the outcomes are malformed or belong to other seeds. `bytes` is their uncompressed size. */
 export function unpackOutcomes(
   text: unknown,
   seeds: readonly string[],
@@ -118,10 +118,10 @@ function unpack<T>(schema: z.ZodType, text: unknown): { readonly data: T; readon
     const reader = new Deserializer(bytes);
     reader.readHeader();
     const data = reader.readValue();
-    schema.parse(data); // its copy has other keys, in another order
+    schema.parse(data); // only validates; the copy that it returns drops and reorders keys
     return { data, bytes: bytes.length };
   } catch (error) {
     const why = error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message;
-    throw new UsageError(`the queue holds something that Foretell did not write: ${why}`);
+    throw new UsageError(`the queue contains a message that Foretell did not write: ${why}`);
   }
 }

@@ -11,26 +11,26 @@ export type Reply =
   | { readonly kind: 'failed'; readonly why: string };
 
 export interface ChunkQueue {
-  /** The workers of this build; none while Redis is away. */
+  /** The workers of this build; none while Redis is unreachable. */
   readonly workers: readonly SeenWorker[];
   execute(data: string): Promise<Reply>;
-  /** Removes all chunks; they get no reply. A worker that has begun one completes it in vain. */
+  /** Removes all chunks; they get no reply. A worker that has started a chunk completes it, and the result is discarded. */
   clear(): void;
   end(): Promise<void>;
 }
 
-/** How long Redis, and workers of this build beside those of another, may take to appear at the start, ms. */
+/** How long to wait at the start for Redis, and for a worker of this build if only other builds are connected, ms. */
 const TIMEOUT_MS = 5000;
 /** How often the sender counts the workers, and looks for results that it missed, ms. */
 const POLL_EVERY_MS = 1000;
 /** Events contain whole results, so Redis must not keep the default of 10,000. */
 const EVENTS_MAX = 500;
-/** Results of a sender that has died are removed after so many seconds. */
+/** Results of a sender that has died are removed after this many seconds. */
 const KEPT = { age: 600 };
 
 /** Throws a `UsageError` if Redis cannot be used, or if all workers have another build. */
-export async function openQueue(url: string, tell: (line: string) => void): Promise<ChunkQueue> {
-  const fleet = await connect(url, tell, TIMEOUT_MS);
+export async function openQueue(url: string, printLine: (line: string) => void): Promise<ChunkQueue> {
+  const fleet = await connect(url, printLine, TIMEOUT_MS);
   const { bull, connection, name, build } = fleet;
   let seen = await firstWorkers(fleet);
   const queue = new bull.Queue(name, { connection, streams: { events: { maxLen: EVENTS_MAX } } });
@@ -41,10 +41,10 @@ export async function openQueue(url: string, tell: (line: string) => void): Prom
   await events.waitUntilReady();
   const chunks = new Map<string, { readonly data: string; readonly reply: (reply: Reply) => void }>();
   const closing = new AbortController();
-  let told: string | undefined;
+  let lastLine: string | undefined;
   const reportOnce = (line: string | undefined) => {
-    if (line !== undefined && line !== told) tell(line);
-    told = line;
+    if (line !== undefined && line !== lastLine) printLine(line);
+    lastLine = line;
   };
 
   const add = (jobId: string, data: string) =>
@@ -68,7 +68,7 @@ export async function openQueue(url: string, tell: (line: string) => void): Prom
     const job = state === 'completed' || state === 'failed' ? await queue.getJob(id) : undefined;
     if (job !== undefined) ended(id, job.returnvalue, job.failedReason);
   };
-  const look = async () => {
+  const poll = async () => {
     await setTimeout(POLL_EVERY_MS, undefined, closing);
     seen = await workersAt(connection);
     await Promise.all([...chunks].map(([id, { data }]) => check(id, data)));
@@ -76,7 +76,7 @@ export async function openQueue(url: string, tell: (line: string) => void): Prom
   };
   const watch = async () => {
     while (!closing.signal.aborted)
-      await look().catch(
+      await poll().catch(
         ({ message }: Error) =>
           closing.signal.aborted || reportOnce(`${fleet.address}: ${message}; trying again`),
       );
@@ -128,11 +128,11 @@ async function firstWorkers(fleet: Fleet): Promise<readonly SeenWorker[]> {
   }
 }
 
-/** What to tell the user if no worker has this build. */
+/** What to printLine the user if no worker has this build. */
 function missingWorkers({ address, build }: Fleet, seen: readonly SeenWorker[]): string | undefined {
   const builds = [...new Set(seen.map((worker) => worker.build))].toSorted();
   if (builds.includes(build)) return undefined;
   return builds.length === 0
     ? `waiting for workers; start some with: foretell worker --on ${address}`
-    : `${address}: the workers have another build of Foretell (${builds.join(', ')}) than this command (${build}); install the same version on all machines, and restart the workers`;
+    : `${address}: the workers run a different build of Foretell (${builds.join(', ')}) than this command (${build}); install the same version on all machines, and restart the workers`;
 }

@@ -12,7 +12,7 @@ import { type Modules, packModules } from './modules.js';
 import { packChunk, type SentPoint, unpackOutcomes } from './packet.js';
 import type { ChunkQueue } from './queue.js';
 
-/** Aim for the duration of a chunk, ms: the queue costs about 2 ms for each. */
+/** Target duration of a chunk, ms. The queue adds about 2 ms per chunk. */
 const CHUNK_MS = 500;
 /** Chunks per thread that are in the queue, so that no thread waits for the sender. */
 const AHEAD = 3;
@@ -20,7 +20,7 @@ const AHEAD = 3;
 const UNDER_WAY_BYTES = 36 * 2 ** 20;
 /** Limit for the outcomes of a chunk, bytes. */
 const CHUNK_BYTES = UNDER_WAY_BYTES / 3;
-/** How often the sender checks whether it waits in vain, ms. */
+/** How often the sender checks whether the command has ended while no worker is connected, ms. */
 const CHECK_EVERY_MS = 250;
 
 /** A run that was requested and has no outcome yet. */
@@ -41,7 +41,7 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
   const suspects: Waiting[] = [];
   const sent = new Set<Chunk>();
   let alone: Chunk = [];
-  /** Of one run of the last chunk. */
+  /** The mean time and result size of a run in the last chunk. */
   let cost = { ms: CHUNK_MS, bytes: 1 };
 
   const threads = () =>
@@ -68,7 +68,7 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
     try {
       const reply = await queue.execute(await pack(chunk.map(({ job }) => job)));
       if (!sent.has(chunk)) return; // dropped
-      if (reply.kind === 'failed') throw new UsageError(`a worker cannot run it: ${reply.why}`);
+      if (reply.kind === 'failed') throw new UsageError(`a worker could not run the scenario: ${reply.why}`);
       if (reply.kind === 'done') accept(chunk, reply.result);
       else again(chunk);
     } catch (error) {

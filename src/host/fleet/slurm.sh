@@ -6,5 +6,5 @@
 # A hunt over ten million seeds in 100 parts. Afterwards: foretell merge results/*/raft-hunt/latest
 npx foretell hunt scenarios/consensus/raft-hunt.yaml --runs 10000000 --all --shard "$SLURM_ARRAY_TASK_ID/100" --jobs 4 --out "results/$SLURM_ARRAY_TASK_ID"
 status=$?
-# 1: it found something, which is no failure of the job.
+# Exit code 1 means that the hunt found a failure. The job itself has succeeded.
 [ $status -eq 1 ] || exit $status

@@ -1,4 +1,4 @@
-/** Takes chunks of runs from the queue, and executes them in threads of its own. */
+/** Takes chunks of runs from the queue, and executes them in worker threads. */
 import { rmSync } from 'node:fs';
 import type { Point, RunOptions } from '../../experiment/run-one.js';
 import type { Executor, Outcome } from '../../experiment/runs.js';
@@ -9,21 +9,21 @@ import { packOutcomes, type SentPoint, unpackChunk } from './packet.js';
 
 /** Default of {@link WorkerOptions.lock}. */
 export const LOCK_MS = 30_000;
-/** If runs take much longer than the sender has expected, it gets the rest of the chunk back. */
+/** After this time the worker returns the rest of a chunk to the sender, which has underestimated the run time. */
 const CHUNK_MS_MAX = 2000;
 
 export interface WorkerOptions {
   readonly redis: string;
   /** Number of threads. */
   readonly jobs: number;
-  /** Milliseconds without a sign of life until another worker takes over. */
+  /** Milliseconds without a heartbeat until another worker takes over. */
   readonly lock: number;
 }
 
 export interface FleetWorker {
   /** Name of its queue, which contains the build. */
   readonly queue: string;
-  /** Completes the chunks in progress, unless Redis is away, and ends. */
+  /** Completes the chunks in progress, unless Redis is unreachable, and ends. */
   end(): Promise<void>;
 }
 
@@ -31,14 +31,14 @@ export interface FleetWorker {
  * Waits for Redis as long as it takes.
  *
  * @param done called after each chunk with its number of runs
- * @param tell prints a line about the connection
+ * @param printLine prints a line about the connection
  */
 export async function startWorker(
   { redis, jobs, lock }: WorkerOptions,
   done: (runs: number) => void,
-  tell: (line: string) => void,
+  printLine: (line: string) => void,
 ): Promise<FleetWorker> {
-  const { bull, connection, name, build } = await connect(redis, tell, Infinity);
+  const { bull, connection, name, build } = await connect(redis, printLine, Infinity);
   const folder = createModuleFolder();
   const pools = new Map<string, Executor>();
 

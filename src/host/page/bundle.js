@@ -54,7 +54,7 @@ const PARTS = {
     '<script type="application/json" id="opened">null</script>',
     `<script>${built('main.js')}</script>`,
     `<script type="text/plain" id="engine">${built('engine.js')}</script>`,
-    // Vega is large, and is not needed for the first figures.
+    // Vega is large, and is not needed for the first results.
     `<script type="text/plain" id="painter">${deflateSync(built('painter.js')).toString('base64')}</script>`,
     `<script type="application/json" id="schema">${schema()}</script>`,
     `<template id="licences">${escapeHtml(licencesOf(Object.keys(metafile.inputs).map((path) => resolve(path))))}</template>`,

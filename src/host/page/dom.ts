@@ -37,7 +37,7 @@ export function refill(parent: Element, children: readonly Child[]): void {
   controls()[focused]?.focus({ preventScroll: true });
 }
 
-/** Shows a message at the bottom of the page, and has screen readers say it. An empty text removes it. */
+/** Shows a message at the bottom of the page, where screen readers announce it. An empty text removes it. */
 export function notify(text: string): void {
   byId('notice').replaceChildren(
     ...(text === '' ? [] : [text, button('×', () => notify(''), { 'aria-label': 'Close' })]),

@@ -1,6 +1,6 @@
 /**
- * The engine as the page sees it. It runs in two workers, because a run cannot be interrupted: one is always free for the
- * problems and the glimpse of the next edit.
+ * The page's interface to the engine. A run cannot be interrupted, so there are two workers: one runs the scenario, and
+ * the other stays free to parse the next edit and to compute its preview (the glimpse).
  */
 
 import type { PackedFile } from '../../scenario/source.js';

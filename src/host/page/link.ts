@@ -2,7 +2,7 @@
 
 export const PREFIX = '#design=';
 const BYTES_MAX = 64 * 1024;
-const TOO_LARGE = `a link holds at most ${BYTES_MAX / 1024} KiB of YAML`;
+const TOO_LARGE = `a link can contain at most ${BYTES_MAX / 1024} KiB of YAML`;
 
 /** Rejects with a `RangeError` if the text is too large. */
 export async function fragmentOf(text: string): Promise<string> {

@@ -35,7 +35,7 @@ const system = createSystem((fault) => {
       : 'No fault was added, because the scenario is not valid YAML.',
   );
 });
-/** Workers and editor wait for the rest of the file, and for the first figures to be painted. */
+/** Workers and editor wait for the rest of the file, and for the first results to be painted. */
 const loaded = new Promise((resolve) =>
   addEventListener('load', () => requestAnimationFrame(() => setTimeout(resolve))),
 );
@@ -102,20 +102,20 @@ async function followLink(): Promise<void> {
     open({ file: 'design.yaml', text: await textOf(location.hash), data: [] }, true);
   } catch (error) {
     open(starts[0]!);
-    notify(`Refused the link: ${(error as Error).message}. This is ${design.file} instead.`);
+    notify(`The link cannot be opened: ${(error as Error).message}. Showing ${design.file} instead.`);
   }
 }
 
 async function share(): Promise<void> {
   const files = design.data.map(([path]) => path).filter((path) => design.text.includes(path));
-  if (files.length > 0) throw new Error(`a link cannot hold ${files.join(', ')}; send this page instead`);
+  if (files.length > 0) throw new Error(`a link cannot include ${files.join(', ')}; send this page instead`);
   history.replaceState(null, '', await fragmentOf(design.text));
   const isCopied = await navigator.clipboard?.writeText(location.href).then(
     () => true,
     () => false,
   );
   notify(
-    `The link is ${isCopied ? 'copied' : 'in the address bar'}. Any copy of this page opens its part from # on.`,
+    `The link is ${isCopied ? 'copied' : 'in the address bar'}. The part after # contains the scenario, and works with any copy of this page.`,
   );
 }
 
@@ -125,7 +125,8 @@ choice.append(...starts.map(({ title }) => html('option', {}, title)));
 choice.onchange = () => open({ ...starts[choice.selectedIndex - 1]!, data: starts[0]!.data });
 byId('undo').onclick = () => editor.then(({ undo }) => undo());
 byId('save').onclick = () => save(design.file, design.text);
-byId('share').onclick = () => share().catch((error: Error) => notify(`No link: ${error.message}.`));
+byId('share').onclick = () =>
+  share().catch((error: Error) => notify(`No link was created: ${error.message}.`));
 addEventListener('hashchange', followLink);
 const first = location.hash.startsWith(PREFIX) ? undefined : glimpse;
 if (first) receive(first);

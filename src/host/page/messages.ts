@@ -11,11 +11,11 @@ import type { PackedFile } from '../../scenario/source.js';
 export interface Opened {
   /** The user's file, if there is one, and the templates. The page opens the first. */
   readonly starts: readonly (PackedFile & { readonly title: string })[];
-  /** The glimpse of the first, to show while the workers start. */
+  /** A preview of the first scenario, shown while the workers start. */
   readonly glimpse: Metrics | undefined;
 }
 
-/** Replaces the request before it. */
+/** A request to a worker. It supersedes the previous request. */
 export interface Sent {
   readonly id: number;
   readonly request: Request;

@@ -1,7 +1,7 @@
 /**
  * Arbitraries for fast-check: fault plans, workloads, networks, and whole scenarios.
  *
- * All drawn values are valid for the scenario and respect the assumptions of its models, so failures are bugs.
+ * All generated values are valid for the scenario and respect the assumptions of its models, so failures are bugs.
  */
 import type * as fc from 'fast-check';
 import { PASSES, shrinkPlans } from '../../experiment/hunt/candidates.js';
@@ -18,16 +18,16 @@ import { arbitraryOf, hasKeys, type Pass } from './arbitrary.js';
 import type { Loaded } from './load.js';
 import type { Runnable } from './run.js';
 
-/** Overrides the file's section `hunt`, or its defaults. */
+/** Overrides the file's `hunt` settings, or its defaults. */
 export interface PlanOptions extends Partial<Pick<Hunting, 'kinds' | 'targets'>> {
   /** Number of faults; default 0 to 12. */
   readonly faults?: Hunting['faults'];
 }
 
 export interface CaseOptions extends PlanOptions {
-  /** Whether to draw loss, duplication, reordering and latencies of the network. */
+  /** Whether to randomise loss, duplication, reordering and latencies of the network. */
   readonly network?: boolean;
-  /** Whether to draw the number of clients, their arrivals, operations, keys, retries and balancing. */
+  /** Whether to randomise the number of clients, their arrivals, operations, keys, retries and balancing. */
   readonly workload?: boolean;
 }
 
@@ -84,8 +84,8 @@ export function networks(loaded: Loaded): fc.Arbitrary<Network> {
 }
 
 /**
- * Whole scenarios as `foretell hunt` draws them: faults, network, workload and the values that the file varies. Each
- * case first draws which kinds of faults occur at all. Everything except the seed is shrunk.
+ * Whole scenarios as `foretell hunt` generates them: faults, network, workload and the values that the file varies. Each
+ * case first chooses which kinds of faults occur at all. Everything except the seed is shrunk.
  *
  *     fc.property(scenarios(loaded), (drawn) => expect(runScenario(drawn)).toSatisfy('read-your-writes'))
  */
@@ -93,7 +93,7 @@ export function scenarios(loaded: Loaded, options: CaseOptions = {}): fc.Arbitra
   const { models } = loaded;
   const cases = { ...loaded.cases, hunting: { ...loaded.cases.hunting, ...options } };
   return arbitraryOf<Case>({
-    // Only from the seed, so that `foretell hunt --seed` draws the same case.
+    // The case depends only on the seed, so that `foretell hunt --seed` generates the same case.
     draw: (choose) => ({
       scenario: generateScenario(cases, models, String(choose.integer(1, SEED_MAX))),
       models,
@@ -130,7 +130,7 @@ function partPasses<K extends 'clients' | 'network'>(
   return PASSES.map(({ propose, goesOn }) => ({ ways: alone(propose(scenario, { models })), goesOn }));
 }
 
-/** The section as text of a scenario file. */
+/** The YAML of one top-level key of the scenario. */
 function sectionText(name: 'clients' | 'network', scenario: Scenario, models: Models): string {
   const section = new RegExp(`^${name}:\\n(?: .*\\n)*`, 'm').exec(printScenario(scenario, models));
   return (section?.[0] ?? `${name}: {}`).trimEnd();

@@ -1,5 +1,5 @@
 /**
- * Adapts the drawing and shrinking of hunts to fast-check's arbitraries.
+ * Adapts the generation and shrinking of hunts to fast-check's arbitraries.
  *
  * fast-check provides the randomness and searches for the minimal failing value.
  */
@@ -18,7 +18,7 @@ export interface Drawing<T> {
   readonly draw: (choose: Choose) => T;
   /** All simplifications by one step, in new passes, with the largest first in each; repeating them terminates. */
   readonly passes: (value: T) => readonly Pass<T>[];
-  /** Whether a value written by hand could have been drawn. */
+  /** Whether a value written by hand could have been generated. */
   readonly belongs: (value: unknown) => boolean;
   /** The value as fast-check prints it. */
   readonly text: (value: T) => string;

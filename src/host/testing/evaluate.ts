@@ -1,7 +1,7 @@
 /**
- * Judges runs by the text of an expectation, pooled as in `foretell run`.
+ * Evaluates an expectation, given as text, over runs that are pooled as in `foretell run`.
  *
- * If there was nothing to judge, or the check was incomplete, an expectation neither holds nor is violated.
+ * If there was nothing to check, or the check was incomplete, the expectation is undecided.
  */
 
 import type { Evaluation } from '../../analysis/check/evaluation.js';
@@ -22,18 +22,18 @@ import { formatProblems } from '../../scenario/format-problems.js';
 import { readExpectation } from '../../scenario/read-expectation.js';
 import type { Run, Runnable } from './run.js';
 
-/** The judgement of an expectation over several runs. */
+/** The result of an expectation over several runs. */
 export interface EvaluatedExpectation {
   readonly expectation: Expectation;
   readonly finding: 'holds' | 'broken' | 'undecided';
-  /** The observed result: `61.2 ms ± 3.1 ms`, `invalid in 2 of 20 runs`. */
+  /** The observed result: `61.2 ms ± 3.1 ms`, `fails in 2 of 20 runs`. */
   readonly observed: string;
-  /** Why it does not hold, or could not be judged. */
+  /** Why the expectation failed or is undecided. */
   readonly reason: string | undefined;
   readonly runs: readonly Run[];
   /** The first run with the same verdict as all runs together. */
   readonly run: Run;
-  /** The judgement of that run. */
+  /** The evaluation of that run. */
   readonly evaluation: Evaluation;
 }
 
@@ -41,10 +41,10 @@ export interface EvaluatedExpectation {
 export function expectationOf(text: string, { scenario, models }: Runnable): Expectation {
   const read = readExpectation(text, scenario, models);
   if (read.ok) return read.value;
-  const { offset, ...told } = read.problem;
+  const { offset, ...details } = read.problem;
   const problem = {
-    ...told,
-    file: 'this expectation cannot be read',
+    ...details,
+    file: 'this expectation cannot be parsed',
     setting: text,
     line: 1,
     column: offset + 1,
@@ -55,7 +55,7 @@ export function expectationOf(text: string, { scenario, models }: Runnable): Exp
 
 export function evaluateRuns(runs: readonly Run[], expectation: Expectation): EvaluatedExpectation {
   const [first] = runs;
-  if (first === undefined) throw new UsageError('there is no run to judge: the list is empty');
+  if (first === undefined) throw new UsageError('there is no run to check: the list is empty');
   const merged = emptyMetrics(first.scenario);
   const tails = createTails(isQuantile(expectation) ? [expectation] : []);
   const shares = createShares(expectation.kind === 'bound' ? [expectation] : []);
@@ -81,8 +81,8 @@ export function evaluateRuns(runs: readonly Run[], expectation: Expectation): Ev
     steadiness,
     measures: runs.map(({ record }) => record.measures),
   });
-  const telling = evaluations.findIndex(({ evaluation }) => evaluation.verdict === result.verdict);
-  const at = Math.max(0, telling);
+  const representative = evaluations.findIndex(({ evaluation }) => evaluation.verdict === result.verdict);
+  const at = Math.max(0, representative);
   const { evaluation } = evaluations[at]!;
   const evaluated = { expectation, observed: result.observed, runs, run: runs[at]!, evaluation };
   if (result.verdict === 'fail' && result.checked > 0) return { ...evaluated, finding: 'broken', reason };
@@ -116,7 +116,7 @@ const isQuantile = (expectation: Expectation): expectation is Quantile =>
   expectation.kind === 'bound' && expectation.metric.kind === 'quantile';
 
 /**
- * The expectations for a short claim: `read-your-writes` applies to every client group, `converges within 2s` to every
+ * Expands an expectation without a group: `read-your-writes` applies to every client group, `converges within 2s` to every
  * node group whose model reports its contents. Other texts are returned unchanged.
  */
 export function textsOf(expectation: string, { scenario, models }: Runnable): readonly string[] {
@@ -130,7 +130,7 @@ export function textsOf(expectation: string, { scenario, models }: Runnable): re
   return groups.length === 0 ? [expectation] : groups.map((group) => `${name}(${group.name})${rest}`);
 }
 
-/** Claims about node groups, and what their models must define. */
+/** Expectations about node groups, and what their models must define. */
 const OF_NODES: ReadonlyMap<string, 'monitor' | 'contents'> = new Map([
   ['invariant', 'monitor'],
   ['converges', 'contents'],

@@ -31,18 +31,18 @@ export function explainFailure(
       : explain(evaluateRuns([run], expectation), []);
   const plan = smallest.faults.map(({ text }) => text);
   const size = `${sizeText(before)} became ${sizeText(after)}`;
-  const how = `Found in case ${ordinal} of ${runs}. Made smaller in ${formatCount(tried, 'run')}: ${size}${finished ? '' : ', and it might get smaller yet'}.`;
+  const how = `Found in case ${ordinal} of ${runs}. Shrunk in ${formatCount(tried, 'run')}: ${size}${finished ? '' : '; shrinking stopped early, so a smaller case may exist'}.`;
   return compose([
     timeline.split('\n'),
     lines(how),
     plan.length === 0
       ? []
-      : ['  Faults that are left:', ...plan.flatMap((text) => lines(text, '    ', '      '))],
+      : ['  Remaining faults:', ...plan.flatMap((text) => lines(text, '    ', '      '))],
     [`  See it again: ${replay ?? path}`, `  In this test: ${at}`],
   ]);
 }
 
-/** Explains a rule that holds without an expectation, such as that no handler throws. */
+/** Explains the violation of a rule that is always checked, such as that no handler throws. */
 function ofViolation({ scenario, record }: Run, signature: string): string {
   const result = invalidRun(record.seed);
   const timeline = failureOf({ ...scenario, expect: [] }, record, {

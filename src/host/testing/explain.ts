@@ -37,12 +37,12 @@ export function lines(text: string, indent = INDENT, hanging = indent): readonly
   return text === '' ? [] : [indent + first, ...rest.map((line) => hanging + line)];
 }
 
-/** Explains why an expectation does not hold, or could not be judged. */
+/** Explains why an expectation does not hold, or could not be checked. */
 export function explain(evaluated: EvaluatedExpectation, last = again(evaluated)): string {
   const { expectation, finding, observed, reason, run, evaluation } = evaluated;
   const { text } = expectation;
   if (finding === 'undecided')
-    return compose([lines(`${text} could not be judged`, ''), lines(reason ?? observed), last]);
+    return compose([lines(`${text} could not be checked`, ''), lines(reason ?? observed), last]);
   const timeline = isMetric(expectation) ? undefined : timelineOf(evaluated);
   const many = observed.startsWith('fails in') ? ` (${observed}; this is seed ${run.record.seed})` : '';
   const title = `${timeline?.title.replace(text, `${text} does not hold`) ?? `${text} does not hold`}${many}`;
@@ -59,8 +59,8 @@ export function explain(evaluated: EvaluatedExpectation, last = again(evaluated)
 /** Explains that an expectation holds although `.not` was used. */
 export const explainHolds = (evaluated: EvaluatedExpectation): string =>
   compose([
-    lines(`${evaluated.expectation.text} holds, and was expected not to`, ''),
-    lines(`Judged: ${evaluated.observed}.`),
+    lines(`${evaluated.expectation.text} holds, but was expected to fail`, ''),
+    lines(`Observed: ${evaluated.observed}.`),
     again(evaluated),
   ]);
 
@@ -101,12 +101,12 @@ function happened(
   const from = Math.min(...rows.map(({ from_s }) => from_s));
   const to = Math.max(...rows.map(({ to_s }) => to_s));
   const active = record.faults.filter((fault) => fault.from / 1e9 <= to && fault.to / 1e9 >= from);
-  const answered = (row: OperationRow) => row.outcome !== 'info';
-  // If there are too many: the last answered operations, because they are most likely the inconsistent ones.
+  const hasOutcome = (row: OperationRow) => row.outcome !== 'info';
+  // If there are too many, prefer the last completed operations, because they are most likely the inconsistent ones.
   const byWeight = [
-    ...rows.filter(answered).reverse(),
+    ...rows.filter(hasOutcome).reverse(),
     ...active,
-    ...rows.filter((row) => !answered(row)).reverse(),
+    ...rows.filter((row) => !hasOutcome(row)).reverse(),
   ];
   const events = byWeight
     .slice(0, EVENTS_MAX)
@@ -127,7 +127,7 @@ function happened(
 }
 
 function operationLine(row: OperationRow): string {
-  const by = row.node === null ? '' : `, answered by ${row.node}`;
+  const by = row.node === null ? '' : `, served by ${row.node}`;
   const end = row.outcome === 'info' ? '' : `, until ${seconds(row.to_s, 4)}${by}`;
   return `${processName(row)}: ${operationText(row)}${end}`;
 }
@@ -143,7 +143,7 @@ function faultLine({ text, nodes, affected, unit }: FaultRecord): string {
 /** The command that reproduces it; not wrapped, so that it can be copied. */
 function again({ expectation, runs, run }: EvaluatedExpectation): readonly string[] {
   const { file, settings = [], record } = run;
-  // Figures belong to all runs together.
+  // Metrics are computed over all runs, so all of them must be repeated.
   const [seed, count] = isMetric(expectation) ? [runs[0]!.record.seed, runs.length] : [record.seed, 1];
   const command = file && runCommand(file, seed, count, { settings });
   return command === undefined ? [`${INDENT}Seed ${seed}.`] : [`${INDENT}See it again: ${command}`];

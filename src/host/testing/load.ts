@@ -38,7 +38,7 @@ export interface Loaded {
   readonly file: string;
   /** Settings, as on the command line: `nodes.db.count=3`. */
   readonly settings: readonly string[];
-  /** What random scenarios are drawn from: the file's section `hunt`, with defaults. */
+  /** The settings for generating random scenarios: the file's `hunt`, with defaults. */
   readonly cases: Cases;
 }
 
@@ -96,7 +96,7 @@ function requireModel(name: string, url: string): AnyModel {
   const found = attempt(() => modelIn(required(url)));
   if (typeof found !== 'string') return found;
   throw new UsageError(
-    `${name}: ${found}\nhint: import it in the test and hand it in: loadScenario(file, { models: { '${name}': … } })`,
+    `${name}: ${found}\nhint: import it in the test and pass it in: loadScenario(file, { models: { '${name}': … } })`,
   );
 }
 

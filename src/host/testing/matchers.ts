@@ -1,7 +1,7 @@
 /**
  * Matchers for `expect.extend(matchers)`, for one run or several.
  *
- * If there was nothing to judge, a matcher fails, also with `.not`.
+ * If there was nothing to check, a matcher fails, also with `.not`.
  */
 
 import { type EvaluatedExpectation, evaluateRuns, expectationOf, textsOf } from './evaluate.js';
@@ -33,20 +33,20 @@ export interface ConvergeOptions {
 /** A predicate, as for vitest's own `toSatisfy`. */
 type Predicate = (value: unknown) => boolean;
 
-/** For `expect.extend(matchers)`. Each takes a {@link Run}, or several to be judged together. */
+/** For `expect.extend(matchers)`. Each takes a {@link Run}, or several runs to be checked together. */
 export const matchers = {
   /** All operations are linearizable. */
   toBeLinearizable(this: State, received: unknown, client?: string): Outcome {
     return verdictOn(received, client === undefined ? 'linearizable' : `linearizable(${client})`, this.isNot);
   },
 
-  /** Any claim as in scenario files, or in short: `read-your-writes` applies to every client group. */
+  /** Checks any expectation of scenario files. The group is optional: `read-your-writes` applies to every client group. */
   toSatisfy(this: State, received: unknown, expectation: string | Predicate, message?: string): Outcome {
     if (typeof expectation === 'string') return verdictOn(received, expectation, this.isNot);
     return satisfies(this, received, expectation, message);
   },
 
-  /** A figure is within its bound: `p99(app) < 50ms outside faults`. */
+  /** A metric is within its bound: `p99(app) < 50ms outside faults`. */
   toMeet(this: State, received: unknown, expectation: string): Outcome {
     return verdictOn(received, expectation, this.isNot);
   },
@@ -81,7 +81,7 @@ const heldAgainst = (
 function runsIn(received: unknown): readonly Run[] {
   const list: readonly unknown[] = Array.isArray(received) ? received : [received];
   if (list.length > 0 && list.every(isRun)) return list;
-  throw new TypeError('expected a run, or several, as runScenario(…) and runScenarios(…) give them');
+  throw new TypeError('expected a run, or a list of runs, as returned by runScenario(…) or runScenarios(…)');
 }
 
 const isRun = (value: unknown): value is Run =>

@@ -1,8 +1,8 @@
 /**
  * Checks a scenario's expectations in many random cases, and reports the minimal failing one.
  *
- * fast-check draws and shrinks; cases are judged as in a hunt, and a smaller one counts only if it fails in the same
- * way.
+ * fast-check generates and shrinks the cases, which are checked as in a hunt. A smaller case counts only if it fails in
+ * the same way.
  */
 
 import { formatCount } from '../../analysis/format.js';
@@ -23,11 +23,11 @@ import { type Shrunk, writeMinimal } from './minimal.js';
 import { runScenario } from './run.js';
 
 export interface PropertyOptions extends CaseOptions {
-  /** Claims to check, as for matchers; default the file's expectations. Bounds are not judged. */
+  /** Expectations to check, written as for matchers. Default: those of the file, without bounds on metrics. */
   readonly expectations?: readonly string[];
   /** Number of cases; default 100. */
   readonly runs?: number;
-  /** fast-check's seed; default 1, so that every machine draws the same cases. */
+  /** fast-check's seed; default 1, so that every machine generates the same cases. */
   readonly seed?: number;
   /** fast-check's path to a known failure: `6:0:1`. */
   readonly path?: string;
@@ -49,8 +49,8 @@ const RUNS_DEFAULT = 100;
 const SEED_DEFAULT = 1;
 
 /**
- * Draws cases and throws if one violates a claim, with the minimal case and its explanation. Also throws if a claim was
- * never tested, or if a case could not be judged.
+ * Generates cases and throws if one violates an expectation, with the minimal case and its explanation. Also throws if
+ * an expectation was never exercised, or if a case was inconclusive.
  *
  *     test('no crash loses a write', () => {
  *       assertHolds(loadScenario('register.yaml'), { runs: 200 });
@@ -94,7 +94,7 @@ export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held
 /** A setting as code: `'nodes.db.count': '3'` for `nodes.db.count=3`. */
 const asCode = (setting: string): string => `'${setting.replace('=', "': '")}'`;
 
-/** The claims about correctness, which apply to every case. */
+/** The expectations about correctness, which apply to every case. */
 function expectationsOf(loaded: Loaded, expectations: readonly string[] | undefined): readonly Expectation[] {
   const { scenario, models, file } = loaded;
   const expect =
@@ -106,14 +106,16 @@ function expectationsOf(loaded: Loaded, expectations: readonly string[] | undefi
   const bound = expect.find((each) => !isExpectation(each));
   if (bound !== undefined)
     throw new UsageError(
-      `${bound.text}: figures say nothing of cases drawn at random; use runScenarios(…) and toMeet(…)`,
+      `${bound.text}: bounds on metrics cannot be checked on random cases; use runScenarios(…) and toMeet(…)`,
     );
   if (!huntsForSomething({ ...scenario, expect }, models))
-    throw new UsageError(`${file}: nothing to hold: expect something that is right or wrong, or name claims`);
+    throw new UsageError(
+      `${file}: there is no correctness expectation to check; add one to the file, or pass the option expectations`,
+    );
   return expect;
 }
 
-/** Judges cases. After the first failure, only the same failure counts. */
+/** Checks cases. After the first failure, only the same failure counts. */
 function createSearch(expect: readonly Expectation[], triesMax: number) {
   const untested = new Set(expect);
   const unknown: CaseOutcome[] = [];
@@ -133,7 +135,7 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
       throw new Error(failure.signature);
     }
     if (outcome.unknown !== undefined) unknown.push(outcome);
-    // Repeats the first cases until each claim has been tested once.
+    // Repeats the first cases until each expectation has been tested once.
     if (untested.size === 0) return;
     const run = runScenario(drawn);
     for (const each of untested) if (evaluateRuns([run], each).evaluation.checked > 0) untested.delete(each);
@@ -161,21 +163,21 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
     get operations() {
       return operations;
     },
-    /** Throws if a claim was never tested, or a case not judged. */
+    /** Throws if an expectation was never exercised, or a case was inconclusive. */
     assertChecked(runs: number): void {
       const of = formatCount(runs, 'case');
       const [first] = unknown;
-      if (runs === 0) throw new Error('no case was over within the time limit');
+      if (runs === 0) throw new Error('no case finished within the time limit');
       if (first !== undefined)
         throw new Error(
           compose([
-            lines(`${formatCount(unknown.length)} of ${of} could not be judged`, ''),
+            lines(`${formatCount(unknown.length)} of ${of} could not be checked`, ''),
             lines(`The first had seed ${first.seed}: ${first.unknown}`),
           ]),
         );
       const [expectation] = untested;
       if (expectation !== undefined)
-        throw new Error(`${expectation.text} judged nothing in ${of}: nothing was put to the test`);
+        throw new Error(`${expectation.text} checked nothing in ${of}, so it was never tested`);
     },
   };
 }

@@ -21,7 +21,7 @@ export interface TestScenarioOptions extends LoadOptions {
 const TIMEOUT_MS = 600_000;
 
 /**
- * Creates tests from a scenario file. Expectations are judged over all runs, like in `foretell run`.
+ * Creates tests from a scenario file. Expectations are checked over all runs, like in `foretell run`.
  *
  *     testScenario('scenarios/register.yaml', { runs: 5 });
  */
@@ -42,7 +42,7 @@ export function testScenario(file: string | URL, options: TestScenarioOptions = 
         if (evaluated.finding !== 'holds') throw new Error(explain(evaluated));
       });
 
-    test('every rule held, every fault touched something, every run came to its end', () => {
+    test('no rule was violated, every fault had an effect, and every run completed', () => {
       const records = runs.map(({ record }) => record);
       const { reasons } = outcomeOf(runs[0]!.scenario, [], records, []);
       if (reasons.length > 0) throw new Error(compose(reasons.map(({ text }) => lines(text, ''))));

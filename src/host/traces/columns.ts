@@ -1,7 +1,7 @@
-/** Finds out from the first lines of a text trace what its columns mean. */
+/** Detects the meaning of a text trace's columns from its first lines. */
 import { BrokenTrace, type Format } from './requests.js';
 
-/** Names in headers, in lower case and without signs between words. An earlier name wins. */
+/** Names in headers, in lower case and without separators. An earlier name wins. */
 const NAMES = {
   time: ['time', 'timestamp', 'ts', 'clocktime', 'optime', 'realtime'],
   key: ['key', 'anonymizedkey', 'cachekey', 'objid', 'objectid', 'object', 'obj', 'lbn', 'url', 'path', 'id'],
@@ -18,7 +18,7 @@ export const ROLES = Object.keys(NAMES) as readonly Role[];
 /** Numbers of columns, from 1. Only a size may have several, which are added up. */
 export type Columns = Readonly<Partial<Record<Role, readonly number[]>>>;
 
-/** What the user says about a trace; the rest is detected. */
+/** The properties of a trace that the user specifies; the rest is detected. */
 export interface Stated {
   readonly format?: Format | undefined;
   readonly columns?: Columns | undefined;
@@ -79,7 +79,7 @@ export function layoutOf(head: string, stated: Stated, hint: string): Layout {
 const unquoted = (line: string): string =>
   line.replace(/(?<=^|[\t,; ])"(?:[^"]|"")*"/g, (field) => field.replace(/["\t,; ]/g, '_').slice(1, -1));
 
-/** The columns of a header; `undefined` if the fields are none. */
+/** The columns of a header; `undefined` if the fields are not a header. */
 function named(fields: readonly string[]): Columns | undefined {
   const names = fields.map((field) => field.toLowerCase().replace(/[\s_-]/g, ''));
   if (names.some((name) => /^\d/.test(name))) return undefined;

@@ -1,5 +1,5 @@
 /**
- * Turns the keys of a trace into safe integers, which caches take.
+ * Turns the keys of a trace into safe integers, which the caches use as keys.
  *
  * A whole number below 2^53 stays as it is. Any other key becomes a negative hash of 53 bits. A table keeps 32 more bits
  * of each such key, and gives the next free number to a key whose hash is taken.
@@ -13,7 +13,7 @@ const HIGH_BITS = 2 ** 21 - 1;
 const ZERO = 48;
 
 export class KeyNumbers {
-  /** Whether any key came too late for the table. */
+  /** Whether a new key arrived after the table was full. */
   overflowed = false;
   private readonly checks = new KeyMap(1);
 
@@ -27,7 +27,7 @@ export class KeyNumbers {
     return this.ofHash(first, mix(first + high), high);
   }
 
-  /** A text. `007` and `7` are different keys. */
+  /** A key that is text. `007` and `7` are different keys. */
   ofText(bytes: Uint8Array, from: number, to: number): number {
     const whole = bytes[from] === ZERO && to > from + 1 ? NaN : digitsOf(bytes, from, to);
     if (whole <= Number.MAX_SAFE_INTEGER) return whole;

@@ -24,7 +24,7 @@ export class TextParser implements Parser {
   private readonly bounds: Int32Array;
   /** Operations by a hash of their name. */
   private readonly operations = new Map<number, number>();
-  /** Requests that the current line has given so far. */
+  /** Requests that the current line has produced so far. */
   private repeated = 0;
   /** The field that was selected last. */
   private from = 0;

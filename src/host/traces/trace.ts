@@ -42,7 +42,7 @@ export function readTrace(
     if (rest[0] === 0xef && rest[1] === 0xbb && rest[2] === 0xbf) rest = rest.subarray(3); // byte order mark
     if (rest.subarray(0, rest.indexOf(NEWLINE)).includes(0))
       throw new BrokenTrace(
-        'expected UTF-8 text or oracleGeneral records, as they are or in gzip or zstd, found other bytes',
+        'expected UTF-8 text or oracleGeneral records, uncompressed or in gzip or zstd, found other bytes',
       );
     return new TextParser(layoutOf(asciiOf(rest.subarray(0, LINE_MAX)), stated, hint), numbers);
   }

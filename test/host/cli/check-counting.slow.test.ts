@@ -56,7 +56,7 @@ test.each([
   [['lost.edn', '--object', 'set', '--linearizable'], 'for --expect set-full'],
   [['lost.edn', '--expect', 'set', '--anomalies', 'G1'], '--anomalies is for transactions'],
   [['lost.edn', '--object', 'set-full'], 'not a data type; use --expect set-full'],
-  [['lost.edn'], 'say what the history is of'],
+  [['lost.edn'], 'specify the data type'],
   [['lost.edn', '--expect', 'total-queue'], 'operations of total-queue: enqueue, dequeue, drain'],
 ])('%s is a mistake', (args, message) => {
   const { status, stderr } = check(...args);

@@ -54,13 +54,15 @@ test('a model and a checker, of which one takes the option', () => {
     '--object',
     'set',
     '--expect',
+    'linearizable',
+    '--expect',
     'set-full',
     '--linearizable',
     '--json',
   );
   const [model, checker] = JSON.parse(stdout).answers;
   expect([status, model.verdict, checker.verdict]).toEqual([0, 'pass', 'pass']);
-  expect(model.summary.notes).toContain('--linearizable does not count here');
+  expect(model.summary.notes).toContain('--linearizable does not apply to this check');
   expect(checker.summary.notes.join()).not.toContain('--linearizable');
 });
 
@@ -75,7 +77,7 @@ test('times of an unknown unit are asked for where they matter', () => {
 test.each([
   [
     ['txn.jsonl', '--object', 'list-append', '--expect', 'read-your-writes'],
-    'this history is of transactions',
+    'this history contains transactions',
   ],
   [['txn.jsonl', '--object', 'list-append', '--keyed'], '--keyed is for single operations'],
   [['txn.jsonl', '--object', 'list-append', '--no-keyed'], '--keyed is for single operations'],

@@ -173,7 +173,7 @@ for (const [mistake, { text, says }] of Object.entries(MISTAKES)) {
   });
 }
 
-test('files that cannot be read are told, with exit code 64', () => {
+test('files that cannot be parsed are told, with exit code 64', () => {
   mkdirSync(join(DIR, 'folder'), { recursive: true });
   const large = file('large.yaml', 'x'.repeat(50 * 2 ** 20));
   for (const [path, says] of [
@@ -240,7 +240,9 @@ test('output that cannot be written is told in a line', () => {
   file('a-file', '');
   const under = foretell('run', file('tiny.yaml', TINY), '--no-report', '--out', 'a-file/out');
   expect(under.status).toBe(64);
-  expect(under.stderr).toMatch(/^a-file\/out\/.*: cannot be written: a folder above it is a file\n$/);
+  expect(under.stderr).toMatch(
+    /^a-file\/out\/.*: cannot be written: a component of the path is a file, not a folder\n$/,
+  );
   const tty = spawnSync('bash', ['-c', 'node "$0" models > /dev/full', CLI], { encoding: 'utf8' });
   expect(tty.status).toBe(64);
   expect(tty.stderr).toBe('foretell: the output cannot be written: ENOSPC\n');

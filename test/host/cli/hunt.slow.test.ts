@@ -92,7 +92,7 @@ describe('a model that forgets what it has not saved', () => {
     expect(text).toMatch(/model: (\.\.\/)+models\/forgetful\.mjs/);
     const again = foretell('replay', path, '--json', '--no-report');
     expect(again.status).toBe(1);
-    expect(again.stderr).toBe(`the same run as was written down: digest ${minimal!.digest}\n`);
+    expect(again.stderr).toBe(`reproduced the recorded run: digest ${minimal!.digest}\n`);
     expect(
       JSON.parse(again.stdout).expectations.map(({ text: expectation }: { text: string }) => expectation),
     ).toEqual(['linearizable(app)']);

@@ -81,7 +81,7 @@ test('a folder for results that cannot be is told before anything runs', () => {
     ['hunt', file],
   ]) {
     const { status, stdout, stderr } = foretell(...args, '--out', 'taken');
-    expect(stderr).toMatch(/taken.*cannot be written: a folder above it is a file/);
+    expect(stderr).toMatch(/taken.*cannot be written: a component of the path is a file, not a folder/);
     expect({ status, stdout }).toEqual({ status: 64, stdout: '' });
     expect(stderr).not.toContain('ran');
   }

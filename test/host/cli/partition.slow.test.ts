@@ -226,7 +226,7 @@ test.each([
   ['ring --nodes 3 --weight 0=1000000', 'more than 5000000'],
   ['maglev --nodes 3 --table-size 3 --add 3', 'too small for 4 nodes'],
   ['directory --nodes 100000 --slots 131072', 'too many to deal'],
-  ['rendezvous --nodes 20000 --keys 2000000', 'take at most 1000000 keys'],
+  ['rendezvous --nodes 20000 --keys 2000000', 'use at most 1000000 keys'],
   ['ring --nodes 3 --keys 20000000', 'at most 10000000 keys'],
   ['ring --nodes 3 --keys 1e6', 'put a comma behind it: 1e6,'],
   ['ring --nodes 3 --keys a,,b', 'nothing between two commas'],

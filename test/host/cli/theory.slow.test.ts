@@ -231,7 +231,7 @@ describe('mistakes are told, with exit code 64 and no stack', () => {
     ['little --arrivals 1/s', /two of/],
     ['redundancy-d --arrivals 1/s --service 1s --servers 2 --copies 3', /more than the 2 servers/],
     ['priority --class gold:1/s', /name:rate:service/],
-    ['priority --class a:1/s:1ms --class a:1/s:1ms', /a is there twice/],
+    ['priority --class a:1/s:1ms --class a:1/s:1ms', /a is given twice/],
     ['priority --class a:1/s:1ms --servers 2', /one exponential service/],
     ['jackson --station a:1ms:1 --arrivals b:1/s', /no station "b", only a/],
     ["jackson --station a:1ms:1 --arrivals a:1/s --route 'a->a:1'", /never leave/],

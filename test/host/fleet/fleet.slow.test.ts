@@ -132,7 +132,7 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     await until(() => output.stderr);
     for (const [address, message] of [
       [url.replace('secret', 'secrets'), /the password is wrong/],
-      [url, /the workers have another build of Foretell \(\w{12}\) than this command \(\w{12}\)/],
+      [url, /the workers run a different build of Foretell \(\w{12}\) than this command \(\w{12}\)/],
     ] as const) {
       const { code, stderr } = await foretell('run', 'own.yaml', '--on', address).ended;
       expect([code, stderr]).toEqual([64, expect.stringMatching(message)]);

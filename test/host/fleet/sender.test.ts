@@ -80,6 +80,6 @@ test('a seed that kills its worker is lost, but not those that ran beside it', a
 test('an error of a worker ends the command with its message', async () => {
   await expect(run(9, async () => ({ kind: 'failed', why: 'no package' }))).rejects.toMatchObject({
     name: 'UsageError',
-    message: 'x: seed 0: a worker cannot run it: no package',
+    message: 'x: seed 0: a worker could not run the scenario: no package',
   });
 });

@@ -29,7 +29,7 @@ test('a report links to the page only if it is there, and the page has the setti
   expect(alone).toContain('foretell open a.yaml --set nodes.db.count=5');
   expect(alone).not.toContain('page.html');
   const { files, digest } = run(...args, '--open');
-  expect(read(files.report)).toContain('<a href="./page.html">Change it and run it again');
+  expect(read(files.report)).toContain('<a href="./page.html">Edit and rerun this scenario in the browser');
   write('b.yaml', JSON.parse(/id="opened">(.*?)<\/script>/.exec(read(files.page))![1]!).starts[0].text);
   expect(run('b.yaml', '--no-report').digest).toBe(digest);
 });

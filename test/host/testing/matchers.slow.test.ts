@@ -1,4 +1,4 @@
-/** Matchers pass and fail both ways, and say why; what could not be judged fails both ways. */
+/** Matchers pass and fail both ways, and say why; what could not be checked fails both ways. */
 import { describe, expect, test } from 'vitest';
 import { loadScenario, matchers, runScenario, runScenarios } from '../../../src/host/testing/index.js';
 import { durable, forgetful, load, messageOf } from './register.js';
@@ -65,7 +65,7 @@ describe('toBeLinearizable', () => {
 
   test('with .not says what was judged', () => {
     expect(narrow(messageOf(() => expect(goodRun).not.toBeLinearizable()))).toMatchInlineSnapshot(`
-      "linearizable(app) holds, and was expected not to
+      "linearizable(app) holds, but was expected to fail
 
         Judged: 174 operations.
 
@@ -77,7 +77,7 @@ describe('toBeLinearizable', () => {
     for (const run of [idle, stopped])
       for (const it of [expect(run), expect(run).not])
         expect(narrow(messageOf(() => it.toBeLinearizable()))).toMatch(
-          /^linearizable\(app\) could not be judged\n\n.*(did no operation|stopped before its end)/s,
+          /^linearizable\(app\) could not be checked\n\n.*(did no operation|stopped before its end)/s,
         );
   });
 });
@@ -100,7 +100,7 @@ describe('toSatisfy', () => {
       /received {2}elections/,
     );
     expect(messageOf(() => expect(run).not.toSatisfy('invariant'))).toMatch(
-      /^invariant\(db\) holds, and was expected not to/,
+      /^invariant\(db\) holds, but was expected to fail/,
     );
   });
 
@@ -167,7 +167,7 @@ describe('toSatisfy', () => {
 
   test('names what it cannot read', () => {
     expect(messageOf(() => expect(goodRun).toSatisfy('linearisable(app)'))).toMatchInlineSnapshot(`
-      "this expectation cannot be read
+      "this expectation cannot be parsed
         linearisable(app)
         ^
         expected  an expectation such as linearizable(app), p99(app.write) < 50ms,
@@ -193,13 +193,13 @@ describe('toMeet', () => {
         See it again: foretell run out/test-testing/good.yaml --seed 1 --runs 3 --set 'faults=[{ at: 1s, for: 100ms, crash: store/1 }]'"
     `);
     expect(narrow(messageOf(() => expect(runs).not.toMeet('p90(app) < 10s')))).toMatch(
-      /^p90\(app\) < 10s holds, and was expected not to\n\n {2}Judged: 2\.00 ms\./,
+      /^p90\(app\) < 10s holds, but was expected to fail\n\n {2}Judged: 2\.00 ms\./,
     );
   });
 
   test('fails both ways where there are too few operations to tell', () => {
     for (const it of [expect(goodRun), expect(goodRun).not])
-      expect(narrow(messageOf(() => it.toMeet('p99.99(app) < 1s')))).toMatch(/could not be judged/);
+      expect(narrow(messageOf(() => it.toMeet('p99.99(app) < 1s')))).toMatch(/could not be checked/);
   });
 });
 
@@ -227,7 +227,7 @@ describe('toConverge', () => {
   test('fails both ways where it cannot be told', () => {
     const run = cut('6s');
     for (const it of [expect(run), expect(run).not])
-      expect(messageOf(() => it.toConverge({ within: '10s' }))).toMatch(/could not be judged/);
+      expect(messageOf(() => it.toConverge({ within: '10s' }))).toMatch(/could not be checked/);
     // A model that does not tell what its nodes hold.
     expect(messageOf(() => expect(goodRun).toConverge({ within: '1s' }))).toMatch(
       /converges within 1s|converges/,

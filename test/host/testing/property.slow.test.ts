@@ -24,7 +24,7 @@ describe('a register that forgets in a crash', () => {
     );
     expect(message).toMatch(/told that \d+ was written/);
     expect(message).toMatch(/became 1 fault and/);
-    expect(message).toMatch(/Faults that are left:\n {4}crash [^\n]*\n\n {2}See it again/);
+    expect(message).toMatch(/Remaining faults:\n {4}crash [^\n]*\n\n {2}See it again/);
     const wide = message.split('\n').filter((line) => line.length > 80);
     expect(wide.filter((line) => !/See it again|In this test/.test(line))).toEqual([]);
   });
@@ -105,7 +105,7 @@ describe('claims', () => {
 
   test('that are figures, or none, are refused', () => {
     expect(messageOf(() => assertHolds(load('bound', durable), { expectations: ['p99(app) < 1s'] }))).toMatch(
-      /figures say nothing of cases drawn at random/,
+      /bounds on metrics cannot be checked on random cases/,
     );
     const nothing = TEXT.replace(/expect:[\s\S]*/, '');
     expect(messageOf(() => assertHolds(load('nothing', durable, {}, nothing)))).toMatch(/nothing to hold/);
@@ -126,12 +126,12 @@ describe('what was not seen does not pass', () => {
   test('a case that was stopped', () => {
     const stopped = load('stopped', durable, { maxEvents: 100 });
     expect(messageOf(() => assertHolds(stopped, { runs: 5 }))).toMatch(
-      /^5 of 5 cases could not be judged\n\n {2}The first had seed \d+: /,
+      /^5 of 5 cases could not be checked\n\n {2}The first had seed \d+: /,
     );
   });
 
   test('a time limit that was over before the first case', () => {
-    expect(messageOf(() => assertHolds(load('late', durable), { timeLimit: 0 }))).toMatch(/no case was over/);
+    expect(messageOf(() => assertHolds(load('late', durable), { timeLimit: 0 }))).toMatch(/no case finished/);
     expect(assertHolds(load('in-time', durable), { timeLimit: 60_000, runs: 3 }).runs).toBe(3);
   });
 });

@@ -1,6 +1,6 @@
 /**
- * For Belady's policy: when the key of each request is read next. A temporary file holds 16 bytes per request, the key
- * and a position, so that traces may be larger than memory.
+ * Records, for Belady's policy, when the key of each request is read next. A temporary file holds the key and a position
+ * for each request (16 bytes), so that traces may be larger than memory.
  */
 import { randomUUID } from 'node:crypto';
 import { closeSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
@@ -38,8 +38,8 @@ export class Future {
   }
 
   /**
-   * Goes through the file backwards, and gives each request the position of the next one for its key. Each of the `rounds`
-   * does so for a part of the keys, which must fit into memory. Yields the share that is done.
+   * Scans the file backwards, and stores in each request the position of the next request for its key. Each of the
+   * `rounds` handles a subset of the keys that fits into memory. Yields the progress, from 0 to 1.
    */
   *link(rounds: number): Generator<number> {
     const { pairs, added } = this;
@@ -66,7 +66,7 @@ export class Future {
     this.filled += length;
     for (let i = 0; i < length; i++) {
       if (this.pairs[2 * i] !== keys[i] || this.filled > this.added)
-        throw new UsageError('belady reads the trace twice, but it has changed meanwhile');
+        throw new UsageError('belady reads the trace twice, but the file changed between the two passes');
       next[i] = this.pairs[2 * i + 1]!;
     }
   }

@@ -1,4 +1,4 @@
-/** The passes of `foretell cache` over its trace, with progress. Ctrl-C and a full memory end them between two batches. */
+/** Replays the trace of `foretell cache` and shows progress. Stops between batches on Ctrl-C or when memory runs out. */
 import { totalmem } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { formatCount } from '../../../analysis/format.js';
@@ -14,11 +14,11 @@ import type { CacheOptions } from './options.js';
 import { capacitiesOf } from './sizes.js';
 import { Pass, type Source } from './source.js';
 
-/** Keys whose next requests are looked for at once, in 128 MiB. */
+/** Number of keys that one round of `Future.link` handles; they take 128 MiB. */
 const KEYS_PER_ROUND = 6_000_000;
-/** The share of the memory at which the replay ends. */
+/** The replay stops when it uses this share of the memory. */
 const MEMORY_SHARE = 0.9;
-const TOO_LARGE = 'the caches fill the memory; take fewer policies or sizes, or --sample 1%';
+const TOO_LARGE = 'the simulated caches do not fit into memory; use fewer policies or sizes, or --sample 1%';
 
 export interface Replayed {
   readonly pass: Pass;
@@ -26,10 +26,10 @@ export interface Replayed {
   readonly stopped: CacheResult['stopped'];
 }
 
-/** Work that yields after each batch what it does and the share that is done. It is told whether to stop. */
+/** A task that yields its stage and progress after each batch. The value passed to `next` requests a stop. */
 type Work<T> = Generator<readonly [stage: string, share: number, requests?: number], T, boolean>;
 
-/** `undefined` if Ctrl-C came before the first figures. */
+/** Returns `undefined` if Ctrl-C was pressed before there were any results. */
 export async function replay(source: Source, options: CacheOptions): Promise<Replayed | undefined> {
   let interrupted = false;
   const onInterrupt = () => {
@@ -48,7 +48,7 @@ export async function replay(source: Source, options: CacheOptions): Promise<Rep
       const [stage, share, requests] = step.value;
       if (stage !== current) [current, began] = [stage, before];
       line.show(() => progressText(stage, share, requests, (performance.now() - began) / 1000));
-      await setImmediate(); // lets signals in
+      await setImmediate(); // lets signal handlers run
     }
   } catch (error) {
     throw error instanceof RangeError && /allocation failed/.test(error.message)
@@ -101,13 +101,13 @@ function* survey(
   future: Future | undefined,
 ): Work<number | undefined> {
   if (source.isPipe) {
-    const what = future ? 'belady needs a file' : 'give --sizes in entries or bytes, such as 1000,10000';
+    const what = future ? 'belady needs a file' : 'specify --sizes in entries or bytes, such as 1000,10000';
     throw new UsageError(`a pipe cannot be read twice: ${what}`);
   }
   const pass = new Pass(source, options);
   const census = new Census();
   for (const batch of pass) {
-    if (census.requests === 0) requestsOf(options, pass, 0); // reports mistakes before the long wait
+    if (census.requests === 0) requestsOf(options, pass, 0); // reports usage errors before the slow pass
     census.add(batch);
     future?.add(batch, options.operations === true);
     if (yield ['counting keys', pass.share, pass.requests]) return undefined;
@@ -127,12 +127,12 @@ function requestsOf(options: CacheOptions, { trace, sized }: Pass, workingSet: n
   const mistake = [
     bytes &&
       !sized &&
-      `${options.trace} has no sizes; give --sizes in entries, such as 1000, or add --value-size 1KiB`,
+      `${options.trace} has no entry sizes; specify --sizes in entries, such as 1000, or add --value-size 1KiB`,
     timed &&
       !trace.columns.time &&
       !options.rate &&
-      `${timed} depends on time, and ${options.trace} has none; add a pace, such as --rate 10000/s`,
-    operations && !trace.columns.operation && `--operations: ${options.trace} has no column of operations`,
+      `${timed} depends on time, but ${options.trace} has no timestamps; add a request rate, such as --rate 10000/s`,
+    operations && !trace.columns.operation && `--operations: ${options.trace} has no operation column`,
     jitter && !expires && '--jitter needs --ttl',
     admitSize && !bytes && '--admit-size needs --sizes in bytes',
   ].find(Boolean);

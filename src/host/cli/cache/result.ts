@@ -1,4 +1,4 @@
-/** The result of `foretell cache`, with notes on how the trace was understood. */
+/** The result of `foretell cache`, with notes on how the trace was interpreted. */
 
 import { formatCount, formatDuration, formatRatio } from '../../../analysis/format.js';
 import type { CacheResult, CacheRow } from '../../../analysis/results/curves.js';
@@ -20,13 +20,13 @@ export function resultOf(
   rerun: string,
 ): CacheResult {
   const { pass, curves, stopped } = replayed;
-  const { census, asked } = curves;
+  const { census, requested } = curves;
   if (curves.requests === 0)
     throw new UsageError(
       stopped?.message ??
-        `no read is left to count among ${formatCount(pass.requests, 'request')}, after a warm-up of ${formatCount(asked.warmUp)}`,
+        `no reads remain to be counted: the trace has ${formatCount(pass.requests, 'request')}, with a warm-up of ${formatCount(requested.warmUp)}`,
     );
-  const { bytes } = asked.settings;
+  const { bytes } = requested.settings;
   const seen = census.classes();
   const popularity = (keys?.kind === 'zipf' ? zipfClasses(keys.count, keys.exponent) : seen).map((each) => ({
     ...each,
@@ -58,42 +58,42 @@ export function resultOf(
 
 function notesOf({ pass, curves }: Replayed, rows: readonly CacheRow[], isZipf: boolean): string[] {
   const { census, changes } = curves;
-  const { policies, settings, sample, operations, warmUp } = curves.asked;
+  const { policies, settings, sample, operations, warmUp } = curves.requested;
   const cold = Math.min(1, census.keys / census.requests);
   const isCold = warmUp === 0 && !operations && rows.some(({ missRatio }) => cold > missRatio / 4);
   const timed = settings.ttl !== undefined || policies.some((policy) => needsOf(policy) === 'time');
   const refusing = rows.filter(({ refused }) => refused > 0);
   return [
     pass.backwards > 0 &&
-      `The time goes backwards at ${formatCount(pass.backwards, 'request')}; the order of the file counts. If that column is no time, name the columns, as in --columns key=1,size=2.`,
+      `The time goes backwards at ${formatCount(pass.backwards, 'request')}. Requests are replayed in file order. If that column is not a timestamp, specify the columns, as in --columns key=1,size=2.`,
     refusing.length > 0 &&
-      `Some entries found no room in the cache, or in the part of it for new entries: ${[...new Set(refusing.map(({ policy }) => policy))].join(', ')}. See the column refused in rows.csv.`,
+      `Some entries did not fit into the cache, or into its segment for new entries, with these policies: ${[...new Set(refusing.map(({ policy }) => policy))].join(', ')}. See the column refused in rows.csv.`,
     refusing.some((row) => row.sample < 1) &&
-      'The small caches of a sample refuse more than the real one, which the intervals do not cover. Take a larger --sample.',
+      'Sampling scales the caches down, so they reject more entries than a full-size cache would. The intervals do not include this error. Use a larger --sample.',
     pass.inSeconds &&
       policies.some((policy) => policy.startsWith('memcached')) &&
-      'The requests of each second come at one instant, which outruns the background work of memcached. --rate spreads them.',
+      'Timestamps are whole seconds, so the requests of each second arrive together, faster than the background threads of memcached can work. Use --rate to spread them out.',
     pass.sized &&
       !settings.bytes &&
-      'Sizes count entries. For bytes, give them a unit, as in --sizes 4096B,64MiB.',
+      'Cache sizes are numbers of entries. For sizes in bytes, add a unit, as in --sizes 4096B,64MiB.',
     isCold &&
-      `The caches start empty, and ${formatRatio(cold)} of the requests are the first for their key. --warm-up leaves the start out.`,
+      `The caches start empty, and ${formatRatio(cold)} of the requests are the first for their key. Use --warm-up to exclude the start.`,
     changes > 0 &&
       !operations &&
-      `Writes and deletes (${formatCount(changes)}) count as reads, as in libCacheSim. --operations carries them out.`,
-    pass.empty > 0 && `Requests of size 0 (${formatCount(pass.empty)}) are left out, as in libCacheSim.`,
+      `Writes and deletes (${formatCount(changes)}) count as reads, as in libCacheSim. Use --operations to apply them as writes and deletes.`,
+    pass.empty > 0 && `Requests of size 0 (${formatCount(pass.empty)}) are ignored, as in libCacheSim.`,
     timed &&
-      `The figures depend on the pace: ${formatCount(pass.requests, 'request')} in ${formatDuration(pass.elapsed)}.`,
+      `The results depend on the request rate: ${formatCount(pass.requests, 'request')} in ${formatDuration(pass.elapsed)}.`,
     rows.some((row) => row.sample > 1.1 * sample) &&
-      `A sample of ${formatRatio(sample)} would misjudge small caches, Redis and memcached. These got more of the keys, or all.`,
+      `A sample of ${formatRatio(sample)} would be inaccurate for small caches, Redis and memcached, so these were simulated with a larger sample or with all keys.`,
     settings.bytes === true &&
       policies.some((policy) => needsOf(policy) === 'future') &&
-      'Belady is the optimum for entries of equal size. With different sizes, another policy can miss less.',
+      'Belady is the optimum for entries of equal size. With different sizes, another policy can have fewer misses.',
     census.rate < 1 &&
       !isZipf &&
       rows[0]!.che !== null &&
       `Che’s approximation uses one key in ${1 / census.rate}, and is rough for small caches.`,
     pass.trace.hashed === true &&
-      `Keys after the first ${formatCount(CHECKED_MAX)} are told apart by a hash of 53 bits. In a cache of a million entries, about one miss in nine billion counts as a hit.`,
+      `Keys after the first ${formatCount(CHECKED_MAX)} are identified only by a 53-bit hash. In a cache of a million entries, about one miss in nine billion counts as a hit.`,
   ].filter((note) => note !== false);
 }

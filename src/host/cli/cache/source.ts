@@ -1,4 +1,4 @@
-/** The requests that `foretell cache` replays: from a file or generated, with the sizes and times that the options ask for. */
+/** The requests that `foretell cache` replays: from a file or generated, with the sizes and times that the options specify. */
 import { existsSync } from 'node:fs';
 import { isatty } from 'node:tty';
 import { createStreams } from '../../../kernel/random.js';
@@ -12,11 +12,11 @@ import { UsageError } from '../exit.js';
 import { type CacheOptions, NS } from './options.js';
 
 export interface Source {
-  /** If the requests are generated. */
+  /** The key distribution, if the requests are generated. */
   readonly keys?: Keys;
-  /** Whether it can be read once only. */
+  /** Whether the source can be read only once. */
   readonly isPipe: boolean;
-  /** The most requests to replay. */
+  /** The maximum number of requests to replay. */
   readonly limit: number;
   /** `onRead` is called with the share of the file that was read, if that is known. */
   open(onRead: (share: number) => void): Trace;
@@ -34,11 +34,12 @@ export async function sourceOf({
     const limit = requests ?? Math.max(1_000_000, 10 * keys.count);
     return { keys, isPipe: false, limit, open: () => generated(keys, seed) };
   }
-  if (name === '-' && isatty(0)) throw new UsageError('- reads the trace from a pipe, but there is none');
+  if (name === '-' && isatty(0))
+    throw new UsageError('- reads the trace from standard input, but nothing is piped in');
   const stat = name === '-' ? undefined : statOf(name);
   const isPipe = stat?.isFile() !== true;
   const decompressors = await (await import('../../files/decompress.js')).loadDecompressors();
-  const hint = 'name the columns, as in --columns key=2,size=3, or say --format keys';
+  const hint = 'specify the columns, as in --columns key=2,size=3, or use --format keys';
   return {
     isPipe,
     limit: requests ?? Infinity,
@@ -56,7 +57,8 @@ export async function sourceOf({
 function readKeys(text: string): Keys {
   const read = parseKeys(text, NOTHING_OUTSIDE);
   if (read.ok) return read.value;
-  if (text.startsWith('trace(')) throw new UsageError(`${text}: name the file alone, without trace(…)`);
+  if (text.startsWith('trace('))
+    throw new UsageError(`${text}: specify only the file name, without trace(…)`);
   const { expected, received, hint } = read.problem;
   throw new UsageError(`${text}: expected ${expected}, found ${received}${hint ? `; ${hint}` : ''}`);
 }
@@ -75,23 +77,23 @@ const generated = (keys: Keys, seed: string): Trace => ({
 const isInTicks = (time: number): boolean =>
   (time >= 1.16e17 && time < 1.5e17) || (time >= 6.2e17 && time < 6.6e17);
 
-/** A larger time than any in seconds counts from 1970 in a smaller unit. */
+/** Infers the unit of a timestamp. One that is too large for seconds is taken as Unix time in a smaller unit. */
 function unitOf(time: number): keyof typeof NS {
   if (isInTicks(time)) return 'ticks';
   return time < 1e11 ? 's' : time < 1e14 ? 'ms' : time < 1e17 ? 'us' : 'ns';
 }
 
-/** One reading of a source. Its batches are never empty, and have times in ns from the first request. */
+/** One pass over a source. Its batches are never empty, and have times in ns from the first request. */
 export class Pass implements Iterable<Requests> {
   readonly trace: Trace;
   requests = 0;
   /** Requests of size 0, which are left out as in libCacheSim. */
   empty = 0;
-  /** Requests with an earlier time than the one before. */
+  /** Requests whose timestamp is earlier than that of the previous request. */
   backwards = 0;
   /** The time of the last request. */
   elapsed = 0;
-  /** Whether times are whole seconds, judged by the end of each batch. */
+  /** Whether times are whole seconds, as sampled at the end of each batch. */
   inSeconds = true;
   private shareRead = 0;
   private start = NaN;
@@ -106,7 +108,7 @@ export class Pass implements Iterable<Requests> {
     this.options = options;
   }
 
-  /** The share that is done; 0 if that is unknown. */
+  /** The progress, from 0 to 1; 0 if that is unknown. */
   get share(): number {
     return Math.max(this.shareRead, this.requests / this.limit);
   }
@@ -116,7 +118,7 @@ export class Pass implements Iterable<Requests> {
     return this.trace.columns.size !== undefined || this.options.valueSize !== undefined;
   }
 
-  /** A broken line behind the last request asked for does not matter. */
+  /** A malformed line is ignored if it comes after the request limit. */
   get broken(): Trace['broken'] {
     return this.requests < this.limit ? this.trace.broken : undefined;
   }
@@ -130,7 +132,9 @@ export class Pass implements Iterable<Requests> {
     }
     if (this.requests > 0) return;
     const why =
-      this.empty > 0 ? 'every request has size 0; give one with --value-size' : 'there is no request';
+      this.empty > 0
+        ? 'every request has size 0; specify a size with --value-size'
+        : 'there is no request in the trace';
     throw new UsageError(this.broken?.message ?? `${this.options.trace}: ${why}`);
   }
 

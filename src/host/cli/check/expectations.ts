@@ -51,7 +51,9 @@ export function withExpectations(options: Requested): Checks {
   const needsObject =
     checkers.length === 0 ||
     guarantees.length > 0 ||
-    (options.expect === undefined ? options.object !== undefined : levels.length + anomalies.length > 0);
+    (options.expect === undefined
+      ? options.object !== undefined
+      : levels.length > 0 || anomalies.length > Number(options.anomalies !== undefined));
   return {
     ...{ guarantees, checkers, needsObject },
     ...(levels.length > 0 && { consistencyModels: levels.join() }),

@@ -1,5 +1,5 @@
 /**
- * `foretell compare`: runs two designs with the same seeds, and shows the difference of each figure with its interval.
+ * `foretell compare`: runs two designs with the same seeds, and shows the difference of each metric with its interval.
  *
  * Takes two files, or one file with settings for the second design.
  */
@@ -32,7 +32,7 @@ export async function compare(a: string, b: string | undefined, options: Compare
   const settings = settingsOf(set);
   if (b === undefined && settings.length === 0)
     throw new UsageError(
-      `compare takes two files, or one and what differs: compare ${a} --set nodes.db.count=5`,
+      `compare takes two files, or one file and a change: compare ${a} --set nodes.db.count=5`,
     );
   const files: Both<string> = [a, b ?? a];
   const designs = [
@@ -84,7 +84,7 @@ function namesOf(
 ): Both<string> {
   const labels = labelsOf(settings.map(({ path }) => path));
   const set = settings.map(({ value }, i) => `${labels[i]} ${value}`).join(', ');
-  if (files[0] === files[1]) return ['as it is', set];
+  if (files[0] === files[1]) return ['baseline', set];
   const [a, b] = loaded.map(({ scenario }) => scenario.name) as [string, string];
   const names: Both<string> = a === b ? [nameOf(files[0]), nameOf(files[1])] : [a, b];
   return [names[0], set === '' ? names[1] : `${names[1]}, ${set}`];

@@ -1,4 +1,4 @@
-/** `foretell limit`: the load that a design holds, what gives first, and what overloads do. */
+/** `foretell limit`: finds the maximum sustainable load, the bottleneck, and the behaviour under overload. */
 
 import { sizingCsv } from '../../../../reports/pages/csv.js';
 import { limitSummary } from '../../../../reports/pages/limit-page.js';
@@ -14,7 +14,7 @@ import { fixedOf, requirementsOf, type SearchOptions, variedOf } from '../sizing
 export interface LimitOptions extends SearchOptions, OutputOptions, RunnerOptions {}
 
 const NO_SLO =
-  'The file states no SLO, so a load holds if 99 % are answered and no backlog grows; state one with --slo';
+  'The file states no SLO, so a load counts as sustainable if 99 % of the requests succeed and no backlog grows; specify an SLO with --slo';
 
 /** Returns the exit code. */
 export async function limit(file: string, options: LimitOptions): Promise<number> {
@@ -26,7 +26,7 @@ export async function limit(file: string, options: LimitOptions): Promise<number
   const slo = stated.length > 0 ? stated : scenario.clients.map(({ name }) => `availability(${name}) > 99%`);
   const notes = stated.length > 0 ? [] : [NO_SLO];
   if (slo.length === 0)
-    throw new UsageError(`${file} has no clients and expects no bound; limit then needs --vary and --slo`);
+    throw new UsageError(`${file} has no clients and no bound under expect, so limit needs --vary and --slo`);
   const asked = { ...options, slo, unevaluated };
   const fixed = await fixedOf(source, asked, expected);
   const axis = vary === undefined ? undefined : variedOf(source, vary, fixed);

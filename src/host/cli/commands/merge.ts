@@ -1,7 +1,7 @@
 /**
- * `foretell merge`: merges the parts of a hunt that ran on several machines.
+ * `foretell merge`: merges the shards of a hunt that ran on several machines.
  *
- * Copies the minimal cases that the parts have written.
+ * Copies the minimal cases that the shards have written.
  */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
@@ -55,16 +55,16 @@ function readPart(path: string): Part {
   try {
     result = JSON.parse(text);
   } catch {
-    throw new UsageError(`${file}: expected the ${RESULT} of a part of a hunt, received no valid JSON`);
+    throw new UsageError(`${file}: expected the ${RESULT} of a hunt shard, received malformed JSON`);
   }
   if (result?.kind !== 'hunt')
     throw new UsageError(
-      `${file}: expected the ${RESULT} of a part of a hunt, as foretell hunt --shard 1/4 writes it, received another`,
+      `${file}: expected the ${RESULT} of a hunt shard, as written by foretell hunt --shard 1/4, received a different kind of result`,
     );
   return { path: file, result: result as HuntResult };
 }
 
-/** The failure with its minimal case in the new folder, if the part still has the file. */
+/** Copies the minimal case of a failure into the merged folder, if the shard still has the file. */
 function moved(
   group: FailureGroup,
   parts: readonly Part[],

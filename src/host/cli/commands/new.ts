@@ -16,10 +16,10 @@ export function create(
   { model, template }: { readonly model?: string; readonly template?: string },
 ): void {
   const file = extname(path) === '' ? `${path}.yaml` : path;
-  if (!/\.ya?ml$/.test(file)) throw new UsageError(`${file}: a scenario file ends in .yaml`);
-  if (existsSync(file)) throw new UsageError(`${file}: there is such a file already; it was left as it is`);
+  if (!/\.ya?ml$/.test(file)) throw new UsageError(`${file}: the name of a scenario file must end in .yaml`);
+  if (existsSync(file)) throw new UsageError(`${file}: the file already exists and was not overwritten`);
   if (model !== undefined && template !== undefined)
-    throw new UsageError('--model and --template both say what to write; give one of them');
+    throw new UsageError('--model and --template cannot be combined; use one of them');
   const name = basename(file).replace(/\.ya?ml$/, '');
   const text =
     template === undefined
@@ -33,7 +33,7 @@ const starter = (name: string, model: AnyModel): string =>
   model.monitor === undefined ? serviceStarter(name, model) : protocolStarter(name, model);
 
 const head = (name: string, model: AnyModel, question: string): string => `# ${model.about}
-# Everything here can be changed; \`npx foretell models ${model.name}\` says what the parameters mean.
+# Change any value. \`npx foretell models ${model.name}\` describes the parameters.
 name: ${name}
 question: ${question}
 duration: 30s

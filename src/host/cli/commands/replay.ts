@@ -30,11 +30,11 @@ function fileOf(path: string): string {
   const latest = join(path, 'latest', MINIMAL);
   if (existsSync(latest)) return latest;
   throw new UsageError(
-    `${path}: there is no ${MINIMAL} in this folder; the hunt found nothing, or it is another`,
+    `${path}: there is no ${MINIMAL} in this folder; either the hunt found no failure, or this is not the result folder of a hunt`,
   );
 }
 
 const comparison = (then: string, now: string): string =>
   then === now
-    ? `the same run as was written down: digest ${now}`
-    : `another run than was written down: digest ${now} instead of ${then}; the model, the file or foretell has changed, or a model answers differently each time`;
+    ? `reproduced the recorded run: digest ${now}`
+    : `this run differs from the recorded one: digest ${now} instead of ${then}; the model, the file or foretell has changed, or a model is not deterministic`;

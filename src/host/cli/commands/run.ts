@@ -1,4 +1,4 @@
-/** `foretell run`: runs scenario files, and shows verdicts, figures and reports. */
+/** `foretell run`: runs scenario files, and shows verdicts, metrics and reports. */
 
 import { suiteOfRun } from '../../../../reports/pages/ci/run-suite.js';
 import { summary } from '../../../../reports/pages/run-page.js';
@@ -43,7 +43,7 @@ export async function runFile(
   const home = homeOf(options.out, file);
   tryFolder(home);
   if (options.spans && loaded.scenario.clients.length === 0)
-    throw new UsageError(`${file}: --spans follows the operations of clients, and there are no clients`);
+    throw new UsageError(`${file}: --spans traces client operations, but the scenario has no clients`);
   const page = options.open ? await pageOf(source, options) : undefined;
   const follow = options.spans ? 'spans' : options.report ? 'system' : undefined;
   const ran = await runScenario(source, loaded, { ...options, settings, follow }, runner);

@@ -1,8 +1,8 @@
 /**
  * `foretell sweep`: runs a scenario for every point of a grid of values, with tables and charts.
  *
- * Each completed point is saved at once, so that an interrupted sweep can continue with `--resume` and gives the same
- * output.
+ * Each completed point is saved immediately, so that an interrupted sweep can continue with `--resume` and produce the
+ * same output.
  */
 
 import { join } from 'node:path';
@@ -35,9 +35,10 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
   const { resume = false } = options;
   const stored = join(place.home, place.name, 'points.jsonl');
   const store = openStore(stored, resume, plan.parameters);
-  if (store.dropped) process.stderr.write(`${file}: the last point was not stored whole; it runs again\n`);
+  if (store.dropped)
+    process.stderr.write(`${file}: the last point was saved incompletely and will run again\n`);
   const [before, all] = [store.size, formatCount(plan.size, 'point')];
-  if (resume && before > 0) process.stderr.write(`${file}: ${before} of ${all} done before\n`);
+  if (resume && before > 0) process.stderr.write(`${file}: ${before} of ${all} already completed\n`);
   // The store keeps whole points, so single outcomes need not be kept.
   const result = await withRunner({ ...options, out: undefined }, (runner) => runSweep(plan, store, runner));
   if (result === undefined) return EXIT.interrupted;

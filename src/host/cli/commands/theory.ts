@@ -17,7 +17,9 @@ export function theory(args: readonly string[]): void {
     return;
   }
   if (word.startsWith('-'))
-    throw new UsageError(`the name of a theory comes first, as in: foretell theory M/M/c ${args.join(' ')}`);
+    throw new UsageError(
+      `the name of the formula must be the first argument, as in: foretell theory M/M/c ${args.join(' ')}`,
+    );
   const found = findTheory(word);
   const { values, quantiles, json } = readOptions(word, found, rest);
   const result = found.definition.compute(values, quantiles);

@@ -1,4 +1,4 @@
-/** Saves the state of a hunt every second, so that `--resume` can go on from there, also after kill -9. */
+/** Saves the state of a hunt every second, so that `--resume` can continue from there, even after kill -9. */
 import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Checkpoints } from '../../../experiment/hunt/run.js';
@@ -33,6 +33,6 @@ function read(path: string): Checkpoint {
   try {
     return JSON.parse(readFileSync(path, 'utf8'));
   } catch {
-    throw new UsageError(`${path}: the checkpoint is damaged; remove it to begin again`);
+    throw new UsageError(`${path}: the checkpoint is damaged; delete it to restart the hunt`);
   }
 }

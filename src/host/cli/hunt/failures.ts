@@ -13,7 +13,7 @@ import { modelPathFrom } from '../../files/model-files.js';
 import { type Contents, contentsOf, type OutputOptions } from '../results.js';
 
 export interface FailureOptions extends OutputOptions {
-  /** If false, the case is written as it was drawn. */
+  /** If false, the case is written as it was generated. */
   readonly shrink: boolean;
   /** Time limit for shrinking in milliseconds. */
   readonly shrinkFor: number;
@@ -33,7 +33,7 @@ export async function reportFailures(
   for (const [i, found] of search.found.entries()) {
     if (runner.stopped) break;
     const { signature } = found;
-    const minimised = madeSmaller(hunted, found, options, runner);
+    const minimised = shrinkFailure(hunted, found, options, runner);
     const name = i === 0 ? 'minimal.yaml' : `minimal-${i + 1}.yaml`;
     const scenario = relative('', join(folder, name));
     const modelPath = (model: string) => modelPathFrom(folder, file, model);
@@ -51,13 +51,13 @@ export async function reportFailures(
   return { minimals, contents };
 }
 
-function madeSmaller(
+function shrinkFailure(
   { file, models, cases }: Hunted,
   found: Found,
   { shrink, shrinkFor }: FailureOptions,
   runner: Runner,
 ): Minimised {
-  const progress = runner.progress({ label: `${file}: making ${found.signature} smaller`, runs: undefined });
+  const progress = runner.progress({ label: `${file}: shrinking ${found.signature}`, runs: undefined });
   const inTime = runner.within(shrink ? shrinkFor : 0);
   const goOn = (tried: number) => {
     progress.update(tried);
@@ -68,7 +68,7 @@ function madeSmaller(
   return minimised;
 }
 
-/** The explanation in the minimal case's report. */
+/** Runs the minimal case again, and returns the files of its report. */
 function timelineOf(
   { scenario }: Minimised,
   models: Models,

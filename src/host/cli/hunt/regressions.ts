@@ -1,5 +1,5 @@
 /**
- * Past failures: scenario files in a folder `regressions`, which run before a hunt draws new cases.
+ * Past failures: scenario files in a folder `regressions`, which run before a hunt generates new cases.
  *
  * Each is an ordinary scenario file with the seed that failed.
  */
@@ -14,15 +14,16 @@ import { UsageError } from '../exit.js';
 
 const FOLDER = 'regressions';
 
-/** The folder beside the file or one level above, if it exists. */
+/** The folder `regressions` in the file's own folder or in its parent, if it exists. */
 function corpusOf(file: string): string | undefined {
   const here = dirname(file);
   return [join(here, FOLDER), join(here, '..', FOLDER)].find(existsSync);
 }
 
 /**
- * Runs the past failures of the same models, compared by the models' own names, in the order of the files.
- * @param folder given by the user, of which all files run; by default the one found by `corpusOf`
+ * Runs past failures in the order of their file names.
+ * @param folder if given, all its files run. Otherwise `corpusOf` finds the folder, and only files that use the
+ *   scenario's models run.
  */
 export async function replayCorpus(
   file: string,

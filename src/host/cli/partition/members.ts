@@ -55,7 +55,7 @@ export function checkChange(members: readonly Member[], change: Change): void {
   const ids = members.map(({ id }) => id);
   if (change.kind === 'add') {
     if (ids.includes(change.member.id))
-      throw new UsageError(`--add ${change.member.id}: there is such a node already`);
+      throw new UsageError(`--add ${change.member.id}: this node already exists`);
     return;
   }
   const option = change.kind === 'remove' ? '--remove' : '--weight';
@@ -70,14 +70,14 @@ function hintAt(id: string, ids: readonly string[]): string {
   const meant = /^\d+$/.test(id) ? undefined : nearest(id, ids);
   if (meant !== undefined) return `did you mean ${meant}?`;
   return ids.length <= 5
-    ? `there are ${ids.join(', ')}`
-    : `there are ${ids.slice(0, 3).join(', ')}, … ${ids.at(-1)}`;
+    ? `the nodes are ${ids.join(', ')}`
+    : `the nodes are ${ids.slice(0, 3).join(', ')}, … ${ids.at(-1)}`;
 }
 
 function readWeight(option: string, text: string): number {
   const weight = Number(text);
   if (text.trim() !== '' && weight > 0 && weight <= WEIGHT_MAX) return weight;
-  throw new UsageError(`${option}: a weight is a number above 0, at most ${WEIGHT_MAX}, not "${text}"`);
+  throw new UsageError(`${option}: a weight must be above 0 and at most ${WEIGHT_MAX}, not "${text}"`);
 }
 
 /** Parses a count or names of zones, and assigns nodes without a zone to them in turn. */

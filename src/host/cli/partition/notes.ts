@@ -1,4 +1,4 @@
-/** Warnings in answers of `foretell partition`. */
+/** Warnings in the output of `foretell partition`. */
 
 import { type Change, type Member, membersAfter } from '../../../../models/kit/partitioners/index.js';
 import { formatCount, formatNumber } from '../../../analysis/format.js';
@@ -15,20 +15,21 @@ export function notesOn(question: PartitionOptions, { space }: Pick<Spread, 'spa
   const last = algorithm.removesLast ? lastBehindOneThatLeaves(members, changes) : undefined;
   if (last !== undefined)
     notes.push(
-      `${algorithm.name} numbers its nodes, so removing one renumbers all after it; only the last, ${last}, can be removed without that`,
+      `${algorithm.name} numbers its nodes, so removing one renumbers all later nodes; only the last node, ${last}, can be removed without renumbering`,
     );
   const room = { shuffle: settings.shardSize, cells: 1 }[algorithm.name] ?? members.length;
-  if (replicas > room) notes.push(`each key fits on only ${formatCount(room, 'node')}, not ${replicas}`);
+  if (replicas > room)
+    notes.push(`each key can be stored on only ${formatCount(room, 'node')}, not ${replicas}`);
   const alike = members.every(({ weight }) => weight === members[0]!.weight);
   const usual = 1 / Math.sqrt(settings.points);
   if (algorithm.name === 'ring' && alike && members.length >= 20 && space!.standardError > UNEVEN * usual)
     notes.push(
-      `${settings.hash} hardly mixes names that are so much alike: with ${settings.points} points a standard error of about ${formatNumber(usual, 2)} is usual; murmur3-128 and xxh64 reach it`,
+      `${settings.hash} spreads similar node names poorly; with ${settings.points} virtual nodes, murmur3-128 and xxh64 reach the expected standard error of about ${formatNumber(usual, 2)}`,
     );
   return notes;
 }
 
-/** The last node, if another one leaves before it. */
+/** The id of the last node, if a change removes a node other than the last. */
 function lastBehindOneThatLeaves(start: readonly Member[], changes: readonly Change[]): string | undefined {
   let members = start;
   for (const change of changes) {

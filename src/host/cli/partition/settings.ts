@@ -35,12 +35,12 @@ const whole = (option: string, about: string, min: number, max: number): Setting
 
 /** Numeric settings. */
 export const SETTINGS = {
-  points: whole('--virtual-nodes', 'virtual nodes of a node of weight 1', 1, 100_000),
-  probes: whole('--probes', 'probes for each key', 1, 10_000),
-  tableSize: whole('--table-size', 'entries of the table, a prime number', 2, 2_097_143),
+  points: whole('--virtual-nodes', 'number of virtual nodes for a node of weight 1', 1, 100_000),
+  probes: whole('--probes', 'number of probes per key', 1, 10_000),
+  tableSize: whole('--table-size', 'size of the lookup table; must be prime', 2, 2_097_143),
   capacity: whole('--capacity', 'largest number of buckets ever needed', 1, 1_000_000),
-  slots: whole('--slots', 'slots of the table', 1, 131_072),
-  shardSize: whole('--shard-size', 'nodes of each tenant', 1, 1000),
+  slots: whole('--slots', 'number of slots in the directory', 1, 131_072),
+  shardSize: whole('--shard-size', 'number of nodes per tenant', 1, 1000),
   bound: {
     option: '--bound',
     placeholder: 'c',
@@ -58,10 +58,10 @@ export type SettingName = keyof typeof SETTINGS;
 
 /** Maximum number of points on a ring. */
 const POINTS_MAX = 5_000_000;
-/** Maximum of slots times members, which takes some seconds. */
+/** Limit for slots times members. At the limit, assigning the slots takes a few seconds. */
 const DEALT_MAX = 1_000_000_000;
-/** Maximum of members examined for all keys, which takes some minutes. */
-const ASKED_MAX = 20_000_000_000;
+/** Limit for the probes of all keys together. At the limit, the lookups take a few minutes. */
+const PROBES_MAX = 20_000_000_000;
 
 /** `texts`: values of the options, by setting. */
 export function readSettings(
@@ -104,12 +104,12 @@ export function checkSettings(
   if (reads.includes('slots') && slots < nodes) refuse(`--slots ${slots} are too few for ${nodes} nodes`);
   if (reads.includes('slots') && slots * nodes > DEALT_MAX)
     refuse(
-      `--slots: ${slots} are too many to deal to ${nodes} nodes; take at most ${Math.floor(DEALT_MAX / nodes)}`,
+      `--slots: ${slots} are too many to assign to ${nodes} nodes; use at most ${Math.floor(DEALT_MAX / nodes)}`,
     );
   if (reads.includes('capacity') && capacity !== 0 && capacity < nodes)
     refuse(`--capacity ${capacity} is too small for ${nodes} nodes`);
   if (reads.includes('shardSize') && shardSize > nodes)
-    refuse(`--shard-size: a shard of ${shardSize} needs as many nodes; there are ${nodes}`);
+    refuse(`--shard-size: a shard of ${shardSize} needs at least ${shardSize} nodes, but there are ${nodes}`);
 }
 
 /** Throws if looking up that many keys would take too long. */
@@ -117,16 +117,16 @@ export function checkEffort(algorithm: Algorithm, nodes: number, { probes }: Set
   const { name, reads, probesAll = false } = algorithm;
   if (!probesAll && !reads.includes('probes')) return;
   const looks = probesAll ? nodes : probes;
-  if (looks * keys > ASKED_MAX)
+  if (looks * keys > PROBES_MAX)
     throw new UsageError(
-      `--keys: ${name} makes ${looks} probes for each key; take at most ${Math.floor(ASKED_MAX / looks)} keys, not ${keys}`,
+      `--keys: ${name} makes ${looks} probes for each key; use at most ${Math.floor(PROBES_MAX / looks)} keys, not ${keys}`,
     );
 }
 
 function readHash(text: string): string {
   if (HASH_NAMES.includes(text)) return text;
   throw new UsageError(
-    `--hash: there is no ${text}; ${didYouMean(text, HASH_NAMES) ?? `take ${oneOf(HASH_NAMES)}`}`,
+    `--hash: there is no ${text}; ${didYouMean(text, HASH_NAMES) ?? `use ${oneOf(HASH_NAMES)}`}`,
   );
 }
 

@@ -1,4 +1,4 @@
-/** Formats answers of `foretell partition` for a terminal, and the list of algorithms. 80 columns, no colour. */
+/** Formats the results of `foretell partition` for a terminal, and the list of algorithms. 80 columns, no colour. */
 
 import { ALGORITHMS } from '../../../../models/kit/partitioners/index.js';
 import { type Block, facts, paragraph, right, type Table, table } from '../../../../reports/pages/page.js';
@@ -28,12 +28,15 @@ export function partitionText(result: PartitionResult, keys: readonly string[]):
       ? []
       : [
           table(
-            [`${formatCount(Number(shards.count))} shards; of two tenants`, right('odds')],
-            shards.overlaps.map(({ shared, odds }) => [`share ${shared}`, percent(odds)]),
+            [`${formatCount(Number(shards.count))} possible shards; two tenants`, right('probability')],
+            shards.overlaps.map(({ shared, odds }) => [
+              `share ${formatCount(shared, 'node')}`,
+              percent(odds),
+            ]),
           ),
         ]),
     ...(moved === undefined ? [] : [movedTable(moved, result.changes)]),
-    facts([...notes.map((text) => ['mind', text] as const), ['source', source]]),
+    facts([...notes.map((text) => ['note', text] as const), ['source', source]]),
   ];
   return writeTerminal({ title: set.length === 0 ? title : `${title} (${set.join(', ')})`, blocks });
 }
@@ -105,15 +108,15 @@ const movedTable = (moved: Moved, changes: readonly ChangeRow[]): Table =>
     [
       ['keys', `${formatCount(moved.moved)} of ${formatCount(moved.keys)}, ${formatRatio(moved.movedRatio)}`],
       ['least possible', `${formatRatio(moved.leastRatio)} for fair shares`],
-      ['for nothing', formatCount(moved.strays)],
+      ['unnecessary', formatCount(moved.strays)],
       ...moved.flows.slice(0, FLOWS_MAX).map(({ from, to, keys }) => [`${from} -> ${to}`, formatCount(keys)]),
       ...(moved.flowCount > FLOWS_MAX ? [['…', '']] : []),
     ],
   );
 
 function changeText({ kind, id, weight }: ChangeRow): string {
-  if (kind === 'add') return `${id} comes`;
-  return kind === 'remove' ? `${id} leaves` : `${id} weighs ${weight}`;
+  if (kind === 'add') return `${id} joins`;
+  return kind === 'remove' ? `${id} leaves` : `${id} gets weight ${weight}`;
 }
 
 /** A percentage with enough digits not to become 0. */
@@ -123,7 +126,7 @@ const percent = (odds: number): string =>
 /** Lists every algorithm with its source. */
 export const listing = (): string =>
   writeTerminal({
-    title: 'foretell partition ALGORITHM --nodes N --keys KEYS shows which node owns which key.',
+    title: 'foretell partition PARTITIONER --nodes N --keys KEYS shows which node owns which key.',
     blocks: [
       facts(
         ALGORITHMS.flatMap(({ name, about, source }) => [
@@ -136,6 +139,6 @@ export const listing = (): string =>
         about: 'Example',
         text: 'foretell partition ring --nodes 10 --keys 100000 --remove 3',
       },
-      paragraph('All options, and what --json holds: foretell partition ring --help'),
+      paragraph('For all options and the JSON fields, run: foretell partition ring --help'),
     ],
   });

@@ -30,5 +30,5 @@ export function findTheory(word: string): Found {
   }
   const names = CATALOGUE.flatMap(({ name, aliases = [] }) => [name, ...aliases]);
   const meant = didYouMean(word, names);
-  throw new UsageError(`there is no theory "${word}"; ${meant ?? '`foretell theory` lists what there is'}`);
+  throw new UsageError(`there is no theory "${word}"; ${meant ?? '`foretell theory` lists all theories'}`);
 }

@@ -31,7 +31,8 @@ const classes = {
   is: readClass,
   placeholder: 'name:rate:service',
   repeats: true,
-  about: 'a class of customers, most urgent first; the same service for all if there are several servers',
+  about:
+    'a customer class; list the highest priority first. With several servers, all classes need the same service time',
 } as const;
 
 const moments = {
@@ -45,14 +46,14 @@ const moments = {
     is: 'number',
     min: 0,
     optional: true,
-    about: 'squared coefficient of variation of it (1 with --arrivals)',
+    about: 'squared coefficient of variation of the interarrival time (1 with --arrivals)',
   },
   service: { ...DISTRIBUTION, about: ANY_SERVICE },
   serviceScv: {
     is: 'number',
     min: 0,
     optional: true,
-    about: 'squared coefficient of variation of it, instead of its own',
+    about: 'squared coefficient of variation of the service time; overrides that of --service',
   },
 } as const;
 
@@ -63,7 +64,7 @@ export const DISCIPLINES: readonly Definition[] = [
   define({
     name: 'priority',
     aliases: ['cobham', 'non-preemptive'],
-    about: 'priority classes; a service that has begun is finished',
+    about: 'priority classes; a service in progress is never interrupted',
     example: "priority --class 'gold:2/s:exponential(100ms)' --class 'free:5/s:exponential(100ms)'",
     arguments: { class: classes, servers: { ...SERVERS, optional: true } },
     compute: (queue) => byPriority(queue, false),
@@ -79,7 +80,7 @@ export const DISCIPLINES: readonly Definition[] = [
   define({
     name: 'PS',
     aliases: ['M/G/1-PS', 'M/M/1-PS', 'M/G/c-PS', 'processor-sharing'],
-    about: 'all customers present are served at once, at equal speed',
+    about: 'all customers present are served concurrently, at equal speed',
     example: "PS --arrivals 9/s --service 'lognormal(p50=50ms, p99=500ms)' --size 10ms",
     arguments: {
       ...GENERAL,
@@ -89,11 +90,11 @@ export const DISCIPLINES: readonly Definition[] = [
         placeholder: 'time',
         repeats: true,
         optional: true,
-        about: 'also the mean sojourn of a customer with this service time (one server)',
+        about: 'also print the mean sojourn time of a customer with this service time (one server)',
       },
     },
     compute: ({ size, servers: c = 1, ...station }) => {
-      if (size !== undefined && c > 1) throw new UsageError('--size is known for one server only');
+      if (size !== undefined && c > 1) throw new UsageError('--size is supported for one server only');
       return processorSharing({ ...station, servers: c }, size);
     },
   }),
@@ -106,13 +107,15 @@ export const DISCIPLINES: readonly Definition[] = [
     compute: (station) => {
       const result = srpt(station);
       if (result !== undefined) return result;
-      throw new UsageError('SRPT is known for smooth service times: exponential, erlang, lognormal, …');
+      throw new UsageError(
+        'SRPT needs a continuous service time distribution: exponential, erlang, lognormal, …',
+      );
     },
   }),
   define({
     name: 'LIFO',
     aliases: ['M/G/1-LIFO', 'LCFS'],
-    about: 'the last to arrive is served first: the same means as FIFO',
+    about: 'the last to arrive is served first; the means equal those of FIFO',
     example: "LIFO --arrivals 9/s --service 'exponential(100ms)'",
     arguments: GENERAL,
     compute: ({ arrivals, service }) =>
@@ -130,7 +133,7 @@ export const DISCIPLINES: readonly Definition[] = [
   define({
     name: 'kingman',
     aliases: ['GI/G/1', 'G/G/1', 'VUT'],
-    about: 'one server, any distributions, approximately',
+    about: 'approximation for one server and any distributions',
     example: "kingman --interarrival 'uniform(8ms, 14ms)' --service 'erlang(3, 10ms)'",
     arguments: moments,
     compute: (given) => kingman(twoMoments(given)),
@@ -139,7 +142,7 @@ export const DISCIPLINES: readonly Definition[] = [
     name: 'allen-cunneen',
     aliases: ['GI/G/c', 'G/G/c'],
     kendall: /^(?:M|GI?)\/G\/(?<servers>\d+|c)$/i,
-    about: 'c servers, any distributions, approximately',
+    about: 'approximation for c servers and any distributions',
     example: "allen-cunneen --arrivals 18/s --service 'erlang(3, 100ms)' --servers 2",
     arguments: { ...moments, servers: SERVERS },
     compute: ({ servers: c, ...given }) => allenCunneen({ ...twoMoments(given), servers: c }),
@@ -147,7 +150,7 @@ export const DISCIPLINES: readonly Definition[] = [
   define({
     name: 'halfin-whitt',
     aliases: ['QED'],
-    about: 'very many servers, in the limit',
+    about: 'the limit for a large number of servers',
     example: 'halfin-whitt --arrivals 980/s --service 1s --servers 1000',
     arguments: MMC,
     compute: halfinWhitt,
@@ -155,7 +158,7 @@ export const DISCIPLINES: readonly Definition[] = [
   define({
     name: 'staffing',
     aliases: ['square-root-staffing'],
-    about: 'the fewest servers for a probability of waiting, by the square-root rule',
+    about: 'the number of servers needed for a target probability of waiting, by the square-root rule',
     example: 'staffing --arrivals 980/s --service 1s --wait-probability 20%',
     arguments: {
       ...MARKOVIAN,
@@ -165,9 +168,7 @@ export const DISCIPLINES: readonly Definition[] = [
       if (!(of.waitProbability > 0 && of.waitProbability < 1))
         throw new UsageError('--wait-probability takes a share between 0% and 100%');
       if (of.arrivals * of.service <= LOAD_MAX) return squareRootStaffing(of);
-      throw new UsageError(
-        `arrivals times service make a load above ${LOAD_MAX}, more than this is computed for`,
-      );
+      throw new UsageError(`the offered load (arrivals times service) is above the maximum of ${LOAD_MAX}`);
     },
   }),
 ];
@@ -178,7 +179,7 @@ function byPriority(
 ): Steady {
   const names = queue.class.map(({ name }) => name);
   const twice = names.find((name, i) => names.indexOf(name) !== i);
-  if (twice !== undefined) throw new UsageError(`--class ${twice} is there twice`);
+  if (twice !== undefined) throw new UsageError(`--class ${twice} is given twice`);
   const result = priorities({
     classes: queue.class.map((each, priority) => ({ ...each, priority })),
     servers: queue.servers ?? 1,
@@ -186,7 +187,7 @@ function byPriority(
   });
   if (result !== undefined) return result;
   throw new UsageError(
-    'with several servers, priorities are known for one exponential service: exponential(100ms) for every class',
+    'with several servers, all classes need the same exponential service time, such as exponential(100ms)',
   );
 }
 
@@ -205,12 +206,12 @@ interface Moments {
 
 function twoMoments({ arrivals, interarrival, arrivalScv, service, serviceScv }: Moments) {
   if ((arrivals === undefined) === (interarrival === undefined))
-    throw new UsageError('give either --arrivals <rate> or --interarrival <distribution>');
+    throw new UsageError('specify either --arrivals <rate> or --interarrival <distribution>');
   const between = interarrival === undefined ? undefined : momentsOf(interarrival);
   const served = momentsOf(service);
   const scvs = [arrivalScv ?? between?.scv ?? 1, serviceScv ?? served.scv] as const;
   if (!scvs.every(Number.isFinite))
-    throw new UsageError('a time without a finite variance has no such approximation');
+    throw new UsageError('this approximation needs distributions with a finite variance');
   return {
     arrivals: arrivals ?? 1 / between!.mean,
     arrivalScv: scvs[0],

@@ -41,6 +41,6 @@ export function readMeasurements(path: string): readonly Measurement[] {
   const distinct = new Set(points.map(({ concurrency }) => concurrency)).size;
   if (distinct >= POINTS_MIN) return points;
   throw new UsageError(
-    `${path}: three coefficients need three or more different concurrencies, found ${distinct}`,
+    `${path}: fitting three coefficients needs at least three different concurrency levels, found ${distinct}`,
   );
 }

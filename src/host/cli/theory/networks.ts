@@ -30,7 +30,7 @@ export const NETWORKS: readonly Definition[] = [
   define({
     name: 'jackson',
     aliases: ['open-network'],
-    about: 'stations with exponential service, customers from outside, random routes',
+    about: 'an open network of stations with exponential service and random routing',
     example: "jackson --station web:10ms:2 --station db:20ms:1 --arrivals web:100/s --route 'web->db:0.4'",
     arguments: {
       station: { is: readStation, placeholder: 'name:service:servers', repeats: true, about: 'a station' },
@@ -38,14 +38,14 @@ export const NETWORKS: readonly Definition[] = [
         is: readArrivals,
         placeholder: 'name:rate',
         repeats: true,
-        about: 'customers from outside to a station (Poisson)',
+        about: 'external arrivals at a station (Poisson)',
       },
       route: {
         is: readRoute,
         placeholder: 'from->to:share',
         repeats: true,
         optional: true,
-        about: 'where customers go next; the rest leave',
+        about: 'the share of customers routed from one station to another; the rest leave the network',
       },
     },
     compute: ({ station, arrivals, route }) => openNetwork(station, arrivals, route ?? []),
@@ -60,7 +60,7 @@ export const NETWORKS: readonly Definition[] = [
         is: readStation,
         placeholder: 'name:service:servers[:visits]',
         repeats: true,
-        about: 'a station; inf servers make a delay',
+        about: 'a station; with inf servers it is a pure delay',
       },
       customers: { is: 'count', min: 1, max: CLOSED_CUSTOMERS_MAX, about: 'number of customers' },
       think: { ...MEAN_TIME, optional: true, about: 'mean time outside all stations between two rounds' },
@@ -73,19 +73,19 @@ export const NETWORKS: readonly Definition[] = [
   define({
     name: 'power-of-d',
     aliases: ['two-choices', 'jsq-d'],
-    about: 'the shortest of d random queues, of infinitely many',
+    about: 'customers join the shortest of d random queues; the limit for infinitely many queues',
     example: 'power-of-d --arrivals 9/s --service 100ms --choices 2',
     arguments: {
       arrivals: { ...RATE, about: 'customers per second and server (Poisson)' },
       service: { ...MEAN_TIME, about: MEAN_SERVICE },
-      choices: { is: 'count', min: 1, max: 1000, about: 'queues looked at' },
+      choices: { is: 'count', min: 1, max: 1000, about: 'number of queues sampled' },
     },
     compute: (system, quantiles) => powerOfChoices(system, quantiles),
   }),
   define({
     name: 'redundancy-d',
     aliases: ['redundancy'],
-    about: 'copies to d of k servers; the first to finish cancels the others',
+    about: 'each request is sent to d of k servers; the first copy to finish cancels the others',
     example: 'redundancy-d --arrivals 50/s --service 100ms --servers 10 --copies 2',
     arguments: {
       arrivals: { ...RATE, about: 'customers per second of the whole system (Poisson)' },
@@ -100,22 +100,22 @@ export const NETWORKS: readonly Definition[] = [
   }),
   define({
     name: 'fork-join',
-    about: 'requests in n parts, one to each of n queues; finished when all parts are',
+    about: 'each request is split over n queues, and completes when all parts have completed',
     example: 'fork-join --arrivals 5/s --service 100ms --branches 2',
     arguments: {
       arrivals: { ...RATE, about: 'requests per second (Poisson)' },
       service: { ...MEAN_TIME, about: 'mean service time of a part (exponential)' },
-      branches: { is: 'count', min: 1, max: COUNT_MAX, about: 'parts and queues' },
+      branches: { is: 'count', min: 1, max: COUNT_MAX, about: 'number of parts, each with its own queue' },
     },
     compute: (system) => forkJoin(system),
   }),
   define({
     name: 'tail',
     aliases: ['tail-at-scale', 'fan-out'],
-    about: 'the slowest of n independent answers',
+    about: 'the slowest of n independent responses',
     example: "tail --leaves 100 --service 'lognormal(p50=1ms, p99=10ms)'",
     arguments: {
-      leaves: { is: 'count', min: 1, max: COUNT_MAX, about: 'answers to wait for' },
+      leaves: { is: 'count', min: 1, max: COUNT_MAX, about: 'number of responses to wait for' },
       service: { ...DISTRIBUTION, about: ANY_SERVICE },
     },
     compute: (system, quantiles) => tailAtScale(system, quantiles),
@@ -137,7 +137,7 @@ export const NETWORKS: readonly Definition[] = [
   define({
     name: 'little',
     aliases: ['littles-law'],
-    about: "Little's law: the third figure from any two",
+    about: "Little's law: computes the third quantity from any two",
     example: 'little --arrivals 50/s --sojourn 200ms',
     arguments: {
       arrivals: { ...RATE, optional: true, about: 'customers per second' },
@@ -147,7 +147,7 @@ export const NETWORKS: readonly Definition[] = [
     compute: (known) => {
       const given = Object.values(known).filter((value) => value !== undefined);
       if (given.length === 2) return little(known);
-      throw new UsageError('give two of --arrivals, --in-system and --sojourn: the law gives the third');
+      throw new UsageError('specify two of --arrivals, --in-system and --sojourn; the third is computed');
     },
   }),
 ];
@@ -187,7 +187,7 @@ function readRoute(text: string): Read<Route> {
 function distinct(stations: readonly { readonly name: string }[]): readonly string[] {
   const names = stations.map(({ name }) => name);
   const twice = names.find((name, i) => names.indexOf(name) !== i);
-  if (twice !== undefined) throw new UsageError(`--station ${twice} is there twice`);
+  if (twice !== undefined) throw new UsageError(`--station ${twice} is given twice`);
   return names;
 }
 
@@ -212,7 +212,9 @@ function openNetwork(
   }
   const open = stations.map((station): OpenStation => {
     if (station.servers === Infinity || station.visits !== 1)
-      throw new UsageError(`--station ${station.name}: takes name:service:servers with a number of servers`);
+      throw new UsageError(
+        `--station ${station.name}: takes name:service:servers with a finite number of servers`,
+      );
     const of = arrivals.filter(({ name }) => name === station.name);
     return { ...station, arrivals: of.reduce((sum, each) => sum + each.rate, 0) };
   });

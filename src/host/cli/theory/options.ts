@@ -33,7 +33,7 @@ export function readOptions(word: string, found: Found, args: readonly string[])
       const texts = textsOf(given[name]);
       const named = found.given.get(name);
       if (named !== undefined && texts.some((text) => text !== named))
-        problems.push(`${word} says ${named} where ${option} says ${texts.join(', ')}`);
+        problems.push(`${word} implies ${named}, but ${option} is ${texts.join(', ')}`);
       const all = named === undefined ? texts : [named];
       if (isRequired(argument) && all.length === 0) {
         problems.push(`${option} <${placeholderOf(argument)}> is missing: ${argument.about}`);
@@ -64,7 +64,7 @@ function readOption(texts: readonly string[], argument: ArgumentSpec): unknown {
 
 const PLACEHOLDERS: Readonly<Record<string, string>> = { count: 'n', number: 'x', ratio: 'share' };
 
-/** What stands for the value in the help: `rate`, `n`, `fixed|geometric`. */
+/** The placeholder for the value in the help: `rate`, `n`, `fixed|geometric`. */
 export const placeholderOf = ({ is, placeholder, options }: ArgumentSpec): string =>
   placeholder ?? options?.join('|') ?? PLACEHOLDERS[String(is)] ?? String(is);
 
@@ -80,7 +80,7 @@ function parse(word: string, { definition }: Found, args: readonly string[]): Re
     .exitOverride();
   for (const [name, argument] of Object.entries(definition.arguments)) declare(command, name, argument);
   command
-    .option('--quantiles <list>', 'percentiles to print where they are known', QUANTILES)
+    .option('--quantiles <list>', 'percentiles to print, if the theory provides them', QUANTILES)
     .option('--json', 'print one JSON object');
   command.parse(args, { from: 'user' });
   return command.opts();
@@ -88,7 +88,7 @@ function parse(word: string, { definition }: Found, args: readonly string[]): Re
 
 function declare(command: Command, name: string, argument: ArgumentSpec): void {
   const flags = `${optionOf(name)} <${placeholderOf(argument)}>`;
-  const about = `${argument.about}${isRequired(argument) ? '' : ' (may be left out)'}${argument.repeats ? ' (several)' : ''}`;
+  const about = `${argument.about}${isRequired(argument) ? '' : ' (optional)'}${argument.repeats ? ' (repeatable)' : ''}`;
   command.option(flags, about, (text: string, before: string[] | undefined) => [...(before ?? []), text]);
 }
 

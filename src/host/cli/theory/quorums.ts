@@ -18,7 +18,7 @@ const TRIALS_MAX = 10_000_000;
 
 const quorum = {
   n: { is: 'count', min: 1, max: REPLICAS_MAX, about: 'N: replicas of each key' },
-  r: { is: 'count', min: 1, max: REPLICAS_MAX, about: 'R: replicas that must answer a read' },
+  r: { is: 'count', min: 1, max: REPLICAS_MAX, about: 'R: replicas that must respond to a read' },
   w: { is: 'count', min: 1, max: REPLICAS_MAX, about: 'W: replicas that must have stored a write' },
 } as const;
 
@@ -31,22 +31,22 @@ export const QUORUMS: readonly Definition[] = [
     arguments: {
       ...quorum,
       write: { ...DISTRIBUTION, about: 'W: delay from a coordinator until a replica has stored a write' },
-      ack: { ...DISTRIBUTION, about: 'A: delay back' },
+      ack: { ...DISTRIBUTION, about: 'A: delay of the acknowledgement, from a replica to the coordinator' },
       read: {
         ...DISTRIBUTION,
         optional: true,
-        about: 'R: delay of a read on the way to a replica; that of --ack by default',
+        about: 'R: delay of a read on the way to a replica (default: as --ack)',
       },
       response: {
         ...DISTRIBUTION,
         optional: true,
-        about: 'S: delay of its response; that of --ack by default',
+        about: 'S: delay of the response to a read (default: as --ack)',
       },
       remote: {
         is: readSeconds,
         placeholder: 'time',
         optional: true,
-        about: 'added to each delay except those of one random replica, the local one',
+        about: 'extra delay for remote replicas; one random replica is local',
       },
       at: {
         is: (name: string) => andThen(readSeconds(name), (after) => ok({ name, after })),
@@ -67,7 +67,7 @@ export const QUORUMS: readonly Definition[] = [
         min: 1,
         max: TRIALS_MAX,
         optional: true,
-        about: 'trials to draw: 1000000 by default',
+        about: 'number of Monte Carlo trials (default: 1000000)',
       },
     },
     compute: ({ n, r, w, write, ack, read, response, remote, at, visibility, trials }, quantiles) =>

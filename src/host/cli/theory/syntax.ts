@@ -23,7 +23,7 @@ export const COUNT_MAX = 10_000_000;
 export const WHOLE = { offset: 0 };
 
 export const RATE = { is: 'rate', positive: true } as const;
-export const SERVERS = { is: 'count', min: 1, max: SERVERS_MAX, about: 'how many serve at once' } as const;
+export const SERVERS = { is: 'count', min: 1, max: SERVERS_MAX, about: 'number of servers' } as const;
 export const MEAN_TIME = { is: readMeanTime, placeholder: 'time' } as const;
 export const DISTRIBUTION = { is: readDistribution, placeholder: 'distribution' } as const;
 
@@ -38,14 +38,14 @@ export function readMeanTime(text: string): Read<number> {
   return andThen(readDistribution(text), (read) =>
     read.kind === 'exponential'
       ? ok(read.mean)
-      : fail(WHOLE, 'a mean time', text, `these times are exponential, not ${read.kind}`),
+      : fail(WHOLE, 'a mean time', text, `this theory assumes exponential times, not ${read.kind}`),
   );
 }
 
 function readDistribution(text: string): Read<Distribution> {
   const readFile = (path: string) => readText(path, MAX_DATA_BYTES);
   return andThen(parseDistribution(text, { of: 'time', readFile, keywords: {} }), (read) =>
-    mean(read) > 0 ? ok(inSeconds(read)) : fail(WHOLE, 'times that are more than zero on average', text),
+    mean(read) > 0 ? ok(inSeconds(read)) : fail(WHOLE, 'a distribution with a mean above zero', text),
   );
 }
 

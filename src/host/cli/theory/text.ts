@@ -27,12 +27,12 @@ export function theoryText(theory: Theory): string {
   const metrics = groupedBy(predictions, ({ metric }) => metric);
   const alone = predictions.filter(({ metric, interval }) => interval && metrics.get(metric)!.length === 1);
   const others = predictions.filter((each) => !alone.includes(each));
-  const parts = groupedBy(others, ({ of = 'in all' }) => of);
+  const parts = groupedBy(others, ({ of = 'total' }) => of);
   const hasPercentiles = others.some(({ quantile }) => quantile !== undefined);
   const blocks: readonly Block[] = [
     ...(hasPercentiles
       ? [...parts].flatMap(([part, own]) => statistics(parts.size === 1 ? '' : part, own, percentile))
-      : statistics('', others, ({ of }) => of ?? (parts.size === 1 ? '' : 'in all'))),
+      : statistics('', others, ({ of }) => of ?? (parts.size === 1 ? '' : 'total'))),
     table(
       ['', right('estimate'), '95 % interval'],
       alone.map(({ metric, quantile, value, unit, interval }) => [
@@ -41,7 +41,7 @@ export function theoryText(theory: Theory): string {
         `${formatValue(interval!.low, unit)} to ${formatValue(interval!.high, unit)}`,
       ]),
     ),
-    facts([...warnings.map((text) => ['mind', text] as const), ['holds for', assumes], ['source', source]]),
+    facts([...warnings.map((text) => ['note', text] as const), ['assumes', assumes], ['source', source]]),
   ];
   return writeTerminal({ title: `${name}, ${formatExactness(theory)}`, blocks });
 }
@@ -89,7 +89,7 @@ export const listing = (): string =>
   writeTerminal({
     title: 'foretell theory MODEL prints theoretical results for a station or network.',
     blocks: [
-      paragraph('All take --quantiles and --json; times are written 20ms, rates 500/s.'),
+      paragraph('All theories accept --quantiles and --json; times are written 20ms, rates 500/s.'),
       ...CATALOGUE.flatMap(({ name, aliases = [], about, arguments: all, example }): Block[] => {
         const options = Object.entries(all).map(([argument, spec]) => {
           const option = `${optionOf(argument)} <${placeholderOf(spec)}>`;

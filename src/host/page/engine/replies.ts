@@ -1,7 +1,8 @@
 /**
- * The replies to a request: its problems, then a glimpse, or the runs of the file followed by more or longer ones.
+ * Produces the replies to a request: the parse errors, and then either a short preview (the glimpse) or the file's runs,
+ * followed by more or longer runs.
  *
- * No clock decides what is run. Complete and refined results are those of the command that they name.
+ * What runs does not depend on wall-clock time. Complete and refined results equal those of the command that they show.
  */
 
 import { builtinFamilies } from '../../../../models/index.js';
@@ -25,11 +26,11 @@ type PendingRequest = Request & { readonly version: string };
 
 const MODELS = modelsOf(builtinFamilies);
 const GLIMPSE_EVENTS = 5000;
-/** Refining ends after this many runs, unless the file asks for more. */
+/** Refining ends after this many runs, unless the file specifies more. */
 const RUNS_MAX = 128;
 /** Runs that are too short are made at most this many times as long in one step. */
 const LONGER_MAX = 8;
-/** Limits for what nobody asked for: a design from a link, and longer runs. Events are estimated from the glimpse. */
+/** Limits for what nobody requested for: a design from a link, and longer runs. Events are estimated from the glimpse. */
 const NODES_MAX = 2000;
 const EVENTS_MAX = 5_000_000;
 
@@ -42,7 +43,7 @@ export function* replies(request: PendingRequest): Replies {
   if (!parsed.ok) return;
   const { scenario } = parsed;
   if (scenario.plugins.length > 0)
-    return yield ended(`Refused: the plugins ${scenario.plugins.join(', ')}. ${NO_FILES}.`);
+    return yield ended(`The plugins ${scenario.plugins.join(', ')} cannot be loaded. ${NO_FILES}.`);
   const nodes = [...scenario.nodes, ...scenario.clients].reduce((sum, { count }) => sum + count, 0);
   if (request.fromLink && nodes > NODES_MAX) return yield tooLarge(formatCount(nodes, 'node'));
   const start = startOf(scenario);
@@ -67,17 +68,17 @@ function startOf(scenario: Scenario): Scenario {
  * Replies after 1, 2, 4, … runs, and after those of the file.
  *
  * @param longest the duration up to which runs may be made longer, ns
- * @param settings given if the runs of the file are done
+ * @param settings defined once the file's own runs are complete
  */
 function* runs(
   request: PendingRequest,
-  asked: Scenario,
+  requested: Scenario,
   longest: number,
   settings?: readonly Setting[],
 ): Replies {
-  const seeds = seedsOf(asked.seed, Math.max(asked.runs, RUNS_MAX));
-  const least = settings ? PILOTS : asked.runs;
-  const scenario = withWarmUp(asked, MODELS, seeds.slice(0, least));
+  const seeds = seedsOf(requested.seed, Math.max(requested.runs, RUNS_MAX));
+  const least = settings ? PILOTS : requested.runs;
+  const scenario = withWarmUp(requested, MODELS, seeds.slice(0, least));
   const experiment = experimentOf(request, scenario, seeds, settings ?? []);
   for (const seed of seeds) {
     experiment.add(runOne(scenario, MODELS, seed));
@@ -93,14 +94,16 @@ function* runs(
     );
     if (done < least) continue;
     const { needs_s = 0 } = report.result.steadiness;
-    const duration_s = Math.floor(Math.min(needs_s, Math.min(LONGER_MAX * asked.duration, longest) / 1e9));
-    if (duration_s * 1e9 > asked.duration) {
+    const duration_s = Math.floor(
+      Math.min(needs_s, Math.min(LONGER_MAX * requested.duration, longest) / 1e9),
+    );
+    if (duration_s * 1e9 > requested.duration) {
       const longer = [{ path: 'duration', value: `${duration_s}s` }];
       const parsed = parse(request, longer);
       if (parsed.ok) return yield* runs(request, parsed.scenario, longest, longer);
     }
-    // More runs have more pilots, and so another warm-up.
-    if (needsPilots(asked) && least < PILOTS) return yield* runs(request, asked, longest, []);
+    // More runs use more pilot runs, which can change the detected warm-up.
+    if (needsPilots(requested) && least < PILOTS) return yield* runs(request, requested, longest, []);
   }
   yield ended(`Done after ${formatCount(seeds.length, 'run')}.`);
 }
@@ -141,4 +144,5 @@ const withFileHint = (problem: Problem): Problem =>
   /\.([cm]?[jt]s|txt|csv)\b|^"?\.\.?\//.test(problem.received) ? { ...problem, hint: NO_FILES } : problem;
 
 const ended = (why: string): Reply => ({ kind: 'ended', why });
-const tooLarge = (what: string) => ended(`Not started: the link asks for ${what}. Press Run to start it.`);
+const tooLarge = (what: string) =>
+  ended(`Not started: the scenario in the link has ${what}. Press Run to start it.`);

@@ -1,4 +1,4 @@
-/** The right column: verdict, main figures, and the sections of the report. */
+/** The right column: verdict, main metrics, and the sections of the report. */
 import { seconds } from '../../../../reports/charts/text.js';
 import { writeBlocks } from '../../../../reports/pages/html.js';
 import type { Block } from '../../../../reports/pages/page.js';
@@ -9,7 +9,7 @@ import type { Metrics } from '../messages.js';
 import { createCharts } from './charts.js';
 import { tiles } from './tiles.js';
 
-/** Sections that are open at first, and stand above the charts. */
+/** Sections that are open by default, and appear above the charts. */
 const FINDINGS = ['failure', 'glance', 'expectations', 'judged', 'story'];
 
 export function createAnswers() {
@@ -40,7 +40,7 @@ export function createAnswers() {
             ? `The file’s ${runs}, as on the command line: ${result.verdict.toUpperCase()}, digest ${result.digest}`
             : 'The runs of the file are not complete yet.';
       if (stage === 'glimpse') {
-        const text = `A first look: only the first ${length}, warm-up included.`;
+        const text = `Preview: only the first ${length}, warm-up included.`;
         byId('verdict').innerHTML = writeBlocks([
           { kind: 'question', text: result.question },
           { kind: 'verdict', verdict, text, reasons: [] },

@@ -12,7 +12,7 @@ export function createCharts(): (charts: readonly Picture[]) => void {
   let waiting: Picture[] = [];
   let isBusy = false;
   let isInView = false;
-  const metricOf = ({ name, title }: Picture) =>
+  const elementOf = ({ name, title }: Picture) =>
     parent.querySelector(`#chart-${name}`) ?? html('figure', { id: `chart-${name}` }, `${title}…`);
 
   async function drawNext(): Promise<void> {
@@ -21,9 +21,9 @@ export function createCharts(): (charts: readonly Picture[]) => void {
     isBusy = true;
     worker ??= new Worker(workerAddress(await new Response(inflated(byId('painter').textContent)).text()));
     worker.onmessage = ({ data }: MessageEvent<Painted>) => {
-      const metric = metricOf(chart);
-      refill(metric, 'svg' in data ? contentOf(chart, printable(data.svg)) : [data.error]);
-      metric.classList.toggle(
+      const element = elementOf(chart);
+      refill(element, 'svg' in data ? contentOf(chart, printable(data.svg)) : [data.error]);
+      element.classList.toggle(
         'outdated',
         waiting.some(({ name }) => name === chart.name),
       );
@@ -40,8 +40,8 @@ export function createCharts(): (charts: readonly Picture[]) => void {
 
   return (charts) => {
     waiting = [...charts];
-    refill(parent, charts.map(metricOf));
-    for (const metric of parent.children) metric.classList.add('outdated');
+    refill(parent, charts.map(elementOf));
+    for (const element of parent.children) element.classList.add('outdated');
     drawNext();
   };
 }

@@ -31,7 +31,7 @@ const OFFERS: readonly Offer[] = [
   },
 ];
 
-/** @param now the time that is pointed at, in seconds */
+/** @param now returns the selected time, in seconds */
 export function offerFaults(now: () => number, add: (fault: string) => void): void {
   const graph = byId('graph');
   let chosen: Offer | undefined;

@@ -15,7 +15,7 @@ export function showGraph({ width, height, nodes, edges }: Layout): void {
   refill(byId('graph'), [
     svg(
       'svg',
-      { viewBox: `0 0 ${width} ${height}`, style, role: 'group', 'aria-label': 'Who calls whom' },
+      { viewBox: `0 0 ${width} ${height}`, style, role: 'group', 'aria-label': 'Call graph' },
       ...parts,
     ),
   ]);

@@ -8,7 +8,7 @@ import { byId, html, refill } from '../dom.js';
 interface Slider extends Pick<NumberIn, 'number' | 'unit'> {
   readonly path: string;
   readonly label: string;
-  /** The current value with another number. */
+  /** Returns the value with the slider's number replaced. */
   readonly moved: (value: string, to: number) => string;
 }
 
@@ -16,7 +16,7 @@ type Change = (path: string, edit: (text: string) => string) => void;
 
 const LOAD = /\.arrivals$|^clients\.[^.]+\.count$/;
 const SLIDERS_MAX = 300;
-/** A slider reaches this factor up and down. */
+/** A slider can multiply or divide its number by up to this factor. */
 const REACH = 10;
 const ROUND = [
   1, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.8, 2, 2.2, 2.5, 2.8, 3, 3.5, 4, 4.5, 5, 5.5, 6, 6.5, 7, 7.5, 8, 8.5, 9,

@@ -60,7 +60,7 @@ export function createStepper(stepped: (step: Step) => void) {
   byId('forward').onclick = () => go(position.valueAsNumber + 1);
 
   return {
-    /** @param isSameDesign more runs do not take away the run that is being stepped through */
+    /** @param isSameDesign if true, further runs do not replace the run that the user is stepping through */
     show(report: ReportData, isSameDesign: boolean): void {
       isInUse &&= isSameDesign;
       if (isInUse) return;

@@ -22,7 +22,7 @@ export function createSystem(add: (fault: string) => void) {
       byId('graph-about').textContent = `one run of ${seconds(duration_s)}, seed ${seed}: ${caveat}`;
       showGraph(layout);
       if (stage === 'glimpse') return;
-      // Faults go into the file, so the time stays that of the file if runs are made longer.
+      // Faults are added to the file, so the timeline keeps the file's duration even if the runs are extended.
       if (report.result.settings === undefined) timeline.show(report);
       stepper.show(report, report.result.seeds.length > 1);
     },

@@ -1,4 +1,4 @@
-/** The main figures of a result in large type, with their intervals and those that were kept to compare. */
+/** Shows the main metrics of a result in large type, with their intervals and the values kept for comparison. */
 
 import { measuredCell } from '../../../../reports/pages/metric-cells.js';
 import { formatQuantile } from '../../../analysis/format.js';
@@ -29,7 +29,7 @@ function keptLine(row: Row): HTMLElement {
   return html('small', { class: 'kept' }, `kept: ${text}${interval ? ` (${interval})` : ''}`);
 }
 
-/** The figures of clients; without clients, the first ones. */
+/** The metrics of the clients, or the first rows if there are no clients. */
 function mainRows(rows: readonly Row[]): readonly Row[] {
   const whole = rows.filter(
     ({ operation, quantile }) => operation === 'all' && [undefined, 0.5, 0.99].includes(quantile),

@@ -1,4 +1,4 @@
-/** The time in the run that is pointed at, over a sketch of throughput and faults. */
+/** A slider that selects a time in the run, drawn over a sketch of throughput and faults. */
 import type { ReportData } from '../../../analysis/results/result.js';
 import { byId, refill, svg } from '../dom.js';
 

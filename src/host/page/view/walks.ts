@@ -1,4 +1,4 @@
-/** What can be stepped through: a run's story, its messages around a failure, and single operations. */
+/** The sequences that the user can step through: a run's timeline, its messages around a failure, and single operations. */
 import { ms } from '../../../../reports/charts/system/text.js';
 import { operationText, processName, seconds } from '../../../../reports/charts/text.js';
 import { formatTimeline } from '../../../../reports/pages/timeline.js';
@@ -88,13 +88,13 @@ function messageSteps({
   const isLost = fate !== 'delivered';
   const sent = step(
     sent_s,
-    `${from} sends ${to}: ${says}${isLost ? ` (not delivered: ${fate})` : ''}`,
+    `${from} sends to ${to}: ${says}${isLost ? ` (not delivered: ${fate})` : ''}`,
     [groupOf(from), linkOf(from, to), linkOf(to, from)],
     isLost,
   );
   return isLost || received_s === null
     ? [sent]
-    : [sent, step(received_s, `${to} gets from ${from}: ${says}`, [groupOf(to)])];
+    : [sent, step(received_s, `${to} receives from ${from}: ${says}`, [groupOf(to)])];
 }
 
 function operation({ client, operation: name, roles, start_s, spans }: OperationTrace): Walk {
