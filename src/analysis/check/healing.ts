@@ -1,6 +1,6 @@
 /**
- * When a run was without faults again: the end of the last fault that ended, and of the messages and syncs that it
- * delayed. Faults that last until the end of the run are ignored, because only a minority has them.
+ * Finds when a run became fault-free again: the end of the last fault, including the messages and syncs that it
+ * delayed. Faults that last until the end of the run are ignored, because they affect only a minority of the nodes.
  */
 import type { Instant } from '../../kernel/time.js';
 import type { FaultRecord, RunRecord } from '../run-record.js';

@@ -3,13 +3,13 @@
  *
  * - Two compare-and-sets replaced the same version, so one overwrote the other without having seen it (H. Berenson et
  *   al., "A critique of ANSI SQL isolation levels", SIGMOD 1995, P4; here for single objects).
- * - A write that nothing can have overwritten, or an append, is missing at the end. The end is the contents of the
- *   replicas if they were recorded (`held`); else all reads that began after every write of their key was answered. In
- *   the second case, a lagging replica looks the same.
+ * - An append, or a write that no other write can have overwritten, is missing from the final state. The final state is
+ *   the contents of the replicas if they were recorded (`held`). Otherwise it is taken from the reads that began after
+ *   all writes of their key completed; a lagging replica then looks like a lost update.
  *
  * For registers (read, write, cas) and lists (append, read) whose written values are unique. Sound: linearizable
- * histories have no lost updates. If a write of a key was never answered, it may take effect late, so that no other one
- * counts as the last. Linear time.
+ * histories have no lost updates. A write that never completed may take effect late, so its key has no known last
+ * write. Linear time.
  */
 import { formatCount } from '../format.js';
 import type { Json, Operation } from '../history/history.js';
@@ -55,7 +55,7 @@ export function checkLostUpdates(
 interface CheckContext {
   readonly history: SessionHistory;
   readonly vocabulary: Vocabulary;
-  /** Whether the operation is an acknowledged write to be judged. */
+  /** Whether the operation is an acknowledged write to be checked. */
   of(operation: number): boolean;
 }
 
@@ -70,8 +70,8 @@ function replacedTwice({ history, vocabulary, of }: CheckContext): Explanation[]
     if (other === undefined) by.set(version, i);
     else if (of(i) || of(other)) {
       const text =
-        `${vocabulary.answered(i)} and ${vocabulary.answered(other)} both took the place of ${vocabulary.value(version)}: ` +
-        'the one that came first is lost, for the other had not seen it.';
+        `${vocabulary.answered(i)} and ${vocabulary.answered(other)} both replaced ${vocabulary.value(version)}. ` +
+        'The earlier update is lost, because the later one had not seen it.';
       lost.push(told({ history }, capital(text), [version, other, i]));
     }
   }
@@ -88,7 +88,7 @@ function goneForGood(
   return last
     .filter((i) => of(i) && !held(writtenBy(history.operations[i]!)!))
     .map((i) => {
-      const text = `${vocabulary.answered(i)} is lost: nothing can have overwritten it, and nobody holds it at the end.`;
+      const text = `${vocabulary.answered(i)} is lost: no write can have overwritten it, and no replica has it at the end.`;
       return told({ history }, capital(text), [i]);
     });
 }
@@ -106,8 +106,8 @@ function goneFromAnswers(last: readonly number[], { history, vocabulary, of }: C
     .map((i) => {
       const read = answers[key[i]!]!.at(-1)!;
       const text =
-        `${vocabulary.answered(i)} is lost: nothing can have overwritten it, and no answer shows it that was asked for ` +
-        `after all writes${vocabulary.on(i)}, the last being ${vocabulary.answered(read).replace(/,$/, '')}.`;
+        `${vocabulary.answered(i)} is lost: no write can have overwritten it, yet it is missing from every read that began ` +
+        `after all writes${vocabulary.on(i)}. The last such read is ${vocabulary.answered(read).replace(/,$/, '')}.`;
       return told({ history }, capital(text), [i, read]);
     });
 }

@@ -1,17 +1,17 @@
 /**
- * Sequential consistency: a single order of all operations that respects each session's order explains every answer;
+ * Sequential consistency: a single order of all operations that respects each session's order explains every result;
  * real time does not matter (L. Lamport, "How to make a multiprocessor computer that correctly executes multiprocess
  * programs", 1979).
  *
- * All keys must be judged together, because it is not local: the orders of two keys may exclude a common one. Deciding
+ * All keys must be checked together, because the property is not local: two keys may have no common order. Deciding
  * it is NP-complete (P. Gibbons and E. Korach, 1997), so:
  *
  * 1. linearizable histories are sequentially consistent;
  * 2. if values are unique, constraints that follow from the reads are added until there is a contradiction or nothing
  * new (ibid. §4.2; for lists this is a decision);
- * 3. otherwise an order is searched within a budget; beyond it, the result is `unknown`.
+ * 3. otherwise an order is searched within a budget; beyond it, the result is `inconclusive`.
  *
- * Works for all objects. An operation without an answer may have taken effect at any time after its invocation, or not
+ * Works for all objects. An operation with an unknown outcome may have taken effect at any time after its invocation, or not
  * at all; a failed one did not.
  */
 import { InvariantViolation } from '../../kernel/invariant.js';
@@ -40,14 +40,14 @@ export interface SequentialOptions extends GuaranteeOptions {
   readonly stepsMax?: number;
 }
 
-/** A few seconds. */
+/** This many steps take a few seconds. */
 const STEPS_MAX = 2_000_000;
 /** Maximum number of steps of the linearizability check. */
 const LINEARIZABLE_STEPS = 2_000_000;
 /** Maximum number of rounds for adding constraints. */
 const ROUNDS_MAX = 16;
 
-/** Judges operations, which must be sorted by invocation. */
+/** Checks operations, which must be sorted by invocation. */
 export function checkSequential(operations: readonly Operation[], options: SequentialOptions): SessionResult {
   const { object } = options;
   if (!isObjectName(object)) return undecided(`there is no object "${object}"`);
@@ -74,7 +74,7 @@ function evaluate(
   const { object, checked, initial } = options;
   const first = spec.initial(initial);
   if (first === ILLEGAL)
-    return undecided(`${showJson(initial ?? null)} cannot be the first value of a ${object}`);
+    return undecided(`${showJson(initial ?? null)} cannot be the initial value of a ${object}`);
   const isList = object === 'list-append';
   const stranger = operations.find(({ f }) => !spec.functions.includes(f));
   if (stranger !== undefined)
@@ -100,7 +100,7 @@ function evaluate(
   if (found.kind === 'found') return { verdict: 'pass', checked };
   const { deadEnd } = found;
   if (found.kind === 'none') return broken(checked, explainDeadEnd(deadEnd, ordering));
-  const what = known.length > 0 ? ', and nothing that follows from who saw what contradicts itself' : '';
+  const what = known.length > 0 ? ', and the observed dependencies contain no contradiction' : '';
   return undecided(
     `the budget of ${options.stepsMax ?? STEPS_MAX} steps ran out: the longest order explains ${deadEnd.explained} of ${deadEnd.of} operations${what}`,
   );
@@ -109,7 +109,7 @@ function evaluate(
 /** Objects whose reads can be matched with writes. */
 const REGISTERS: readonly string[] = ['register', 'cas-register'];
 
-/** All constraints that follow from the reads; or the contradiction. */
+/** Returns all constraints that follow from the reads, or an explanation if they contradict each other. */
 function evaluateRegisters(history: SessionHistory, object: string): readonly Link[] | Explanation {
   const registers = registersOf(history);
   let links: readonly Link[] = registers.links;
@@ -150,7 +150,7 @@ function evaluateLists(history: SessionHistory): 'pass' | Explanation | undefine
   return explainFinding({ history, object, ...known }, { kind: 'circle', nodes });
 }
 
-/** Operations that must be in the order, and optional ones: unanswered operations whose effect another one needs. */
+/** Operations that must be in the order, and optional ones: incomplete operations whose effect another one needs. */
 function wantedIn(operations: readonly Operation[], spec: Specification): Uint8Array {
   const { needs, leaves } = spec;
   const wanted = new Uint8Array(operations.length);

@@ -2,7 +2,7 @@
  * Confidence intervals from a number of independent observations with a known overall distribution.
  *
  * For a long run whose parts were not kept, but whose equivalent number of observations is known (`correlation.ts`).
- * Wider than an interval from parts if the figure changes faster than the queue length.
+ * Wider than an interval from parts if the statistic changes faster than the queue length.
  */
 import { log, normalQuantile } from '../../kernel/math.js';
 import { CONFIDENCE, type Interval } from './interval.js';
@@ -12,7 +12,7 @@ export function shareError(share: number, count: number, confidence: number = CO
   return normalQuantile((1 + confidence) / 2) * Math.sqrt((share * (1 - share)) / count);
 }
 
-/** The interval for the value that a share of 1 - q exceeds, from the error of that share. */
+/** The confidence interval of the quantile q, derived from the error of the share 1 - q that exceeds it. */
 export function independentQuantile(
   quantileAt: (q: number) => number | undefined,
   q: number,
@@ -30,13 +30,13 @@ export function independentMean(mean: number, squares: number, count: number): I
   return { low: mean - error, high: mean + error };
 }
 
-/** Euler's constant: the highest of n values of mean 1 is ln n and that much on average. */
+/** Euler's constant. The expected maximum of n exponential values with mean 1 is about ln n plus this constant. */
 const EULER = 0.5772156649;
 
 /**
- * The range of the true value for a mean of a few times, assuming an exponential distribution as in queues, for which
- * it is exact. Wider for a quantile that so few observations cannot show. Source of the approximation: Wilson &
- * Hilferty, "The distribution of chi-square", PNAS 17 (1931).
+ * A rough confidence interval for the mean of a few durations. It is exact for an exponential distribution, which is
+ * typical of queues. It is wider for a quantile that so few observations cannot estimate. Source of the approximation:
+ * Wilson & Hilferty, "The distribution of chi-square", PNAS 17 (1931).
  */
 export function roughRange(seen: number, count: number, quantile?: number): Interval {
   if (count === 0) return { low: 0, high: Infinity };

@@ -64,7 +64,7 @@ export function shareSample(runs: readonly RunCounts[]): ShareSample {
   return { part, count, effect: effect + ((effect - 1) * BURSTS_UNSEEN) / bursts, batches };
 }
 
-/** The fewer batches the design effect rests on, and the higher the one-sided confidence `level`, the smaller. */
+/** The effective sample size. It shrinks with fewer batches and with a higher one-sided confidence `level`. */
 function effectiveOf({ part, count, effect, batches }: ShareSample, level: number): Effective {
   if (effect === 0) return { part, count, effective: count };
   const penalty = studentQuantile(level, batches - 1) / normalQuantile(level);

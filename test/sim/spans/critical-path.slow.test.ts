@@ -67,7 +67,7 @@ test('waiting for a connection differs from waiting at the callee', () => {
 test('requests are followed when they are forwarded to several groups, and passed on', () => {
   const seen = followed(
     {
-      a: { model: 'queueing/dispatcher', params: { servers: ['b', 'c'], policy: 'round-robin' } },
+      a: { model: 'queueing/dispatcher', params: { upstream: ['b', 'c'], balance: 'round-robin' } },
       b: station({ service: '4ms', next: { c: '100%' } }),
       c: station({ service: '6ms' }),
     },
@@ -87,7 +87,7 @@ test('requests are followed when they are forwarded to several groups, and passe
 });
 
 test('calls from a model’s own messages belong to the request that it was handling', () => {
-  const a = { model: 'partitioning/secondary-index', params: { shards: 'b', index: 'global', rows: 1 } };
+  const a = { model: 'partitioning/secondary-index', params: { upstream: 'b', index: 'global', rows: 1 } };
   const seen = followed({ a, b: station({ service: '5ms' }) }, { operations: { query: '100%' } });
   expect(hopsOf(seen)).toEqual({ ...USERS, 'network a → b': 4, 'work at b': 10 });
 });
@@ -99,7 +99,7 @@ test('a crash loses the work in progress and refuses the rest; a pause holds req
     { error: 'connection refused', count: 2 },
     { error: 'crashed', count: 1 },
   ]);
-  expect(hopsOf(crashed, 'unanswered')['no answer a → b']).toBeCloseTo(59 / 3);
+  expect(hopsOf(crashed, 'unanswered')['no response a → b']).toBeCloseTo(59 / 3);
   expect(crashed.traces.find(({ roles }) => roles.includes('first failed'))!.start_s).toBe(1);
   const paused = followed(nodes, {}, { faults: [{ at: '990ms', for: '32ms', pause: 'b' }] });
   expect(hopsOf(paused, 'slowest')).toMatchObject({ 'pause or delay of b': 20, 'work at b': 50 });

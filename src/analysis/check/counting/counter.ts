@@ -1,8 +1,8 @@
 /**
- * `counter`: each read must lie between the sum of all additions acknowledged before it began and that of all that
- * began before it ended. As in Jepsen, whose counters only grow. Subtractions count in reverse: they lower the lower
- * bound if they began before the read ended, and the upper bound if they were acknowledged before it began. Linear
- * time.
+ * `counter`: each read must be at least the sum of the additions acknowledged before it began, and at most the sum of
+ * the additions that began before it ended. This matches Jepsen, whose counters only grow. Subtractions count in
+ * reverse: they reduce the lower bound if they began before the read ended, and the upper bound if they were
+ * acknowledged before it began. Linear time.
  */
 import { byStart } from '../../../kernel/collect.js';
 import type { Operation } from '../../history/history.js';
@@ -75,10 +75,10 @@ const tripleOf = ({ operation, lower, upper }: Read) => [lower, answerOf(operati
 export function malformedAmount(operation: Operation): string | undefined {
   const { f, outcome, output } = operation;
   if (f !== 'read') return Number.isSafeInteger(amountOf(operation)) ? undefined : 'a whole number to add';
-  return outcome !== 'ok' || Number.isSafeInteger(output) ? undefined : 'a whole number as its answer';
+  return outcome !== 'ok' || Number.isSafeInteger(output) ? undefined : 'a whole number as its result';
 }
 
-/** The last read that ended before this one began, and was right. */
+/** The last correct read that ended before this read began. */
 function lastRight(
   { operation }: Read,
   reads: readonly Read[],
@@ -88,7 +88,7 @@ function lastRight(
   return reads.findLast((read) => read.operation.end < operation.start && !wrong.has(read))?.operation;
 }
 
-/** The read, the last one before that was right, and the changes that this one may have seen and that one may not. */
+/** Explains a wrong read. The evidence is the read, the last correct read before it, and the changes between them. */
 function explainError(
   { operation, lower, upper }: Read,
   operations: readonly Operation[],
@@ -101,8 +101,8 @@ function explainError(
   );
   const bound =
     answerOf(operation) < lower
-      ? `what had been acknowledged when it began (event ${start}) leaves ${lower} at least`
-      : `what had been tried until then comes to ${upper} at most`;
+      ? `the changes acknowledged before the read began (event ${start}) make the counter at least ${lower}`
+      : `the changes attempted by then make the counter at most ${upper}`;
   const explanation = `process ${process} read ${answerOf(operation)} (event ${end}), but ${bound}`;
   return {
     explanation,

@@ -1,4 +1,6 @@
-/** Messages that come twice: received twice (as in Jepsen's `queue`), processed twice, or without the flag `redelivered`. */
+/**
+ * Checkers for duplicates: messages received twice (Jepsen's `queue`), processed twice, or not flagged `redelivered`.
+ */
 import { sumOf } from '../../../kernel/collect.js';
 import type { MessageHistory, Transfer } from '../../history/deliveries.js';
 import { type DeliveryChecker, faultSentence, nameOf, outcomeOf, type Setting } from './checker.js';
@@ -25,7 +27,7 @@ export const atMostOnce: DeliveryChecker = {
 
 const ACK = ['an acknowledgement'];
 
-/** A consumer that calls no other group to change something has processed a message when it acknowledges it. */
+/** If a consumer makes no downstream changes, its acknowledgement counts as processing the message. */
 const effectsOf = ({ effects, status }: Transfer) => effects ?? (status === 'ok' ? ACK : []);
 
 export const noDuplicates: DeliveryChecker = {
@@ -48,7 +50,7 @@ export const noDuplicates: DeliveryChecker = {
 };
 
 export const duplicatesFlagged: DeliveryChecker = {
-  offence: 'repeated without the flag redelivered',
+  offence: 'redelivered without the redelivered flag',
   nothing: 'no message was delivered twice, except for copies that were published again',
   check: repeats(
     ([, ...later], { publishes }) =>
@@ -103,12 +105,12 @@ function causeOf({ publishes, dead }: MessageHistory, { first, second }: Repeat,
     first.sent.position < dead.position &&
     dead.position < second.sent.position
   )
-    return `It had become a dead letter ${setting.when(dead)}, and came back.`;
+    return `It had become a dead letter ${setting.when(dead)}, and was then requeued.`;
   if (!second.redelivered && one !== undefined && one.receipts > 1)
-    return 'The network had duplicated its publish.';
+    return 'The network had duplicated the publish request.';
   if (!second.redelivered && again !== undefined && again.sent.position < second.sent.position) {
     const fault = setting.fault(one!.sent, again.sent, [one!.from, one!.to]);
-    return `${again.from} had published it again ${setting.when(again.sent)}${fault === undefined ? ', as after a timeout' : ''}.${faultSentence(fault)}`;
+    return `${again.from} had published it again ${setting.when(again.sent)}${fault === undefined ? ', probably after a timeout' : ''}.${faultSentence(fault)}`;
   }
   const fault = faultSentence(
     setting.fault(first.sent, second.answered ?? second.sent, [first.to, first.from]),
@@ -116,6 +118,6 @@ function causeOf({ publishes, dead }: MessageHistory, { first, second }: Repeat,
   const outcome = `The first time, ${first.to} ${outcomeOf(first, setting)}`;
   const isLate = (first.answered?.position ?? Infinity) > second.sent.position;
   if (fault !== '') return `${outcome}.${fault}`;
-  if (isLate) return `${outcome}: the broker did not wait that long (a timeout).`;
-  return first.status === 'ok' ? `${outcome}; that was lost, or arrived after a timeout.` : `${outcome}.`;
+  if (isLate) return `${outcome}, but the broker had already timed out.`;
+  return first.status === 'ok' ? `${outcome}, but the acknowledgement was lost or arrived after a timeout.` : `${outcome}.`;
 }

@@ -1,6 +1,6 @@
 /**
- * Prepares explanations after a failed search: the operation without an explanation, and the orders that explain
- * everything before it.
+ * Prepares the explanation of a failed search: the operation that cannot be linearized, and the valid orders of the
+ * operations before it.
  */
 import { invariant } from '../../../kernel/invariant.js';
 import type { Operation } from '../../history/history.js';
@@ -15,7 +15,7 @@ export interface Prefix {
   readonly state: State;
 }
 
-/** Why no order explains the history, for the earliest completion without an explanation. */
+/** Describes the earliest completion that no order explains. */
 export interface Stuck {
   /** The operation with that completion. */
   readonly operation: Operation;

@@ -1,15 +1,15 @@
 /**
- * Speeds up the search for lists with equal elements: rejects appends that deviate from the longest answer of their
+ * Speeds up the search for lists with equal elements: rejects appends that deviate from the longest read of their
  * key, because elements are never removed.
  */
 import type { Json, Operation } from '../../history/history.js';
 import { ILLEGAL, type Specification, type State } from '../objects/specification.js';
 import { isList, jsonKey } from '../objects/value.js';
 
-/** Maximum total length of the longest answers. */
+/** Maximum total length of the longest reads. */
 const ELEMENTS_MAX = 20_000;
 
-/** The specification's step, with such appends rejected. Every answer must be a prefix of the longest one. */
+/** The specification's step, with such appends rejected. Every read must be a prefix of the longest one. */
 export function growingStep(
   operations: readonly Operation[],
   spec: Specification,
@@ -23,7 +23,7 @@ export function growingStep(
   }
   const { step } = spec;
   if ([...longest.values()].reduce((sum, { length }) => sum + length, 0) > ELEMENTS_MAX) return step;
-  /** For each key, the states that lead to the longest answer, by length. */
+  /** For each key, the states that lead to the longest read, by length. */
   const ways = new Map(
     [...longest].map(([name, list]) => [name, { way: wayTo(list, spec, initial), length: list.length }]),
   );

@@ -12,11 +12,11 @@ import { NONE } from '../sessions/history.js';
 export interface Needs {
   take(node: number): void;
   undo(node: number): void;
-  /** Whether it needs another value than the current one. */
+  /** Whether the operation requires a value other than the current one. */
   isRefused(node: number): boolean;
-  /** Whether it would overwrite a value that another operation needs and none restores. */
+  /** Whether the operation would overwrite a value that another operation needs and no write restores. */
   isWasteful(node: number): boolean;
-  /** Whether no operation needs its value or the current one. */
+  /** Whether neither the operation's value nor the current value is needed by any operation. */
   isUnseen(node: number): boolean;
 }
 

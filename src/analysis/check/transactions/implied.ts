@@ -1,5 +1,5 @@
 /**
- * Judges transactions over registers, using the order of versions that the requested levels imply.
+ * Checks transactions over registers, using the order of versions that the requested levels imply.
  *
  * A level implies an order for each key: a transaction replaces what it read (read committed); processes see versions
  * in order (strong session snapshot isolation), and so does real time (strong snapshot isolation). An anomaly that

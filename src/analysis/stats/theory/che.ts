@@ -13,7 +13,7 @@ export interface KeyClass {
   readonly keys: number;
   /** The share of all requests that each of them gets, above 0. */
   readonly share: number;
-  /** The room that they need together, in the unit of the capacity. */
+  /** Total size of these keys, in the unit of the capacity. */
   readonly size: number;
 }
 

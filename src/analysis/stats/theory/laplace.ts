@@ -88,7 +88,7 @@ const LEVELS_MAX = 9;
 const RANGE = 5;
 const PI = Math.PI;
 
-/** From the quantile function of u below 1/2, and that of 1 - u above, whose last digits a heavy tail is made of. */
+/** Integrates `below(u)` for u < 1/2 and `above(1 - u)` otherwise, which preserves precision in a heavy tail. */
 function numeric(above: (tail: number) => number, below: (u: number) => number): (s: number) => number {
   // u = 1 / (1 + e^(-pi sinh t)); nodes and weights once for all s.
   const node = (t: number) => {

@@ -190,8 +190,8 @@ function integralFrom(f: (n: number) => number, from: number, known: number): nu
 }
 
 /**
- * P(W > t), t in service times (Franx, theorem 1): with k the whole services begun by t and x = k - t, a
- * customer waits longer if of those who came in the last x, or waited before, there are kc or more.
+ * P(W > t), with t in service times (Franx, theorem 1). Let k be the number of whole services begun by t, and x = k -
+ * t. A customer waits longer than t if at least kc customers were already waiting or arrived in the last x.
  */
 function waitTail(servers: number, load: number, queue: Queue): (t: number) => number {
   return (t) => {

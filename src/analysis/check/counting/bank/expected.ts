@@ -1,4 +1,4 @@
-/** The accounts of a bank and their total: as given, or the defaults of Jepsen's bank test, or as most reads show. */
+/** Determines a bank's accounts and total from the options, Jepsen's defaults, or the majority of the reads. */
 import type { Json, Operation } from '../../../history/history.js';
 import { isList } from '../../objects/value.js';
 import type { CountingOptions } from '../checker.js';
@@ -45,7 +45,7 @@ export function expectedOf(
   };
 }
 
-/** The first of the most frequent values. */
+/** The most frequent value; the first one in case of a tie. */
 function mostOften<T>(values: readonly T[]): T | undefined {
   const counts = new Map<T, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
