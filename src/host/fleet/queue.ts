@@ -128,7 +128,7 @@ async function firstWorkers(fleet: Fleet): Promise<readonly SeenWorker[]> {
   }
 }
 
-/** What to printLine the user if no worker has this build. */
+/** The message to print if no worker has this build. */
 function missingWorkers({ address, build }: Fleet, seen: readonly SeenWorker[]): string | undefined {
   const builds = [...new Set(seen.map((worker) => worker.build))].toSorted();
   if (builds.includes(build)) return undefined;

@@ -38,7 +38,7 @@ export function explainFailure(
     plan.length === 0
       ? []
       : ['  Remaining faults:', ...plan.flatMap((text) => lines(text, '    ', '      '))],
-    [`  See it again: ${replay ?? path}`, `  In this test: ${at}`],
+    [`  Reproduce: ${replay ?? path}`, `  In this test: ${at}`],
   ]);
 }
 

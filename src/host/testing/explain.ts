@@ -146,5 +146,5 @@ function again({ expectation, runs, run }: EvaluatedExpectation): readonly strin
   // Metrics are computed over all runs, so all of them must be repeated.
   const [seed, count] = isMetric(expectation) ? [runs[0]!.record.seed, runs.length] : [record.seed, 1];
   const command = file && runCommand(file, seed, count, { settings });
-  return command === undefined ? [`${INDENT}Seed ${seed}.`] : [`${INDENT}See it again: ${command}`];
+  return command === undefined ? [`${INDENT}Seed ${seed}.`] : [`${INDENT}Reproduce: ${command}`];
 }

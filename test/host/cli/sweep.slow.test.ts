@@ -347,7 +347,7 @@ sweep:
     expect(status).toBe(0); // nobody demanded it
     expect(stdout).toMatch(/linearizable\(app\) +violated/);
     expect(stdout).toContain('What was violated: linearizable(app): a stale read');
-    expect(stdout).toContain(`See it again: ${replay}`);
+    expect(stdout).toContain(`Reproduce: ${replay}`);
   });
 
   test('a name that does not exist is refused, with the nearest one', () => {

@@ -14,7 +14,7 @@ const stopped = runScenario(load('stopped', durable, { maxEvents: 500 }));
 
 /** What must be true of every message. */
 function narrow(message: string): string {
-  const wide = message.split('\n').filter((line) => line.length > 80 && !line.includes('See it again:'));
+  const wide = message.split('\n').filter((line) => line.length > 80 && !line.includes('Reproduce:'));
   expect(wide).toEqual([]);
   return message;
 }
@@ -52,7 +52,7 @@ describe('toBeLinearizable', () => {
              1 s  fault: crash store/1 at 1s for 100ms (hit store/1)
         1.1739 s  app#4: read 0 → 20, until 1.1759 s, answered by store/1
 
-        See it again: foretell run out/test-testing/bad.yaml --seed 1 --runs 1 --set 'faults=[{ at: 1s, for: 100ms, crash: store/1 }]'"
+        Reproduce: foretell run out/test-testing/bad.yaml --seed 1 --runs 1 --set 'faults=[{ at: 1s, for: 100ms, crash: store/1 }]'"
     `);
   });
 
@@ -69,7 +69,7 @@ describe('toBeLinearizable', () => {
 
         Judged: 174 operations.
 
-        See it again: foretell run out/test-testing/good.yaml --seed 1 --runs 1 --set 'faults=[{ at: 1s, for: 100ms, crash: store/1 }]'"
+        Reproduce: foretell run out/test-testing/good.yaml --seed 1 --runs 1 --set 'faults=[{ at: 1s, for: 100ms, crash: store/1 }]'"
     `);
   });
 
@@ -190,7 +190,7 @@ describe('toMeet', () => {
 
         observed 2.00 ms
 
-        See it again: foretell run out/test-testing/good.yaml --seed 1 --runs 3 --set 'faults=[{ at: 1s, for: 100ms, crash: store/1 }]'"
+        Reproduce: foretell run out/test-testing/good.yaml --seed 1 --runs 3 --set 'faults=[{ at: 1s, for: 100ms, crash: store/1 }]'"
     `);
     expect(narrow(messageOf(() => expect(runs).not.toMeet('p90(app) < 10s')))).toMatch(
       /^p90\(app\) < 10s holds, but was expected to fail\n\n {2}Judged: 2\.00 ms\./,

@@ -88,7 +88,7 @@ describe('scenario files as tests', () => {
     expect(output).toMatch(
       /fault "partition isolate\(store\) at 2s for 100ms" touched nothing \(seeds 5, 6\)/,
     );
-    expect(output).toMatch(/See it again: npx foretell run \S*bad\.yaml --seed \d --runs 1/);
+    expect(output).toMatch(/Reproduce: npx foretell run \S*bad\.yaml --seed \d --runs 1/);
   });
 });
 

@@ -31,7 +31,7 @@ describe('a register that forgets in a crash', () => {
 
   test('leaves its smallest case as a scenario file, which fails in the same way', () => {
     // The model stands beside the scenario by name only, as one in TypeScript does: no command can load it.
-    const path = message.match(/See it again: (\S+minimal\.yaml)/)![1]!;
+    const path = message.match(/Reproduce: (\S+minimal\.yaml)/)![1]!;
     const text = readFileSync(path, 'utf8');
     expect(text).toMatch(/^# linearizable\(app\) fails\. Found by\n# {3}assertHolds\(loadScenario\(/);
     expect(text).toMatch(/seed \d+; \d+ faults? and \d+ operations became 1 fault and/);
@@ -44,7 +44,7 @@ describe('a register that forgets in a crash', () => {
   test('is gone straight to by path, and to the same case', () => {
     const straight = messageOf(() => assertHolds(loaded, { ...again, out: OUT }));
     expect(straight).toMatch(/Found in case 1 of/);
-    const file = (text: string) => text.match(/See it again: (\S+)/)![1];
+    const file = (text: string) => text.match(/Reproduce: (\S+)/)![1];
     expect(file(straight)).toBe(file(message));
   });
 
@@ -73,7 +73,7 @@ test('what gets smaller fails in the same way', () => {
   const loaded = load('doubly', doublyWrong);
   for (const seed of [1, 2, 3]) {
     const message = messageOf(() => assertHolds(loaded, { out: OUT, seed }));
-    const path = message.match(/See it again: (\S+minimal\.yaml)/)![1]!;
+    const path = message.match(/Reproduce: (\S+minimal\.yaml)/)![1]!;
     const [, signature] = readFileSync(path, 'utf8').match(/^# (.*) fails\. Found by/)!;
     const title = signature === 'linearizable(app)' ? /^linearizable\(app\) does not hold/ : /no-exception/;
     expect(message).toMatch(title);

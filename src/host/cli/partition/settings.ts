@@ -93,10 +93,12 @@ export function checkSettings(
   const placed = name === 'ketama' ? nodes : weight;
   if (reads.includes('points') && points * placed > POINTS_MAX)
     refuse(
-      `--virtual-nodes: ${points} for each unit of weight, ${placed} in all, is more than ${POINTS_MAX}; take ${placed > POINTS_MAX ? 'lower weights' : `at most ${Math.floor(POINTS_MAX / placed)}`}`,
+      `--virtual-nodes: ${points} per unit of weight, times a total weight of ${placed}, is more than ${POINTS_MAX}; use ${placed > POINTS_MAX ? 'lower weights' : `at most ${Math.floor(POINTS_MAX / placed)}`}`,
     );
   if (name === 'ketama' && points % 4 !== 0)
-    refuse(`--virtual-nodes: each hash of ketama gives four, so take a multiple of 4, not ${points}`);
+    refuse(
+      `--virtual-nodes: ketama derives four positions from each hash, so use a multiple of 4, not ${points}`,
+    );
   if (reads.includes('tableSize') && tableSize < nodes)
     refuse(`--table-size ${tableSize} is too small for ${nodes} nodes`);
   if (reads.includes('tableSize') && !isPrime(tableSize))

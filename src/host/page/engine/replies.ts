@@ -30,7 +30,7 @@ const GLIMPSE_EVENTS = 5000;
 const RUNS_MAX = 128;
 /** Runs that are too short are made at most this many times as long in one step. */
 const LONGER_MAX = 8;
-/** Limits for what nobody requested for: a design from a link, and longer runs. Events are estimated from the glimpse. */
+/** Limits for work that starts automatically: scenarios from links, and extended runs. Events are estimated from the glimpse. */
 const NODES_MAX = 2000;
 const EVENTS_MAX = 5_000_000;
 
