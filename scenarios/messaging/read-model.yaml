@@ -30,4 +30,4 @@ judge:
   - monotonic-reads(users)
   - linearizable(users)
 sweep:
-  nodes.view.params.whenBehind: [ answer, wait, read-database ]
+  nodes.view.params.whenBehind: [ read-stale, wait, read-database ]

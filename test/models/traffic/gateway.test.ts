@@ -75,7 +75,9 @@ test.each(Object.entries({ all: 1, tenant: 1, operation: 1, client: 2, key: 3, '
   'one request per %s',
   (per, count) => {
     expect(passed(send(`limit: 1, limitPer: ${per}`, every(5, 12)))).toBe(count);
-    expect(passed(send(`limit: 1, limitPer: ${per}, limiterStore: counters`, every(5, 12), { count: 4 }))).toBe(count);
+    expect(
+      passed(send(`limit: 1, limitPer: ${per}, limiterStore: counters`, every(5, 12), { count: 4 })),
+    ).toBe(count);
   },
 );
 
@@ -93,9 +95,9 @@ test.each([
   ['closed', 'pause: counters', '50! 50!'],
   ['local', 'pause: counters', '50 50!'],
 ])('a store that fails %s with %s', (mode, fault, seen) =>
-  expect(send(`limit: 1, limiterStore: counters, onStoreFailure: ${mode}`, [0, 100], { fault }).join(' ')).toBe(
-    seen,
-  ),
+  expect(
+    send(`limit: 1, limiterStore: counters, onStoreFailure: ${mode}`, [0, 100], { fault }).join(' '),
+  ).toBe(seen),
 );
 
 test.each([

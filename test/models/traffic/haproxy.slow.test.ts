@@ -313,7 +313,8 @@ describe('health', () => {
   ])('new clients and one with a cookie, %s', (fault, order) => {
     const others = [1, 2, 3, 4].map((client) => ({ at: 1 + client, client }));
     expect(
-      haproxy('balancePer: cookie', [{ at: 0.5 }, ...others, ...every(1, 4, { at: 6 })], { faults: [fault] }).order,
+      haproxy('balancePer: cookie', [{ at: 0.5 }, ...others, ...every(1, 4, { at: 6 })], { faults: [fault] })
+        .order,
     ).toBe(order);
   });
 

@@ -25,7 +25,10 @@ export const parts: Parts = [
       const balance = between(0, 1) === 0 ? 'round-robin' : 'least-connections';
       return {
         nodes: {
-          [name]: { model: 'traffic/load-balancer', params: { upstream: servers, balance, maxConnections: each } },
+          [name]: {
+            model: 'traffic/load-balancer',
+            params: { upstream: servers, balance, maxConnections: each },
+          },
           [servers]: { ...serviceOf(work, next), count },
         },
         latency: roundTrip + work + next.latency,
