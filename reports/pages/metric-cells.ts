@@ -48,7 +48,7 @@ const KEY: readonly (readonly [RegExp, string])[] = [
   [/!$/, '!: this point did not pass'],
   [/\*!?$/, '*: successful operations only; some operations failed'],
   [/^> .*s!?$/, '>: timed out, so the true value is higher'],
-  [/^no response$/, 'no response: rejected operations count as slower than any bound'],
+  [/^failed$/, 'failed: the percentile falls on a failed operation, which counts as slower than any bound'],
   [/^~$/, '~: no significant difference; more runs may detect one'],
   [
     /^no mean$/,

@@ -45,7 +45,7 @@ const COMMON: readonly (readonly [what: string, of: (part: Part) => string, hint
   [
     'number of seeds',
     ({ seeds }) => (seeds.asked === null ? 'limited by time' : String(seeds.asked)),
-    'all parts are of the same --runs',
+    'all shards must use the same --runs',
   ],
 ];
 

@@ -95,7 +95,7 @@ export async function runHunt(
     search.restore(kept, (seed) => runCase(generateScenario(cases, models, seed), models, runner.options));
   const before = `${file}: ${formatCount(search.done, 'seed')} already completed`;
   if (search.done > seeds.length)
-    throw new UsageError(`${before}; ask for more with --runs, or hunt without --resume`);
+    throw new UsageError(`${before}; request more with --runs, or run the hunt without --resume`);
   if (asked.resume) runner.report(before);
   const point: Point = { ...loaded, name: file, cases };
   const jobs = function* (): Generator<Job, void, void> {

@@ -1,7 +1,7 @@
 /**
- * Shrinking: finds a minimal scenario that still fails in the same way, by trying simpler ones.
+ * Shrinking: finds a minimal scenario that still fails in the same way, by trying smaller ones.
  *
- * Greedy: a simpler scenario that fails is simplified next. Repeats all passes until none finds anything, or the budget
+ * Greedy: a smaller scenario that fails is shrunk next. Repeats all passes until none finds anything, or the budget
  * is used up. The seed does not change.
  */
 

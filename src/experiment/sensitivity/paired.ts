@@ -105,7 +105,9 @@ function rank<G extends Guess>(
   runner: Runner,
 ): Promise<Sensitivity> {
   const notes =
-    base?.perRun.length === 1 ? ['One run cannot tell an effect from chance; use --runs 5 or more'] : [];
+    base?.perRun.length === 1
+      ? ['One run cannot distinguish an effect from noise; use --runs 5 or more']
+      : [];
   if (base?.isTooShort)
     notes.push('These values describe runs of this length, which are too short for a steady state');
   const answer = async (settings: readonly Setting[], guess: G) => {

@@ -10,7 +10,7 @@ import { createCharts } from './charts.js';
 import { tiles } from './tiles.js';
 
 /** Sections that are open at first, and stand above the charts. */
-const FINDINGS = ['failure', 'glance', 'expectations', 'judged', 'story'];
+const FINDINGS = ['failure', 'glance', 'expectations', 'observed', 'story'];
 
 export function createAnswers() {
   const showCharts = createCharts();
