@@ -36,4 +36,4 @@ sweep:
   deadline:
     handed down: { clients.users.passDeadline: true }
     not handed down: {}
-    handed down, short queue: { clients.users.passDeadline: true, nodes.search.params.queue: 20 }
+    handed down, short queue: { clients.users.passDeadline: true, nodes.search.params.queueLimit: 20 }

@@ -13,7 +13,7 @@ runs: 3
 nodes:
   lb:
     model: traffic/load-balancer
-    params: { servers: [ new, old ], balance: least-connections }
+    params: { upstream: [ new, old ], balance: least-connections }
   new: { model: queueing/station, count: 4, params: { service: exponential(10ms) } }
   old: { model: queueing/station, count: 2, params: { service: exponential(30ms) } }
 network: { latency: 0.2ms }
@@ -27,4 +27,4 @@ sweep:
     round robin: { nodes.lb.params.balance: round-robin }
     weights of 3 to 1: { nodes.lb.params.balance: smooth-weighted, nodes.lb.params.weights: [ 3, 1 ] }
     two choices: { nodes.lb.params.balance: power-of-d }
-    least response time: { nodes.lb.params.balance: least-time }
+    least response time: { nodes.lb.params.balance: peak-ewma }

@@ -16,8 +16,8 @@ clients:
 faults:
   - { at: 2s, for: 500ms, partition: one-way(ledger, orders) }
 sweep:
-  nodes.ledger.params.keysKept: [500ms, 24h]
-  nodes.orders.params.otherAmount: [replay, reject]
+  nodes.ledger.params.idempotencyKeyTtl: [500ms, 24h]
+  nodes.orders.params.onKeyConflict: [replay, reject]
 expect:
   - every-saga-ends(orders)
 judge:

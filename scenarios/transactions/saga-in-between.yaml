@@ -11,7 +11,7 @@ duration: 20s
 nodes:
   orders: { model: transactions/saga, params: { steps: [stock, ledger], pivot: ledger } }
   stock: { model: transactions/stock, params: { available: 50 } }
-  ledger: { model: transactions/ledger, params: { service: exponential(80ms), refuses: 30% } }
+  ledger: { model: transactions/ledger, params: { service: exponential(80ms), rejectShare: 30% } }
 clients:
   buyers: { target: orders, arrivals: poisson(40/s), operations: { buy: 100% }, keys: uniform(8), timeout: 5s }
   visitors: { target: stock, arrivals: poisson(50/s), operations: { read: 100% }, keys: uniform(8) }

@@ -9,7 +9,7 @@ name: 50,000 buyers for 5,000 tickets
 question: Should tickets be sold by reservation, under a lock, or with optimistic retries?
 duration: 35s
 nodes:
-  tickets: { model: transactions/store, params: { isolation: read-committed, roundTrip: 50ms, timeout: 30s } }
+  tickets: { model: transactions/store, params: { isolation: read-committed, roundTrip: 50ms, waitTimeout: 30s } }
 clients:
   buyers:
     target: tickets

@@ -65,7 +65,7 @@ describe('verdict', () => {
     const idle = { ...good('2'), faults: [fault(0, { unit: 'matching nodes' })] };
     const result = aggregated(scenario(), [good('1'), idle]).result();
     expect(result.verdict).toBe('fail');
-    expect(result.reasons).toEqual(['fault "crash db/1 at 400ms for 200ms" touched nothing (seed 2)']);
+    expect(result.reasons).toEqual(['fault "crash db/1 at 400ms for 200ms" affected nothing (seed 2)']);
     expect(result.faults).toEqual([
       { text: 'crash db/1 at 400ms for 200ms', affected: 1, unit: 'nodes crashed', idleSeeds: ['2'] },
     ]);

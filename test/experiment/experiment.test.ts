@@ -51,8 +51,8 @@ function concluded(arriving: readonly RunOutcome[]): string {
 test('runs are added up in the order of seeds, and those that never came are passed over', () => {
   const few = ['2', '3', '6'].map((seed) => outcomes[seeds.indexOf(seed)]!);
   expect(JSON.parse(concluded(few)).result.seeds).toEqual(['2', '3', '6']);
-  expect(() => concluded(few.toReversed())).toThrow('comes in its turn');
-  expect(() => concluded([few[0]!, few[0]!])).toThrow('comes in its turn');
+  expect(() => concluded(few.toReversed())).toThrow('arrives in order');
+  expect(() => concluded([few[0]!, few[0]!])).toThrow('arrives in order');
 });
 
 test('a lost run is a reason to doubt, and no part of the figures', () => {

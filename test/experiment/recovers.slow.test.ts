@@ -53,7 +53,7 @@ describe('a retry storm', () => {
     const { verdict, reason } = evaluated();
     expect(verdict).toBe('fail');
     expect(reason).toMatch(
-      /^8\.00 s after the last fault \(slow api by 4 at 5s for 3s, over at 8 s\) and later, [\d.]+ % of the operations of users were answered, 100 % without it; p99 not answered instead of [\d.]+ ms$/,
+      /^8\.00 s after the last fault \(slow api by 4 at 5s for 3s, ended at 8 s\) and later, [\d.]+ % of the operations of users were answered, 100 % without it; p99 not answered instead of [\d.]+ ms$/,
     );
   });
 
@@ -84,11 +84,11 @@ describe('a retry storm', () => {
   test('may come of a peak of load, of the same clients or of others', () => {
     const peak = 'profile(0s 240/s, 5s 240/s, 5001ms 900/s, 8s 900/s, 8001ms 240/s)';
     expect(evaluated({ faults: '', arrivals: peak }).reason).toMatch(
-      /after the last peak of load \(users, over at 8\.001 s\) and later/,
+      /after the last load peak \(users, ended at 8\.001 s\) and later/,
     );
     const others =
       'batch: { target: api, arrivals: poisson(700/s), from: 5s, until: 8s, attempts: 4, timeout: 200ms }';
-    expect(evaluated({ faults: '', others }).reason).toMatch(/\(batch, over at 8 s\) .* 100 % without it/);
+    expect(evaluated({ faults: '', others }).reason).toMatch(/\(batch, ended at 8 s\) .* 100 % without it/);
   });
 });
 

@@ -12,7 +12,7 @@ function printed(of: QueueText): { readonly text: string; readonly statistic: (n
   const text = writeTerminal({ title: '', blocks }, { width: 100, color: false });
   const metric = (name: string) => {
     const found = new RegExp(` ${name} +([\\d.,]+)(?: (ns|µs|ms|s))?`).exec(text);
-    if (found === null && name === 'queue length' && text.includes('that are 0 are left out')) return 0;
+    if (found === null && name === 'queue length' && text.includes('that are 0 are omitted')) return 0;
     if (found === null) throw new Error(`no ${name} in\n${text}`);
     const unit = { ns: 1e-6, µs: 1e-3, ms: 1, s: 1000 }[found[2] ?? 'ms']!;
     return Number(found[1]!.replaceAll(',', '')) * unit;
@@ -43,9 +43,9 @@ describe('L = lambda W holds on the printed figures of four nodes together', () 
       ...group,
       station: `${station}, service: exponential(1ms)`,
     });
-    expect(text).toContain('4 nodes, all');
+    expect(text).toContain('4 nodes,');
     const perMs = metric('throughput') / 1000;
-    expect((perMs * metric('sojourn mean')) / metric('in system')).toBeCloseTo(1, 1.5);
+    expect((perMs * metric('response time mean')) / metric('in system')).toBeCloseTo(1, 1.5);
     if (metric('queue length') > 0)
       expect((perMs * metric('wait mean')) / metric('queue length')).toBeCloseTo(1, 1.5);
   });
@@ -77,8 +77,8 @@ describe('figures that cannot be told', () => {
 
   test('share a line, and leave those that can', () => {
     const lines = linesOf({ duration: '5s', arrivals: 'poisson(1500/s)' });
-    expect(lines.filter((line) => line.includes('other figures'))).toEqual([
-      expect.stringMatching(/^ +all other figures +growing$/),
+    expect(lines.filter((line) => line.includes('other metrics'))).toEqual([
+      expect.stringMatching(/^ +all other metrics +growing$/),
     ]);
     expect(lines.some((line) => /utilisation +9\d/.test(line))).toBe(true);
   });
@@ -86,7 +86,7 @@ describe('figures that cannot be told', () => {
   test('have a line each where theory stands beside them, and where all can be told', () => {
     const short = linesOf({ duration: '2s', arrivals: 'poisson(900/s)' });
     expect(short.filter((line) => /^ +sojourn (mean|p50|p90|p99) +too short +\d/.test(line))).toHaveLength(4);
-    expect(linesOf({ arrivals: 'poisson(300/s)' }).join('')).not.toContain('other figures');
+    expect(linesOf({ arrivals: 'poisson(300/s)' }).join('')).not.toContain('other metrics');
   });
 });
 

@@ -129,7 +129,9 @@ function explain(
   const who = firstFew(names, 3);
   const since = one.series.findLast((each) => each.at <= apart)!;
   const now =
-    isStill(one, apart) && isStill(other, apart) ? ` ${difference(one, other)}` : ' Their contents changed later.';
+    isStill(one, apart) && isStill(other, apart)
+      ? ` ${difference(one, other)}`
+      : ' Their contents changed later.';
   return (
     `at ${formatInstant(apart)}, ${formatDuration(apart - at)} after ${after} (${formatInstant(at)}), ${who} still differed ` +
     `from ${other.node}${others.length > 1 ? ` and ${formatCount(others.length - 1, 'other')}` : ''}; ` +

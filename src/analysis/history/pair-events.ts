@@ -177,7 +177,11 @@ function takeAlike({ open }: Session, event: HistoryEvent, warnings: HistoryWarn
   if (at === -1) return undefined;
   const [pair] = open.splice(at, 1) as [Draft];
   const show = (value: Json) => `${event.f} ${excerptOf(value)}`;
-  warnings.add('other answer', event, `invoked ${show(pair.invocation!.value)}, completed ${show(event.value)}`);
+  warnings.add(
+    'other answer',
+    event,
+    `invoked ${show(pair.invocation!.value)}, completed ${show(event.value)}`,
+  );
   return pair;
 }
 

@@ -66,7 +66,9 @@ export const determinismResult = record('Output of foretell determinism.', {
   same: flag('Whether all runs were the same.'),
   digest: digest('Digest of the first run.'),
   events: count('Number of events of the first run.'),
-  eventsKept: count('Number of events recorded in full. For later events, only one digest per 1,000 events is kept.'),
+  eventsKept: count(
+    'Number of events recorded in full. For later events, only one digest per 1,000 events is kept.',
+  ),
   comparisons: list('The comparisons, in the order in which they were requested.', comparison),
 });
 

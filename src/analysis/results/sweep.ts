@@ -111,7 +111,10 @@ export const sweepResult = record('Output of foretell sweep.', {
   ),
   limits: list(
     'The strictest bound on the p99 latency of each client group, such as p99(app) < 60ms.',
-    record('A bound.', { client: text('The client group.'), limit_ms: number('The upper bound on the p99 latency.') }),
+    record('A bound.', {
+      client: text('The client group.'),
+      limit_ms: number('The upper bound on the p99 latency.'),
+    }),
   ).exactOptional(),
   ...outcome,
 });
@@ -181,7 +184,9 @@ export const sizingStep = record('A value that was tried.', {
   ),
   resource: text('Name of the busiest resource, such as api threads.').exactOptional(),
   runs: count('Number of runs.'),
-  runsNeeded: count('An estimate of the number of runs needed, if there were too few operations for a verdict.').exactOptional(),
+  runsNeeded: count(
+    'An estimate of the number of runs needed, if there were too few operations for a verdict.',
+  ).exactOptional(),
   duration_s: number('Length of each run, if longer than in the scenario.').exactOptional(),
   observed: text('The value as text.'),
   violated: text(

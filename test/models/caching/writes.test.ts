@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { every, run } from './rig.js';
 
-test.each([{}, { invalidation: 'event' }, { invalidation: 'versioned-keys' }, { writes: 'behind' }])(
+test.each([{}, { invalidation: 'event' }, { invalidation: 'versioned-keys' }, { writePolicy: 'behind' }])(
   'a transaction invalidates all keys that it writes: %j',
   (settings) => {
     const seen = (params: object) =>
@@ -22,9 +22,9 @@ test.each([{}, { invalidation: 'event' }, { invalidation: 'versioned-keys' }, { 
 );
 
 test.each([
-  [{ writes: 'behind', sets: ['save'] }, 2],
-  [{ writes: 'behind' }, 0],
-  [{ writes: 'through', sets: ['save'] }, 0],
+  [{ writePolicy: 'behind', setOperations: ['save'] }, 2],
+  [{ writePolicy: 'behind' }, 0],
+  [{ writePolicy: 'through', setOperations: ['save'] }, 0],
 ])('with %j, a crash loses %i writes', (params, count) => {
   const { lost } = run({
     params,
@@ -38,5 +38,5 @@ test.each([
 
 test('a database with an outbox is no queue: writes can go through', () => {
   const db = { model: 'messaging/database' };
-  expect(run({ db, params: { writes: 'through' }, writes: [1000], reads: [2000] }).values).toEqual([1]);
+  expect(run({ db, params: { writePolicy: 'through' }, writes: [1000], reads: [2000] }).values).toEqual([1]);
 });

@@ -211,7 +211,7 @@ test.each<[string, string, RegExp, Settings]>([
     'outbox',
     STORED,
     /^pass.* \d{3} more still held/,
-    { ...FEW, 'nodes.db.params.outbox': 'poll', 'nodes.db.params.batch': '2' },
+    { ...FEW, 'nodes.db.params.outbox': 'poll', 'nodes.db.params.maxBatch': '2' },
   ],
   [
     'outbox',
@@ -221,7 +221,7 @@ test.each<[string, string, RegExp, Settings]>([
   ],
   ['read-model', 'read-your-writes(users)', /^fail/, behind('answer')],
   ['read-model', 'read-your-writes(users)', /^pass/, behind('wait')],
-  ['read-model', 'read-your-writes(users)', /^pass/, behind('ask-database')],
+  ['read-model', 'read-your-writes(users)', /^pass/, behind('read-database')],
   ['million-subscribers', 'lag(senders) < 19s from posts', /^fail: longest lag 2[01]\./, {}],
   [
     'million-subscribers',
@@ -261,7 +261,7 @@ test('a queue without priorities expires the dead letters of a priority queue on
     ...SMALL,
     ...parking('ttl: 200ms'),
     [`${QUEUE}.priorities`]: '[ urgent, bulk ]',
-    [`${QUEUE}.maxLength`]: '0',
+    [`${QUEUE}.queueLimit`]: '0',
     [`${QUEUE}.overflow`]: 'drop-new',
     'clients.shop.operations': '{ urgent: 50%, bulk: 50% }',
     ...FOR_GOOD,

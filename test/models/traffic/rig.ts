@@ -100,7 +100,7 @@ duration: ${Math.ceil(Math.max(...requests.map(({ at }) => at))) + 25}s
 nodes:
   s: { model: server, count: ${servers} }
   spare: { model: server, count: ${spare} }
-  lb: { model: traffic/load-balancer, count: ${workers}, params: { ${params.includes('servers:') ? '' : 'servers: s,'} ${params} } }
+  lb: { model: traffic/load-balancer, count: ${workers}, params: { ${params.includes('upstream:') ? '' : 'upstream: s,'} ${params} } }
   user: { model: user, count: ${Math.max(...requests.map(({ client = 0 }) => client)) + 1} }
   aside: { model: service }
 clients: { nobody: { target: aside, arrivals: constant(1/s), maxOperations: 1 } }

@@ -41,7 +41,7 @@ function behind(file: string, params: object, cancel = 'never') {
   tree.nodes.lb = {
     model: 'traffic/load-balancer',
     count: 2,
-    params: { servers: 'db', ...QUICK },
+    params: { upstream: 'db', ...QUICK },
   };
   Object.assign(tree.clients.app, { target: 'lb', cancel });
   const parsed = parseScenario(JSON.stringify({ ...tree, maxEvents: 4e6 }), {
@@ -93,7 +93,7 @@ test('identity, token, priority and the time left reach each server', () => {
 duration: 5s
 nodes:
   db: { model: store, count: 2 }
-  lb: { model: traffic/load-balancer, params: { servers: db, timeout: 100ms, attempts: 2, retryTimeouts: true } }
+  lb: { model: traffic/load-balancer, params: { upstream: db, timeout: 100ms, attempts: 2, retryTimeouts: true } }
 clients:
   app: { target: lb, arrivals: constant(1/s), operations: { read: 100% }, maxOperations: 2, deadline: 500ms, priority: 3 }`,
     { store },

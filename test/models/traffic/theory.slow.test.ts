@@ -8,7 +8,7 @@ const sojourns = (how: string, servers: number, load: number, warmUp: number, du
   metrics(
     `
   users: { model: test/asker, params: { pause: exponential(${Math.round(1e9 / servers / load)}ns), targets: [lb] } }
-  lb: { model: traffic/load-balancer, params: { servers: q, timeout: unlimited, balance: ${how} } }
+  lb: { model: traffic/load-balancer, params: { upstream: q, timeout: unlimited, balance: ${how} } }
   q: { model: queueing/station, count: ${servers}, params: { service: exponential(1s) } }`,
     { runs: 8, warmUp, duration },
     (outcome) => ({ sojourn: average(outcome('users.asked').sojourns) }),

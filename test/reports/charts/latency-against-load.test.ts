@@ -31,7 +31,7 @@ test('the title of latency against load says where it doubles and what it comes 
       ]),
     ),
   ).toBe(
-    'The p99 latency of users doubles by arrivals ≈ 25 per s and reaches 500 ms, 10 times its lowest, at 40 per s',
+    'The p99 latency of users doubles by arrivals ≈ 25 per s and reaches 500 ms, 10 times its minimum, at 40 per s',
   );
 });
 
@@ -48,7 +48,7 @@ test('with more servers the knee lies the other way', () => {
         'count',
       ),
     ),
-  ).toBe('The p99 latency of users doubles by servers ≈ 3 and reaches 900 ms, 18 times its lowest, at 1');
+  ).toBe('The p99 latency of users doubles by servers ≈ 3 and reaches 900 ms, 18 times its minimum, at 1');
 });
 
 test('what never doubles is said to stay, and one point is told as it is', () => {
@@ -57,7 +57,7 @@ test('what never doubles is said to stay, and one point is told as it is', () =>
     [20, 60],
   ] as const;
   expect(title(curve(flat))).toBe(
-    'The p99 latency of users stays between 50 and 60 ms, less than twice its lowest, from arrivals = 10 per s to 20 per s',
+    'The p99 latency of users stays between 50 and 60 ms, less than twice its minimum, from arrivals = 10 per s to 20 per s',
   );
   expect(title(curve(flat.slice(0, 1)))).toBe('The p99 latency of users is 50 ms at arrivals = 10 per s');
 });
@@ -70,10 +70,10 @@ test('two designs are compared where both are calm', () => {
 
 test('what is not drawn is said', () => {
   const spec = latencyAgainstLoad.spec(grid());
-  expect(subtitleOf(spec)).toContain('Lost: 1 run. Not done: 1 of 72 points.');
-  expect(subtitleOf(spec)).toContain('Hollow points: servers were busy all the time.');
+  expect(subtitleOf(spec)).toContain('Lost: 1 run. Not run: 1 of 72 points.');
+  expect(subtitleOf(spec)).toContain('Hollow points: servers were saturated.');
   expect(subtitleOf(latencyAgainstLoad.spec(small()))).toContain(
-    'Not drawn for too few operations: p99.9 at 1 of 3 points.',
+    'Too few operations to show: p99.9 at 1 of 3 points.',
   );
   const none = curve([
     [1, 0],
@@ -134,7 +134,7 @@ test('the limit that an expectation sets is drawn, and said where it is passed',
   const limits = [{ client: 'users', limit_ms: 150 }];
   const spec = latencyAgainstLoad.spec({ ...rising, limits });
   expect(titleOf(spec)).toBe(
-    'The p99 latency of users stays between 80 and 155 ms, less than twice its lowest, from arrivals = 10 per s to 30 per s; beyond the limit of 150 ms at 30 per s',
+    'The p99 latency of users stays between 80 and 155 ms, less than twice its minimum, from arrivals = 10 per s to 30 per s; it exceeds the limit of 150 ms at 30 per s',
   );
   expect(texts(spec)).toContain('limit of p99: 150 ms');
   expect(texts(latencyAgainstLoad.spec(rising))).not.toContain('limit of p99: 150 ms');
@@ -154,7 +154,9 @@ test('what runs are too short to tell may hide a knee', () => {
     ...each,
     rows: each.rows.map((row) => (row.value === null ? { ...row, missing: 'too short' as const } : row)),
   }));
-  expect(title({ ...result, points: short })).toMatch(/; at 1 of 3 values runs were too short to tell it$/);
+  expect(title({ ...result, points: short })).toMatch(
+    /; at 1 of 3 values runs were too short to measure it$/,
+  );
 });
 
 test('stations that queue are drawn, and resources without a limit are not', () => {
@@ -175,6 +177,11 @@ test('stations that queue are drawn, and resources without a limit are not', () 
   const swept = sweepOf('Stations', '', [numbers('a.b', 'load', '1/s', loads)], loads.map(at));
   const said = texts(latencyAgainstLoad.spec(swept)).filter((text) => text.startsWith('time in '));
   expect(new Set(said)).toEqual(
-    new Set(['time in front', 'time in cache', 'time in shards', 'time in it (ms)']),
+    new Set([
+      'response time of front',
+      'response time of cache',
+      'response time of shards',
+      'response time (ms)',
+    ]),
   );
 });

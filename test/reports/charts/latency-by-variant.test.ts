@@ -10,12 +10,12 @@ test('variants that differ in a word alone have a chart of their own', () => {
   expect(titleOf(spec)).toMatch(
     /^The p99 time in server is [\d.]+ ms for service constant\(10ms\); [\d.]+ ms for service exponential\(10ms\) and [\d.]+ ms for service hyper/,
   );
-  expect(subtitleOf(spec)).toContain('Upright strokes: theory');
-  expect(subtitleOf(spec)).toContain('Not drawn for too few operations: p99.9 of 1 variant.');
+  expect(subtitleOf(spec)).toContain('Vertical strokes: theory');
+  expect(subtitleOf(spec)).toContain('Too few operations to show: p99.9 of 1 variant.');
   expect(latencyAgainstLoad.applies(variability())).toBe(false);
   expect(latencyByVariant.applies(pooling())).toBe(false);
   expect(subtitleOf(latencyByVariant.spec(variability({ count: 60 })))).toContain(
-    'Not drawn: 30 more variants.',
+    'Not shown: 30 more variants.',
   );
 });
 
@@ -32,7 +32,7 @@ test('variants that do not answer are counted apart from the latencies of the ot
   const calm = 'The p99 latency of riders is between 200 ms for day normal and 205 ms for day night';
   expect(said([])).toBe(calm);
   expect(said([2, 3])).toBe(
-    `${calm}; more than 1 % of operations are not answered for 2 of 6 variants (day silent maps; day silent maps, 300 ms)`,
+    `${calm}; more than 1 % of operations fail for 2 of 6 variants (day silent maps; day silent maps, 300 ms)`,
   );
 });
 

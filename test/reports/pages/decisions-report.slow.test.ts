@@ -32,7 +32,7 @@ test('a sweep: question, verdict and answer first, then charts, points and how t
   const text = said(report);
   const order = [
     'How busy can a server be before its users notice?',
-    '**PASS** No expectation failed at 11 points of 11, 220 runs.',
+    '**PASS** No expectation failed. Completed 11 of 11 points in 220 runs.',
     '**ANSWER** The p99 time in server doubles by users arrivals ≈ 54 per s',
     '## Charts',
     'How to read it.',
@@ -59,7 +59,7 @@ test('a sweep with holes says what is missing, at the top', async () => {
   const text = said(await renderSweep(grid()));
   expect(text).toContain('**FAIL** Expectations failed at 26 points; done: 71 points of 72, 350 runs.');
   expect(text).toContain('1 point of 72 was not done');
-  expect(text).toContain('Runs that were lost');
+  expect(text).toContain('Lost runs');
   expect(text).toContain('out of memory');
 });
 
@@ -85,7 +85,7 @@ test('a comparison names both sides and every figure', async () => {
   const text = said(report);
   for (const part of [
     '**ANSWER** B, one queue, has the lower p99 latency of users: 146 ms against 225 ms',
-    'A difference is shown in 6 of 9 figures.',
+    '6 of 9 metrics differ significantly.',
     'nodes.desk.params.queues=one for all',
     '| p99 latency of users | 225 ms | 146 ms | −79.6 ms (−86.5 to −72.8 ms) | lower |',
     'digest of B',
@@ -100,7 +100,7 @@ test('a comparison of too little says so instead of a figure', async () => {
   const text = said(await renderComparison(tooFewCompared()));
   expect(text).toContain('**ANSWER** Too few operations to compare the p99 latency of users');
   expect(text).toContain('| p99 latency of users | too few | too few | – | too few |');
-  expect(text).toContain('Comparison: not drawn, because there are no figures that both designs have.');
+  expect(text).toContain('Comparison: omitted, because there are no metrics that both designs have.');
 });
 
 test('a comparison with a side that did not answer says which, and that it is higher', async () => {
@@ -115,18 +115,18 @@ test('a sizing says the size, how sure it is, and why not less', async () => {
   const report = await renderSizing(sizing());
   const text = said(report);
   expect(text).toContain(
-    '**ANSWER** The smallest value that meets p99(users) < 90ms is desk servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % sure',
+    '**ANSWER** The smallest value that meets p99(users) < 90ms is desk servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % confidence',
   );
-  expect(text).toContain('3, the next cheaper, fails: 99.3 ms (95.3 to 103 ms), 99.93 % sure');
+  expect(text).toContain('3, the next cheaper value, fails: 99.3 ms (95.3 to 103 ms), 99.93 % confidence');
   expect(text).toMatch(
-    /\| 3 \| 4 \| 51\.1 ms \(49\.0 to 53\.1 ms\) \| 62\.5 % \| 10 \| 99\.93 % sure \| \*\*PASS\*\* \(chosen\) \|/,
+    /\| 3 \| 4 \| 51\.1 ms \(49\.0 to 53\.1 ms\) \| 62\.5 % \| 10 \| 99\.93 % confidence \| \*\*PASS\*\* \(chosen\) \|/,
   );
   expect(String(report.files.get('rows.csv')).split('\n')).toHaveLength(7);
 });
 
 test('a sizing without an answer does not make one up', async () => {
   const text = said(await renderSizing(sizingWithoutAnswer()));
-  expect(text).toContain('**ANSWER** None of the 5 values tried is sure to meet p99(users) < 20ms');
+  expect(text).toContain('**ANSWER** None of the 5 values tested is shown to meet p99(users) < 20ms');
   expect(text).toContain('too few operations');
   expect(text).not.toContain('chosen');
 });
@@ -135,7 +135,7 @@ test('a run with stations has their figures with theory beside them, and no stat
   const report = await renderReport(stationRun(), { charts: ['stations-over-time'] });
   const text = said(report);
   expect(text).toMatch(/\| server \| utilisation \| [\d.]+ % \(.*\) \| 80\.0 % \|/);
-  expect(text).toMatch(/\| server \| sojourn p99 \| .* ms \(.*\) \| 230 ms \|/);
+  expect(text).toMatch(/\| server \| response time p99 \| .* ms \(.*\) \| 230 ms \|/);
   expect(text).toContain('server: M/M/1, exact (Kleinrock, Queueing Systems I (1975), §3.2)');
   expect(text).not.toMatch(/\| Counted \|[\s\S]*queue length/);
   const few = stationRun();
@@ -147,7 +147,7 @@ test('a run with stations has their figures with theory beside them, and no stat
   const short = said(
     await renderReport({ ...few, result: { ...few.result, rows } }, { charts: ['throughput'] }),
   );
-  expect(short).toMatch(/\| server \| sojourn p99\.9 \| too few \|/);
+  expect(short).toMatch(/\| server \| response time p99\.9 \| too few \|/);
 });
 
 test('many stations are folded up', async () => {
@@ -159,7 +159,7 @@ test('many stations are folded up', async () => {
     { ...run, result: { ...run.result, rows } },
     { charts: ['throughput'] },
   );
-  expect(String(files.get('report.html'))).toContain('<details><summary>Figures of 20 stations</summary>');
+  expect(String(files.get('report.html'))).toContain('<details><summary>Metrics of 20 resources</summary>');
 });
 
 test('a sweep in which something was judged: where each claim breaks, what it costs, how to see it', async () => {

@@ -46,7 +46,7 @@ test('a failing report says what happened: cause, operations, faults, how to see
   for (const file of ['report.html', 'report.md']) {
     const page = text(failing, file).replace(/\\(.)/g, '$1').replace(/&gt;/g, '>');
     for (const said of [
-      '1 of 3 expectations did not hold in 5 runs.',
+      '1 of 3 expectations failed in 5 runs.',
       'linearizable(app) fails in 1 of 5 runs: seed 3',
       'Stale read of key 3',
       'which had been cut off from the others since 10.000 s',
@@ -66,15 +66,15 @@ test('a failing report says what happened: cause, operations, faults, how to see
 
 test('a healthy report tells no failure', () => {
   const page = text(healthy, 'report.md');
-  expect(page).toContain('> **PASS** Every expectation held in 20 runs.');
-  expect(page).not.toMatch(/What went wrong|\*\*FAIL\*\*|failing|red outlines/i);
+  expect(page).toContain('> **PASS** All expectations passed in 20 runs.');
+  expect(page).not.toMatch(/## Failure|\*\*FAIL\*\*|failing|red outlines/i);
 });
 
 test('a report on nothing says that there is nothing', async () => {
   const { files } = await renderReport(emptyRun());
   const page = String(files.get('report.md'));
   expect(page).toContain('> **INCONCLUSIVE** 1 of 1 expectations is inconclusive in 1 run.');
-  expect(page).toContain('Throughput: not drawn, because there are no operations that ended.');
+  expect(page).toContain('Throughput: omitted, because there are no operations that ended.');
   expect(page).toContain('No faults were injected.');
 });
 

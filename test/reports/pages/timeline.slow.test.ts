@@ -83,7 +83,7 @@ test('a fault that touched nothing is said to', () => {
   const data = healthyRun();
   const faults = [{ ...data.detail.faults[0]!, affected: 0, nodes: [] }];
   expect(texts({ ...data, detail: { ...data.detail, faults } })).toContain(
-    'Fault: partition: isolate(leader(db)), 10–20 s. It touched nothing.',
+    'Fault: partition: isolate(leader(db)), 10–20 s. It affected nothing.',
   );
 });
 
@@ -121,9 +121,9 @@ test('figures stand side by side for each operation, then measures, then counter
       'max',
       'outage',
       'worst',
-      'ok / no / fail / info',
+      'ok / negative / failed / unknown',
     ],
-    ['Measured by the models', 'Group', 'mean or share', 'p50', 'p90', 'p99', 'Figures'].filter(
+    ['Model metric', 'Group', 'mean or share', 'p50', 'p90', 'p99', 'Samples'].filter(
       // 120 figures do not carry a p99.
       (title) => title !== 'p99',
     ),
@@ -164,7 +164,7 @@ test('one run has no intervals, nothing measured is a dash, and long tables are 
   expect(table!.rows[0]![1]).toEqual({ text: '–' });
   const notes = summaryTables(data).flatMap((block) => (block.kind === 'note' ? [block.text] : []));
   expect(notes[0]).toBe('The first 60 of 70 lines.');
-  expect(notes.at(-1)).toBe('Every figure with its interval is in rows.csv.');
+  expect(notes.at(-1)).toBe('rows.csv lists every metric with its confidence interval.');
 });
 
 test('a line for each client group', () => {
@@ -180,7 +180,7 @@ test('a line for each client group', () => {
 test('the page says how long the longest outage was, and how to run it again', () => {
   const page = JSON.stringify(composePage(healthyRun(), { charts: [], missing: [] }));
   expect(page).toContain(
-    'Longest outage (no operation answered): 329 ms on average over the runs, 412 ms at worst.',
+    'Longest outage (no successful operation): 329 ms on average over the runs, 412 ms at worst.',
   );
   expect(page).toContain('foretell run scenarios/consensus/raft-leader-partition.yaml --seed 1 --runs 20');
   expect(JSON.stringify(composePage(emptyRun(), { charts: [], missing: [] }))).not.toContain(
