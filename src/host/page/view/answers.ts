@@ -9,13 +9,8 @@ import type { Metrics } from '../messages.js';
 import { createCharts } from './charts.js';
 import { tiles } from './tiles.js';
 
-<<<<<<< HEAD
-/** Sections that are open at first, and stand above the charts. */
-const FINDINGS = ['failure', 'glance', 'expectations', 'observed', 'story'];
-=======
 /** Sections that are open by default, and appear above the charts. */
-const FINDINGS = ['failure', 'glance', 'expectations', 'judged', 'story'];
->>>>>>> main
+const FINDINGS = ['failure', 'glance', 'expectations', 'observed', 'story'];
 
 export function createAnswers() {
   const showCharts = createCharts();
