@@ -53,13 +53,13 @@ test('shrinking keeps an operation that a parameter names', () => {
 
 test('drop-next with a wrong name lists the right ones', () => {
   const faults = [{ at: '1s', for: '1s', 'drop-next': 'a', message: 'mial' }];
-  expect(run({}, { faults })).toMatch(/^1 .*touched nothing.*named mail.* reply.*did you mean mail\?/);
+  expect(run({}, { faults })).toMatch(/^1 .*affected nothing.*named mail.* reply.*did you mean mail\?/);
 });
 
 test('a violation lists the events of its message, and check finds it in the written history', () => {
   const faults = [{ at: '2s', for: '800ms', pause: 'b' }];
   expect(run({ visibilityTimeout: '500ms', prefetch: 50 }, { faults, judge: ['no-duplicates(b)'] })).toMatch(
-    /What was violated.*Fault: pause b.*a\/1 delivers .* redelivers .*End of fault.* acknowledges .* acknowledges /,
+    /Observed violation.*Fault: pause b.*a\/1 delivers .* redelivers .*End of fault.* acknowledges .* acknowledges /,
   );
   const check = (...args: string[]) => said('check', 'out/q/latest/messages/a.jsonl', '--checker', ...args);
   expect(check('no-duplicates')).toMatch(/^1 .*processed twice.*pause b/);

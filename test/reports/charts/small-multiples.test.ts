@@ -50,9 +50,9 @@ test('of many, those that the axis does not change are marks below the curves', 
   const panels = panelsOf(placement({ algorithms: MANY }));
   expect(panels.map(headingOf)).toEqual([
     'Standard error of the loads',
-    'Standard error of the loads, whatever the points',
+    'Standard error of the loads, independent of points',
     'Fullest member over the mean',
-    'Fullest member over the mean, whatever the points',
+    'Fullest member over the mean, independent of points',
   ]);
   const named = (panel: Panel) => MANY.filter((name) => JSON.stringify(panel).includes(`"${name}"`));
   expect(named(panels[0]!)).toEqual(['ring']);
@@ -74,8 +74,8 @@ test('a figure that differs by less than its intervals is not drawn, unless ther
       })),
     };
   };
-  expect(subtitleOf(measuresByValue.spec(noise(0.5)))).toContain('Not drawn: 2 more figures');
-  expect(subtitleOf(measuresByValue.spec(noise(0.001)))).toContain('Not drawn: 1 more figure.');
+  expect(subtitleOf(measuresByValue.spec(noise(0.5)))).toContain('Not shown: 2 more metrics');
+  expect(subtitleOf(measuresByValue.spec(noise(0.001)))).toContain('Not shown: 1 more metric.');
 });
 
 test('who has nothing to show of a figure has no line in its panel', () => {

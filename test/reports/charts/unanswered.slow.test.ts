@@ -85,7 +85,7 @@ describe('of a run', () => {
     expect(new Set(arrows.map(({ one_in }) => one_in))).toEqual(new Set([10]));
     expect(subtitle).toContain('over 1.00 s (timeout)');
     const distribution = drawn(latencyDistribution, outage('timeout', 1000));
-    expect(distribution.title).toContain('more than 10 % are not answered');
+    expect(distribution.title).toContain('more than 10 % fail');
     expect(new Set(distribution.arrows.map(({ share }) => share))).toEqual(new Set([0.9, 0.1]));
   });
 
@@ -102,8 +102,8 @@ describe('of a run', () => {
     const told = (rows: ReportData['detail']['operations']) =>
       texts(operations.spec({ ...run, detail: { ...run.detail, operations: rows } }));
     const all = run.detail.operations;
-    expect(told(all.map((row) => ({ ...row, ...no })))).toContain('no: answered, and nothing changed');
-    expect(told(all)).not.toContain('no: answered, and nothing changed');
+    expect(told(all.map((row) => ({ ...row, ...no })))).toContain('no: negative result, no effect');
+    expect(told(all)).not.toContain('no: negative result, no effect');
   });
 });
 
@@ -115,7 +115,7 @@ describe('of a sweep', () => {
       latencyAgainstLoad,
       overloaded(hockeyStick({ loads }), ([at]) => at! >= 2),
     );
-    expect(title).toMatch(/; from 80 per s on, more than 1 % of operations are not answered/);
+    expect(title).toMatch(/; from 80 per s on, more than 1 % of operations fail/);
     expect(title).not.toContain('no knee');
     expect(new Set(arrows.map(({ x }) => x))).toEqual(new Set([80, 90]));
   });
@@ -130,7 +130,7 @@ describe('of a sweep', () => {
       ),
     }));
     expect(drawn(latencyAgainstLoad, { ...all, points }).title).toMatch(
-      /^At any users arrivals, more than 50 % of operations are not answered/,
+      /^At any users arrivals, more than 50 % of operations fail/,
     );
   });
 
@@ -139,8 +139,8 @@ describe('of a sweep', () => {
       heatMap,
       overloaded(grid(), ([a, b]) => a === 0 && b === 0),
     );
-    expect(title).toContain('at 1 of 72 combinations it is not answered');
-    expect(subtitle).toContain('more than 1 % of the operations were not answered (1 cell)');
+    expect(title).toContain('at 1 of 72 combinations too many operations fail to measure it');
+    expect(subtitle).toContain('more than 1 % of the operations failed (1 cell)');
     expect(JSON.stringify(spec)).toContain('"kind":"unanswered"');
   });
 });

@@ -108,7 +108,7 @@ for (const [name, print] of all) {
 test('what cannot be told is too few, never a dash nor a figure', () => {
   const table = summary(stations(1, 0.5), plain).split('\n');
   const line = (start: string) => table.find((text) => text.trim().startsWith(start));
-  expect(line('all other figures')).toMatch(/too few/);
+  expect(line('all other metrics')).toMatch(/too few/);
   expect(line('sojourn p50')).not.toMatch(/too few/);
   expect(line('users')).toMatch(/too few/);
   expect(sweepSummary(hockeyStick({ loads: [10, 20], upTo: () => 0.5 }), plain)).toContain('too few');
@@ -126,7 +126,7 @@ test('theory stands beside what was measured, where there is one', () => {
   const lines = summary(stations(1), plain).split('\n');
   expect(lines.find((line) => line.includes('utilisation'))).toMatch(/80\.\d % .*80\.0 %$/);
   expect(lines.find((line) => line.includes('dropped: full'))).toMatch(/15\.7$/);
-  expect(lines.join('\n')).toContain('theory of server: M/M/1, exact (Kleinrock (1975), §3.2)');
+  expect(lines.join('\n')).toContain('theory for server: M/M/1, exact (Kleinrock (1975), §3.2)');
 });
 
 /** A sweep of so many points, of which the first `invalid` ones have two reasons each and the next one has no verdict. */
