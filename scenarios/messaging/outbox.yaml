@@ -13,7 +13,7 @@ nodes:
   shop: { model: service, count: 2, params: { operations: [ call db.write, compute 30ms ] } }
   db:
     model: messaging/database
-    params: { outbox: cdc, to: orders }
+    params: { outbox: cdc, upstream: orders }
     calls: { orders: { timeout: 200ms } }
     disk: { sync: 1ms }
   orders: { model: messaging/queue, params: { consumers: billing, prefetch: 10 } }

@@ -9,12 +9,12 @@ duration: 3s
 nodes:
   db:
     model: messaging/database
-    params: { outbox: cdc, to: view, pollEvery: 50ms, checkpointEvery: 300ms, retryDelay: 50ms }
+    params: { outbox: cdc, upstream: view, pollEvery: 50ms, checkpointEvery: 300ms, retryDelay: 50ms }
     calls: { view: { timeout: 100ms } }
     disk: { sync: 2ms }
   view:
     model: messaging/read-model
-    params: { of: db, whenBehind: wait, patience: 80ms }
+    params: { upstream: db, whenBehind: wait, maxWait: 80ms }
     calls: { db: { timeout: 100ms } }
     disk: { sync: 5ms }
 network: { latency: lognormal(p50=1ms, p99=5ms), duplicate: 1% }
@@ -33,4 +33,4 @@ expect:
 hunt:
   vary:
     nodes.db.params.outbox: [ poll, cdc ]
-    nodes.view.params.whenBehind: [ wait, ask-database ]
+    nodes.view.params.whenBehind: [ wait, read-database ]

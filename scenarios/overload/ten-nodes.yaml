@@ -9,7 +9,7 @@ question: Can ten nodes keep a limit of 100 requests per second without a common
 duration: 20s
 warmUp: 2s
 nodes:
-  gateway: { model: traffic/gateway, count: 10, params: { servers: api, limit: 100, period: 1s, divide: true } }
+  gateway: { model: traffic/gateway, count: 10, params: { upstream: api, limit: 100, period: 1s, divide: true } }
   counters: { model: traffic/limiter-store }
   api: { model: service }
 network: { latency: 0.5ms }
@@ -24,4 +24,4 @@ sweep:
     10/s each, 10 nodes in use: {}
     10/s each, 3 nodes in use: { clients.customer.balance: pinned }
     100/s each, 10 nodes in use: { nodes.gateway.params.divide: false }
-    common store, 3 nodes in use: { clients.customer.balance: pinned, nodes.gateway.params.store: counters }
+    common store, 3 nodes in use: { clients.customer.balance: pinned, nodes.gateway.params.limiterStore: counters }

@@ -140,6 +140,15 @@ export const RENAMES: readonly Rename[] = [
     measured: 'measuredOperations',
   }),
 
+  // `none` turns a feature off
+  ...['service', 'caching/service', 'queueing/station'].flatMap((model) => [
+    ...values(model, 'lifoAfter', { unlimited: 'none' }),
+    ...values(model, 'codelTarget', { unlimited: 'none' }),
+  ]),
+  ...values('traffic/load-balancer', 'checkTimeout', { unlimited: 'none' }),
+  ...values('messaging/queue', 'renewEvery', { unlimited: 'none' }),
+  ...values('messaging/queue', 'electionAfterCrash', { unlimited: 'none' }),
+
   // Pauses before retries
 
   // Options of commands

@@ -60,7 +60,7 @@ test.each([
   ['faults: 0', { faults: { min: 0, max: 0 } }],
   ['faults: "2 .. 7"', { faults: { min: 2, max: 7 } }],
   ['kinds: [crash, partition]', { kinds: ['partition', 'crash'] }],
-  // Not drawn unless it is named.
+  // Not shown unless it is named.
   ['kinds: [fail, crash]', { kinds: ['crash', 'fail'] }],
   ['targets: [db]', { targets: ['db'] }],
   ['network: as-is', { network: false }],

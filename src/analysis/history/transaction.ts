@@ -112,7 +112,11 @@ function whatIsWrong(
   }
   for (const step of value as readonly Json[]) {
     if (!Array.isArray(step) || step.length < 2 || step.length > 3) {
-      return { expected, received: show(step), hint: 'each step of a transaction is a list of three elements' };
+      return {
+        expected,
+        received: show(step),
+        hint: 'each step of a transaction is a list of three elements',
+      };
     }
     const [f, , told = null] = step as readonly Json[];
     if (f !== 'r' && f !== writeFunction) {

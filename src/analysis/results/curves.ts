@@ -23,12 +23,16 @@ export const cacheRow = record(
     requests: count('Number of measured requests, which are the reads after the warm-up.'),
     misses: count('Number of misses. This is an estimate if sample is below 1.'),
     missRatio: number('Misses divided by requests.'),
-    low: numberOrNull('Lower end of the 95 % confidence interval of the miss ratio, or null if the ratio is exact.'),
+    low: numberOrNull(
+      'Lower end of the 95 % confidence interval of the miss ratio, or null if the ratio is exact.',
+    ),
     high: numberOrNull('Upper end of the confidence interval of the miss ratio.'),
     bytes: numberOrNull('The sum of the sizes of the requests.'),
     bytesMissed: numberOrNull('The sum of the sizes of the misses.'),
     byteMissRatio: numberOrNull('Missed bytes divided by requested bytes.'),
-    byteLow: numberOrNull('Lower end of the 95 % confidence interval of the byte miss ratio, or null if the ratio is exact.'),
+    byteLow: numberOrNull(
+      'Lower end of the 95 % confidence interval of the byte miss ratio, or null if the ratio is exact.',
+    ),
     byteHigh: numberOrNull('Upper end of the confidence interval of the byte miss ratio.'),
     refused: count(
       'Entries that were not stored, mostly because they are too large for a part of the cache.',
@@ -58,11 +62,10 @@ export const cacheResult = record('Output of foretell cache.', {
   unit: oneOf('The unit of cache sizes.', ['entries', 'bytes']),
   rows: list('The results, sorted by policy and then by size.', cacheRow),
   stopped: record('Why the replay stopped early, or null if the whole trace was read.', {
-    reason: oneOf('The trace is malformed (broken), the user pressed Ctrl-C (interrupted), or memory ran out (memory).', [
-      'broken',
-      'interrupted',
-      'memory',
-    ]),
+    reason: oneOf(
+      'The trace is malformed (broken), the user pressed Ctrl-C (interrupted), or memory ran out (memory).',
+      ['broken', 'interrupted', 'memory'],
+    ),
     line: numberOrNull('Number of the malformed line or record, starting at 1.'),
     message: text('What happened, and where.'),
   }).nullable(),

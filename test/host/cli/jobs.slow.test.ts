@@ -107,7 +107,7 @@ test('a model that ends every run, by success even, is no success', () => {
   expect(
     stderr.match(/fatal\.yaml: seed \d is lost: its thread ended with exit code 0, twice/g),
   ).toHaveLength(3);
-  expect(stderr).toContain('fatal.yaml: no result, since every run is lost');
+  expect(stderr).toContain('fatal.yaml: there is no result, because every run was lost');
   expect({ status, stdout }).toEqual({ status: 64, stdout: '' });
   expect(run(file, '--jobs', '1').status).toBe(2);
 });

@@ -49,7 +49,7 @@ test('M/M/1 holds mu - ln(10) / t with p90 < t, and drains an overload as the fl
   expect(within_s).toBeLessThan(2 * (drain + (to_s - from_s) / 6));
   const { files } = await renderLimit(found);
   expect(files.get('charts/limit.svg')).toMatch(/Resources at the limit.*recovers within/s);
-  expect(files.get('report.md')).toContain('What gives first');
+  expect(files.get('report.md')).toContain('## Bottleneck');
 });
 
 test('two servers without a queue refuse 20 % at one erlang (Erlang B), found from a load above it', () => {
@@ -113,8 +113,8 @@ expect: [ p50(users) < 60ms, throughput(users) > 19/s ]
     ['connections to db', 170],
     ['threads', 400],
   ]);
-  expect(said).toMatch(/First to give: db cores .* Next: api connections to db/);
-  expect(said).toContain('Not evaluated: throughput(users) > 19/s: it describes the load in the file');
+  expect(said).toMatch(/Bottleneck: db cores .* Next: api connections to db/);
+  expect(said).toContain('Not evaluated: throughput(users) > 19/s: it depends on the load');
 });
 
 const THREE = station('service: 10ms', 'arrivals: poisson(30/s), balance: random, attempts: 2', '20s', 3);
@@ -207,7 +207,7 @@ test('the initial burst of a rate limit does not count as capacity', () => {
 duration: 20s
 warmUp: 2s
 nodes:
-  gate: { model: traffic/gateway, params: { servers: api, limit: 50, burst: 200 } }
+  gate: { model: traffic/gateway, params: { upstream: api, limit: 50, burst: 200 } }
   api: { model: service, params: { operations: [wait 1ms] } }
 clients:
   users: { target: gate, arrivals: constant(30/s), operations: { get: 100% } }
@@ -221,7 +221,7 @@ test('recovery includes a backlog that no expectation depends on', () => {
   const text = `
 duration: 20s
 nodes:
-  db: { model: messaging/database, params: { outbox: poll, to: jobs, batch: 2, pollEvery: 100ms } }
+  db: { model: messaging/database, params: { outbox: poll, upstream: jobs, maxBatch: 2, pollEvery: 100ms } }
   jobs: { model: messaging/queue, params: { consumers: worker } }
   worker: { model: service, params: { operations: [wait 1ms] } }
 clients:

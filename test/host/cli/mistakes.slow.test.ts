@@ -47,8 +47,8 @@ test('an exception is told with file and line, before what follows from it, and 
   expect(status).toBe(1);
   const text = stdout.replace(/\s+/g, ' ');
   expect(text).toMatch(/Why - desk\.no-exception broken .* threw TypeError: .* at careless\.js:4/);
-  expect(text).toContain('No fault had struck yet.');
-  expect(text).not.toMatch(/Active then|touched nothing/);
+  expect(text).toContain('No fault had been injected yet.');
+  expect(text).not.toMatch(/Active faults|affected nothing/);
   const hunted = foretell('hunt', file, '--runs', '3', '--no-report').stdout.replace(/\s+/g, ' ');
   expect(hunted).toContain('at careless.js:4');
   expect(`${stdout}${hunted}`).not.toContain(folder);
@@ -60,7 +60,7 @@ test('a model that answers differently each time is named, with the event where 
   const { status, stderr } = foretell('run', design('operationSeed', operationSeed), '--no-report');
   expect(status).toBe(64);
   expect(stderr).toMatch(/dice\.yaml: the model \.\/dice\.js answers differently each time/);
-  expect(stderr).toMatch(/They part in event \d+ at /);
+  expect(stderr).toMatch(/They diverge at event \d+ at /);
   expect(stderr).toContain('foretell determinism dice.yaml');
   expect(stderr).not.toContain('bug of ours');
 });
@@ -81,7 +81,7 @@ test('a folder for results that cannot be is told before anything runs', () => {
     ['hunt', file],
   ]) {
     const { status, stdout, stderr } = foretell(...args, '--out', 'taken');
-    expect(stderr).toMatch(/taken.*cannot be written: a folder above it is a file/);
+    expect(stderr).toMatch(/taken.*cannot be written: a component of the path is a file, not a folder/);
     expect({ status, stdout }).toEqual({ status: 64, stdout: '' });
     expect(stderr).not.toContain('ran');
   }

@@ -186,7 +186,7 @@ test('runs go on until their mean is known, whatever the number of jobs, and it 
   expect(one.stderr).toMatch(`queue.yaml: ${runs} runs: mean latency of users is ± `);
   expect(one.stdout).toBe(run('--runs', String(runs), '--jobs', '1').stdout); // as if it had been asked for so many
   expect(run('--until-ci', '0.1%', '--runs', '12', '--jobs', '1').stderr).toMatch(
-    /^queue\.yaml: 12 runs, the most there may be: mean latency of users is ± .* %, not within ± 0\.100 %\n$/,
+    /^queue\.yaml: 12 runs \(the maximum\): mean latency of users is ± .* %, not within ± 0\.100 %\n$/,
   );
 });
 
@@ -346,8 +346,8 @@ sweep:
     );
     expect(status).toBe(0); // nobody demanded it
     expect(stdout).toMatch(/linearizable\(app\) +violated/);
-    expect(stdout).toContain('What was violated: linearizable(app): a stale read');
-    expect(stdout).toContain(`See it again: ${replay}`);
+    expect(stdout).toContain('Observed violation: linearizable(app): a stale read');
+    expect(stdout).toContain(`Reproduce: ${replay}`);
   });
 
   test('a name that does not exist is refused, with the nearest one', () => {

@@ -32,7 +32,7 @@ const FILES = {
   'clients.yaml': `
 duration: 2s
 nodes:
-  cache: { model: caching/cache, params: { store: db, capacity: 3 } }
+  cache: { model: caching/cache, params: { upstream: db, capacity: 3 } }
   db: { model: consensus/raft, count: 1 }
 clients:
   app: { target: cache, arrivals: constant(20/s), operations: { read: 100% }, keys: trace(day.csv.gz), history: true }

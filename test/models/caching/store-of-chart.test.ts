@@ -9,7 +9,7 @@ const OTHERS = { db: service(['wait 1ms']), busy: service(['wait 50ms']) };
 
 test.each([
   ['the service', ['call cache', { 'if missing': ['call db', 'call cache.fill'] }, 'call busy'], {}],
-  ['the cache', ['call cache', 'call busy'], { store: 'db' }],
+  ['the cache', ['call cache', 'call busy'], { upstream: 'db' }],
 ])('the store is not the busiest group, but the one that %s calls after a miss', (_, steps, params) => {
   const nodes = { a: service(steps), cache: { model: 'caching/cache', params }, ...OTHERS };
   const scenario = scenarioWith(nodes, {}, { duration: '2s', report: ['cache-over-time'] });

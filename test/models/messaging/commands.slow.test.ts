@@ -31,13 +31,15 @@ function run(params: object, rest: object = {}): string {
   return said('run', 'q.yaml', '--jobs', '1', '--no-report');
 }
 
-test.each([{ priorities: ['mial'] }, { measured: 'mial' }])('%j is rejected', (params) => {
+test.each([{ priorities: ['mial'] }, { measuredOperations: 'mial' }])('%j is rejected', (params) => {
   expect(run(params)).toMatch(/^64 q.yaml:1:\d+.*the scenario sends: mail .*did you mean mail\?/);
 });
 
 test('an operation that only a step sends is known', () => {
   const web = service([{ 'by chance': { '50%': ['call a.mail'] } }]);
-  expect(() => scenarioWith({ ...nodes({ measured: 'mail' }), web }, { target: 'web' })).not.toThrow();
+  expect(() =>
+    scenarioWith({ ...nodes({ measuredOperations: 'mail' }), web }, { target: 'web' }),
+  ).not.toThrow();
 });
 
 test('shrinking keeps an operation that a parameter names', () => {
@@ -51,13 +53,13 @@ test('shrinking keeps an operation that a parameter names', () => {
 
 test('drop-next with a wrong name lists the right ones', () => {
   const faults = [{ at: '1s', for: '1s', 'drop-next': 'a', message: 'mial' }];
-  expect(run({}, { faults })).toMatch(/^1 .*touched nothing.*named mail.* reply.*did you mean mail\?/);
+  expect(run({}, { faults })).toMatch(/^1 .*affected nothing.*named mail.* reply.*did you mean mail\?/);
 });
 
 test('a violation lists the events of its message, and check finds it in the written history', () => {
   const faults = [{ at: '2s', for: '800ms', pause: 'b' }];
   expect(run({ visibilityTimeout: '500ms', prefetch: 50 }, { faults, judge: ['no-duplicates(b)'] })).toMatch(
-    /What was violated.*Fault: pause b.*a\/1 delivers .* redelivers .*End of fault.* acknowledges .* acknowledges /,
+    /Observed violation.*Fault: pause b.*a\/1 delivers .* redelivers .*End of fault.* acknowledges .* acknowledges /,
   );
   const check = (...args: string[]) => said('check', 'out/q/latest/messages/a.jsonl', '--checker', ...args);
   expect(check('no-duplicates')).toMatch(/^1 .*processed twice.*pause b/);

@@ -166,7 +166,7 @@ describe('queues', () => {
   test('requests that wait for a dying server move only with redispatch', () => {
     const outcome = (redispatch: boolean) =>
       haproxy(
-        `per: cookie, maxConnections: 1, check: connect, checkInterval: 200ms, fall: 2, redispatch: ${redispatch}`,
+        `balancePer: cookie, maxConnections: 1, check: connect, checkInterval: 200ms, fall: 2, redispatch: ${redispatch}`,
         [{ at: 0.1 }, ...atOnce(4, { takes: 0.5 })],
         { ...TWO, faults: ['at: 0.55s, crash: s/1'] },
       );
@@ -199,7 +199,7 @@ describe('retries', () => {
     ['redispatch: true', 1, 'crash: s', '!', 3],
     ['redispatch: true, backup: spare', 1, 'crash: s', '!', 3],
     ['redispatch: true', 3, 'partition: isolate(s/2)', 'c', 5],
-    ['redispatch: true, per: cookie', 3, 'crash: s/1', 'b', 2],
+    ['redispatch: true, balancePer: cookie', 3, 'crash: s/1', 'b', 2],
     ['redispatch: true, timeout: 1s', 3, 'pause: s/2', '!', 1],
   ])('%s, %i servers, %s: %s after %i s', (params, servers, fault, path, took) => {
     expect(haproxy(params, every(1, 2), { servers, faults: [`at: 1s, ${fault}`] }).seen[1]).toMatchObject({
@@ -313,7 +313,8 @@ describe('health', () => {
   ])('new clients and one with a cookie, %s', (fault, order) => {
     const others = [1, 2, 3, 4].map((client) => ({ at: 1 + client, client }));
     expect(
-      haproxy('per: cookie', [{ at: 0.5 }, ...others, ...every(1, 4, { at: 6 })], { faults: [fault] }).order,
+      haproxy('balancePer: cookie', [{ at: 0.5 }, ...others, ...every(1, 4, { at: 6 })], { faults: [fault] })
+        .order,
     ).toBe(order);
   });
 

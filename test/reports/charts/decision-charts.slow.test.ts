@@ -113,9 +113,9 @@ describe('comparison', () => {
           [25, 26],
         ]),
       ),
-    ).toMatch(/^No difference shown in the p99 latency of users: 25 ms in A, 25 ms in B/);
+    ).toMatch(/^No significant difference in the p99 latency of users: 25 ms in A, 25 ms in B/);
     expect(title(one('ms', [[20, 400]]))).toBe(
-      'The p99 latency of users is 20 ms in A and 400 ms in B, with too few runs to say whether they differ',
+      'The p99 latency of users is 20 ms in A and 400 ms in B, with too few runs to determine whether they differ',
     );
     expect(texts(comparisonChart.spec(one('ms', [[20, 400]])))).toContain('+380 ms: no interval');
     expect(comparisonChart.applies(tooFewCompared())).toBe(false);
@@ -229,9 +229,11 @@ describe('sizing', () => {
   test('the title says the value and how sure it is; below, why not the next cheaper one', () => {
     const spec = sizingChart.spec(sizing());
     expect(titleOf(spec)).toBe(
-      'The smallest value that meets p99(users) < 90ms is desk servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % sure',
+      'The smallest value that meets p99(users) < 90ms is desk servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % confidence',
     );
-    expect(subtitleOf(spec)).toContain('3, the next cheaper, fails: 99.3 ms (95.3 to 103 ms), 99.93 % sure.');
+    expect(subtitleOf(spec)).toContain(
+      '3, the next cheaper value, fails: 99.3 ms (95.3 to 103 ms), 99.93 % confidence.',
+    );
     expect(texts(spec)).toEqual(
       expect.arrayContaining(['4 chosen: 51.1 ms', '3 fails: 99.3 ms', 'SLO: p99(users) < 90ms']),
     );
@@ -241,32 +243,32 @@ describe('sizing', () => {
     const spec = sizingChart.spec(growing());
     expect(texts(spec)).toContain('3 fails: the backlog grows');
     expect(subtitleOf(spec)).toContain(
-      'Arrows at the top: the backlog grows without end, and the figure with it.',
+      'Arrows at the top: the backlog grows without bound, and so does the metric.',
     );
-    expect(subtitleOf(spec)).not.toContain('Not drawn');
+    expect(subtitleOf(spec)).not.toContain('Not shown');
   });
 
   test('without an answer the nearest value is named, and what could not be measured', () => {
     const spec = sizingChart.spec(sizingWithoutAnswer());
     expect(titleOf(spec)).toBe(
-      'None of the 5 values tried is sure to meet p99(users) < 20ms; nearest to it is 45.6 ms at desk servers = 16',
+      'None of the 5 values tested is shown to meet p99(users) < 20ms; the closest result is 45.6 ms at desk servers = 16',
     );
-    expect(subtitleOf(spec)).toContain('Not drawn: 2 (too few operations).');
+    expect(subtitleOf(spec)).toContain('Not shown: 2 (too few operations).');
     expect(sizingChart.howToRead(sizingWithoutAnswer())).not.toContain('chosen');
   });
 
   test('the next cheaper value may be undecided, or there may be none', () => {
     const undecided = { ...last(sizing()), verdict: 'inconclusive' as const, confidenceReached: 0.8 };
     expect(nextCheaperText({ ...sizing(), nextCheaper: undecided })).toMatch(
-      /^3, the next cheaper, is inconclusive: .*, no more than 80 % sure either way$/,
+      /^3, the next cheaper value, is inconclusive: .*; a verdict would have only 80 % confidence$/,
     );
     expect(nextCheaperText({ ...sizing(), nextCheaper: null })).toBe('No cheaper value lies in the range');
     expect(nextCheaperText(sizingWithoutAnswer())).toBeUndefined();
   });
 
   test('sureness is rounded down', () => {
-    expect(confidenceText(0.94999)).toBe('94.99 % sure');
-    expect(confidenceText(0.999999)).toBe('more than 99.99 % sure');
-    expect(confidenceText(null)).toContain('cannot be told');
+    expect(confidenceText(0.94999)).toBe('94.99 % confidence');
+    expect(confidenceText(0.999999)).toBe('more than 99.99 % confidence');
+    expect(confidenceText(null)).toContain('unknown confidence');
   });
 });

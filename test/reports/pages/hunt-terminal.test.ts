@@ -30,7 +30,7 @@ for (const [name, hunt] of [
     for (let width = 40; width <= 120; width += 8) {
       const text = huntSummary(hunt(), { width, color: false });
       for (const line of text.split('\n'))
-        if (!/^(report|result| {2}(Hunt again|Replay): )/.test(line))
+        if (!/^(report|result| {2}(Repeat the hunt|Replay): )/.test(line))
           expect(line.length, line).toBeLessThanOrEqual(width);
       expect(text).not.toMatch(/ \n|NaN|Infinity|undefined|null/);
       expect(text.endsWith('\n')).toBe(true);
@@ -57,14 +57,14 @@ test('runs that could not be judged are named, never counted as sound', () => {
   const text = huntSummary(partialHunt(), plain);
   expect(text.startsWith('INCONCLUSIVE')).toBe(true);
   expect(text).toContain(
-    'part 2 of 4: 203 of 250 seeds, 43,201 operations, no failure, 2\n              runs not judged',
+    'shard 2 of 4: 203 of 250 seeds, 43,201 operations, no failure, 2\n              runs inconclusive',
   );
-  expect(text).toContain('not judged: stopped: 2,000,000 events before the end (seeds 6, 10)');
+  expect(text).toContain('inconclusive: stopped: 2,000,000 events before the end (seeds 6, 10)');
 });
 
 test('a past failure that is back is not a new one', () => {
   const text = huntSummary(staleHunt(), plain);
-  expect(text).toContain('0 seeds, 0 operations, no new failure, 1 past failure back');
+  expect(text).toContain('0 seeds, 0 operations, no new failure, 1 past failure recurred');
   expect(text).toContain('1 past failure run first, 1 did not pass');
 });
 
@@ -75,6 +75,6 @@ test('what could not be made smaller in time says so', () => {
       failingHunt({ failures: [{ ...lost!, minimal: { ...lost!.minimal!, tried, finished, faults: [] } }] }),
       plain,
     ).replace(/\s+/g, ' ');
-  expect(shown(183, false)).toContain('in 183 runs; the time limit ended the shrinking');
-  expect(shown(0, false)).toContain('As found, not shrunk');
+  expect(shown(183, false)).toContain('in 183 runs; shrinking stopped at the time limit');
+  expect(shown(0, false)).toContain('Not shrunk');
 });

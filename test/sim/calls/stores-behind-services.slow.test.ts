@@ -55,7 +55,7 @@ describe('it is found out', () => {
     const failure = broken('replication/leaderless-hunt.yaml', { model: 'passing', policy: retrying });
     expect(failure?.signature).toBe('linearizable(app)');
     expect(failure?.context).toMatch(
-      /^The write of \d+ to key \d by app#\d+ took effect twice: it was tried again, and db did not know it as the same\./,
+      /^The write of \d+ to key \d by app#\d+ took effect twice: it was retried, and db did not deduplicate it\./,
     );
   });
 

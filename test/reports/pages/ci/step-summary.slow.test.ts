@@ -40,5 +40,5 @@ test('stays below what GitHub takes, and says what it left out', () => {
   const one = suites['crowded hunt']!();
   const text = stepSummaryOf(Array.from({ length: 60 }, () => one));
   expect(Buffer.byteLength(text)).toBeLessThan(1024 * 1024);
-  expect(text).toMatch(/\*\d+ more parts are too long for this page\.\*\n$/);
+  expect(text).toMatch(/\*\d+ more sections are too long for this page\.\*\n$/);
 });

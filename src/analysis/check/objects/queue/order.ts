@@ -43,7 +43,10 @@ export function orderValues({ items, empties }: Pairing, isFifo: boolean): reado
     dequeued = Math.max(dequeued, enqueued, item.dequeueStart);
     // The value is unknown; taking it as late as possible keeps the number of possibilities small.
     if (!isFifo && item.dequeue?.outcome === 'info') dequeued = moments[section] ?? Infinity;
-    invariant(enqueued <= item.enqueueEnd && dequeued <= item.dequeueEnd, 'each operation takes effect between its invocation and its completion');
+    invariant(
+      enqueued <= item.enqueueEnd && dequeued <= item.dequeueEnd,
+      'each operation takes effect between its invocation and its completion',
+    );
     placed.push({ at: enqueued, kind: 'enqueue', section, item, operation: item.enqueue });
     if (dequeued === Infinity) continue;
     placed.push({ at: dequeued, kind: 'dequeue', section, item, operation: item.dequeue });
