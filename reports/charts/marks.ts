@@ -104,6 +104,6 @@ export const metricsIn = (rows: readonly Row[], metric = 'value'): number[] =>
 /** Explains the marks that are drawn, except intervals, which the text below the chart explains. */
 export const marksLegend = (rows: readonly Row[], theory: string, bars?: string): (string | false)[] => [
   bars !== undefined && has(rows, 'low') && `${bars}: the 95 % confidence interval over the runs.`,
-  has(rows, 'theory') && `${theory}: the theoretical value from a closed-form formula.`,
+  has(rows, 'theory') && `${theory}: theory, from a closed-form formula.`,
   has(rows, 'missing') && ARROWS_LEGEND,
 ];

@@ -48,7 +48,7 @@ describe('verdict', () => {
     const result = aggregated(scenario([p99]), [good('1'), bad, { ...bad, seed: '3' }]).result();
     expect(result.verdict).toBe('fail');
     expect(result.reasons).toEqual([
-      'db.log matching broken on db/2 at 0.25 s (seeds 2, 3): entry 3 differs from that of db/1',
+      'db.log matching violated on db/2 at 0.25 s (seeds 2, 3): entry 3 differs from that of db/1',
     ]);
   });
 

@@ -275,18 +275,18 @@ test('in words, in 80 columns', () => {
   expect(text.replace(/digest\s+\w+/, 'digest …')).toBe(`FAIL  test
       Runs with the same seed differ: seed 1, 895 events, digest …
 
-Why
+Reasons
   - The model uses something that differs from run to run: Math.random, the time
-    of day, a variable of its module or the environment. Use ctx.random, the
-    clocks of the node, and the state or disk of the node instead.
+    of day, a module-level variable or the environment. Use ctx.random, the
+    node's clocks, and the node's state or disk instead.
 
-Once more
+Repeated run
   Event 89 is the first that differs, in the content of its message.
   first run: event 89 at 0.101000000 s, delivery of odd from db/2 to db/3
   scheduled in: event 83 at 0.100000000 s, timer tick of db/2
   second run: event 89 at 0.101000000 s, delivery of odd from db/2 to db/3
   scheduled in: event 83 at 0.100000000 s, timer tick of db/2
-  before it: event 88 at 0.101000000 s, delivery of hello from db/2 to db/3
+  previous: event 88 at 0.101000000 s, delivery of hello from db/2 to db/3
 `);
 });
 

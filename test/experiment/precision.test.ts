@@ -54,7 +54,7 @@ test('where there is nothing to be precise about, nothing is met', () => {
   expect(watch.met).toBe(false);
 });
 
-test('without clients the mean sojourn of every station decides', () => {
+test('without clients the mean response time of every station decides', () => {
   const row = { metric: 'sojourn', operation: 'all', unit: 'ms', ciLow: 9, ciHigh: 11, runs: 20, value: 10 };
   expect(
     precisionOfStations([
@@ -65,7 +65,7 @@ test('without clients the mean sojourn of every station decides', () => {
       { ...row, of: 'db', value: null, ciLow: null, ciHigh: null },
     ]),
   ).toEqual([
-    { what: 'mean sojourn of server', relative: 0.1 },
-    { what: 'mean sojourn of db', relative: null },
+    { what: 'mean response time of server', relative: 0.1 },
+    { what: 'mean response time of db', relative: null },
   ]);
 });

@@ -199,7 +199,7 @@ describe('the story of a failure', () => {
   test('else of a broken rule, an idle fault, a bound', () => {
     const timeline = (parts: Partial<RunRecord>, expect: readonly Expectation[] = []) =>
       reported(record('1', many(10), parts), expect).detail.failure!;
-    expect(timeline({ violations: [violation()] }).title).toBe('db.log matching broken on db/2 at 0.25 s');
+    expect(timeline({ violations: [violation()] }).title).toBe('db.log matching violated on db/2 at 0.25 s');
     expect(timeline({ faults: [fault(0)] }).title).toBe(
       'fault affected nothing: crash db/1 at 400ms for 200ms',
     );

@@ -158,5 +158,5 @@ test('a lost run is told with its point and seed, and handed out', async () => {
   });
   const runs = await listOf(runAll('finished', workOf(jobsOf(['7'])), runner));
   expect(runs).toMatchObject([{ outcome: { kind: 'lost', seed: '7' }, job: { point, seed: '7' } }]);
-  expect(runner.told).toEqual(['x.yaml: seed 7 is lost: exit code 3, twice']);
+  expect(runner.told).toEqual(['x.yaml: the run with seed 7 was lost: exit code 3, twice']);
 });

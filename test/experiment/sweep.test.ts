@@ -96,7 +96,7 @@ test('a large sweep lists a coarser grid, and judges all points', () => {
   expect([0, 31, 1023].map((i) => result.points[i]!.at.join())).toEqual(['0,0', '0,100', '100,100']);
   expect(result).toMatchObject({ verdict: 'fail', unlisted: { points: 10_201 - 1024, fail: 1 } });
   const text = sweepSummary(result, { width: 200, color: false });
-  expect(text).toContain('failed at 1 point; done: 10,201 points');
+  expect(text).toMatch(/failed at 1 point\. Completed 10,?201 of 10,201\s+points/);
   expect(text).toMatch(/too slow; at a.2, b.3/);
   expect(text).toContain('coarser grid of 1,024 points');
 });

@@ -64,7 +64,7 @@ test('lines that a terminal has no room for are where they can be found', () => 
       { ...data, result: { ...data.result, expectations, files } },
       { width: 80, color: false },
     );
-    return /and .* more lines, in (.*)/.exec(text)?.[1];
+    return /and .* more rows, in (.*)/.exec(text)?.[1];
   };
   expect(shown({ result: 'out/result.json' })).toBe('result.json');
   expect(shown({ result: 'out/result.json', report: 'out/report.html' })).toBe('the report');

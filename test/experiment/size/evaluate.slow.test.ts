@@ -124,7 +124,7 @@ test('a run that is lost or stopped early leaves it undecided, and says so', () 
   expect(take({ kind: 'lost', seed: '1', why: 'exit code 3, twice' })).toBe(true);
   expect(evaluated()).toMatchObject({
     verdict: 'inconclusive',
-    caution: 'seed 1 is lost: exit code 3, twice',
+    caution: 'the run with seed 1 was lost: exit code 3, twice',
   });
 });
 

@@ -76,7 +76,7 @@ test('a seed that ends its thread is named, and the others complete', () => {
   const file = own('deadly', 'process.exit(3);');
   const { status, stdout, stderr } = run(file, '--jobs', '2');
   const [, lost] = stderr.match(
-    /^deadly\.yaml: seed (\d) is lost: its thread ended with exit code 3, twice$/m,
+    /^deadly\.yaml: the run with seed (\d) was lost: its thread ended with exit code 3, twice$/m,
   )!;
   const result = JSON.parse(stdout);
   expect(result.seeds).toEqual(ALL.filter((seed) => seed !== lost));
@@ -105,7 +105,7 @@ test('a model that ends every run, by success even, is no success', () => {
   const file = own('fatal', '} process.exit(0); {');
   const { status, stdout, stderr } = run(file, '--runs', '3', '--jobs', '2');
   expect(
-    stderr.match(/fatal\.yaml: seed \d is lost: its thread ended with exit code 0, twice/g),
+    stderr.match(/fatal\.yaml: the run with seed \d was lost: its thread ended with exit code 0, twice/g),
   ).toHaveLength(3);
   expect(stderr).toContain('fatal.yaml: there is no result, because every run was lost');
   expect({ status, stdout }).toEqual({ status: 64, stdout: '' });

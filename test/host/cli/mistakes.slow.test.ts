@@ -59,7 +59,7 @@ test('a model that answers differently each time is named, with the event where 
     "if (Math.random() < 0.5) ctx.ok(request, 1); else ctx.setTimer({ kind: 'later', request }, 1e6);";
   const { status, stderr } = foretell('run', design('operationSeed', operationSeed), '--no-report');
   expect(status).toBe(64);
-  expect(stderr).toMatch(/dice\.yaml: the model \.\/dice\.js answers differently each time/);
+  expect(stderr).toMatch(/dice\.yaml: the model \.\/dice\.js is not deterministic/);
   expect(stderr).toMatch(/They diverge at event \d+ at /);
   expect(stderr).toContain('foretell determinism dice.yaml');
   expect(stderr).not.toContain('bug of ours');

@@ -172,7 +172,7 @@ clients: { users: { target: server, arrivals: poisson(60/s), operations: { reque
   expect(reasons[0]).toMatch(/^lost: its thread ended with exit code 3, twice \(seeds? \d/);
   for (const { seed } of lost)
     expect(stderr).toContain(
-      `deadly.yaml: load 2: seed ${seed} is lost: its thread ended with exit code 3, twice\n`,
+      `deadly.yaml: load 2: the run with seed ${seed} was lost: its thread ended with exit code 3, twice\n`,
     );
   expect({ verdict, status }).toEqual({ verdict: 'inconclusive', status: 2 });
 });

@@ -41,10 +41,10 @@ describe('toBeLinearizable', () => {
         going on at that time. The read of 20 at 1.173933 s was stale by 270 ms (1
         version), answered by store/1, down from 1 s to 1.1 s.
 
-        app#4 read 20 from key 0. The read began at 1.173933 s, 270 ms after app#3 had been
-        told that 22 was written. The answer came from store/1. No fault was active
-        then; the last one, crash store/1 at 1s for 100ms (hit store/1), had ended at
-        1.1 s.
+        app#4 read 20 from key 0. The read began at 1.173933 s, 270 ms after app#3 had
+        completed a write of 22. The response came from store/1. No fault was active
+        at that time. The last fault, crash store/1 at 1s for 100ms (hit store/1), had
+        ended at 1.1 s.
 
         0.7001 s  app#1: write 0 := 19, until 0.7021 s, answered by store/1
         0.7953 s  app#3: write 0 := 20, until 0.7973 s, answered by store/1

@@ -34,7 +34,7 @@ describe('a register that forgets in a crash', () => {
     const path = message.match(/Reproduce: (\S+minimal\.yaml)/)![1]!;
     const text = readFileSync(path, 'utf8');
     expect(text).toMatch(/^# linearizable\(app\) fails\. Found by\n# {3}assertHolds\(loadScenario\(/);
-    expect(text).toMatch(/seed \d+; \d+ faults? and \d+ operations became 1 fault and/);
+    expect(text).toMatch(/seed \d+; shrunk from \d+ faults? and \d+ operations to 1 fault and/);
     const minimal = loadScenario(path, { models: { '../../register.js': forgetful } });
     expect(minimal.scenario.faults).toHaveLength(1);
     const { record } = runScenario(minimal);

@@ -91,7 +91,7 @@ describe('comparison', () => {
         ]),
       ),
     ).toMatch(
-      /^B, one queue, has the lower p99 latency of users: 12\.3 ms against 25 ms, a difference of −12\.7 ms \(95 % interval −[\d.]+ to −[\d.]+ ms\)$/,
+      /^B, one queue, has the lower p99 latency of users: 12\.3 ms versus 25 ms, a difference of −12\.7 ms \(95 % interval −[\d.]+ to −[\d.]+ ms\)$/,
     );
     expect(
       title(

@@ -64,7 +64,7 @@ test('what never doubles is said to stay, and one point is told as it is', () =>
 
 test('two designs are compared where both are calm', () => {
   expect(title(pooling())).toMatch(
-    /^At users arrivals = 380 per s, the p99 time in desk is [\d,]+ ms with queues one for all and [\d,]+ ms with queues one each$/,
+    /^At users arrivals = 380 per s, the p99 response time of desk is [\d,]+ ms with queues one for all and [\d,]+ ms with queues one each$/,
   );
 });
 
@@ -175,7 +175,7 @@ test('stations that queue are drawn, and resources without a limit are not', () 
   };
   const loads = [10, 20];
   const swept = sweepOf('Stations', '', [numbers('a.b', 'load', '1/s', loads)], loads.map(at));
-  const said = texts(latencyAgainstLoad.spec(swept)).filter((text) => text.startsWith('time in '));
+  const said = texts(latencyAgainstLoad.spec(swept)).filter((text) => text.startsWith('response time '));
   expect(new Set(said)).toEqual(
     new Set([
       'response time of front',

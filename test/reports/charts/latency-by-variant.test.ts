@@ -8,7 +8,7 @@ import { subtitleOf, titleOf } from './contract.js';
 test('variants that differ in a word alone have a chart of their own', () => {
   const spec = latencyByVariant.spec(variability());
   expect(titleOf(spec)).toMatch(
-    /^The p99 time in server is [\d.]+ ms for service constant\(10ms\); [\d.]+ ms for service exponential\(10ms\) and [\d.]+ ms for service hyper/,
+    /^The p99 response time of server is [\d.]+ ms for service constant\(10ms\); [\d.]+ ms for service exponential\(10ms\) and [\d.]+ ms for service hyper/,
   );
   expect(subtitleOf(spec)).toContain('Vertical strokes: theory');
   expect(subtitleOf(spec)).toContain('Too few operations to show: p99.9 of 1 variant.');

@@ -61,5 +61,7 @@ test('a maximum takes the place of its mean', () => {
     ...point,
     rows: point.rows.flatMap((row) => [row, { ...row, quantile: 1, value: 3 * row.value! }]),
   }));
-  expect(titleOf(measuresByValue.spec({ ...result, points }))).toContain('loads, at most: 3 % with');
+  expect(titleOf(measuresByValue.spec({ ...result, points }))).toContain(
+    'Maximum standard error of the loads: 3 % with',
+  );
 });

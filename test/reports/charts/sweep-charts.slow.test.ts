@@ -242,7 +242,7 @@ test('of several stations with theory, what clients see comes first', () => {
   const spec = latencyAgainstLoad.spec(two);
   expect(titleOf(spec)).toMatch(/^The p99 latency of users/);
   expect(texts(spec)).toEqual(
-    expect.arrayContaining(['latency of users', 'time in server', 'time in database']),
+    expect.arrayContaining(['latency of users', 'response time of server', 'response time of database']),
   );
 });
 
@@ -255,7 +255,7 @@ test('where theory knows the mean alone, the mean is drawn beside it', () => {
     return { ...result, points: result.points.map((it) => ({ ...it, rows: rows(it.rows) })) };
   };
   const lines = (result: SweepResult) => texts(latencyAgainstLoad.spec(result));
-  expect(lines(meansOnly(small()))).toEqual(expect.arrayContaining(['mean', 'time in server (ms)']));
+  expect(lines(meansOnly(small()))).toEqual(expect.arrayContaining(['mean', 'response time of server (ms)']));
   expect(lines(small())).not.toContain('mean');
   expect(texts(latencyByVariant.spec(meansOnly(variability())))).toContain('mean');
 });

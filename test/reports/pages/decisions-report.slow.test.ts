@@ -33,7 +33,7 @@ test('a sweep: question, verdict and answer first, then charts, points and how t
   const order = [
     'How busy can a server be before its users notice?',
     '**PASS** No expectation failed. Completed 11 of 11 points in 220 runs.',
-    '**ANSWER** The p99 time in server doubles by users arrivals ≈ 54 per s',
+    '**ANSWER** The p99 response time of server doubles by users arrivals ≈ 54 per s',
     '## Charts',
     'How to read it.',
     '## Points',
@@ -57,8 +57,8 @@ test('the same sweep gives the same bytes, and PNGs only where they are asked fo
 
 test('a sweep with holes says what is missing, at the top', async () => {
   const text = said(await renderSweep(grid()));
-  expect(text).toContain('**FAIL** Expectations failed at 26 points; done: 71 points of 72, 350 runs.');
-  expect(text).toContain('1 point of 72 was not done');
+  expect(text).toContain('**FAIL** Expectations failed at 26 points. Completed 71 of 72 points in 350 runs.');
+  expect(text).toContain('1 point of 72 was not run');
   expect(text).toContain('Lost runs');
   expect(text).toContain('out of memory');
 });
@@ -84,7 +84,7 @@ test('a comparison names both sides and every figure', async () => {
   const report = await renderComparison(comparison());
   const text = said(report);
   for (const part of [
-    '**ANSWER** B, one queue, has the lower p99 latency of users: 146 ms against 225 ms',
+    '**ANSWER** B, one queue, has the lower p99 latency of users: 146 ms versus 225 ms',
     '6 of 9 metrics differ significantly.',
     'nodes.desk.params.queues=one for all',
     '| p99 latency of users | 225 ms | 146 ms | −79.6 ms (−86.5 to −72.8 ms) | lower |',
@@ -106,7 +106,7 @@ test('a comparison of too little says so instead of a figure', async () => {
 test('a comparison with a side that did not answer says which, and that it is higher', async () => {
   const text = said(await renderComparison(refusingCompared()));
   expect(text).toMatch(
-    /\*\*ANSWER\*\* B, one queue, has the higher p99 latency of users: not answered .*against [\d.]+ ms/,
+    /\*\*ANSWER\*\* B, one queue, has the higher p99 latency of users: not answered .*versus [\d.]+ ms/,
   );
   expect(text).toMatch(/\| p99 latency of users \| [\d.]+ ms \| not answered \| – \| higher \|/);
 });
@@ -137,7 +137,7 @@ test('a run with stations has their figures with theory beside them, and no stat
   expect(text).toMatch(/\| server \| utilisation \| [\d.]+ % \(.*\) \| 80\.0 % \|/);
   expect(text).toMatch(/\| server \| response time p99 \| .* ms \(.*\) \| 230 ms \|/);
   expect(text).toContain('server: M/M/1, exact (Kleinrock, Queueing Systems I (1975), §3.2)');
-  expect(text).not.toMatch(/\| Counted \|[\s\S]*queue length/);
+  expect(text).not.toMatch(/\| Counter \|[\s\S]*queue length/);
   const few = stationRun();
   const rows = few.result.rows.map((row) =>
     row.quantile === 0.999
@@ -165,15 +165,15 @@ test('many stations are folded up', async () => {
 test('a sweep in which something was judged: where each claim breaks, what it costs, how to see it', async () => {
   const text = said(await renderSweep(guaranteesSweep(), { charts: ['guarantees'] }));
   for (const line of [
-    '| mode | linearizable | read-your-writes | converges | p99 read, healthy | p99 write, healthy | least answered |',
+    '| mode | linearizable | read-your-writes | converges | p99 read, healthy | p99 write, healthy | lowest success |',
     '| consensus | **holds** | **holds** | **holds** | 10.0 ms | 30.0 ms | 90.0 % (partition) |',
     '| reads anywhere | **violated** (always; seed 3) | **violated** (partition; seed 3) | **holds** | 11.0 ms |',
     '| quorum | **holds** | **holds** | **not checked** | 12.0 ms |',
     '**condition: partition**',
     '| quorum | **holds** | **holds** | **unknown** | 13.0 ms (',
     "foretell run x.yaml --seed 3 --runs 1 --set 'mode=a b'",
-    'which is no proof',
+    'which is not a proof',
   ])
     expect(text).toContain(line);
-  expect(said(await renderSweep(hockeyStick(), { charts: [] }))).not.toContain('## Judged'); // control
+  expect(said(await renderSweep(hockeyStick(), { charts: [] }))).not.toContain('## Observed expectations'); // control
 });

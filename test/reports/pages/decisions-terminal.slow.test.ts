@@ -109,7 +109,7 @@ test('what cannot be told is too few, never a dash nor a figure', () => {
   const table = summary(stations(1, 0.5), plain).split('\n');
   const line = (start: string) => table.find((text) => text.trim().startsWith(start));
   expect(line('all other metrics')).toMatch(/too few/);
-  expect(line('sojourn p50')).not.toMatch(/too few/);
+  expect(line('response time p50')).not.toMatch(/too few/);
   expect(line('users')).toMatch(/too few/);
   expect(sweepSummary(hockeyStick({ loads: [10, 20], upTo: () => 0.5 }), plain)).toContain('too few');
 });
@@ -144,7 +144,7 @@ function failing(count: number, invalid: number): SweepResult {
 test('each of a few failing points has at least its first reason, and a point without a verdict has not failed', () => {
   const text = sweepSummary(failing(12, 8), plain);
   expect(text).toMatch(
-    /Expectations failed at 8 points; 1 point is inconclusive; done:\s+12\s+points\s+of\s+12/,
+    /Expectations failed at 8 points; 1 point is inconclusive\.\s+Completed\s+12\s+of\s+12\s+points/,
   );
   for (const i of range(0, 1, 8)) expect(text).toContain(`- slow name ${i}; at day name ${i}\n`);
   expect(text).toContain('- too short; at day name 8\n');
@@ -160,6 +160,6 @@ test('a sweep that lost points says so first', () => {
   expect(text.startsWith('FAIL')).toBe(true);
   expect(text).toContain('lost: out of memory (seed 1)');
   expect(text).toMatch(/320\/s .* lost /);
-  expect(text).toContain('not done');
-  expect(text).toContain('71 points of 72');
+  expect(text).toContain('not run');
+  expect(text).toContain('71 of 72');
 });

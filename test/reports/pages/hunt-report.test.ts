@@ -27,13 +27,13 @@ test('verdict and failures first, each with its story and the way to its own rep
     '> - never reached: db: a torn entry is found after a crash',
     '## Failure 1: invariant(db): leader-completeness',
     'At 0.32 s db/3 had role leader and term 2.',
-    'In 12 of 1,000 runs, first with seed 17.',
-    '4 faults and 212 operations became 1 fault and 9 operations, in 183 runs.',
+    'Failed in 12 of 1,000 runs, first with seed 17.',
+    'Shrunk from 4 faults and 212 operations to 1 fault and 9 operations in 183 runs.',
     '| duration | 10 s | 1.2 s |',
     '| crash leader(db) at 200ms for 120ms |',
     'foretell replay out/raft-hunt/hunt-seed-1/minimal.yaml',
     '[Report of this failure, with charts](./failure-1/report.html)',
-    '[Its scenario file](./minimal.yaml)',
+    '[Scenario file of this failure](./minimal.yaml)',
     '## Failure 2: linearizable(app)',
     '## Past failures',
     '## Inconclusive runs',
@@ -70,7 +70,7 @@ test('a hunt that found nothing says what it ran, and what it never saw', async 
 
 test('a part says which, and runs without a verdict are listed', async () => {
   const text = said(await renderHunt(partialHunt()));
-  expect(text).toContain('**INCONCLUSIVE** part 2 of 4: 203 of 250 seeds');
+  expect(text).toContain('**INCONCLUSIVE** shard 2 of 4: 203 of 250 seeds');
   expect(text).toContain('| stopped: 2,000,000 events before the end | 2 | 6, 10 |');
 });
 

@@ -53,7 +53,7 @@ test('a failing report says what happened: cause, operations, faults, how to see
       'foretell run scenarios/consensus/raft-lease.yaml --seed 3',
       'read 3 → 471',
       'db/4 becomes leader, while db/1 still believes that it is leader until 20.02 s.',
-      'No operation is answered for 329 ms',
+      'No operation succeeds for 329 ms',
       'Messages dropped: 1,604.',
       '8,020 messages dropped',
       'seeds 1–5 (5 runs)',

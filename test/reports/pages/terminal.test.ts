@@ -139,7 +139,7 @@ describe('terminal summary', () => {
       // A command is never broken, so that it can be copied.
       for (const result of results)
         for (const line of summary(result, { width, color: false }).split('\n'))
-          if (!line.includes('See it again')) expect(line.length).toBeLessThanOrEqual(width);
+          if (!line.includes('Replay:')) expect(line.length).toBeLessThanOrEqual(width);
   });
 
   test('ends no line in blanks', () => {

@@ -14,18 +14,18 @@ test('the story of the stale read, in the order of time', () => {
   expect(dropped).toBe(0);
   expect(lines.map((line) => `${line.tone}: ${line.text}`)).toEqual([
     'plain: db/1 becomes leader.',
-    'failing: app#2: write 3 := 471, until 9.9447 s, answered by db/1. Part of the failure.',
-    'plain: No operation is answered for 329 ms (9.985 s to 10.314 s): no write for 335 ms.',
+    'failing: app#2: write 3 := 471, until 9.9447 s, served by db/1. This operation is part of the failure.',
+    'plain: No operation succeeds for 329 ms (9.985 s to 10.314 s): no write for 335 ms.',
     'fault: Fault: partition: isolate(leader(db)), 10–20 s. It hit db/1. Messages dropped: 1,604.',
     'plain: db/4 becomes leader, while db/1 still believes that it is leader until 20.02 s.',
-    'failing: app#5: write 3 := 502, until 10.3574 s, answered by db/4. Part of the failure.',
-    'failing: app#7: read 3 → 471, until 10.4131 s, answered by db/1. Part of the failure.',
+    'failing: app#5: write 3 := 502, until 10.3574 s, served by db/4. This operation is part of the failure.',
+    'failing: app#7: read 3 → 471, until 10.4131 s, served by db/1. This operation is part of the failure.',
     'fault: End of fault: partition: isolate(leader(db)).',
     'fault: Fault: crash: random(db), 35–37 s. It hit db/4. Nodes crashed: 1.',
-    'plain: No operation is answered for 283 ms (35 s to 35.283 s).',
+    'plain: No operation succeeds for 283 ms (35 s to 35.283 s).',
     'plain: db/2 becomes leader.',
     'fault: End of fault: crash: random(db).',
-    'plain: No cas is answered for 900 ms (41.2 s to 42.1 s).',
+    'plain: No cas succeeds for 900 ms (41.2 s to 42.1 s).',
   ]);
   const times = lines.map((line) => line.time_s);
   expect([...times].sort((a, b) => a - b)).toEqual(times);
@@ -43,13 +43,13 @@ test('outages of several groups of clients say whose they are, longest first kep
     return texts({ ...empty, detail: { ...empty.detail, outages } });
   };
   expect(told([outage('app', 'all', 1, 2), outage('web', 'read', 1.5, 2)])).toEqual([
-    'No operation of app is answered for 1,000 ms (1 s to 2 s).',
-    'No read of web is answered for 500 ms (1.5 s to 2 s).',
+    'No operation of app succeeds for 1,000 ms (1 s to 2 s).',
+    'No read of web succeeds for 500 ms (1.5 s to 2 s).',
   ]);
   const many = Array.from({ length: 30 }, (_, i) => outage('app', 'all', i, i + 0.01 * (i + 1)));
   const kept = told(many);
   expect(kept).toHaveLength(10);
-  expect(kept[0]).toBe('No operation is answered for 210 ms (20 s to 20.21 s).');
+  expect(kept[0]).toBe('No operation succeeds for 210 ms (20 s to 20.21 s).');
   expect(told([])).toEqual([]);
 });
 
@@ -112,7 +112,7 @@ test('figures stand side by side for each operation, then measures, then counter
     [
       'Clients',
       'per s',
-      'answered',
+      'success',
       'mean',
       'p50',
       'p90',
@@ -127,7 +127,7 @@ test('figures stand side by side for each operation, then measures, then counter
       // 120 figures do not carry a p99.
       (title) => title !== 'p99',
     ),
-    ['Counted', 'Of', 'per run'],
+    ['Counter', 'Group', 'per run'],
   ]);
   const [all] = tables[0]!.rows;
   expect(all!.map((it) => it.text)).toEqual([
@@ -163,7 +163,7 @@ test('one run has no intervals, nothing measured is a dash, and long tables are 
   expect(table!.rows).toHaveLength(60);
   expect(table!.rows[0]![1]).toEqual({ text: '–' });
   const notes = summaryTables(data).flatMap((block) => (block.kind === 'note' ? [block.text] : []));
-  expect(notes[0]).toBe('The first 60 of 70 lines.');
+  expect(notes[0]).toBe('Showing the first 60 of 70 rows.');
   expect(notes.at(-1)).toBe('rows.csv lists every metric with its confidence interval.');
 });
 

@@ -55,7 +55,7 @@ describe('a hunt', () => {
     );
     expect(problem!.timeline.slice(2)).toEqual([
       '12 of 1,000 runs, first with seed 17 (17, 93, 94, 230, 231, 402, 403, 588, 712, 713, 801, 977)',
-      '4 faults and 212 operations became 1 fault and 9 operations, in 183 runs:',
+      'shrunk from 4 faults and 212 operations to 1 fault and 9 operations in 183 runs:',
       '- crash leader(db) at 200ms for 120ms',
     ]);
   });
