@@ -54,7 +54,7 @@ describe('the model tutorial', () => {
   });
 
   test('a command that is printed can be pasted', () => {
-    const [, again] = /See it again: (npx foretell .+)$/m.exec(ran[0]!.output)!;
+    const [, again] = /Reproduce: (npx foretell .+)$/m.exec(ran[0]!.output)!;
     expect(project.run(again!).output).toContain('A register that saves now and then');
   });
 });
@@ -87,7 +87,7 @@ describe('the page on property tests', () => {
 
   test('the failing case is saved as a scenario file that reproduces the failure', () => {
     const [{ output }] = ran as [Ran];
-    const command = output.match(/See it again: (npx foretell replay \S+)/)![1]!;
+    const command = output.match(/Reproduce: (npx foretell replay \S+)/)![1]!;
     const buggy = blocksOf('docs/tutorials/property-tests.md').find(({ file }) => file === 'register.mjs')!;
     writeFileSync(join(project.folder, 'register.mjs'), buggy.text);
     const replayed = project.run(command);

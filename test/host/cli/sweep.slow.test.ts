@@ -122,7 +122,7 @@ describe('a sweep', () => {
       appendFileSync(join(folderOf('out')!, 'points.jsonl'), '{"at":[0,0],"verdict":"val');
       const resumed = foretell(...GRID, '--jobs', '2', '--resume');
       expect(resumed.stderr, told).toContain('the last point was not stored whole');
-      if (kept > 0) expect(resumed.stderr, told).toContain(`${kept} of 10 points done before`);
+      if (kept > 0) expect(resumed.stderr, told).toContain(`${kept} of 10 points already completed`);
       expect(resumed.stdout, told).toBe(whole.stdout);
       const again = foretell(...GRID, '--jobs', '2', '--resume'); // nothing is left to do
       expect(again.stdout, told).toBe(whole.stdout);

@@ -78,7 +78,7 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     await setTimeout(1000 * Math.random());
     await workers[0]!.kill();
     const { code, stdout, stderr } = await second.ended;
-    expect(stderr).toMatch(/: [1-9].* done before/);
+    expect(stderr).toMatch(/: [1-9].* already completed/);
     expect([code, stdout]).toEqual([alone.code, alone.stdout]);
   });
 

@@ -24,9 +24,9 @@ describe('a register that forgets in a crash', () => {
     );
     expect(message).toMatch(/told that \d+ was written/);
     expect(message).toMatch(/became 1 fault and/);
-    expect(message).toMatch(/Remaining faults:\n {4}crash [^\n]*\n\n {2}See it again/);
+    expect(message).toMatch(/Remaining faults:\n {4}crash [^\n]*\n\n {2}Reproduce/);
     const wide = message.split('\n').filter((line) => line.length > 80);
-    expect(wide.filter((line) => !/See it again|In this test/.test(line))).toEqual([]);
+    expect(wide.filter((line) => !/Reproduce|In this test/.test(line))).toEqual([]);
   });
 
   test('leaves its smallest case as a scenario file, which fails in the same way', () => {
