@@ -15,7 +15,7 @@ runs: 2
 nodes:
   cache:
     model: caching/cache
-    params: { store: db, policy: lru, capacity: 2000 }
+    params: { upstream: db, eviction: lru, capacity: 2000 }
     calls: { db: { timeout: 250ms } }
   db: { model: service, params: { threads: 4, operations: [ compute exponential(10ms) ] } }
 network: { latency: 0.25ms }

@@ -36,4 +36,4 @@ sweep:
     none: {}
     TTL of 2 s: { nodes.cache.params.ttl: 2s }
     leases: { nodes.cache.params.leases: true }
-    versioned keys: { nodes.cache.params.invalidation: versioned-keys, nodes.cache.params.versions: db }
+    versioned keys: { nodes.cache.params.invalidation: versioned-keys, nodes.cache.params.versionStore: db }

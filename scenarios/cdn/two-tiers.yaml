@@ -10,8 +10,8 @@ name: Two tiers show content twice as old as max-age
 question: With max-age=60, how old can a page be that passes two caches?
 duration: 10min
 nodes:
-  edge: { model: caching/http-proxy, count: 4, params: { like: nginx, origin: shield } }
-  shield: { model: caching/http-proxy, params: { like: nginx, origin: origin } }
+  edge: { model: caching/http-proxy, count: 4, params: { like: nginx, upstream: shield } }
+  shield: { model: caching/http-proxy, params: { like: nginx, upstream: origin } }
   origin: { model: caching/http-origin, params: { headers: [ max-age=60 ], service: 50ms } }
 network: { latency: 5ms }
 clients:

@@ -25,7 +25,7 @@ expect:
 report: [ throughput-by-variant ]
 sweep:
   setting:
-    a queue of at most 40: { nodes.api.params.queue: 40 }
+    a queue of at most 40: { nodes.api.params.queueLimit: 40 }
     no remedy: {}
     adaptive LIFO: { nodes.api.params.lifoAfter: 100ms }
     a retry budget of 10 %: { clients.users.budget: share(10%) }

@@ -10,7 +10,7 @@ duration: 40s
 nodes:
   gateway:
     model: traffic/gateway
-    params: { servers: api, per: tenant, limit: 100, period: 1s, burst: 20 }
+    params: { upstream: api, limitPer: tenant, limit: 100, period: 1s, burst: 20 }
   api: { model: service, params: { threads: 4, operations: [ compute exponential(20ms) ] } }
 network: { latency: 0.5ms }
 clients:
@@ -26,7 +26,7 @@ sweep:
   limit:
     100/s per tenant: {}
     no limit: { nodes.gateway.params.limit: unlimited }
-    170/s for all together: { nodes.gateway.params.per: all, nodes.gateway.params.limit: 170 }
+    170/s for all together: { nodes.gateway.params.limitPer: all, nodes.gateway.params.limit: 170 }
     1,000 in any 10 s per tenant:
-      { nodes.gateway.params: { servers: api, per: tenant, algorithm: sliding-log, limit: 1000, period: 10s } }
+      { nodes.gateway.params: { upstream: api, limitPer: tenant, algorithm: sliding-log, limit: 1000, period: 10s } }
     100 in any second per tenant: { nodes.gateway.params.algorithm: sliding-log, nodes.gateway.params.burst: 0 }

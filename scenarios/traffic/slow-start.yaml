@@ -13,7 +13,7 @@ runs: 3
 nodes:
   lb:
     model: traffic/load-balancer
-    params: { servers: api, slowStart: 40s }
+    params: { upstream: api, slowStart: 40s }
   api:
     model: service
     count: 4

@@ -16,7 +16,7 @@ nodes:
   db:
     model: transactions/store
     count: 2
-    params: { timeout: 500ms, service: 1ms }
+    params: { waitTimeout: 500ms, service: 1ms }
     disk: { sync: 2ms }
 clients:
   neighbours: { target: db, balance: by-key, arrivals: poisson(50/s), transactions: { look: exactly(r(1)) } }
@@ -28,7 +28,7 @@ expect:
   - invariant(db.atomic-commit)
   - strict-serializable(orders)
   - availability(strangers) > 99%
-  - max(db.doubt) < 3.5s
+  - max(db.in-doubt) < 3.5s
   - max(db.blocked) < 1s # a neighbour gives up after the timeout
   - max(db.victims) < 250
 sweep:

@@ -10,12 +10,12 @@ duration: 7.5s
 nodes:
   orders:
     model: transactions/saga
-    params: { steps: [stock, ledger, shipping, mail], pivot: shipping, patience: 100ms, reusedKeys: 5% }
+    params: { steps: [stock, ledger, shipping, mail], pivot: shipping, stepDeadline: 100ms, reusedKeys: 5% }
     calls: &calls { orders: &quick { timeout: 50ms }, stock: *quick, ledger: *quick, shipping: *quick, mail: *quick }
   stock: { model: transactions/stock, params: { available: 4, expiresAfter: 150ms }, calls: *calls }
-  ledger: { model: transactions/ledger, params: { refuses: 15% }, calls: *calls }
-  shipping: { model: transactions/task, params: { refuses: 30% }, calls: *calls }
-  mail: { model: transactions/task, params: { refuses: 10% }, calls: *calls }
+  ledger: { model: transactions/ledger, params: { rejectShare: 15% }, calls: *calls }
+  shipping: { model: transactions/task, params: { rejectShare: 30% }, calls: *calls }
+  mail: { model: transactions/task, params: { rejectShare: 10% }, calls: *calls }
 network:
   latency: exponential(2ms)
   links:
@@ -37,7 +37,7 @@ expect:
 hunt:
   vary:
     nodes.orders.params.style: [orchestrated, choreographed]
-    nodes.orders.params.patience: [40ms, 100ms]
+    nodes.orders.params.stepDeadline: [40ms, 100ms]
     nodes.orders.count: [1, 2]
     nodes.stock.count: [1, 2]
     nodes.stock.params.semanticLock: [false, true]

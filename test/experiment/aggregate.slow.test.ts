@@ -48,7 +48,7 @@ describe('verdict', () => {
     const result = aggregated(scenario([p99]), [good('1'), bad, { ...bad, seed: '3' }]).result();
     expect(result.verdict).toBe('fail');
     expect(result.reasons).toEqual([
-      'db.log matching broken on db/2 at 0.25 s (seeds 2, 3): entry 3 differs from that of db/1',
+      'db.log matching violated on db/2 at 0.25 s (seeds 2, 3): entry 3 differs from that of db/1',
     ]);
   });
 
@@ -65,7 +65,7 @@ describe('verdict', () => {
     const idle = { ...good('2'), faults: [fault(0, { unit: 'matching nodes' })] };
     const result = aggregated(scenario(), [good('1'), idle]).result();
     expect(result.verdict).toBe('fail');
-    expect(result.reasons).toEqual(['fault "crash db/1 at 400ms for 200ms" touched nothing (seed 2)']);
+    expect(result.reasons).toEqual(['fault "crash db/1 at 400ms for 200ms" affected nothing (seed 2)']);
     expect(result.faults).toEqual([
       { text: 'crash db/1 at 400ms for 200ms', affected: 1, unit: 'nodes crashed', idleSeeds: ['2'] },
     ]);

@@ -19,7 +19,7 @@ describe('a backlog that grows', () => {
     );
     expect(verdicts).toEqual(['fail', 'fail']);
     expect(expectations[0]!.observed).toMatch(/, and growing$/);
-    expect(reasons[0]).toMatch(/ so far, but the backlog of server grows without end$/);
+    expect(reasons[0]).toMatch(/ so far, but the backlog of server grows without bound$/);
   });
 
   test('control: it keeps others, and a busy queue that does not grow keeps such a bound', () => {
@@ -39,8 +39,8 @@ describe('a run that is too short', () => {
   test('leaves a bound near its figure open, with what it may be', () => {
     const { verdicts, expectations, reasons } = evaluated(busy, 'p99(users) < 50ms', 'p99(users) > 40ms');
     expect(verdicts).toEqual(['inconclusive', 'inconclusive']);
-    expect(expectations[0]!.observed).toMatch(/ms, too short to tell$/);
-    expect(reasons[0]).toMatch(/ in runs too short to tell; in the long run it may be .* to .*$/);
+    expect(expectations[0]!.observed).toMatch(/ms, runs too short$/);
+    expect(reasons[0]).toMatch(/, but the runs are too short; the steady-state value may be .* to .*$/);
   });
 
   test('control: it decides those far from it, and a long one decides all', () => {

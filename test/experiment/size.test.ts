@@ -102,7 +102,9 @@ test('none that meets, and none that could be told', async () => {
 
 test('a response that is not monotone is told', async () => {
   const { notes } = await size({ took: (n) => ((n > 4 && n < 9) || n > 40 ? 5 : 20) }, { goal: 'smallest' });
-  expect(notes).toEqual([expect.stringMatching(/^8 servers passes though \d+ servers fails: more does not/)]);
+  expect(notes).toEqual([
+    expect.stringMatching(/^8 servers passes although \d+ servers fails, so the result is not/),
+  ]);
 });
 
 test('a size that answers too few is none, however fast it answers them', async () => {

@@ -68,7 +68,7 @@ describe('the rate limit of a gateway', () => {
   const limit = (params: string, count = 1) =>
     metered(
       system(
-        `front: { model: traffic/gateway, count: ${count}, params: { servers: api, ${params} } },
+        `front: { model: traffic/gateway, count: ${count}, params: { upstream: api, ${params} } },
         api: ${waits('1ms')}, counters: { model: traffic/limiter-store }`,
         'operations: { get: 100% }, keys: scan(4)',
       ),
@@ -88,7 +88,7 @@ describe('the connection slots of a balancer', () => {
   const slots = (params: string) =>
     metered(
       system(
-        `front: { model: traffic/load-balancer, params: { servers: api, ${params} } }, api: ${waits('45ms', 'count: 2')}`,
+        `front: { model: traffic/load-balancer, params: { upstream: api, ${params} } }, api: ${waits('45ms', 'count: 2')}`,
         'operations: { get: 100% }, keys: uniform(1)',
       ),
     )['front connection slots'];
@@ -111,7 +111,7 @@ describe('row locks', () => {
   const locks = (keys: number, roundTrip: string) =>
     metered(
       system(
-        `front: { model: transactions/store, params: { service: 0ms, roundTrip: ${roundTrip}, timeout: 60s }, disk: { sync: 0ms } }`,
+        `front: { model: transactions/store, params: { service: 0ms, roundTrip: ${roundTrip}, waitTimeout: 60s }, disk: { sync: 0ms } }`,
         `transactions: { buy: 'exactly(add(x))' }, keys: scan(${keys}), timeout: 60s, attempts: 1`,
       ),
     )['front row locks'];
@@ -166,7 +166,7 @@ test('an outbox is as busy as its batches are full, and grows beyond that', () =
   const outbox = (batch: number) =>
     metered(
       system(
-        `front: { model: messaging/database, params: { outbox: poll, to: a, pollEvery: 90ms, batch: ${batch} } }, a: ${waits('10ms')}`,
+        `front: { model: messaging/database, params: { outbox: poll, upstream: a, pollEvery: 90ms, maxBatch: ${batch} } }, a: ${waits('10ms')}`,
         'operations: { write: 100% }, keys: scan(1000)',
       ),
     )['front outbox'];
@@ -177,7 +177,7 @@ test('an outbox is as busy as its batches are full, and grows beyond that', () =
 test('a write-behind buffer has the flushes that are due, not the writes that wait for flushAfter', () => {
   const found = metered(
     system(
-      `front: { model: caching/cache, params: { store: db, writes: behind, flushAfter: 1s } }, db: ${waits('50ms')}`,
+      `front: { model: caching/cache, params: { upstream: db, writePolicy: behind, flushAfter: 1s } }, db: ${waits('50ms')}`,
       'operations: { write: 100% }, keys: scan(1000)',
     ),
   );
@@ -220,8 +220,8 @@ test('the backlog of a follower grows if its link is too slow', () => {
 
 test('a disk is a resource, unless its syncs are group commits', () => {
   const found = metered(
-    system(`front: { model: messaging/database, params: { outbox: cdc, to: view }, disk: { sync: 4ms } },
-      view: { model: messaging/read-model, params: { of: front }, disk: { sync: 4ms } }`),
+    system(`front: { model: messaging/database, params: { outbox: cdc, upstream: view }, disk: { sync: 4ms } },
+      view: { model: messaging/read-model, params: { upstream: front }, disk: { sync: 4ms } }`),
   );
   expectNear(found['view disk'], { offered: 100, completed: 100, utilisation: 0.4 });
   expect(found['front disk']).toBeUndefined();

@@ -45,7 +45,8 @@ export function evaluateRecovery(
   const from = Math.max(disturbance.over + within, warmUp);
   const later = `${formatDuration(within)} after ${disturbance.what}`;
   const enough = from + (OPERATIONS_MIN * duration) / latenciesOf(record, client, 0, duration).length;
-  const longer = enough < Infinity ? `; a run of ${formatDuration(1.1 * enough, 2)} would be long enough` : '';
+  const longer =
+    enough < Infinity ? `; a run of ${formatDuration(1.1 * enough, 2)} would be long enough` : '';
   if (from >= duration) return inconclusiveBecause('too short', `the run ends less than ${later}${longer}`);
   const without = disturbance.without();
   const stopped = record.stopped ?? without.stopped;
@@ -61,7 +62,10 @@ export function evaluateRecovery(
   }
   const count = Math.min(now.length, usual.length);
   if (count >= OPERATIONS_MIN) return evaluation('pass', observed, now.length);
-  return inconclusiveBecause('too short', `only ${formatCount(count, 'operation')} ran from ${later} onwards${longer}`);
+  return inconclusiveBecause(
+    'too short',
+    `only ${formatCount(count, 'operation')} ran from ${later} onwards${longer}`,
+  );
 }
 
 /** The evaluation if there is no evidence in either direction. */

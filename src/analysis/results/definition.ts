@@ -27,11 +27,10 @@ export const textOrNull = (description: string) => z.string().nullable().describ
 /** An optional key whose only value is `true`. */
 export const mark = (description: string) => z.literal(true).describe(description).exactOptional();
 
-export const verdict = oneOf('The verdict. It is inconclusive if the check could not finish or had nothing to check.', [
-  'pass',
-  'fail',
-  'inconclusive',
-]);
+export const verdict = oneOf(
+  'The verdict. It is inconclusive if the check could not finish or had nothing to check.',
+  ['pass', 'fail', 'inconclusive'],
+);
 /** Reasons for a verdict. */
 export const reasons = texts('Reasons for the verdict, worst first. Empty if the verdict is pass.');
 export const digest = (description: string) =>

@@ -4,7 +4,7 @@
  *     sweep:
  *       clients.users.arrivals: poisson(100/s..900/s:9)
  *       nodes.server.params.servers: [1, 2, 4]
- *       queue: { short: { nodes.server.params.queue: 10 }, none: { nodes.server.params.queue: 0 } }
+ *       queue: { short: { nodes.server.params.queueLimit: 10 }, none: { nodes.server.params.queueLimit: 0 } }
  *
  * The last line has named alternatives, each with its settings. `foretell run` ignores the section, but every value
  * must be valid in the file.

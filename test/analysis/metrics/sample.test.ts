@@ -13,7 +13,7 @@ import { MeasureRegistry } from '../../../src/sim/world/measures.js';
 
 test('a long run keeps count, mean and maximum exactly, and quantiles within 0.8 %', () => {
   const random = createStreams('1').named('values');
-  // They spread over time, so the first ones alone would give other figures.
+  // They spread over time, so the first ones alone would give other metrics.
   const all = Array.from({ length: 3 * EXACT_MAX }, (_, i) => (random() - 0.2) * i);
   const metrics = new MeasureRegistry();
   metrics.declare('db', { length: count('a length') });

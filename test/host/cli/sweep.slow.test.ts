@@ -122,7 +122,7 @@ describe('a sweep', () => {
       appendFileSync(join(folderOf('out')!, 'points.jsonl'), '{"at":[0,0],"verdict":"val');
       const resumed = foretell(...GRID, '--jobs', '2', '--resume');
       expect(resumed.stderr, told).toContain('the last point was not stored whole');
-      if (kept > 0) expect(resumed.stderr, told).toContain(`${kept} of 10 points done before`);
+      if (kept > 0) expect(resumed.stderr, told).toContain(`${kept} of 10 points already completed`);
       expect(resumed.stdout, told).toBe(whole.stdout);
       const again = foretell(...GRID, '--jobs', '2', '--resume'); // nothing is left to do
       expect(again.stdout, told).toBe(whole.stdout);
@@ -172,7 +172,7 @@ clients: { users: { target: server, arrivals: poisson(60/s), operations: { reque
   expect(reasons[0]).toMatch(/^lost: its thread ended with exit code 3, twice \(seeds? \d/);
   for (const { seed } of lost)
     expect(stderr).toContain(
-      `deadly.yaml: load 2: seed ${seed} is lost: its thread ended with exit code 3, twice\n`,
+      `deadly.yaml: load 2: the run with seed ${seed} was lost: its thread ended with exit code 3, twice\n`,
     );
   expect({ verdict, status }).toEqual({ verdict: 'inconclusive', status: 2 });
 });
@@ -186,7 +186,7 @@ test('runs go on until their mean is known, whatever the number of jobs, and it 
   expect(one.stderr).toMatch(`queue.yaml: ${runs} runs: mean latency of users is ± `);
   expect(one.stdout).toBe(run('--runs', String(runs), '--jobs', '1').stdout); // as if it had been asked for so many
   expect(run('--until-ci', '0.1%', '--runs', '12', '--jobs', '1').stderr).toMatch(
-    /^queue\.yaml: 12 runs, the most there may be: mean latency of users is ± .* %, not within ± 0\.100 %\n$/,
+    /^queue\.yaml: 12 runs \(the maximum\): mean latency of users is ± .* %, not within ± 0\.100 %\n$/,
   );
 });
 
@@ -346,8 +346,8 @@ sweep:
     );
     expect(status).toBe(0); // nobody demanded it
     expect(stdout).toMatch(/linearizable\(app\) +violated/);
-    expect(stdout).toContain('What was violated: linearizable(app): a stale read');
-    expect(stdout).toContain(`See it again: ${replay}`);
+    expect(stdout).toContain('Observed violation: linearizable(app): a stale read');
+    expect(stdout).toContain(`Reproduce: ${replay}`);
   });
 
   test('a name that does not exist is refused, with the nearest one', () => {

@@ -198,7 +198,7 @@ clients: { users: { target: server, arrivals: poisson(100/s), operations: { requ
     );
     expect(foretell('run', 'short.yaml', '--no-report').stdout).toContain('too short');
     await open('short.yaml');
-    await sees('#verdict', 'Here with duration=');
+    await sees('#verdict', 'Overrides: duration=');
     await sees('#basis', /intervals\.\s*$/);
     await stop();
     const command = (await page.textContent('#section-reproduce code'))!.split(' ').slice(2);

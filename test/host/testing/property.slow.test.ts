@@ -24,17 +24,17 @@ describe('a register that forgets in a crash', () => {
     );
     expect(message).toMatch(/told that \d+ was written/);
     expect(message).toMatch(/became 1 fault and/);
-    expect(message).toMatch(/Faults that are left:\n {4}crash [^\n]*\n\n {2}See it again/);
+    expect(message).toMatch(/Remaining faults:\n {4}crash [^\n]*\n\n {2}Reproduce/);
     const wide = message.split('\n').filter((line) => line.length > 80);
-    expect(wide.filter((line) => !/See it again|In this test/.test(line))).toEqual([]);
+    expect(wide.filter((line) => !/Reproduce|In this test/.test(line))).toEqual([]);
   });
 
   test('leaves its smallest case as a scenario file, which fails in the same way', () => {
     // The model stands beside the scenario by name only, as one in TypeScript does: no command can load it.
-    const path = message.match(/See it again: (\S+minimal\.yaml)/)![1]!;
+    const path = message.match(/Reproduce: (\S+minimal\.yaml)/)![1]!;
     const text = readFileSync(path, 'utf8');
     expect(text).toMatch(/^# linearizable\(app\) fails\. Found by\n# {3}assertHolds\(loadScenario\(/);
-    expect(text).toMatch(/seed \d+; \d+ faults? and \d+ operations became 1 fault and/);
+    expect(text).toMatch(/seed \d+; shrunk from \d+ faults? and \d+ operations to 1 fault and/);
     const minimal = loadScenario(path, { models: { '../../register.js': forgetful } });
     expect(minimal.scenario.faults).toHaveLength(1);
     const { record } = runScenario(minimal);
@@ -44,7 +44,7 @@ describe('a register that forgets in a crash', () => {
   test('is gone straight to by path, and to the same case', () => {
     const straight = messageOf(() => assertHolds(loaded, { ...again, out: OUT }));
     expect(straight).toMatch(/Found in case 1 of/);
-    const file = (text: string) => text.match(/See it again: (\S+)/)![1];
+    const file = (text: string) => text.match(/Reproduce: (\S+)/)![1];
     expect(file(straight)).toBe(file(message));
   });
 
@@ -73,7 +73,7 @@ test('what gets smaller fails in the same way', () => {
   const loaded = load('doubly', doublyWrong);
   for (const seed of [1, 2, 3]) {
     const message = messageOf(() => assertHolds(loaded, { out: OUT, seed }));
-    const path = message.match(/See it again: (\S+minimal\.yaml)/)![1]!;
+    const path = message.match(/Reproduce: (\S+minimal\.yaml)/)![1]!;
     const [, signature] = readFileSync(path, 'utf8').match(/^# (.*) fails\. Found by/)!;
     const title = signature === 'linearizable(app)' ? /^linearizable\(app\) does not hold/ : /no-exception/;
     expect(message).toMatch(title);
@@ -105,7 +105,7 @@ describe('claims', () => {
 
   test('that are figures, or none, are refused', () => {
     expect(messageOf(() => assertHolds(load('bound', durable), { expectations: ['p99(app) < 1s'] }))).toMatch(
-      /figures say nothing of cases drawn at random/,
+      /bounds on metrics cannot be checked on random cases/,
     );
     const nothing = TEXT.replace(/expect:[\s\S]*/, '');
     expect(messageOf(() => assertHolds(load('nothing', durable, {}, nothing)))).toMatch(/nothing to hold/);
@@ -126,12 +126,12 @@ describe('what was not seen does not pass', () => {
   test('a case that was stopped', () => {
     const stopped = load('stopped', durable, { maxEvents: 100 });
     expect(messageOf(() => assertHolds(stopped, { runs: 5 }))).toMatch(
-      /^5 of 5 cases could not be judged\n\n {2}The first had seed \d+: /,
+      /^5 of 5 cases could not be checked\n\n {2}The first had seed \d+: /,
     );
   });
 
   test('a time limit that was over before the first case', () => {
-    expect(messageOf(() => assertHolds(load('late', durable), { timeLimit: 0 }))).toMatch(/no case was over/);
+    expect(messageOf(() => assertHolds(load('late', durable), { timeLimit: 0 }))).toMatch(/no case finished/);
     expect(assertHolds(load('in-time', durable), { timeLimit: 60_000, runs: 3 }).runs).toBe(3);
   });
 });

@@ -9,7 +9,7 @@ export const parts: Parts = [
       // A burst of 0 is the default, a bucket for one period.
       const quota = { limit: 100, period: time(100 / capacity), burst: between(0, 1) * 10 };
       return {
-        nodes: { [name]: { model: 'traffic/gateway', params: { servers: next.group, ...quota } } },
+        nodes: { [name]: { model: 'traffic/gateway', params: { upstream: next.group, ...quota } } },
         latency: next.latency,
         resource: { group: name, resource: 'rate limit' },
       };
@@ -25,7 +25,10 @@ export const parts: Parts = [
       const balance = between(0, 1) === 0 ? 'round-robin' : 'least-connections';
       return {
         nodes: {
-          [name]: { model: 'traffic/load-balancer', params: { servers, balance, maxConnections: each } },
+          [name]: {
+            model: 'traffic/load-balancer',
+            params: { upstream: servers, balance, maxConnections: each },
+          },
           [servers]: { ...serviceOf(work, next), count },
         },
         latency: roundTrip + work + next.latency,

@@ -48,7 +48,7 @@ function dying(fault: string, settings = {}) {
   expect(record.faults[0]!.nodes).toHaveLength(1);
   const most = (name: string) => Math.max(...record.measures.find(({ key }) => key === name)!.values);
   return {
-    doubt: most('doubt') / 1e9,
+    doubt: most('in-doubt') / 1e9,
     waited: most('waited') / 1e9,
     blocked: most('blocked') / 1e9,
     victims: most('victims'),
@@ -82,10 +82,10 @@ test('a sweep has the maximum of each measure whose maximum is bounded', () => {
   const { rows } = pointOf(
     'transactions/coordinator-dies.yaml',
     {},
-    { runs: 1, expect: ['max(db.doubt) < 4s'] },
+    { runs: 1, expect: ['max(db.in-doubt) < 4s'] },
   );
   const maxima = rows.filter(({ measured, quantile }) => measured !== undefined && quantile === 1);
-  expect(maxima).toMatchObject([{ measured: 'doubt' }]);
+  expect(maxima).toMatchObject([{ measured: 'in-doubt' }]);
   expect(maxima[0]!.value).toBeGreaterThan(2990);
 });
 

@@ -119,5 +119,7 @@ function causeOf({ publishes, dead }: MessageHistory, { first, second }: Repeat,
   const isLate = (first.answered?.position ?? Infinity) > second.sent.position;
   if (fault !== '') return `${outcome}.${fault}`;
   if (isLate) return `${outcome}, but the broker had already timed out.`;
-  return first.status === 'ok' ? `${outcome}, but the acknowledgement was lost or arrived after a timeout.` : `${outcome}.`;
+  return first.status === 'ok'
+    ? `${outcome}, but the acknowledgement was lost or arrived after a timeout.`
+    : `${outcome}.`;
 }

@@ -20,7 +20,7 @@ test('a FIFO group waits for its failing message, and other groups go on', () =>
 
 test('priorities and delays by operation', () => {
   const { order, times } = experiment({
-    params: { priorities: ['b'], delay: { c: '2s', other: '0s' } },
+    params: { priorities: ['b'], deliveryDelay: { c: '2s', other: '0s' } },
     publish: ['c', 'a', 'b'].map((f) => ({ at: 1, count: 1, f })),
     consumers: { x: { from: 2 } },
   });
@@ -34,7 +34,7 @@ test.each([
   ['block', '1..6', '1..6'],
 ])('a slow subscriber with %s: the fast one gets %s, it gets %s', (overflow, ...orders) => {
   const { order, times } = experiment({
-    params: { consumers: [], subscribers: ['fast', 'slow'], maxLength: 2, overflow },
+    params: { consumers: [], subscribers: ['fast', 'slow'], queueLimit: 2, overflow },
     publish: burst(6),
     consumers: { fast: {}, slow: { prefetch: 1, takes: 0.2 } },
   });
@@ -43,9 +43,9 @@ test.each([
 });
 
 test('a copy for each group, or for each node', () => {
-  const count = (fanOut: string) =>
+  const count = (copyPer: string) =>
     experiment({
-      params: { subscribers: 'many', fanOut },
+      params: { subscribers: 'many', copyPer },
       nodes: { many: { model: 'service', count: 11 } },
       publish: burst(2),
     }).events('delivered').length;
