@@ -11,6 +11,7 @@ import { createDigest } from '../../kernel/digest.js';
 import { onFirstUse, type Stream } from '../../kernel/random.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { keywordOf } from '../../language/keyword.js';
+import { withoutKeywords } from '../../language/outside.js';
 import type { World } from '../world/world.js';
 import type { Active } from './action.js';
 import { type Administrator, createAdministrator } from './administrator.js';
@@ -101,9 +102,10 @@ function alikeBefore(faults: readonly Fault[], i: number): number {
   return fault.alikeBefore ?? faults.slice(0, i).filter(isAlike).length;
 }
 
+/** Leaves out the definition of a plugin's fault, so that rewording its description does not change any run. */
 function nameOf({ at, action }: Fault): string {
   const digest = createDigest();
-  digest.text(JSON.stringify([at, action]));
+  digest.text(JSON.stringify([at, withoutKeywords(action)]));
   return digest.hex();
 }
 
