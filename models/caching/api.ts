@@ -1,6 +1,6 @@
 /**
- * What the models of caches share with each other and with the family's plugins: HTTP status and cache headers (RFC 9111,
- * RFC 5861), and reports of cache hits. Published as `foretell/families/caching`.
+ * Definitions that the cache models share with each other and with the family's plugins: HTTP status and cache
+ * headers (RFC 9111, RFC 5861), and reports of cache hits. Published as `foretell/families/caching`.
  */
 import {
   type Duration,
@@ -12,7 +12,7 @@ import {
   type Request,
 } from '../../src/model/index.js';
 
-/** Written with whole seconds: `max-age=60`. `last-modified` is the time since the last change. */
+/** Headers whose value is in whole seconds, as in `max-age=60`. `last-modified` is the time since the last change. */
 const TIMES = [
   'max-age',
   's-maxage',
@@ -39,11 +39,11 @@ export interface HttpHead {
 
 export const httpHead = defineMeta<HttpHead>('http');
 
-/** How an origin answers during the fault `respond`. */
+/** How an origin responds during the fault `respond`. */
 export interface InjectedResponse {
   readonly status: number;
   readonly headers: readonly string[];
-  /** Closes the connection instead of answering. */
+  /** Closes the connection instead of responding. */
   readonly close: boolean;
   /** The origin's own service time if `undefined`. */
   readonly service: Duration | undefined;
@@ -61,7 +61,7 @@ export const headersOf = (words: readonly string[]): HttpHeaders =>
       .map(([name, seconds]) => [name, seconds === undefined || Number(seconds)]),
   );
 
-/** A cache has supplied a value. For a `write`: it has acknowledged the write before the store had it. */
+/** A cache has supplied a value. For a `write`, the cache has acknowledged the write before the store received it. */
 export interface CacheHit {
   readonly request: Pick<Request, 'f' | 'key'>;
   readonly value: Json;

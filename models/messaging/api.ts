@@ -16,9 +16,9 @@ import {
 } from '../../src/model/index.js';
 
 export interface Broker<Params, State> {
-  /** The operations that publish a message; the answer `ok` confirms it. Default all. */
+  /** The operations that publish a message; the response `ok` confirms it. The default is all operations. */
   readonly publishes?: readonly string[];
-  /** Operations that do not, such as those of administrators. */
+  /** Operations that do not publish a message, such as administrative commands. */
   readonly commands?: readonly string[];
   /** The consumers of each subscription. Every subscription gets every message; its consumers compete. */
   readonly subscriptions: (params: Params, name: (node: NodeId) => string) => readonly (readonly NodeId[])[];
@@ -27,7 +27,7 @@ export interface Broker<Params, State> {
    * unacknowledged. They are late, not lost. Called at the end of a run.
    */
   readonly held: (nodes: readonly NodeView<State>[], subscription: number) => Iterable<number>;
-  /** The same for dead letters that the group keeps itself. */
+  /** Like `held`, for the dead letters that the group stores itself. */
   readonly dead?: (nodes: readonly NodeView<State>[], subscription: number) => Iterable<number>;
 }
 
@@ -36,7 +36,7 @@ export const brokerTrait = defineTrait<Broker<never, never>>('messaging/broker')
 /** The trait that makes a model a broker. */
 export const broker = <Params, State>(declared: Broker<Params, State>): TraitValue => brokerTrait(declared);
 
-/** Marks a request as the delivery of a message. The answer `ok` acknowledges it. */
+/** Marks a request as the delivery of a message. The response `ok` acknowledges it. */
 export interface Delivery {
   /** The `operationSeed` of the request that published the message. It becomes the `operationSeed` of this request. */
   readonly id: number;

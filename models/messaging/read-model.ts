@@ -1,7 +1,7 @@
 /**
  * A read model (CQRS): a copy of a database that messages keep up to date, and that therefore lags. See docs/how-to/message-delivery.md.
  *
- * Messages may come twice and in any order, so each row keeps its version. A session's token is the highest version
+ * Messages may arrive twice and in any order, so each row keeps its version. A session's token is the highest version
  * that it has written or read.
  */
 

@@ -2,8 +2,7 @@
  * A gateway with a rate limit: forwards a request, holds it, or refuses it.
  *
  * A request keeps its identity, tokens and deadline. Counters are in memory, so a crash resets them.
- * docs/how-to/overload.md
- * describes the parameters.
+ * See docs/how-to/overload.md for the parameters.
  */
 import {
   type Context,

@@ -8,7 +8,7 @@ import { EVENT, passOn, sagaIn, takesEvents } from './saga/events.js';
 import { answer, groupOf, order } from './saga/orders.js';
 import { CONDITIONS, type Coordinator, type Entry, params } from './saga/types.js';
 
-/** Whether its first step has been acknowledged, and its outcome is open. */
+/** Whether the saga's first step has been acknowledged and its outcome is still open. */
 const isUndecided = ({ saga: { version, action, hasEnded } }: Entry): boolean =>
   !hasEnded && (version > 0 || action === 'none');
 

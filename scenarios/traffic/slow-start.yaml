@@ -35,5 +35,5 @@ sweep:
     over 40 s: {}
     over 20 s: { nodes.lb.params.slowStart: 20s }
     over 10 s: { nodes.lb.params.slowStart: 10s }
-    at once: { nodes.lb.params.slowStart: 0s }
-    at once, least connections: { nodes.lb.params.slowStart: 0s, nodes.lb.params.balance: least-connections }
+    at once: { nodes.lb.params.slowStart: none }
+    at once, least connections: { nodes.lb.params.slowStart: none, nodes.lb.params.balance: least-connections }

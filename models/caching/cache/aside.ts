@@ -6,17 +6,17 @@ import { type Ctx, isRead, isSet, nameOf, ok, type State } from './state.js';
 import { versionOf } from './versions.js';
 import { invalidate } from './write.js';
 
-/** Steps take it as null, but not as missing. */
+/** A cached null. Steps treat it as the value null, not as a miss. */
 const CACHED_NULL: CallResult = {
   ok: false,
   status: 'no',
-  error: 'the cached answer is null',
+  error: 'the cached response is null',
   code: 'known-null',
 };
 
 /**
- * The token of a miss, which comes back with the fill. A session keeps its largest token: that of the first miss of its
- * last operation, whose leases are older than any fetch of that operation.
+ * The token that a miss returns and that the fill sends back. A session keeps its largest token, which belongs to the
+ * first miss of its latest operation. The leases of that miss are older than any fetch of the operation.
  */
 type Miss = readonly [
   sequence: number,
@@ -37,7 +37,7 @@ export function* serveAside(state: State, request: Request, ctx: Ctx): Process {
     state.locks.delete(name);
     const change = isSet(request, ctx) ? { name, value } : { name };
     ctx.respond(request, yield* invalidate(state, key, change, isSet(request, ctx), ctx));
-  } else ctx.fail(request, `a cache without a store has read, fill, write and invalidate, but no ${f}`);
+  } else ctx.fail(request, `a cache without upstream supports read, fill, write and invalidate, but not ${f}`);
 }
 
 function* read(state: State, request: Request, ctx: Ctx): Process {
@@ -58,7 +58,7 @@ function* read(state: State, request: Request, ctx: Ctx): Process {
   ctx.ok(request, null, [sequence, -missedAt, requestedAt, version, ...leases] satisfies Miss);
 }
 
-/** Ignores a fill that follows no miss in the same operation. */
+/** Ignores a fill unless the same operation had a miss before. */
 function fill(state: State, request: Request, ctx: Ctx): void {
   const miss = ctx.token(request) as Miss | undefined;
   if (miss === undefined) return;
@@ -66,7 +66,7 @@ function fill(state: State, request: Request, ctx: Ctx): void {
   if (sequence !== request.sequence) return;
   const { key = null, value } = request;
   const name = nameOf(key, version);
-  // The clock starts anew with a restart.
+  // The clock resets when the node restarts.
   const since = (time: number) => Math.max(0, ctx.monotonicClock() - time);
   ctx.measure('wait', since(requestedAt));
   state.locks.delete(name);

@@ -1,17 +1,19 @@
-/** Changes of one node's entries. Leases and hold-offs: Nishtala et al., NSDI 2013, §3.2.1 and §4.3. */
+/** Updates the entries of one node. For leases and hold-offs, see Nishtala et al., NSDI 2013, §3.2.1 and §4.3. */
 import type { Json } from '../../../src/model/index.js';
 import { type Change, type Ctx, type Item, ok, type State } from './state.js';
 
 export const NO_LEASE = 0;
 
-/** Misses share a lease until a fill or a change ends it. It is random, so that none is valid after a restart. */
+/**
+ * Misses share a lease until a fill or a change ends it. Leases are random, so old ones are rejected after a restart.
+ */
 export function leaseOf({ leases }: State, name: Json, ctx: Ctx): number {
   if (!ctx.params.leases) return NO_LEASE;
   if (!leases.has(name)) leases.set(name, 1 - ctx.random());
   return leases.get(name)!;
 }
 
-/** Stores a fetched answer, unless its lease has ended or its key is held off. */
+/** Stores a fetched response, unless its lease has ended or its key is held off. */
 export function fill(state: State, name: Json, item: Item, lease: number, ctx: Ctx, ttl?: number): void {
   if (ctx.params.leases && state.leases.get(name) !== lease) {
     ctx.sometimes('a fill has lost its lease');

@@ -14,7 +14,7 @@ import { fetch, readThrough, shared } from './read.js';
 import { type Caching, type Ctx, isRead, nameOf, type State } from './state.js';
 import { flush, invalidate, write } from './write.js';
 
-/** Asks the store through the cache. */
+/** Sends a request to the store through the cache. */
 export const requestThrough = (
   state: State,
   spec: RequestSpec,
@@ -23,7 +23,7 @@ export const requestThrough = (
 ): Process<CallResult> =>
   isRead(spec, ctx) ? readThrough(state, spec, request, ctx) : write(state, spec, request, ctx);
 
-/** The operation `invalidate`, for writes that did not pass the cache. */
+/** Handles the operation `invalidate`, which is for writes that bypassed the cache. */
 export function* serveInvalidate(state: State, request: Request, ctx: Ctx): Process {
   const { key = null } = request;
   ctx.respond(request, yield* invalidate(state, key, { name: nameOf(key) }, false, ctx));

@@ -14,7 +14,10 @@ import { fillAll, takeLeases, warm } from './replicas.js';
 import { type Ctx, type Item, nameOf, ok, type State } from './state.js';
 import { versionOf } from './versions.js';
 
-/** Answers from the cache, or else from the store. `request`: the one that the read is part of. */
+/**
+ * Serves a read from the cache, or from the store on a miss. `request` is the incoming request that the read belongs
+ * to.
+ */
 export function* readThrough(
   state: State,
   spec: RequestSpec,
@@ -54,7 +57,7 @@ export function* readThrough(
 export const shared = (state: State, name: Json, work: () => Process<Item>, ctx: Ctx): Process<Item> =>
   ctx.params.stampede === 'single-flight' ? ctx.share(`${name} ${leaseOf(state, name, ctx)}`, work) : work();
 
-/** The cached answer, perhaps after a wait for a lock; `undefined` if the caller must fetch. */
+/** Returns the cached response, possibly after waiting for a lock, or `undefined` if the caller must fetch. */
 export function* lookUp(
   state: State,
   spec: RequestSpec,
@@ -76,7 +79,7 @@ export function* lookUp(
   const { result, took, storedAt } = entry.value;
   const now = ctx.monotonicClock();
   const left = entry.expiresAt - now;
-  // Vattani, Chierichetti and Lowenstein, VLDB 2015, figure 3.
+  // Vattani, Chierichetti and Lowenstein, VLDB 2015, Fig. 3.
   if (stampede === 'xfetch' && -(took ?? 0) * beta * log(1 - ctx.random()) >= left) return undefined;
   const refreshes = left < refreshAhead && tryLock(state, name, ctx);
   if (refreshes) ctx.after(0, { kind: 'refresh', name, request: { f: spec.f, key: spec.key } });
@@ -87,7 +90,7 @@ export function* lookUp(
   return result;
 }
 
-/** Reads from the store, and fills the cache. Failures and degraded answers are not cached. */
+/** Reads from the store, and fills the cache. Failures and degraded responses are not cached. */
 export function* fetch(state: State, request: RequestSpec, name: Json, ctx: Ctx): Process<Item> {
   const { key = null } = request;
   const leases = yield* takeLeases(state, key, name, ctx);

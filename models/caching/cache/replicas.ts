@@ -1,4 +1,4 @@
-/** What the nodes of a cache ask each other: to apply a change, to grant a lease, or to share an entry. */
+/** Requests between the nodes of a cache: applying a change, granting a lease, and sharing an entry. */
 import {
   type CallResult,
   type Json,
@@ -11,13 +11,13 @@ import {
 import { applyChange, fill, leaseOf, NO_LEASE } from './entries.js';
 import { type Change, type Ctx, type Item, ok, type State } from './state.js';
 
-/** A miss goes on without a replica that is silent for this long. */
+/** A miss stops waiting for a replica that has not responded within this time. */
 const BRIEFLY = { timeout: 50 * MILLISECOND };
 
 /** An entry, and its remaining time to live; `null` if that is unlimited. */
 type Shared = Item & { readonly left: number | null };
 
-/** Answers a request of another node of the cache; false for all other requests. */
+/** Responds to a request from another node of the cache. Returns false for all other requests. */
 export function respondToPeer(state: State, request: Request, ctx: Ctx): boolean {
   const { f, key: name = null, value } = request;
   if (f === 'peer-lease') ctx.ok(request, leaseOf(state, name, ctx));
@@ -38,7 +38,7 @@ function sharedEntry({ entries }: State, name: Json, ctx: Ctx): Shared | null {
   };
 }
 
-/** The answers of these nodes in their order, with `own` as that of this node. */
+/** Returns the responses of these nodes in order. `own` is used as the response of this node. */
 function* sendToAll(
   nodes: readonly NodeId[],
   request: RequestSpec,
@@ -51,7 +51,10 @@ function* sendToAll(
   return results.toSpliced(nodes.indexOf(ctx.self), 0, ok(own));
 }
 
-/** Applies a change at all holders; false if one may have missed it. A crashed node restarts without the entry. */
+/**
+ * Applies a change on all nodes that hold the key. Returns false if any may have missed it. A crashed node restarts
+ * without the entry.
+ */
 export function* changeAll(state: State, key: Json, change: Change, ctx: Ctx): Process<boolean> {
   applyChange(state, change, ctx);
   const results = yield* sendToAll(
@@ -63,7 +66,7 @@ export function* changeAll(state: State, key: Json, change: Change, ctx: Ctx): P
   return results.every((each) => each.ok || each.code === 'refused');
 }
 
-/** One lease from each replica, in their order. The fetch must begin after this. */
+/** Obtains one lease from each replica, in order. The fetch must start afterwards. */
 export function* takeLeases(state: State, key: Json, name: Json, ctx: Ctx): Process<readonly number[]> {
   if (!ctx.params.leases) return [];
   const own = leaseOf(state, name, ctx);

@@ -13,13 +13,13 @@ import { type Cache, createCache } from '../../kit/cache.js';
 import { keyInData } from '../../kit/key-value.js';
 import type { measures, patternParams } from './params.js';
 
-/** An answer to cache. `took`: the time of its fetch; `null` if it comes from a write. */
+/** A response to cache. `took` is the duration of its fetch, or `null` if it comes from a write. */
 export interface Item {
   readonly result: CallResult;
   readonly took: Duration | null;
 }
 
-/** The last write of a key that the store has not confirmed, and how many it stands for. */
+/** The latest write of a key that the store has not confirmed, and the number of writes that it coalesces. */
 interface Unflushed {
   request: RequestSpec;
   writes: number;
@@ -27,15 +27,15 @@ interface Unflushed {
 
 /** Which nodes have a key. */
 export interface Placement {
-  /** The nodes that may cache the key, and so must hear of its writes. */
+  /** The nodes that may cache the key, and so must be notified of writes to it. */
   holders(key: Json): readonly NodeId[];
-  /** The nodes that get what this node fetches, itself included. */
+  /** The nodes that receive the values that this node fetches, including this node. */
   replicas(key: Json): readonly NodeId[];
-  /** For how long after its start a node asks the replicas before the store. */
+  /** Time after its start during which a node tries the replicas before the store. */
   readonly warmFor: Duration;
 }
 
-/** Maps are by {@link nameOf}; times are on the node's monotonic clock. */
+/** Maps are keyed by {@link nameOf}. Times are on the node's monotonic clock. */
 export interface State {
   readonly placement: Placement;
   readonly entries: Cache<Item & { readonly storedAt: Duration }>;
@@ -43,13 +43,13 @@ export interface State {
   /** When each lock and each hold-off ends. */
   readonly locks: Map<Json, Duration>;
   readonly holdOffs: Map<Json, Duration>;
-  /** Only with `writes: behind`. */
+  /** Only with `writePolicy: behind`. */
   readonly unflushed: Map<Json, Unflushed> | undefined;
   /** Keys whose flush is due and not confirmed yet. */
   readonly overdue: Set<Json>;
 }
 
-/** A key was written: to this value if there is one, else its entry is to be dropped. */
+/** A write to a key. The entry is set to `value` if there is one, and is dropped otherwise. */
 export type Change = { readonly name: Json } | { readonly name: Json; readonly value: Json };
 
 export interface Caching {
@@ -79,14 +79,14 @@ export const createState = (ctx: Ctx, placement = unsharded(ctx)): State => ({
   overdue: new Set(),
 });
 
-/** Each node caches what it is asked for. */
+/** The placement without a partitioner: each node caches the keys that are requested from it. */
 const unsharded = ({ members, self }: Ctx): Placement => ({
   holders: () => members,
   replicas: () => [self],
   warmFor: 0,
 });
 
-/** The name of a key's entry; version 0 is that of keys without versions. */
+/** The name of a key's entry. Unversioned keys use version 0. */
 export const nameOf = (key: Json = null, version = 0): Json =>
   keyInData(version === 0 ? key : [key, version]);
 

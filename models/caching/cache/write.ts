@@ -25,7 +25,7 @@ const UNCONFIRMED: CallResult = {
   error: unknownOutcome('the invalidation was not confirmed'),
 };
 
-/** Its queue leaves out writes that only wait for `flushAfter`. */
+/** The queue of this resource excludes writes that are only waiting for `flushAfter`. */
 const BUFFER = { name: 'write-behind buffer' };
 
 const UNFLUSHED: CallResult = { ok: false, status: 'failed', error: 'a write of the key is not flushed yet' };
@@ -80,7 +80,8 @@ function* writeToStore(state: State, request: RequestSpec, ctx: Ctx): Process<Ca
   const result = yield* ctx.call(store, request);
   if (!result.ok && result.status !== 'unknown') return result;
   const caches = writes !== 'around' && result.ok && !result.degraded;
-  // Answers to concurrent writes may arrive in another order than the store's. Only a read tells which was last.
+  // Responses to concurrent writes may arrive in a different order than the store applied them. Only a read shows
+  // which was last.
   const readsBack = caches && (leases || invalidation === 'versioned-keys' || !isSet(request, ctx));
   const change = caches && !readsBack ? { name: nameOf(key), value } : { name: nameOf(key) };
   if (invalidation !== 'ttl') {
@@ -92,7 +93,10 @@ function* writeToStore(state: State, request: RequestSpec, ctx: Ctx): Process<Ca
   return result;
 }
 
-/** Makes a change known to the holders of the key. `atOnce`: this node needs no event. */
+/**
+ * Propagates a change to the nodes that hold the key. With `atOnce`, this node applies it without waiting for an
+ * event.
+ */
 export function* invalidate(
   state: State,
   key: Json,

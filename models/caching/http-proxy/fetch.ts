@@ -1,4 +1,4 @@
-/** A fetch from the origin: what it stores, and what its client and the waiting reads get. */
+/** Fetches from the origin, stores the result, and responds to the client and to the waiting reads. */
 import { type Process, type Request, SECOND } from '../../../src/model/index.js';
 import { copyFor, copyOf, isPersonal, obeyed } from './freshness.js';
 import { lookUp, stopWaiting } from './look-up.js';
@@ -95,7 +95,7 @@ function wake(state: State, fetched: Fetched, isCurrent: boolean, ctx: Ctx): voi
   }
 }
 
-/** Whether a waiting read gets the response; or else, if it misses again, whether it may wait for another fetch. */
+/** Decides whether a waiting read receives the response and, if not, whether it may wait for another fetch. */
 function nextFor(
   state: State,
   read: Read,
@@ -111,7 +111,7 @@ function nextFor(
     // The response may have expired on its way, before this read arrived.
     return read.arrivedAt <= Math.max(beganAt, copy.graceUntil) ? 'shares' : 'may wait';
   }
-  // Squid revalidates a response that is not fresh once, for all waiting reads together.
+  // If the response is not fresh, Squid revalidates it once for all waiting reads.
   if (response.broken || response.http.status === 429) return 'fetches alone';
   const isFresh = (headers['max-age'] ?? 0) > (headers.age ?? 0);
   return isFresh || found !== undefined || read.rounds > 0 ? 'shares' : 'may wait';

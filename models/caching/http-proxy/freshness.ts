@@ -12,11 +12,11 @@ export const ignores = ({ programDefaults }: State, name: string, ctx: Ctx): boo
 export const obeyed = (state: State, { http }: Response, ctx: Ctx): HttpHeaders =>
   Object.fromEntries(Object.entries(http.headers).filter(([name]) => !ignores(state, name, ctx)));
 
-/** Whether the response is for one client only. RFC 9111 §7.3 allows to share a cookie, but few proxies do. */
+/** Whether the response is for one client only. RFC 9111 §7.3 allows sharing a cookie, but few proxies do. */
 export const isPersonal = (headers: HttpHeaders): boolean =>
   (headers.private ?? headers['no-store'] ?? headers['set-cookie']) === true;
 
-/** The copy to store of a response that has just arrived; `undefined` if it is uncacheable. */
+/** Returns the copy to store for a response that has just arrived, or `undefined` if it is uncacheable. */
 export function copyOf(state: State, response: Response, beganAt: Duration, ctx: Ctx): Copy | undefined {
   const headers = obeyed(state, response, ctx);
   const { like } = ctx.params;
@@ -46,7 +46,7 @@ export function copyOf(state: State, response: Response, beganAt: Duration, ctx:
   };
 }
 
-/** A copy, or a mark, with the given times from now. */
+/** Creates a copy or an uncacheable marker. The given times are relative to now. */
 export function copyFor(
   response: Response | undefined,
   ttl: Duration,
@@ -76,7 +76,7 @@ function lifetimeOf({ programDefaults }: State, status: number, headers: HttpHea
   return seconds(unchanged && unchanged * programDefaults.heuristic, defaultTtl);
 }
 
-/** A header takes the place of the parameter. In Squid the shorter counts; in nginx the longer, but never for a 5xx. */
+/** A header overrides the parameter. Squid uses the shorter of the two; nginx uses the longer, but never for a 5xx. */
 function staleTimesOf(headers: HttpHeaders, { params }: Ctx) {
   const { like, staleWhileRevalidate, staleIfError, staleIfDown } = params;
   const { 'stale-while-revalidate': whileRevalidate, 'stale-if-error': ifError } = headers;

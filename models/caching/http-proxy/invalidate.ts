@@ -3,10 +3,10 @@ import type { Json, Process, Request } from '../../../src/model/index.js';
 import { urlOf } from './store.js';
 import type { Ctx, State } from './types.js';
 
-/** For all nodes of the group, and for one. */
+/** The operations that purge all nodes of the group and a single node. */
 export const PURGES = ['purge', 'purge-node'];
 
-/** Removes the key, or everything without one. An administrator gives the key as `value`. */
+/** Removes the key, or all entries if there is no key. An administrator passes the key as `value`. */
 export function* purge(state: State, request: Request, ctx: Ctx): Process {
   const key = request.key ?? request.value ?? null;
   if (key !== null) forget(state, urlsOf(state, key), ctx);
@@ -31,7 +31,7 @@ const urlsOf = ({ cached }: State, key: Json | undefined) => cached.map((f) => u
 function forget(state: State, urls: readonly string[], ctx: Ctx): void {
   for (const url of urls) {
     state.store.delete(url);
-    // A fetch in progress may bring the old content. Varnish stores it all the same.
+    // A fetch in progress may return the old content. Varnish stores it anyway.
     if (ctx.params.like === 'none') state.flights.delete(url);
   }
 }

@@ -1,11 +1,11 @@
-/** Decides what becomes of a read: an answer from the cache, a wait for the fetch of another read, or a fetch. */
+/** Decides whether a read is served from the cache, waits for another read's fetch, or starts a fetch. */
 
 import { NGINX, VARNISH } from './programs.js';
 import { respondWithCopy } from './respond.js';
 import { find } from './store.js';
 import type { Copy, Ctx, Fetch, Flight, Read, State, Waiter } from './types.js';
 
-/** Returns whether the read fetches for itself. `waiter`: its place, if it is waiting. */
+/** Returns whether the read starts its own fetch. `waiter` is its entry in the waiting list, if it has one. */
 export function lookUp(state: State, read: Read, ctx: Ctx, waiter?: Waiter): boolean {
   const { like, collapse, backgroundUpdate, lockAge, lockTimeout } = ctx.params;
   const now = ctx.monotonicClock();
@@ -20,7 +20,7 @@ export function lookUp(state: State, read: Read, ctx: Ctx, waiter?: Waiter): boo
     return false;
   }
   read.waited = true;
-  // A mark lets all reads pass. The lock of nginx holds only for URLs that are not in the cache.
+  // An uncacheable marker lets all reads pass. The nginx lock applies only to URLs that are not in the cache.
   const passes =
     found !== undefined && (found.response === undefined || (like === NGINX && !found.response.broken));
   const collapses = isLocked && collapse && read.mayWait && !passes;
@@ -35,7 +35,7 @@ export function lookUp(state: State, read: Read, ctx: Ctx, waiter?: Waiter): boo
   return true;
 }
 
-/** A waiting read looks again. */
+/** Repeats the lookup for a waiting read. */
 export function poll(state: State, id: number, ctx: Ctx): void {
   const waiter = state.waiters.get(id);
   if (waiter !== undefined) lookUp(state, waiter.read, ctx, waiter);

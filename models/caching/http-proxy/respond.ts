@@ -1,4 +1,4 @@
-/** Answers a read, and measures it. */
+/** Responds to a read and records its measures. */
 
 import { SECOND } from '../../../src/model/index.js';
 import { cacheHits } from '../api.js';
@@ -17,7 +17,10 @@ export function answer(read: Read, response: Response, isStale: boolean, ctx: Ct
   ctx.respond(request, relayedOf(response));
 }
 
-/** Sets the header `age` (RFC 9111 §5.1), which real programs round down. A proxy that ignores it passes it on. */
+/**
+ * Sets the header `age` (RFC 9111 §5.1), which real programs round down. A proxy that ignores the header forwards it
+ * unchanged.
+ */
 export function respondWithCopy(state: State, read: Read, copy: Copy, ctx: Ctx): void {
   const response = copy.response!;
   const now = ctx.monotonicClock();

@@ -8,10 +8,10 @@ export type Response = Relayed & { readonly http: HttpHead };
 
 export const isNotFound = (status: number): boolean => status === 404 || status === 410;
 
-/** Whether it says that the origin is in trouble, and nothing about the URL. */
+/** Whether the response indicates a problem with the origin rather than with the URL. */
 export const isError = ({ http }: Response): boolean => http.status >= 500 || http.status === 429;
 
-/** Not found is an answer (`no`); other statuses from 400 are failures. */
+/** Not found is the negative response `no`. Other statuses from 400 upwards are failures. */
 export function withStatus(http: HttpHead, value: Json): Response {
   const { status } = http;
   const error = `HTTP ${status}`;
@@ -21,13 +21,13 @@ export function withStatus(http: HttpHead, value: Json): Response {
   return { ok: false, status: 'failed', error, failure: { kind }, http };
 }
 
-/** Gives the answer of a model that knows no HTTP a status, and no headers. */
+/** Adds a status, but no headers, to the response of a model that does not use HTTP. */
 export const responseOf = (result: Relayed, date: Instant): Response => ({
   ...result,
   http: httpHead.of(result) ?? { status: statusOf(result), headers: {}, date },
 });
 
-/** The response as `ctx.respond` takes it. */
+/** Converts the response to the form that `ctx.respond` accepts. */
 export const relayedOf = (response: Response): Relayed => ({
   ...response,
   meta: httpHead.set(response.http, response.meta),

@@ -3,12 +3,12 @@ import type { Json } from '../../../src/model/index.js';
 import { VARNISH } from './programs.js';
 import type { Copy, Ctx, Fetch, State } from './types.js';
 
-/** Most copies and marks of one URL; beyond it the oldest is dropped. */
+/** Maximum number of copies and uncacheable markers per URL. Beyond it, the oldest is dropped. */
 const COPIES_MAX = 1000;
 
 export const urlOf = (f: string, key: Json = null): string => `${f} ${JSON.stringify(key)}`;
 
-/** The newest fresh copy or mark, else the newest expired one. Counts as a use. */
+/** Returns the newest fresh copy or marker, or else the newest expired one. This counts as a use for eviction. */
 export function find({ store }: State, url: string, ctx: Ctx): Copy | undefined {
   const entry = store.get(url)?.value;
   if (entry === undefined) return undefined;
@@ -24,7 +24,7 @@ export function find({ store }: State, url: string, ctx: Ctx): Copy | undefined 
 
 /**
  * Stores the result of a fetch. Varnish replaces only the copy that the fetch found. So concurrent uncacheable responses
- * leave a mark each, and one of them comes to light whenever a later response expires.
+ * each leave a marker, and one of those markers becomes visible whenever a later response expires.
  */
 export function replace({ store }: State, { read, found }: Fetch, copy: Copy, ctx: Ctx): void {
   const now = ctx.monotonicClock();

@@ -7,7 +7,7 @@ import type { Response } from './response.js';
 
 /** A stored response. */
 export interface Copy {
-  /** `undefined` for a mark that the URL is uncacheable (Varnish: hit-for-miss). */
+  /** `undefined` for a marker that the URL is uncacheable (Varnish: hit-for-miss). */
   readonly response: Response | undefined;
   readonly storedAt: Duration;
   /** How long its fetch took. */
@@ -15,18 +15,18 @@ export interface Copy {
   /** When its age was 0. */
   readonly bornAt: Duration;
   readonly freshUntil: Duration;
-  /** Until when it is served during a refresh, instead of a 5xx, and instead of a failed fetch. */
+  /** The times until which the copy is served during a refresh, instead of a 5xx, and instead of a failed fetch. */
   readonly graceUntil: Duration;
   readonly ifErrorUntil: Duration;
   readonly ifDownUntil: Duration;
 }
 
-/** A request for a cached operation, until it is answered. */
+/** A pending request for a cached operation. */
 export interface Read {
   readonly request: Request;
   readonly url: string;
   readonly arrivedAt: Duration;
-  /** Whether it has waited for any fetch, and for how many fetches of others to their end. */
+  /** Whether the read has waited for any fetch, and how many fetches of other reads it has waited for to completion. */
   waited: boolean;
   rounds: number;
   mayWait: boolean;
@@ -37,9 +37,9 @@ export interface Fetch {
   readonly read: Read;
   readonly flight: Flight;
   readonly beganAt: Duration;
-  /** `background`: its client has been answered. `bypass`: it neither reads nor changes the cache. */
+  /** `background`: the client already has its response. `bypass`: the fetch neither reads nor changes the cache. */
   readonly mode: 'foreground' | 'background' | 'bypass';
-  /** The expired copy or the mark that its client found. */
+  /** The expired copy or the marker that its client found. */
   readonly found: Copy | undefined;
 }
 
@@ -53,7 +53,7 @@ export interface Waiter {
 /** The fetches in progress for one URL. */
 export interface Flight {
   fetches: number;
-  /** Those that other requests wait for, and when the last of them began. */
+  /** The fetches that other requests wait for, and when the latest one began. */
   readonly locks: Set<Fetch>;
   lockedAt: Duration;
   readonly waiters: Set<Waiter>;
@@ -64,7 +64,7 @@ export interface State {
   readonly cached: readonly string[];
   /** By URL. The newest copy is the last; only Varnish keeps several. */
   readonly store: Cache<{ copies: Copy[]; usedAt: Duration }>;
-  /** By URL. An invalidation removes the flight, whose responses then are not stored. */
+  /** Keyed by URL. An invalidation removes the flight, so that its responses are not stored. */
   readonly flights: Map<string, Flight>;
   /** By id, for messages. */
   readonly fetches: Map<number, Fetch>;

@@ -21,10 +21,13 @@ import {
 } from '../../../src/plugin.js';
 import { type CacheOverTime, cacheOverTime as definition } from './cache-definition.js';
 
-/** What is kept of each run. */
+/** The data that is kept from each run. */
 interface CacheRun {
   readonly measures: RunRecord['measures'];
-  /** By node group: requests at its fullest station in its fullest window. Merged windows would flatten random peaks. */
+  /**
+   * By node group, the peak number of requests at its busiest resource. Merging windows first would flatten random
+   * peaks.
+   */
   readonly peaks: ReadonlyMap<string, number>;
 }
 
@@ -46,7 +49,9 @@ function cacheRun(all: RunRecord['measures'], metrics: Metrics): CacheRun | unde
   return { measures, peaks };
 }
 
-/** Of the first node group that measures `hit` over time, and of the busiest clients; `undefined` without them. */
+/**
+ * Uses the first node group that measures `hit` over time, and the busiest clients. `undefined` if either is missing.
+ */
 function cacheOverTime(
   scenario: Scenario,
   merged: Metrics,
@@ -94,7 +99,7 @@ function cacheOverTime(
   };
 }
 
-/** The fullest station of the nearest group that is called after a miss, has a station, and is no cache. */
+/** Finds the store: the busiest resource of the nearest group that is called after a miss and is not itself a cache. */
 function storeOf({ nodes }: Scenario, { stations }: Metrics, cache: string, caches: ReadonlySet<string>) {
   const calledBy = (name: string) => nodes.filter((group) => group.name === name).flatMap(groupsCalledBy);
   const readers = nodes.filter((group) => groupsCalledBy(group).includes(cache));

@@ -1,4 +1,4 @@
-/** The definition of a cache's figures over time. */
+/** The result schema for a cache's metrics over time. */
 
 import type { TypeOf } from '../../../src/analysis/toolkit.js';
 import { list, number, numberOrNull, record, text } from '../../../src/analysis/toolkit.js';
@@ -9,29 +9,29 @@ export const cacheOverTime = record(
     cache: text('Node group of the cache.'),
     clients: text('The busiest client group.'),
     store: text('The node group that is called after a miss, if it has a queue.').exactOptional(),
-    storeServers: numberOrNull('Requests that the store can serve at once; null without a limit.'),
-    storePeak: numberOrNull('Requests at the store in the fullest window of a run, as a mean over the runs.'),
+    storeServers: numberOrNull('Number of requests that the store can serve concurrently; null if unlimited.'),
+    storePeak: numberOrNull('Number of requests at the store in the busiest window of a run, averaged over the runs.'),
     warmUp_s: number('End of the warm-up.'),
     faults: list(
       'The faults of the scenario.',
       record('A fault.', {
-        text: text('As printed.'),
-        at_s: number('Its start.'),
-        for_s: number('Its duration; 0 if it has none.'),
+        text: text('The fault in scenario notation.'),
+        at_s: number('Start time of the fault.'),
+        for_s: number('Duration of the fault; 0 if it has none.'),
       }),
     ),
     windows: list(
       'Time windows. Numbers are means over the runs.',
       record('A window.', {
-        time_s: number('Its start.'),
-        reads: number('Reads of the cache.'),
-        hits: number('Those answered without waiting for a fetch.'),
-        fetches: number('Those that caused a fetch.'),
-        waited_ms: number('Sum of the waits that ended.'),
+        time_s: number('Start time of the window.'),
+        reads: number('Number of reads from the cache.'),
+        hits: number('Number of reads served without waiting for a fetch.'),
+        fetches: number('Number of reads that caused a fetch.'),
+        waited_ms: number('Total waiting time of the reads that finished waiting in this window.'),
         atStore: numberOrNull('Requests at the store, queued or in service.'),
-        answered: numberOrNull('Share of the operations of the clients that were answered.'),
-        max_ms: numberOrNull('The highest latency of an answer; null if over 1 % had none.'),
-        p99_ms: numberOrNull('Their p99 latency; null if over 1 % had no answer, or they were too few.'),
+        answered: numberOrNull('Share of the client operations that succeeded.'),
+        max_ms: numberOrNull('Highest latency of a successful operation; null if over 1 % did not succeed.'),
+        p99_ms: numberOrNull('p99 latency of the client operations; null if over 1 % did not succeed or there were too few.'),
       }),
     ),
   },

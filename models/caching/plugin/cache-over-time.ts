@@ -38,7 +38,7 @@ const about = {
   title: 'The cache over time',
   question: 'When does the cache miss, and what does that do to the store and to the clients?',
   howToRead: () =>
-    'Read from the top: when the hit ratio falls, more requests reach the store. When they exceed what it can serve at once, they queue, latency rises, and clients time out. Figures are over all runs.',
+    'Read from the top: when the hit ratio falls, more requests reach the store. When they exceed its concurrency limit, they queue, latency rises, and clients time out. Values are aggregated over all runs.',
 };
 
 export const cacheOverTime: FamilyChart = {
@@ -60,7 +60,7 @@ export const cacheOverTime: FamilyChart = {
 export const cacheByVariant: FamilyChart<SweepResult> = {
   ...about,
   name: 'cache-by-variant',
-  needs: 'caches over time, which a sweep keeps if report names this chart',
+  needs: 'cache metrics over time, which a sweep records if this chart is listed under report',
   applies: (result) => cachesOf(result).length > 0,
   spec(result) {
     const all = cachesOf(result);
@@ -93,10 +93,10 @@ function remarks(variants: readonly Variant[]): Remarks {
   const faults = [...new Set(variants.flatMap((each) => each.faults.map(({ text }) => text)))];
   return [
     'Read from the top: misses go to the store, and its queue makes clients wait.',
-    faults.length > 0 && `Upright lines: ${faults.length > FAULTS_MAX ? 'faults' : faults.join('; ')}.`,
-    variants.some(({ storeServers }) => storeServers !== null) && 'Dashed: what the store can serve at once.',
+    faults.length > 0 && `Vertical lines: ${faults.length > FAULTS_MAX ? 'faults' : faults.join('; ')}.`,
+    variants.some(({ storeServers }) => storeServers !== null) && 'Dashed: the concurrency limit of the store.',
     variants.some((each) => measuredOf(each).some(isFailing)) &&
-      'Red: over 1 % of the requests failed or timed out. A fetch that times out fills nothing.',
+      'Red: over 1 % of the requests failed or timed out. A fetch that times out does not fill the cache.',
   ];
 }
 
@@ -122,7 +122,7 @@ const metricsOf = ({ cache, store, clients }: Variant, latency: 'p99' | 'max'): 
       },
   { title: [`${latency} latency`, `of ${clients} (ms)`], of: (each) => each[`${latency}_ms`] },
   {
-    title: [`requests of ${clients}`, 'answered'],
+    title: [`requests of ${clients}`, 'that succeeded'],
     of: (each) => each.answered,
     isShare: true,
   },
@@ -167,7 +167,7 @@ function outcomeOf(variant: Variant): string {
   return worst > 0 ? `p99 up to ${number(worst)} ms` : '';
 }
 
-/** The periods in which over 1 % of the requests got no answer. */
+/** The periods in which over 1 % of the requests did not succeed. */
 function outagesOf(windows: readonly Window[], step: number) {
   const outages: { time_s: number; to_s: number }[] = [];
   windows.forEach((window, i) => {
@@ -211,7 +211,7 @@ function layers(variant: Variant, metric: Metric, y: Spec, row: number): Spec[] 
     ),
     ...layer(
       row === ROW.latency ? outages.slice(0, 1) : [],
-      { ...label, text: '↑ no answer', color: FAILING, y: 10, ...(isLate && { align: 'right', dx: -4 }) },
+      { ...label, text: '↑ failures', color: FAILING, y: 10, ...(isLate && { align: 'right', dx: -4 }) },
       { x: isLate ? { ...x, field: 'to_s' } : x },
     ),
   ];

@@ -6,7 +6,7 @@ import { HEADERS, takesSeconds } from '../api.js';
 
 const EXPECTED = 'cache headers, such as [max-age=60, stale-if-error=600]';
 
-/** The words in lower case, or the problem of the first wrong one. */
+/** Returns the headers in lower case, or the problem with the first malformed header. */
 export function readHeaders(given: unknown): readonly string[] | QuantityProblem {
   const items = [given].flat();
   if (items.some((item) => typeof item !== 'string'))

@@ -21,9 +21,9 @@ const PANELS_MAX = 6;
 export const hitRatio: Chart<SweepResult> = {
   name: 'hit-ratio',
   title: 'Hit ratio by policy',
-  question: 'Which eviction policy answers most reads from the cache?',
+  question: 'Which eviction policy serves the most reads from the cache?',
   howToRead: () =>
-    'Each line is one policy, and higher is better. Where a line is flat, the number on the axis changes nothing.',
+    'Each line is one policy, and higher is better. Where a line is flat, the parameter on the x axis has no effect.',
   needs: 'hit ratios of a cache for several policies and sizes',
   applies: (result) => rowsOf(result).length > 0,
   finding: findingOf,
@@ -49,7 +49,7 @@ export const hitRatio: Chart<SweepResult> = {
   },
 };
 
-/** In percent; of the cache whose policy is swept. */
+/** Hit ratios in percent, for the cache whose eviction policy is swept. */
 function rowsOf(result: SweepResult) {
   const axis = axisOf(result);
   const others = varyingParameters(result).filter((i) => i !== axis?.index);

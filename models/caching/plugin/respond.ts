@@ -1,4 +1,4 @@
-/** Another response: an HTTP origin answers with another status and other headers, or closes connections. */
+/** The fault `respond`: an HTTP origin responds with a different status and headers, or closes connections. */
 
 import type { Duration } from '../../../src/model/index.js';
 import type { OnNodes } from '../../../src/plugin.js';
@@ -29,20 +29,20 @@ const DRAWN: readonly Partial<InjectedResponse>[] = [
 
 export const respond = hitsNodes<Respond>({
   name: 'respond',
-  about: 'An HTTP origin answers with another status and other headers, or closes connections.',
+  about: 'An HTTP origin responds with a different status and headers, or closes connections.',
   example: 'respond: origin, status: 503',
-  hits: `Nodes of ${ORIGIN} that give this response to the requests that arrive meanwhile. Of several such faults, the last to begin applies. Hunts draw it only where kinds names it.`,
+  hits: `Nodes of ${ORIGIN} that send this response to requests that arrive during the fault. If several such faults overlap, the one that started last applies. Hunts generate this fault only if it is listed in kinds.`,
   hitsModel: ORIGIN,
   fields: () => ({
     status: byDefault(field({ is: 'count', min: 200, max: 599, about: 'The HTTP status.' }), 200),
     headers: headersField(
-      'All cache headers, such as [max-age=60, set-cookie]; none if left out.',
+      'The cache headers of the response, such as [max-age=60, set-cookie]. The default is no headers.',
     ).optional(),
     close: byDefault(
-      field({ is: 'flag', about: 'Closes the connection after the service time, without an answer.' }),
+      field({ is: 'flag', about: 'Closes the connection after the service time, without responding.' }),
       false,
     ),
-    service: field({ is: 'duration', about: 'How long a response takes; as usual if left out.' }).optional(),
+    service: field({ is: 'duration', about: 'The service time of a response. The default is the normal service time of the origin.' }).optional(),
   }),
   read: ({ status, headers = [], close, service }, nodes) => ({
     kind: 'respond',

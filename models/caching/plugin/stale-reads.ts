@@ -1,4 +1,4 @@
-/** Names the cache that supplied a stale read, and tells how the old value got there and how long it stayed. */
+/** Explains a stale read: which cache served it, how the old value got there, and how long it stayed. */
 
 import type { Operation, StaleRead } from '../../../src/analysis/toolkit.js';
 import { formatCount, formatDuration, formatInstant, jsonKey } from '../../../src/analysis/toolkit.js';
@@ -33,7 +33,7 @@ const hitsOf = (record: Record) =>
       key: request.key ?? null,
     }));
 
-/** Sentences, each after a space; empty if no cache had a part in it. */
+/** Returns sentences that each start with a space, or an empty string if no cache was involved. */
 function describeCache({ read, missed }: StaleRead, all: readonly Hit[]): string {
   const ofKey = all.filter(({ key }) => jsonKey(key) === jsonKey(read.key ?? null));
   const behind = ofKey.find(({ f, value }) => f === 'write' && jsonKey(value) === jsonKey(missed.input));
@@ -43,7 +43,7 @@ function describeCache({ read, missed }: StaleRead, all: readonly Hit[]): string
   const early =
     behind === undefined
       ? ''
-      : ` The cache at ${behind.node} had acknowledged the write before the store had it (write-behind).`;
+      : ` The cache at ${behind.node} had acknowledged the write before the store received it (write-behind).`;
   if (hit === undefined) return early;
   const written = missed.completedAt!;
   const stale = hits.filter(({ node, at }) => node === hit.node && at >= written);
@@ -60,11 +60,11 @@ function causeOf({ at, age, took }: Hit, { invokedAt, completedAt }: Operation):
   const storedAt = at - age;
   const stored = formatInstant(storedAt);
   const write = `the write that was acknowledged at ${formatInstant(completedAt!)}`;
-  if (storedAt < invokedAt) return `had this value since ${stored}, and had not dropped it for ${write}`;
+  if (storedAt < invokedAt) return `had held this value since ${stored}, and had not invalidated it for ${write}`;
   if (took === null)
     return `was set to this value at ${stored}, which ${storedAt > completedAt! ? 'undid' : 'raced with'} ${write}`;
   const began = storedAt - took;
   return began > completedAt!
-    ? `fetched this value at ${formatInstant(began)}, after ${write}: its source was stale, and the cache kept that answer`
+    ? `fetched this value at ${formatInstant(began)}, after ${write}: its source was stale, and the cache kept that response`
     : `fetched this value from ${formatInstant(began)} to ${stored}: the fill raced with ${write}`;
 }

@@ -1,4 +1,4 @@
-/** Protections against stampedes side by side: fetches, waits, and the load on the store. */
+/** Compares stampede protections by fetches, waiting reads, and the load on the store. */
 
 import {
   frame,
@@ -18,15 +18,15 @@ import { cachesOf, measuredOf, type Variant } from './cache-over-time.js';
 
 const VARIANTS_MAX = 30;
 const HOW_TO_READ =
-  'Each line is one design; shorter bars are better. A read waits for its own fetch or for that of another. Figures are means over the runs, without the warm-up.';
+  'Each row is one design, and shorter bars are better. A read waits for its own fetch or for the fetch of another read. Values are means over the runs and exclude the warm-up.';
 
 export const stampedes: FamilyChart<SweepResult> = {
   name: 'stampedes',
   dataset: cacheData,
   title: 'Stampedes',
-  question: 'How many fetches does each design cause, who waits, and how high is the load on the store?',
+  question: 'How many fetches does each design cause, how many reads wait, and how high is the load on the store?',
   howToRead: () => HOW_TO_READ,
-  needs: 'caches over time, which a sweep keeps if report names this chart',
+  needs: 'cache metrics over time, which a sweep records if this chart is listed under report',
   applies: (result) => cachesOf(result).length > 1,
   spec,
 };
@@ -49,11 +49,11 @@ function spec(result: SweepResult): Spec {
   const panels = [
     ['fetches', 'Fetches', 'in a run'],
     ['waits', 'Reads that waited', 'in a run'],
-    ['wait', 'Their mean wait', 'ms'],
+    ['wait', 'Mean waiting time', 'ms'],
     [
       'load',
       `Peak load on ${store ?? 'the store'}`,
-      `${store === undefined ? 'fetches' : 'requests at once'}, worst ${seconds(windowStep(windows))}`,
+      `${store === undefined ? 'fetches' : 'concurrent requests'}, worst ${seconds(windowStep(windows))}`,
     ],
   ] as const;
   const names = drawn.map(({ name }) => name);

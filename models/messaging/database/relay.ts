@@ -65,7 +65,7 @@ function* publishBatch(state: State, ctx: Ctx): Process {
   meter.held(((ctx.monotonicClock() - began) * length) / maxBatch, 0);
 }
 
-/** The first rows, up to a repeated key: two messages of one key could overtake each other. */
+/** Returns the rows up to the first repeated key, because two messages with the same key could overtake each other. */
 function withDistinctKeys(rows: readonly Row[]): readonly Row[] {
   const keys = new Set<Json>();
   const repeat = rows.findIndex(({ key }, i) => keys.add(keyInData(key)).size === i);

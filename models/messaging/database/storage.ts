@@ -46,7 +46,10 @@ export function apply(state: State, { position, id, operation }: Write, ctx: Ctx
   return outcome;
 }
 
-/** Replaces the log by a snapshot when it is as long as the last one, which costs constant time per write. */
+/**
+ * Replaces the log by a snapshot once the log is as long as the last snapshot. The amortised cost per write is
+ * constant.
+ */
 export function compact(state: State, { disk }: Ctx): void {
   const { applied, version, machine, inbox, outbox, pending } = state;
   if (applied < state.compactAt) return;

@@ -1,4 +1,4 @@
-/** Backlog and lag of each subscription over time, with the fluid model beside them. */
+/** Backlog and lag of each subscription over time, compared with the fluid model. */
 
 import {
   byName,
@@ -22,7 +22,7 @@ import type { FamilyChart, ReportData, Span, Spec } from '../../../src/plugin.js
 import { greatest } from '../../../src/plugin.js';
 import { type BacklogRow, backlogData } from './backlog-data.js';
 
-/** A backlog counts as gone at this share of its peak, because some messages are always in progress. */
+/** A backlog counts as drained at this share of its peak, because some messages are always in progress. */
 const GONE = 0.02;
 /** A smaller peak is ordinary queueing. */
 const PEAK_MIN = 50;
@@ -37,7 +37,7 @@ const PANELS = [
 export const backlog: FamilyChart = {
   name: 'backlog',
   title: 'Backlog and lag',
-  question: 'How many messages waited, for how long, and when had the consumers caught up?',
+  question: 'How many messages waited, for how long, and when did the consumers catch up?',
   howToRead: () =>
     'The backlog is the number of confirmed messages that no consumer has acknowledged yet. The lag is the age of the oldest of them. Lost messages are not counted.',
   needs: 'messages of a broker',
@@ -94,7 +94,7 @@ function spec(data: ReportData): Spec {
   const subtitle = [
     failed !== undefined && `${course}.`,
     rows.some((row) => row.theory !== undefined) && 'Dashed: the fluid model.',
-    theory.length > 0 && `Its backlog ${courseOf(theory)}.`,
+    theory.length > 0 && `In the fluid model, the backlog ${courseOf(theory)}.`,
     notDrawn(names.length - drawn.length, 'more subscription'),
   ];
   const title = failed === undefined ? course : `${failed.text} fails: ${failed.observed}`;
@@ -107,5 +107,5 @@ function courseOf(rows: readonly BacklogRow[]): string {
   if (peak.messages < PEAK_MIN) return top;
   const gone = rows.find(({ time_s, messages }) => time_s > peak.time_s && messages <= GONE * peak.messages);
   if (gone === undefined) return `${top} and ends at ${counted(Math.round(rows.at(-1)!.messages))}`;
-  return `${top}; ${100 * (1 - GONE)} % are gone ${number(gone.time_s - peak.time_s)} s later`;
+  return `${top}; ${100 * (1 - GONE)} % are drained ${number(gone.time_s - peak.time_s)} s later`;
 }

@@ -1,4 +1,4 @@
-/** Backlog and lag of each subscription over time, with the fluid model beside them where it applies. */
+/** Backlog and lag of each subscription over time, compared with the fluid model where it applies. */
 
 import type { Flow } from '../../../src/analysis/toolkit.js';
 import { waitsOf } from '../../../src/analysis/toolkit.js';

@@ -85,7 +85,7 @@ export function flowsAbout({ group, source }: DeliveryCheckOptions, record: Deli
 export const noFlow = ({ group }: DeliveryCheckOptions): Evaluation =>
   nothingChecked(`${group} neither has consumers nor consumes from a broker`);
 
-/** When the last fault ended; the end of the run if one lasts. */
+/** The time at which the last fault ended, or the end of the run if a fault is still active. */
 export const calmSince = ({ faults }: DeliveryRecord): Instant =>
   faults.reduce((last, fault) => (fault.notReached ? last : Math.max(last, calmAt(fault))), 0);
 
@@ -104,7 +104,7 @@ function undecided(flows: readonly Flow[], checked: number): Evaluation | undefi
   const flow = flows.find((each) => each.down !== undefined && countOf([each], 'missing') > 0);
   if (flow === undefined) return undefined;
   const observed = `${formatCount(countOf([flow], 'missing'), 'message')} missing`;
-  const reason = `${observed}, but ${flow.down} is down at the end and may hold them: end its fault earlier`;
+  const reason = `${observed}, but ${flow.down} is down at the end and may hold them; end its fault earlier`;
   return evaluation('inconclusive', observed, checked, { reason, idle: 'too short' });
 }
 
@@ -124,7 +124,7 @@ function overdue(
   const { message, from } = late[0]!;
   const at = Math.max(from, calm) + within;
   const observed = `${formatCount(late.length)} of ${formatCount(waits.length, 'message')} late`;
-  const reason = `${observed}: ${nameOf(message)}, published at ${formatInstant(from)}, still waited at ${formatInstant(at)}, after ${formatDuration(within)} without faults.`;
+  const reason = `${observed}: ${nameOf(message)}, published at ${formatInstant(from)}, was still waiting at ${formatInstant(at)}, after ${formatDuration(within)} without faults.`;
   return evaluation('fail', observed, waits.length, { reason, at, steps: stepsOf([message], record) });
 }
 
@@ -146,13 +146,13 @@ export const settingOf = ({ faults }: DeliveryRecord): Setting => ({
   },
 });
 
-/** The earliest fault in that time, preferring those that hit the nodes, and among them crashes. */
+/** Finds the earliest fault in that period. Faults on the given nodes are preferred, and crashes most of all. */
 function culprit(faults: readonly FaultRecord[], ...[from, to, nodes]: Parameters<Setting['fault']>) {
   const hits = (fault: FaultRecord) => nodes.some((node) => fault.nodes.includes(node));
   const during = faults
     .filter((each) => !each.incidental)
     .filter((each) => each.affected > 0 && overAt(each) >= from.at && each.from <= (to?.at ?? Infinity))
-    // A fault of other nodes counts only if it had begun.
+    // A fault on other nodes counts only if it had already begun.
     .filter((each) => hits(each) || each.from <= from.at)
     .sort((a, b) => a.from - b.from);
   return greatest(during, (each) => (hits(each) ? 1 + Number(each.kind === 'crash') : 0));

@@ -1,6 +1,6 @@
 /**
- * Checks the lag of a simulated run. A message that still waits counts with its age, and one that will never be
- * acknowledged as slower than any bound.
+ * Checks the lag of a simulated run. A message that is still waiting counts with its current age. A message that will
+ * never be acknowledged counts as slower than any bound.
  */
 
 import type { Flow, Wait } from '../../../src/analysis/toolkit.js';
@@ -96,7 +96,7 @@ function neverAcknowledged(
 ): Evaluation {
   const first = greatest(unfinished, ({ to }) => -to)!;
   const beside =
-    successful === undefined ? '' : `; longest lag of the successful ones: ${formatDuration(successful)}`;
+    successful === undefined ? '' : `; longest lag of the acknowledged messages: ${formatDuration(successful)}`;
   const observed = `${formatCount(unfinished.length)} of ${formatCount(checked, 'message')} never acknowledged${beside}`;
   return evaluation('fail', observed, checked, {
     value: Infinity,

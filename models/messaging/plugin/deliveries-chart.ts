@@ -1,4 +1,4 @@
-/** Each delivery of a message: when, to which consumer, and until its answer. */
+/** Charts each delivery of a message: its time, its consumer, and how long the consumer took to respond. */
 
 import {
   byName,
@@ -19,10 +19,10 @@ import { deliveriesData } from './deliveries-data.js';
 export const deliveriesChart: FamilyChart = {
   name: 'deliveries',
   title: 'Deliveries',
-  question: 'Which consumer got which message, when, and how often?',
+  question: 'Which consumer received which message, when, and how often?',
   howToRead: () =>
-    'Messages are numbered in the order of publishing. A dot is a delivery, a cross one that is flagged as redelivered. Its line ends when the consumer answers.',
-  needs: 'messages of a broker, and its name in report',
+    'Messages are numbered in the order of publishing. A dot is a delivery, and a cross is a delivery flagged as redelivered. Each line ends when the consumer responds.',
+  needs: 'messages of a broker, and this chart listed under report',
   dataset: deliveriesData,
   applies: (data) => (deliveriesData.in(data)?.count ?? 0) > 0,
   spec,
@@ -62,7 +62,7 @@ function spec(data: ReportData): Spec {
   const title = `Deliveries: ${counted(rows.length)}, of which ${counted(flagged)} flagged as redelivered`;
   const subtitle = [
     flagged > 0 && 'Crosses: flagged as redelivered.',
-    notDrawn(count - rows.length, 'later one'),
+    notDrawn(count - rows.length, 'later attempt'),
   ];
   return runFrame(
     data,

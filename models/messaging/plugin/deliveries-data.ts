@@ -8,7 +8,7 @@ import { deliveries } from './observer.js';
 
 interface Deliveries {
   readonly orders: readonly DeliveryOrder[];
-  /** The earliest deliveries, and the number of all. */
+  /** The earliest deliveries, and the total number of deliveries. */
   readonly first: readonly DeliveryEvent[];
   readonly count: number;
 }
@@ -17,7 +17,7 @@ const DRAWN_MAX = 3000;
 const ORDERS_MAX = 200;
 /** The table lists the times of at most this many deliveries. */
 const TIMES_MAX = 12;
-/** Subscriptions of a broker whose histories are written. */
+/** Maximum number of subscriptions per broker whose histories are written. */
 const SUBSCRIPTIONS_MAX = 10;
 const LINES_PER_PART = 10_000;
 
@@ -45,7 +45,7 @@ export const deliveriesData = defineDataset<Deliveries>({
         { title: 'In this order' },
       ],
       rows: orders.map((each) => [each.queue, each.of, `${each.count}`, each.order]),
-      note: `Seed ${seed}. Numbered in the order of publishing; *: flagged as redelivered.${times}`,
+      note: `Seed ${seed}. Messages are numbered in the order of publishing. An asterisk marks a redelivery.${times}`,
     };
   },
   *files(run) {
@@ -71,13 +71,13 @@ const COLUMNS = [
   'answered_s',
 ] as const;
 
-/** `undefined` unless the scenario asks for the chart, because the log is long. */
+/** `undefined` unless the scenario requests the chart, because the log is long. */
 const logOf = ({ scenario, record }: DatasetRun) =>
   scenario.report.includes('deliveries')
     ? deliveryLog(resultOf(record, deliveries), scenario.duration)
     : undefined;
 
-/** In parts, because a long history exceeds the maximum length of a string. */
+/** Yields the history in parts, because a long history exceeds the maximum length of a string. */
 function* linesOf(...of: Parameters<typeof flowEvents>): Iterable<string> {
   const events = flowEvents(...of);
   for (let at = 0; at < events.length; at += LINES_PER_PART)

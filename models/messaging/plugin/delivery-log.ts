@@ -18,7 +18,7 @@ export interface DeliveryEvent {
   /** The consumer of a delivery. */
   readonly node: string | undefined;
   readonly redelivered: boolean;
-  /** The answer, or the reason. */
+  /** The response, or the reason why the message was dropped. */
   readonly outcome: string | undefined;
   readonly answered_s: number | undefined;
 }
@@ -32,7 +32,7 @@ export interface DeliveryOrder {
   readonly order: string;
 }
 
-/** Ranges in one order. */
+/** Maximum number of ranges shown in one `order`. */
 const RANGES_MAX = 60;
 
 /** Sorted by time. A delivery has the time of sending, and counts only if it arrived. Ends at `end`, in ns. */

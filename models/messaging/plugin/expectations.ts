@@ -1,4 +1,4 @@
-/** Expectations about the messages of a broker or a group of consumers: what is lost, what comes twice, what comes late. */
+/** Expectations about the messages of a broker or a group of consumers: loss, duplicates, order and lag. */
 
 import type { DeliveryName } from '../../../src/analysis/toolkit.js';
 import type {
@@ -70,19 +70,19 @@ export const DELIVERY_EXPECTATIONS = [
   expectation(
     'at-least-once',
     ['from GROUP', 'unless dropped', 'within DURATION'],
-    'Of a broker or its consumers: every confirmed message is acknowledged, a dead letter, or still held. With unless dropped, it may expire or overflow. With within 5s, it waits no longer once the faults have ended. With from db, every write to db must become such a message.',
+    'Every message that the broker confirmed is acknowledged, dead-lettered or still queued. The subject is a broker or a group of its consumers. With unless dropped, messages may expire or be dropped on overflow. With within 5s, no message waits longer than that after the faults have ended. With from db, every write to db must produce a message.',
   ),
   expectation('at-most-once', [], 'The consumers receive no message twice.'),
   expectation(
     'no-duplicates',
     [],
-    'The consumers process no message twice: two deliveries never both change another group, or, without such calls, are both acknowledged. Within one delivery, no retry without an idempotency key repeats a change.',
+    'The consumers process no message twice. Two deliveries of a message must not both write to another group or, if the consumer makes no such calls, both be acknowledged. Within one delivery, a retry without an idempotency key must not repeat a write.',
   ),
   expectation('duplicates-flagged', [], 'A message that the broker delivers again has the flag redelivered.'),
   expectation(
     'in-order',
     ['from GROUP'],
-    'The messages of each key are acknowledged in the order of their publishes.',
+    'The messages of each key are acknowledged in the order in which they were published.',
   ),
 ];
 
@@ -90,7 +90,7 @@ export const lag: ExpectationKeyword<Lag> = {
   ...SHARED,
   name: 'lag',
   about:
-    'The longest time from a publish to its acknowledgement. A message that was dropped, lost or dead-lettered exceeds any bound; with unless dropped, only a lost one does. May be followed by outside faults, by within 1min (counts from that long after the last fault), and by from db (counts from the write to db). Hunts ignore it.',
+    'The longest time from a publish to its acknowledgement. A message that was dropped, lost or dead-lettered exceeds any bound; with unless dropped, only a lost message does. Further optional clauses are outside faults, within 1min (the bound applies from that long after the last fault), and from db (lag is measured from the write to db). Hunts ignore this expectation.',
   example: 'lag(billing) < 5s',
   read: (subject) =>
     wholeGroup(subject, SUBJECT) ??
@@ -157,6 +157,6 @@ function misuse({ source }: DeliveryCheckOptions, { name }: Group, groups: Group
   return {
     keyword: name,
     expected: SUBJECT,
-    hint: 'no group has the model of a broker, such as messaging/queue',
+    hint: 'no group uses a broker model, such as messaging/queue',
   };
 }

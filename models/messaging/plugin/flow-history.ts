@@ -7,7 +7,7 @@ import type { RunRecord } from '../../../src/plugin.js';
 
 type Fields = Pick<HistoryEvent, 'type' | 'value' | 'extra'>;
 
-/** Messages are numbered from 1. Each operation has a process of its own, because those of a node overlap. */
+/** Messages are numbered from 1. Each operation has its own process, because the operations of a node overlap. */
 export function flowEvents(
   { broker, messages, down }: Flow,
   { faults, endedAt }: Pick<RunRecord, 'faults' | 'endedAt'>,

@@ -104,7 +104,7 @@ function capacityOf({ model, params }: NodeGroup, broker: NodeGroup, { network }
     return NaN;
   const busy = sumOf(steps, ({ time }) => mean(time));
   const computing = sumOf(steps, ({ kind, time }) => (kind === 'compute' ? mean(time) : 0));
-  // The broker stores an acknowledgement before it sends the next message.
+  // The broker persists an acknowledgement before it sends the next message.
   const round = busy + (broker.count > 1 ? 4 : 2) * mean(network.latency) + mean(broker.disk.sync);
   return Math.min(Number(cores) / computing, Number(threads) / busy, Number(broker.params.prefetch) / round);
 }

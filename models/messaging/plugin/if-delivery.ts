@@ -32,11 +32,11 @@ function keyword<K extends string>(
 
 export const ifRedelivered = keyword(
   'if redelivered',
-  'These steps for a message that its broker has flagged as redelivered.',
+  'Runs these steps for a message that its broker has flagged as redelivered.',
   true,
 );
 export const ifFirstDelivery = keyword(
   'if first delivery',
-  'These steps for a message without that flag.',
+  'Runs these steps for a message that is not flagged as redelivered.',
   false,
 );

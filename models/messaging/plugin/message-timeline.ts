@@ -1,4 +1,4 @@
-/** Lists what happened to the messages of a violation, with the faults of that time. */
+/** Lists what happened to the messages involved in a violation, together with the faults that were active. */
 
 import type { MessageHistory, Moment, Transfer } from '../../../src/analysis/toolkit.js';
 import { fateOf, nameOf } from '../../../src/analysis/toolkit.js';
@@ -47,7 +47,7 @@ function lifeOf(message: MessageHistory, end: Moment): Step[] {
     ),
     ...step(dead, `${name} becomes a dead letter`),
     ...(dropped ? step(dropped, `${dropped.node} drops ${name}: ${dropped.why}`) : []),
-    ...(fate === 'held' ? step(end, `The run ends; ${name} still waits`) : []),
+    ...(fate === 'held' ? step(end, `The run ends; ${name} is still waiting`) : []),
     ...(fate === 'missing' ? step(end, `The run ends; no broker holds ${name}`) : []),
   ];
 }
@@ -58,7 +58,7 @@ function transfer(one: Transfer, name: string, sends: string, accepts: string): 
     `${from} ${sends} ${name} to ${to}`,
     receipts > 1 && 'the network duplicates it',
     effects.length > 0 && `it leads to ${effects.join(', ')}`,
-    answered === undefined && (receipts === 0 ? 'it never arrives' : 'it is never answered'),
+    answered === undefined && (receipts === 0 ? 'it never arrives' : 'it never receives a response'),
   ];
   const verb = { ok: accepts, no: 'rejects', redirect: 'redirects', fail: 'fails on', unknown: 'fails on' }[
     status ?? 'fail'

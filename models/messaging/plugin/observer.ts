@@ -1,5 +1,6 @@
 /**
- * Follows messages through brokers by watching requests and replies, so that a broker cannot vouch for itself.
+ * Tracks messages through brokers by observing requests and replies, so that checks do not rely on a broker's own
+ * reports.
  *
  * Exists only in runs whose expectations or charts need it. It schedules nothing, so the run stays the same.
  */
@@ -25,7 +26,7 @@ export const deliveries = defineObserver('messaging/deliveries', (run) => new De
 class Deliveries implements Observation<readonly Flow[]> {
   /** The messages of each broker and the writes of each source, by id. */
   private readonly entries = new Map<Group, Map<number, Entry>>();
-  /** Unanswered requests, by id. */
+  /** Requests without a response, by id. */
   private readonly open = new Map<number, Seen>();
   private position = 0;
   /** A request that has not arrived after this long without faults is lost. Grows with the delays seen. */
@@ -75,10 +76,11 @@ class Deliveries implements Observation<readonly Flow[]> {
   private requested(sender: Node, receiver: Node, request: Request): void {
     const { id, f, operationSeed } = request;
     const delivery = deliverySlot.of(request);
-    // A request that is passed on as it is stays one transfer.
+    // A request that is forwarded unchanged remains one transfer.
     if (this.open.has(id)) return;
     const parent = request.parent === undefined ? undefined : this.open.get(request.parent);
-    // Without idempotency keys each attempt has other dice, but the producer means one message.
+    // Without idempotency keys, each attempt has a different operation seed, although the producer intends one
+    // message.
     const meant = delivery?.id ?? this.run.operationSeedOf(sender.id, id) ?? operationSeed;
     const isInternal = sender.group === receiver.group;
     const isDelivery =
@@ -124,7 +126,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     const seen = this.open.get(id);
     if (seen === undefined) return;
     const { transfer, effect } = seen;
-    // A reset can overtake the request, and a duplicated request is answered twice.
+    // A reset can overtake the request, and a duplicated request receives two responses.
     if (twice !== true && status !== 'unknown') this.open.delete(id);
     if (transfer.status === 'ok') return;
     transfer.answered = this.now();
@@ -152,7 +154,7 @@ class Deliveries implements Observation<readonly Flow[]> {
   }
 }
 
-/** Lists a change twice if two attempts of one call have succeeded, and the callee could not recognise the second. */
+/** Records a write twice if two attempts of one call succeeded and the callee could not deduplicate the second. */
 function noteRepeat({ cause, attempt }: Seen): void {
   if (cause === undefined || attempt === undefined) return;
   const { name, call, key } = attempt;

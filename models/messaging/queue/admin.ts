@@ -1,8 +1,8 @@
 /**
- * Commands that the fault `ask` sends, for an administrator or on behalf of consumers:
+ * Commands that the fault `request` sends, for an administrator or on behalf of consumers:
  *
- *     { at: 10s, ask: orders, f: cancel-consumer, nodes: workers/1 }
- *     { at: 20s, ask: orders, f: fetch-messages, value: { workers/1: 10 } }
+ *     { at: 10s, request: orders, f: cancel-consumer, nodes: workers/1 }
+ *     { at: 20s, request: orders, f: fetch-messages, value: { workers/1: 10 } }
  */
 import type { Request } from '../../../src/model/index.js';
 import type { Command } from './machine/commands.js';
@@ -29,7 +29,7 @@ function commandsOf({ consumers }: State, { f, value }: Request, ctx: Ctx): read
   if (f === 'take-lead') return [{ kind: 'tick' }];
   if (f === 'purge-queue') return [{ kind: 'purge' }];
   if (f === 'fetch-messages') {
-    const usage = `${f} needs numbers by consumer of this queue, such as value: { workers/1: 10 }`;
+    const usage = `${f} needs a number for each consumer, such as value: { workers/1: 10 }`;
     if (typeof value !== 'object' || value === null) throw new Error(usage);
     return Object.entries(value).map(([name, credit]) => {
       const consumer = [...consumers.keys()].find((node) => ctx.name(node) === name);

@@ -1,4 +1,4 @@
-/** The connections to consumers: who is connected to which node, heartbeats, renewals and answers. */
+/** Connections to consumers: the assignment of consumers to broker nodes, heartbeats, renewals and responses. */
 import type { NodeId } from '../../../src/model/index.js';
 import { onDeadLetterReply } from './dead-letters.js';
 import { BEATS, isAlive } from './link.js';
@@ -32,7 +32,7 @@ export function updateChannels(state: State, ctx: Ctx): void {
   changed.clear();
   const consumers = outdated.filter((node) => queue.consumers.has(node));
   if (consumers.length > 0) propose(state, { kind: 'leave', consumers }, ctx);
-  // Those that leave join again when that is applied.
+  // Consumers that leave here rejoin once the command has been applied.
   for (const consumer of outdated) {
     const channel = channelOf(state, consumer, ctx);
     if (channel !== undefined && !queue.consumers.has(consumer))
@@ -40,7 +40,7 @@ export function updateChannels(state: State, ctx: Ctx): void {
   }
 }
 
-/** With `connectTo: any`, the n-th consumer uses the n-th node, or the leader while that node is taken for dead. */
+/** With `connectTo: any`, the n-th consumer uses the n-th node, or the leader while that node is considered dead. */
 function channelOf(state: State, node: NodeId, { params, members, self }: Ctx): Channel | undefined {
   const link = state.consumers.get(node)!;
   if (!isAlive(link)) return undefined;

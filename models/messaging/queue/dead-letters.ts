@@ -1,4 +1,6 @@
-/** The leader passes dead letters on. The queue keeps each until its target confirms it, or until it is given up. */
+/**
+ * The leader forwards dead letters. The queue keeps each one until its target confirms it or the leader discards it.
+ */
 import { sendDeadLetter } from './effects.js';
 import { propose } from './propose.js';
 import type { Ctx, Of, State } from './types.js';
@@ -13,7 +15,10 @@ export function onDeadLetterReply(state: State, { id, status, from, to }: Of<'re
   }
 }
 
-/** Handles the dead letters that were unconfirmed at the last call already. Further ones go to the target's next node. */
+/**
+ * Handles the dead letters that were already unconfirmed at the previous call. Later ones go to the target's next
+ * node.
+ */
 export function resendDeadLetters(state: State, ctx: Ctx): void {
   const { deadLetters, retryDeadLetters } = ctx.params;
   const overdue = [...state.queue.dead.keys()].filter((number) => number <= state.deadOverdue);

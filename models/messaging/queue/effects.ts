@@ -82,7 +82,7 @@ export function sendDeadLetter({ queue, epoch, deadTarget }: State, number: numb
   ctx.send(deadTarget!, requestOf(sent, epoch + number, false, message.diedIn, ctx.self));
 }
 
-/** Each delivery has a session of its own: to a store behind the consumer, a redelivery is new work. */
+/** Each delivery has its own session, so a store behind the consumer treats a redelivery as new work. */
 const requestOf = (
   message: StoredMessage,
   id: number,

@@ -1,5 +1,5 @@
 /**
- * The log of a single node, a primary or a mirror. An entry is applied at once; its effects wait until it is safe, as
+ * The log of a single node, a primary or a mirror. An entry is applied immediately; its effects wait until it is safe, as
  * `confirm` defines it. Entries that arrive during a sync share the next one.
  */
 import { finishSync, startSync } from '../../kit/group-commit.js';

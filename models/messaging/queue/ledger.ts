@@ -29,12 +29,12 @@ interface Progress {
   wasDelivered: boolean;
 }
 
-/** The messages that some replica has stored and none has removed on purpose. Replicas and disks share the letters. */
+/** The messages that some replica has stored and none has removed on purpose. Replicas and disks share the message objects. */
 export class Ledger {
   /** By subscription. */
   private open: readonly Map<StoredMessage, Progress>[] = [];
 
-  /** Reads what a node did in one event. */
+  /** Records the effects of one event on a node. */
   read({ queue, applied, confirmed }: State): void {
     if (this.open.length === 0) this.open = queue.subscriptions.map(() => new Map());
     for (const effect of applied) {

@@ -36,7 +36,7 @@ export function measureAge(
     to.measure(name, Math.max(0, now - message.publishedAt));
 }
 
-/** A message will never be acknowledged. A queue without consumers is not meant to deliver any. */
+/** Records a message that will never be acknowledged. Queues without consumers are exempt, as they never deliver. */
 export function measureUnfinished(
   to: Recorder,
   queue: Queue,
@@ -55,12 +55,12 @@ export function measureLength(to: Recorder, queue: Queue): void {
 }
 
 /**
- * Messages that are left at the end count with their age, or a queue that stands still would look fast. Lost messages
+ * Messages that are left at the end count with their age, or else a stalled queue would look fast. Lost messages
  * count as never finished.
  */
 export function monitor(group: Watched<Broker>): Monitor<Broker> {
   const ledger = new Ledger();
-  /** The last state of each node, also of one that is down. */
+  /** The last state of each node, including nodes that are down. */
   const states = new Map<NodeId, State>();
   let queue: Queue | undefined;
   return {

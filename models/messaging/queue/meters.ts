@@ -5,14 +5,14 @@ import type { Queue, Setup } from './machine/state.js';
 
 export interface QueueMeters {
   readonly queue: Meter;
-  /** Only if some subscription has a limited number. */
+  /** Present only if some subscription has a limited number of prefetch slots. */
   readonly slots: Slots | undefined;
 }
 
 interface Slots {
   readonly meter: Meter;
   readonly bySubscription: readonly number[];
-  /** The first limited number among them, to which the others are scaled. */
+  /** The slot count of the first limited subscription. The other subscriptions are scaled to it. */
   readonly capacity: number;
 }
 
@@ -47,7 +47,7 @@ export function countEffects({ queue, slots }: QueueMeters, setup: Setup, effect
   }
 }
 
-/** `state`: that of the leader; `undefined` at a follower. The slots in use are those of the fullest subscription. */
+/** `state` is the leader's state, or `undefined` on a follower. Slot usage is reported for the fullest subscription. */
 export function reportLengths({ queue, slots }: QueueMeters, state: Queue | undefined): void {
   let waiting = 0;
   let fullest = 0;

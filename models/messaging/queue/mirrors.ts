@@ -1,6 +1,6 @@
 /**
  * A primary with mirrors, like a mirrored classic queue of RabbitMQ. There is no quorum: each node acts on the peers that
- * it hears, so a partition can make two primaries. A node that follows a primary replaces its queue by a copy.
+ * it can reach, so a partition can create two primaries. A node that follows a primary replaces its queue by a copy.
  */
 import type { NodeId } from '../../../src/model/index.js';
 import { append, takeSnapshot } from './journal.js';
@@ -10,7 +10,7 @@ import { propose } from './propose.js';
 import { announce, lead, newEpoch, resign } from './role.js';
 import type { Ctx, Of, State, Status } from './types.js';
 
-/** Chooses this node's primary, after any news about its peers. */
+/** Chooses this node's primary after any change in the status of its peers. */
 export function reviewPrimary(state: State, ctx: Ctx): void {
   const { leader, term, journal } = state;
   const live = [...state.peers]

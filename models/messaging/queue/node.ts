@@ -1,4 +1,4 @@
-/** A broker node starts, and does what is due after each event. */
+/** Starts a broker node, and performs the work that is due after each event. */
 
 import { Fifo, type NodeId, type NodeView, SECOND } from '../../../src/model/index.js';
 import { noWrites } from '../../kit/group-commit.js';
@@ -103,7 +103,7 @@ export function onTick(state: State, ctx: Ctx): void {
   if (isDue) propose(state, { kind: 'tick' }, ctx);
 }
 
-/** Repeats what may have been lost. */
+/** Resends messages that may have been lost. */
 export function onResend(state: State, ctx: Ctx): void {
   if (state.role === 'leader') resendDeadLetters(state, ctx);
   else for (const command of state.unsettled.values()) submit(state, command, ctx);

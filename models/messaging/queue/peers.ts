@@ -1,4 +1,4 @@
-/** The nodes of a broker watch each other. */
+/** Failure detection between the nodes of a broker. */
 import type { NodeId } from '../../../src/model/index.js';
 import { BEATS, isAlive } from './link.js';
 import { reviewPrimary } from './mirrors.js';

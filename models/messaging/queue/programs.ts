@@ -22,7 +22,8 @@ export const PROGRAMS = {
     unlimitedPrefetch: 2000,
     requeue: 'back-unless-limited',
     softLimit: true,
-    // Fitted: of a burst, 182 to 400 publishes passed a full queue; a cut-off leader was replaced after 6 to 10 s.
+    // Fitted to measurements: in a burst, a full queue accepted 182 to 400 publishes, and a partitioned leader was
+    // replaced after 6 to 10 s.
     publishWindow: 256,
     electionTimeout: 'uniform(6s, 10s)',
     heartbeat: '1s',

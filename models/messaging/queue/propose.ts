@@ -1,10 +1,10 @@
-/** Puts commands into the log, whichever kind it is. */
+/** Appends commands to the log, which is either a journal or a Raft log. */
 import type { Request } from '../../../src/model/index.js';
 import { append } from './journal.js';
 import type { Command } from './machine/commands.js';
 import type { Ctx, Entry, State } from './types.js';
 
-/** Only at the leader. The request is answered when the command is safe. */
+/** Call this only on the leader. The request receives its response when the command is safely stored. */
 export function propose(state: State, command: Command, ctx: Ctx, request?: Request): void {
   const entry: Entry = { command, at: ctx.wallClock(), epoch: state.epoch, request };
   if (command.kind === 'publish') state.storing.push(entry);
@@ -12,7 +12,7 @@ export function propose(state: State, command: Command, ctx: Ctx, request?: Requ
   else state.log.propose(entry);
 }
 
-/** At any node. The command may be lost if the leader changes. */
+/** Any node may call this. The command may be lost if the leader changes. */
 export function submit(state: State, command: Command, ctx: Ctx): void {
   if (state.role === 'leader') propose(state, command, ctx);
   else if (state.leader !== undefined) ctx.send(state.leader, { kind: 'submit', command });

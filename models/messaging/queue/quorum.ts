@@ -1,4 +1,7 @@
-/** The queue on a Raft log: every replica applies an entry when it is committed. With the two measured defects. */
+/**
+ * The queue on a Raft log: every replica applies an entry when it is committed. Also implements the values of
+ * `defect`.
+ */
 import { ReplicatedLog } from '../../kit/replicated-log.js';
 import { applyEntry, deliverAll, perform } from './effects.js';
 import { deliveriesSince, restore, type Snapshot, save } from './machine/snapshot.js';
@@ -54,7 +57,7 @@ export function flushLog(state: State, log: Log, ctx: Ctx): void {
   log.flush();
 }
 
-/** `keeps-uncommitted`: the former leader has a message of its own under the number of this publish. */
+/** With `keeps-uncommitted`, the former leader has stored a different message under the number of this publish. */
 function replaced(state: State, entry: Entry, ctx: Ctx): Entry {
   if (entry.command.kind !== 'publish') return entry;
   const { command } = state.orphans.shift()!;
@@ -64,7 +67,7 @@ function replaced(state: State, entry: Entry, ctx: Ctx): Entry {
   return { ...entry, command: { ...entry.command, body: command.message } };
 }
 
-/** `deaf-publishers`: once the node notices the partition, publishers with an open publish are not heard again. */
+/** With `deaf-publishers`, a node that notices the partition permanently ignores publishers with a pending publish. */
 export function deafen({ orphans, deaf }: State, { params }: Ctx): void {
   if (params.defect === 'deaf-publishers' && params.partitions === 'ignore')
     for (const { request } of orphans) deaf.add(request!.from);

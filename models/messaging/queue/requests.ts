@@ -1,4 +1,4 @@
-/** Publishes enter the leader's log, as far as there is room. */
+/** Admits publishes to the leader's log while there is room. */
 import { administer, COMMANDS } from './admin.js';
 import { FULL } from './effects.js';
 import type { StoredMessage } from './machine/commands.js';
@@ -9,14 +9,14 @@ import type { Ctx, Publish, State } from './types.js';
 
 export function onRequest(state: State, request: Publish, ctx: Ctx): void {
   if (state.role !== 'leader') {
-    // The administrator asks again until this node leads.
+    // The administrator retries until this node leads.
     if (request.f === 'take-lead') state.log?.takeLead();
     else if (!state.deaf.has(request.from)) ctx.redirect(request, state.leader);
   } else if (COMMANDS.includes(request.f)) administer(state, request, ctx);
   else state.waiting.push(request);
 }
 
-/** Whether a publish waits and may go on. */
+/** Whether a waiting publish can proceed. */
 export function canAdmit({ waiting, storing, queue, log }: State, { params }: Ctx): boolean {
   if (waiting.length === 0 || storing.length >= params.publishWindow) return false;
   return params.overflow !== 'block' || fullOne(queue, log === undefined ? 0 : storing.length) === undefined;

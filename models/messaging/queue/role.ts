@@ -1,8 +1,8 @@
-/** Epochs of a node, and what changes when it gains or loses the lead. */
+/** Epochs of a node, and what changes when it gains or loses leadership. */
 import type { Ctx, State } from './types.js';
 
 /**
- * Closes the node's channels, and tells its peers. The ids of its requests are the epoch plus a tag, so epochs are drawn
+ * Closes the node's channels, and notifies its peers. The ids of its requests are the epoch plus a tag, so epochs are drawn
  * far from each other, and from the ids and sessions of calls.
  */
 export function newEpoch(state: State, ctx: Ctx): void {
@@ -39,7 +39,7 @@ export function lead(state: State, term: number, ctx: Ctx): void {
     ctx.sometimes('a node takes over stored messages');
 }
 
-/** Publishes that are being stored get no answer: they may still take effect. */
+/** Publishes that are being stored receive no response, because they may still take effect. */
 export function resign(state: State, ctx: Ctx): void {
   state.role = 'follower';
   state.storing.clear();

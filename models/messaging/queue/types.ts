@@ -23,15 +23,15 @@ import type { Condition } from './testing.js';
 export interface Entry {
   readonly command: Command;
   readonly at: Instant;
-  /** Of the node that proposed it, and that answers the request. */
+  /** Identifies the node that proposed the command and responds to the request. */
   readonly epoch: number;
   readonly request: Request | undefined;
 }
 
-/** A publish; that of a dead letter tells where it has died. */
+/** A publish. For a dead letter, it lists the queues that dead-lettered the message. */
 export type Publish = Request & { readonly diedIn?: StoredMessage['diedIn'] };
 
-/** What the nodes of a broker tell each other, periodically and when it changes. */
+/** The status that the nodes of a broker send each other, periodically and when it changes. */
 export type Status = {
   readonly kind: 'status';
   readonly epoch: number;
@@ -39,15 +39,18 @@ export type Status = {
   readonly term: number;
   readonly index: number;
   readonly mirrors: number;
-  /** The epochs that it has heard from its peers. A status without the receiver's may be from before a partition ended. */
+  /**
+   * The epochs that the sender has received from its peers. A status that lacks the receiver's epoch may predate the
+   * end of a partition.
+   */
   readonly heard: readonly number[];
 };
 
 /** A connection to a consumer or to another node of the broker. */
 export interface Link {
-  /** Of the other node; -1 while it is down. */
+  /** The incarnation of the other node; -1 while it is down. */
   incarnation: number;
-  /** Heartbeats since it was last heard. */
+  /** Number of heartbeats since the last message from the other node. */
   silent: number;
   status: Status | undefined;
 }
@@ -89,11 +92,11 @@ export interface State {
   readonly consumers: Map<NodeId, Link>;
   inMinority: boolean;
 
-  /** Deliveries of this node without an answer, and answers that it has not seen in the log yet; by tag. */
+  /** This node's deliveries that have no response, and responses that it has not yet seen in the log. Keyed by tag. */
   readonly unanswered: Map<number, Deliver>;
   readonly unsettled: Map<number, Command>;
 
-  // The leader's.
+  // Used only by the leader.
   /** Consumers whose channel may have to change. */
   readonly changed: Set<NodeId>;
   /** Followers that have a delivery to make. */
@@ -101,7 +104,7 @@ export interface State {
   /** Publishes that wait for room, and those that are being stored. */
   readonly waiting: Fifo<Publish>;
   readonly storing: Fifo<Entry>;
-  /** When the timer `tick` fires; -Infinity while its command is on the way. */
+  /** When the timer `tick` fires; -Infinity while its command is in flight. */
   tickAt: Instant;
   /** The node that gets dead letters, and the number up to which they are overdue at the next `resend`. */
   deadTarget: NodeId | undefined;
@@ -113,7 +116,7 @@ export interface State {
   readonly confirmed: StoredMessage[];
 
   // For `defect`.
-  /** Publishes that were being stored when this node lost the lead. */
+  /** Publishes that were being stored when this node lost leadership. */
   orphans: Entry[];
   readonly deaf: Set<NodeId>;
 }

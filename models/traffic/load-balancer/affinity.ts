@@ -1,7 +1,7 @@
 /**
  * Binds clients to servers, by connection or by cookie.
  *
- * A client has one connection, which carries all its requests, as with HTTP/2 through a balancer of TCP.
+ * A client has one connection, which carries all its requests, as with HTTP/2 through a TCP balancer.
  */
 import { MICROSECOND, type NodeId, type Request } from '../../../src/model/index.js';
 import { isDisabled } from './nginx-failures.js';
@@ -33,7 +33,7 @@ export function bind(state: State, client: NodeId, server: Server, ctx: Ctx): vo
     ctx.after(keepAliveTimeout, { kind: 'idle', client });
 }
 
-/** A broken connection to the server closes that of the client. */
+/** A broken connection to the server also closes the client's connection. */
 export function disconnect(state: State, client: NodeId, server: Server, ctx: Ctx): void {
   const binding = state.bindings.get(client);
   if (binding?.server === server) unbind(state, binding, ctx);
@@ -42,7 +42,7 @@ export function disconnect(state: State, client: NodeId, server: Server, ctx: Ct
 export function closeIfIdle(state: State, client: NodeId, ctx: Ctx): void {
   const binding = state.bindings.get(client)!;
   const left = binding.usedAt + ctx.params.keepAliveTimeout - ctx.monotonicClock();
-  // A drifting clock rounds, so that the timer may come a little early.
+  // Rounding on a drifting clock can make the timer fire slightly early.
   if (left > MICROSECOND) ctx.after(left, { kind: 'idle', client });
   else {
     unbind(state, binding, ctx);

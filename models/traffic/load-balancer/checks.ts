@@ -1,8 +1,8 @@
 /**
  * Active health checks.
  *
- * A check by request is an ordinary request: it waits in the server's queue, and it is as deep as the steps of its
- * operation.
+ * A check by request is an ordinary request: it waits in the server's queue, and it exercises whatever the steps of
+ * its operation call.
  */
 import { CONNECT, type Process } from '../../../src/model/index.js';
 import { HAPROXY } from './params.js';

@@ -52,7 +52,7 @@ function untried({ servers, picker }: Level, { request, tried }: Job, ctx: Ctx):
 /** HAProxy avoids only the server that failed last, and only if there is another one. */
 function likeHaproxy({ queue }: State, { picker }: Level, { request, tried }: Job, { params }: Ctx): Choice {
   const { balance } = params;
-  // These algorithms take a queue as proof that all servers are full, even if a backup is idle.
+  // These algorithms treat a non-empty queue as proof that all servers are full, even if a backup is idle.
   if (
     queue.length > 0 &&
     (balance === 'round-robin' || balance === 'static-round-robin' || balance === 'first')

@@ -2,7 +2,7 @@
 import { count } from '../../../src/model/index.js';
 import type { Ctx, Server, State } from './types.js';
 
-/** A value is noted after this many attempts for each server. */
+/** A sample is recorded after this many attempts per server. */
 const WINDOW = 100;
 
 export const measures = { imbalance: count('requests to the busiest server, relative to the mean') };

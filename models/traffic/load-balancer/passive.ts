@@ -7,7 +7,7 @@ import type { Ctx, Failure, Server, State } from './types.js';
 /** An ejection lasts at most this many times `failTimeout`. */
 const EJECTIONS_MAX = 10;
 
-/** Notes the end of an attempt. */
+/** Records the outcome of an attempt. */
 export function observe(
   state: State,
   server: Server,
@@ -18,14 +18,17 @@ export function observe(
   const { like, maxFails } = ctx.params;
   if (maxFails === 0) return;
   if (like === NGINX) {
-    // An error that nginx passes on to the client counts as a success. Its only server is never disabled.
+    // nginx counts an error that it forwards to the client as a success. It never disables its only server.
     if (failure === undefined || (failure === 'error' && !isRetried)) noteSuccess(server);
     else if (state.servers.size > 1) noteFailure(server, ctx);
   } else if (failure === undefined) server.fails = 0;
   else if (server.up && ++server.fails >= maxFails) eject(state, server, ctx);
 }
 
-/** HAProxy marks the server down until checks pass. Otherwise it is out for a time that grows if it fails again soon. */
+/**
+ * HAProxy marks the server down until checks pass. Otherwise, the ejection lasts longer each time the server soon
+ * fails again.
+ */
 function eject(state: State, server: Server, ctx: Ctx): void {
   const { like, failTimeout, maxEjected } = ctx.params;
   if (like === HAPROXY) {

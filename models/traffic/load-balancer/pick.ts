@@ -1,4 +1,4 @@
-/** Which algorithm a value of `balance` means, in general and in each program. */
+/** Maps each value of `balance` to an algorithm, by default and for each real program. */
 import {
   leastConnections,
   type NodeId,

@@ -1,4 +1,4 @@
-/** The way of a request through the balancer: a slot at a server, a connection, the answer, and retries. */
+/** Proxies a request: obtains a slot at a server, connects, waits for the response, and retries. */
 import { CONNECT, type Process, type Relayed } from '../../../src/model/index.js';
 import { bind, disconnect } from './affinity.js';
 import { choose } from './choose.js';
@@ -9,7 +9,7 @@ import { retryOf } from './retry.js';
 import { isFull, leave, reject, takeSlot } from './slots.js';
 import type { Ctx, Failure, Job, Server, State } from './types.js';
 
-/** Runs until the request is answered, queued or cancelled. */
+/** Runs until the request has a response, is queued or is cancelled. */
 export function* proxy(state: State, job: Job, ctx: Ctx): Process {
   const { request } = job;
   let isQueued = false;
@@ -22,7 +22,7 @@ export function* proxy(state: State, job: Job, ctx: Ctx): Process {
         return;
       }
       const failure = yield* attempt(state, job, server, ctx);
-      // The end of the client's deadline says nothing about the server.
+      // The expiry of the client's deadline does not indicate a problem with the server.
       if (ctx.timeLeft(request) === 0) break;
       if (failure !== undefined) job.tried.push(server);
       const retry = failure && retryOf(state, job, server, failure, ctx);

@@ -64,7 +64,7 @@ export function fillSlots(state: State, server: Server, ctx: Ctx): void {
   }
 }
 
-/** Balances the requests of a queue anew. */
+/** Selects new servers for the requests in a queue. */
 export function redistribute(state: State, queue: Queue, ctx: Ctx): void {
   while (queue.length > 0) resume(state, headOf([queue], ctx)!, ctx);
 }
@@ -76,7 +76,7 @@ export function expire(state: State, number: number, ctx: Ctx): void {
   drop(state, place, ctx);
 }
 
-/** Lets the job go on; false if its client has cancelled it. */
+/** Resumes the job. Returns false if its client has cancelled it. */
 function resume(state: State, place: Place, ctx: Ctx): boolean {
   const isWanted = vacate(state, place, 'finished', ctx);
   if (isWanted) ctx.after(0, { kind: 'dequeued', request: place.job.request, place: place.number });

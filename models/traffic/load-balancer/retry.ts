@@ -4,7 +4,7 @@ import { HAPROXY, isHash, NGINX, type Params } from './params.js';
 import type { Ctx, Failure, Job, Server, State } from './types.js';
 
 interface Retry {
-  /** Whether a server is picked anew; otherwise the request keeps its slot. */
+  /** Whether a server is picked again; otherwise the request keeps its slot. */
   readonly moves: boolean;
   readonly pause: Duration;
 }
@@ -23,7 +23,7 @@ export function retryOf(
   if (!params.redispatch) return { moves: false, pause };
   if (params.like !== HAPROXY)
     return tried.length < state.servers.size ? { moves: true, pause: 0 } : undefined;
-  // HAProxy gives up the server of a hash or cookie only for the last attempt, or when checks have taken it out.
+  // HAProxy leaves the server of a hash or cookie only for the last attempt, or when checks have marked it down.
   const isBound = isHash(params) || state.bindings.get(request.from)?.server === server;
   const hasOthers = state.levels[server.level]!.usable > 1;
   const moves = (hasOthers && !isBound) || tried.length === params.attempts - 1 || !server.up;

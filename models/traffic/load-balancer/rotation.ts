@@ -26,7 +26,7 @@ export function update(state: State, server: Server, ctx: Ctx): void {
   shareOut(state, ctx);
   for (const each of all) {
     if (redispatch && !keepsClients(state, each)) redistribute(state, each.queue, ctx);
-    // In HAProxy a backup that takes over, or a server that stops draining, does not look at the queue.
+    // In HAProxy a backup that takes over, or a server that stops draining, does not take requests from the queue.
     if (like !== HAPROXY || (each === server && returns)) fillSlots(state, each, ctx);
   }
 }

@@ -1,4 +1,4 @@
-/** Counts what each server has to do, and ends requests. */
+/** Tracks the load of each server, and completes requests. */
 import type { Ctx, Job, Server, State } from './types.js';
 
 export const isFull = ({ active, limit }: Server): boolean => active >= limit;
@@ -12,7 +12,7 @@ export function addLoad({ levels }: State, server: Server, by: number): void {
   levels[server.level]!.picker.loadChanged?.(server);
 }
 
-/** Counts requests as load. A balancer of connections does not see them. */
+/** Counts requests as load, except when the balancer balances connections and so does not see requests. */
 export function addRequests(state: State, server: Server, by: number, ctx: Ctx): void {
   if (ctx.params.balancePer !== 'connection') addLoad(state, server, by);
 }
@@ -39,7 +39,7 @@ export function addWaiting({ slots }: State, by: number): void {
   slots.meter.queued(slots.waiting);
 }
 
-/** Answers with an error of the balancer, unless an earlier attempt may have taken effect. */
+/** Responds with an error of the balancer, unless an earlier attempt may have taken effect. */
 export function reject({ request, result }: Job, error: string, ctx: Ctx): void {
   if (result?.ok === false && result.status === 'unknown') ctx.respond(request, result);
   else ctx.fail(request, error);

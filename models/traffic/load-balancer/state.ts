@@ -55,7 +55,7 @@ export const createJob = (request: Request, ticket: Ticket | undefined): Job => 
   result: undefined,
 });
 
-/** Pinned, so that a redirect does not divert later requests from the server that was picked. */
+/** The call policy is pinned, so that a redirect does not divert later requests from the selected server. */
 const policyOf = (timeout: Duration): Partial<Policy> => ({ timeout, balance: { kind: 'pinned' } });
 
 /** The servers by priority: local ones, the others, then the backups. */

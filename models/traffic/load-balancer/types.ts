@@ -77,7 +77,7 @@ export type Failure = NonNullable<Relayed['broken']> | 'unreachable' | 'error';
 
 export interface Queue {
   length: number;
-  /** By priority. Places that were given up stay until they reach the head. */
+  /** Keyed by priority. Abandoned entries stay until they reach the head. */
   readonly lines: Map<number, Fifo<Place>>;
 }
 
@@ -102,7 +102,7 @@ export interface Binding {
 /** The resource `connection slots`. */
 export interface Slots {
   readonly meter: Meter;
-  /** Whether requests wait for one server, so that the busiest server counts in place of the sum. */
+  /** Whether requests wait for a specific server. If so, the busiest server is measured instead of the sum. */
   readonly isByServer: boolean;
   taken: number;
   waiting: number;

@@ -5,7 +5,7 @@ import type { Change, Ctx, State, Step } from './types.js';
 
 export const LOCKED = 'the key is locked by a saga';
 
-/** A result with its change, or the reason to try again later. */
+/** A result with its change, or the reason why the caller must retry later. */
 type Decision = { readonly result: Result; readonly change?: Change } | string;
 
 const refused = (why: string): Result => ({ kind: 'refused', why });

@@ -12,7 +12,7 @@ export interface AmountExpectation extends ExpectationData {
   readonly group: string;
 }
 
-/** `needed`: the kind of transaction that is judged. `writer`: the only kind that may write. */
+/** `needed` is the kind of transaction that is checked. `writer` is the only kind that may write. */
 const expectation = (
   name: AmountExpectation['kind'],
   about: string,
@@ -29,7 +29,7 @@ const expectation = (
   groupOf: ({ group }) => group,
   misuse({ group: word }, group, groups) {
     if (group.model === undefined || sagaRole.of(group.model) === role) return undefined;
-    // Clients with errors have been reported.
+    // Errors in these clients have already been reported.
     if ([...groups.values()].some((each) => each.target === word && !each.operations)) return undefined;
     const sent = transactionsAt(word, groups);
     const other = sent.find(({ kind, data }) => data !== undefined && kind !== writer);
@@ -59,14 +59,14 @@ const expectation = (
 export const AMOUNT_EXPECTATIONS = [
   expectation(
     'money-is-kept',
-    'No money appears or disappears: every audit finds the same total; a completed saga has paid its amount, and a compensated one nothing.',
+    'No money appears or disappears. Every audit finds the same total. A completed saga has paid its amount, and a compensated saga has paid nothing.',
     { needed: 'audit', writer: 'transfer', role: 'ledger' },
     evaluateMoney,
     evaluatePayments,
   ),
   expectation(
     'never-oversold',
-    'No more units of an item are sold than its stock.',
+    'No more units of an item are sold than were in stock.',
     { needed: 'reserve', writer: 'reserve', role: 'stock' },
     evaluateStock,
     evaluateSales,

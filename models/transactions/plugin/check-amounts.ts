@@ -1,4 +1,4 @@
-/** Judges the transfers and reservations of a run by what clients were told. */
+/** Checks the transfers and reservations of a run against the responses that clients received. */
 
 import type { Operation, Sent, TransactionEvidence } from '../../../src/analysis/toolkit.js';
 import { bank, evaluateSent, formatCount, refOf, stepsOf } from '../../../src/analysis/toolkit.js';

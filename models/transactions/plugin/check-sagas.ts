@@ -36,7 +36,7 @@ export function evaluateEnds(
   if (evaluated.verdict !== 'pass') return evaluated;
   if (open === 0 || dueAt(own[0]!) < endedAt)
     return evaluation('pass', evaluated.observed, own.length - open);
-  const reason = `${formatCount(open, 'saga')} still open, but the run did not go on for ${formatDuration(within)} without faults`;
+  const reason = `${formatCount(open, 'saga')} still open, but the run did not continue for ${formatDuration(within)} without faults`;
   return evaluation('inconclusive', reason, own.length - open, { reason, idle: 'too short' });
 }
 

@@ -19,7 +19,7 @@ const EXAMPLE = 'every-saga-ends(db) within 2s';
 export const everySagaEnds: ExpectationKeyword<EverySagaEnds> = {
   name: 'every-saga-ends',
   about:
-    'Each saga that this group began ends with all its steps or with none, this long after its start and the last fault; 5s if left out.',
+    'Each saga that this group began completes all its steps or is fully compensated. It must end within the given time (default 5s) after its start or the end of the last fault, whichever is later.',
   example: EXAMPLE,
   groups: 'nodes',
   read: (subject) =>

@@ -6,7 +6,7 @@ import { type SagaEvent, sagaEvents } from '../api.js';
 
 export interface SagaRecord {
   readonly id: string;
-  /** Of its first event. */
+  /** The time of the saga's first event. */
   readonly beganAt: Instant;
   /** The node group that began it. */
   coordinator: string | undefined;
@@ -16,7 +16,7 @@ export interface SagaRecord {
   /** The orders that were reported as completed under this id. */
   readonly completed: { readonly key: Json; readonly amount: number }[];
   isCompensated: boolean;
-  /** In order of time. The last of a group is its net effect there. */
+  /** In order of time. The last entry for a group is the saga's net effect there. */
   readonly effects: {
     readonly group: string;
     readonly at: Instant;

@@ -8,7 +8,7 @@ import { actorOf, DONE, isUndoable, mayBeRefused, next, type Result, type Saga }
 import type { Ctx, Entry, State } from './types.js';
 
 const LOG = 'sagas';
-/** Sessions of clients are below this number. */
+/** The session numbers of clients are below this number. */
 const SESSIONS_FROM = 2 ** 52;
 
 export function save(state: State, ctx: Ctx, saga: Saga): void {

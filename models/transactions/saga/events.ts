@@ -12,7 +12,7 @@ import { actorOf, type Saga } from './flow.js';
 
 export const EVENT = 'event';
 
-/** Marks the participants of this family. They know all steps of a saga, and its events. */
+/** Marks the participants of this family, which support all steps of a saga and its events. */
 export const takesEvents = defineTrait<true>('transactions/takes-events');
 
 export const retryParams = {

@@ -12,7 +12,7 @@ export type Saga = {
   readonly id: string;
   readonly key: Json;
   readonly amount: number;
-  /** Of the request that began it. */
+  /** Taken from the request that began the saga. */
   readonly operationSeed: number;
   readonly coordinator: NodeId;
   readonly steps: readonly NodeId[];
@@ -22,21 +22,21 @@ export type Saga = {
   readonly queue: readonly NodeId[];
   /** Number of this state, from 0. */
   readonly version: number;
-  /** What is due, and at which step. `end`: the coordinator records the outcome. `release`: a step becomes final. */
+  /** The next action and its step. `end`: the coordinator records the outcome. `release`: a step becomes final. */
   readonly action: 'do' | 'confirm' | 'undo' | 'end' | 'release' | 'none';
   readonly step: number;
   /** Steps that wait for `confirm`, and for `release`. */
   readonly reserved: readonly number[];
   readonly held: readonly number[];
-  /** Why it is compensated. */
+  /** The reason why the saga is being compensated. */
   readonly failure: Failure | null;
   readonly hasEnded: boolean;
 };
 
-/** `silent`: the step may have happened. */
+/** `silent`: there was no response, so the step may have taken effect. */
 type Failure = { readonly kind: 'refused' | 'silent'; readonly why: string };
 
-/** `held`: the participant wants a `release`. `reserved`: also a `confirm`. */
+/** `held`: the participant expects a `release`. `reserved`: it also expects a `confirm`. */
 export type Result = { readonly kind: 'done' | 'held' | 'reserved' } | Failure;
 
 export const DONE: Result = { kind: 'done' };
@@ -59,7 +59,7 @@ export const actorOf = ({ action, coordinator, steps, step }: Saga): NodeId =>
 export const mayBeRefused = ({ action, step, pivot }: Saga): boolean =>
   action === 'confirm' || (action === 'do' && step <= pivot);
 
-/** Whether the step can be undone, so that its answer need not be awaited. */
+/** Whether the step can be undone, so that its response need not be awaited. */
 export const isUndoable = ({ action, step, pivot }: Saga): boolean => action === 'do' && step < pivot;
 
 function changeOf(saga: Saga, result: Result): Partial<Saga> {

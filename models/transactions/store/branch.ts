@@ -33,7 +33,7 @@ export function close(leader: Leader, id: number, ctx: Ctx): void {
   branch.statement = undefined;
 }
 
-/** Asks the coordinator to abort. A branch that has not prepared rolls back at once. */
+/** Requests an abort from the coordinator. A branch that has not prepared rolls back immediately. */
 export function refuse(leader: Leader, id: number, why: string, ctx: Ctx, isDeadlock = false): void {
   if (leader.branches.get(id)?.phase === 'active') close(leader, id, ctx);
   send(leader, coordinatorOf(leader, id), { kind: 'refused', id, why, clock: leader.clock, isDeadlock }, ctx);
@@ -41,7 +41,10 @@ export function refuse(leader: Leader, id: number, why: string, ctx: Ctx, isDead
 
 export const LOST = 'a shard has lost the transaction';
 
-/** The branch that the coordinator continues. If a crash or a timeout has ended it, the transaction is refused. */
+/**
+ * Returns the branch that the coordinator continues. If a crash or a timeout has ended it, the transaction is
+ * refused.
+ */
 export function continued(leader: Leader, id: number, number: number, ctx: Ctx): Branch | undefined {
   const branch = leader.branches.get(id);
   if (branch?.number === number) return branch;

@@ -44,7 +44,7 @@ export function onRefused(leader: Leader, { id, why, clock, isDeadlock }: Sent<'
     abort(leader, transaction, isDeadlock ? 'deadlock' : 'abort', why, ctx);
 }
 
-/** Commits if all have voted, and its own shard agrees. */
+/** Commits if all participants have voted and the coordinator's own shard agrees. */
 function decide(leader: Leader, transaction: Transaction, ctx: Ctx): void {
   const { id, participants, readOnly, snapshot } = transaction;
   if (participants.some(({ unanswered }) => unanswered !== undefined)) return;
@@ -108,7 +108,7 @@ export function abort(
   else leader.log.propose({ kind: 'abort', id, answer: answerOf(transaction, status, why) });
 }
 
-/** The decision is durable. */
+/** Called when the decision is durable. */
 export function decided(
   leader: Leader,
   record: Extract<LogRecord, { answer: SessionResponse }>,
@@ -150,7 +150,7 @@ export function onInquire(leader: Leader, { id, from }: Received<Sent<'inquire'>
   }
 }
 
-/** Repeats unanswered messages, until the timeout. */
+/** Resends unacknowledged messages until the timeout. */
 export function watchTransaction(leader: Leader, transaction: Transaction, ctx: Ctx): void {
   const waited = ctx.monotonicClock() - transaction.since;
   if (isDecided(transaction)) return;
@@ -161,7 +161,10 @@ export function watchTransaction(leader: Leader, transaction: Transaction, ctx: 
       if (unanswered !== undefined) resend(leader, shard, unanswered, ctx);
 }
 
-/** Answers a request of a transaction that stays open. The answer is not logged: a crash ends the transaction. */
+/**
+ * Responds to a request of a transaction that stays open. The response is not logged, because a crash ends the
+ * transaction.
+ */
 export function pause(leader: Leader, transaction: Transaction, result: Json, ctx: Ctx): void {
   transaction.phase = 'idle';
   remember(leader.data, answerOf(transaction, 'ok', result));

@@ -15,7 +15,7 @@ export interface Version extends Commit {
   older: Version | undefined;
 }
 
-/** The answer to a session's latest request. */
+/** The response to a session's latest request. */
 export interface SessionResponse {
   readonly session: number;
   readonly sequence: number;
@@ -49,7 +49,7 @@ export type LogRecord =
       readonly others: readonly { readonly shard: number; readonly finished: readonly number[] }[];
       readonly answer: SessionResponse;
     }
-  /** Logged so that a late copy of the request cannot commit after the client heard of the abort. */
+  /** Logged so that a late copy of the request cannot commit after the client was notified of the abort. */
   | { readonly kind: 'abort'; readonly id: number; readonly answer: SessionResponse };
 
 export interface Data {
@@ -57,7 +57,7 @@ export interface Data {
   readonly rows: Map<Json, Version>;
   readonly keepsVersions: boolean;
   prepared: Map<number, Prepared>;
-  /** By participant's shard: the commits that it may still ask for. */
+  /** For each participant shard, the commits that it may still inquire about. */
   commits: readonly Map<number, Commit>[];
   readonly answers: Map<number, SessionResponse>;
   /** The latest timestamp in the log. */
@@ -137,7 +137,7 @@ function prune(newest: Version): void {
   if (last.older !== undefined) last.older = undefined; // else it may be shared
 }
 
-/** Keeps the answer for repeated requests. Beyond the maximum, the least recently used session is dropped. */
+/** Keeps the response for repeated requests. Beyond the maximum, the least recently used session is dropped. */
 export function remember({ answers }: Data, answer: SessionResponse): void {
   if (answer.sequence < (answers.get(answer.session)?.sequence ?? 0)) return;
   if (answers.size > SESSIONS_MAX / 2) answers.delete(answer.session); // until then the order is not worth its cost

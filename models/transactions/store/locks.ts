@@ -47,7 +47,7 @@ function grant(lock: Lock, branch: Branch, isExclusive: boolean, { now }: Leader
   return true;
 }
 
-/** Makes the branch wait at a locked key. It is added to `ready` when it can go on. */
+/** Makes the branch wait at a locked key. It is added to `ready` when it can proceed. */
 export function beginWait(leader: Leader, branch: Branch, key: Json, wants: Wait['wants'], ctx: Ctx): void {
   const lock = leader.locks.get(key)!;
   const since = ctx.monotonicClock();
@@ -60,13 +60,13 @@ export function beginWait(leader: Leader, branch: Branch, key: Json, wants: Wait
   else lock.queue.push(branch);
 }
 
-/** Counts a victim for each holder in doubt, and tells whether there is one. */
+/** Counts a blocked transaction for each lock holder that is in doubt. Returns whether there is such a holder. */
 export function blame({ holders }: Lock): boolean {
   for (const holder of holders) if (isInDoubt(holder)) holder.victims++;
   return holders.some(isInDoubt);
 }
 
-/** The branch is in doubt from now on: all that wait for its locks are its victims. */
+/** Marks the branch as in doubt. All transactions that wait for its locks count as its victims. */
 export function blockWaiters(branch: Branch, ctx: Ctx): void {
   for (const { queue } of branch.locks) {
     branch.victims += queue.length;

@@ -1,4 +1,4 @@
-/** Checks that all shards of a transaction decide alike, and measures time in doubt across crashes and leaders. */
+/** Checks that all shards of a transaction reach the same decision, and measures time in doubt across crashes and leaders. */
 import type { Instant, Monitor, Violation, Watched } from '../../../src/model/index.js';
 import type { LogRecord } from './data.js';
 import type { State, Store } from './types.js';
@@ -45,7 +45,7 @@ export function monitor(group: Watched<Store>): Monitor<Store> {
     );
   }
 
-  /** Snapshots rely on it, whatever happens to clocks and leaders. */
+  /** Snapshots rely on ascending timestamps, whatever happens to clocks and leaders. */
   function checkOrder(seen: Seen, record: LogRecord): Found {
     if (record.kind !== 'prepare' && record.kind !== 'commit') return undefined;
     const before = seen.timestamp;

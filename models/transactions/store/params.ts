@@ -60,7 +60,7 @@ export interface Level {
   readonly firstWins: boolean;
   /** Whether scans lock absent rows too, which prevents phantoms. */
   readonly locksGaps: boolean;
-  /** Whether a write by key locks the row as it looks for it. Otherwise it locks only a row that it has found. */
+  /** Whether a write by key locks the row before the lookup. Otherwise, it locks only a row that exists. */
   readonly locksAhead: boolean;
   readonly isSsi: boolean;
 }

@@ -26,7 +26,7 @@ export function onPrepare(leader: Leader, { id, branch: number, readOnly }: Sent
   leader.log.propose({ kind: 'prepare', id, at: branch.at, writes: branch.writes, locks, marked });
 }
 
-/** The prepare record is durable. */
+/** Called when the prepare record is durable. */
 export function prepared(leader: Leader, id: number, ctx: Ctx): void {
   const branch = leader.branches.get(id)!;
   if (branch.phase !== 'preparing') return;
@@ -54,7 +54,7 @@ export function onDecision(leader: Leader, { id, commit }: Sent<'decision'>, ctx
   }
 }
 
-/** The decision is durable here. */
+/** Called when the decision is durable at this participant. */
 export function resolved(
   leader: Leader,
   { id, marked }: Prepared,
@@ -81,7 +81,7 @@ export function recover(leader: Leader, { id, at, writes, locks, marked }: Prepa
   markReads(leader, marked, 0, 1);
 }
 
-/** Asks a silent coordinator for its decision. Only a branch that has not voted may give up. */
+/** Requests the decision from a silent coordinator. Only a branch that has not voted may abort on its own. */
 export function watchBranch(leader: Leader, { id, phase, heardAt }: Branch, ctx: Ctx): void {
   const silence = ctx.monotonicClock() - heardAt;
   if (silence < ctx.params.resendAfter || leader.transactions.has(id)) return;

@@ -21,17 +21,17 @@ export const OPERATIONS = {
   txn: 'a whole transaction: a list of [f, key, value]',
   read: 'a transaction that reads one key',
   write: 'a transaction that sets one key',
-  begin: 'opens a transaction and answers its id; all its requests must have the same key',
+  begin: 'opens a transaction and returns its id; all its requests must have the same key',
   execute: 'runs operations in an open transaction: { id, ops }',
   commit: 'commits an open transaction: { id }',
-  rollback: 'rolls it back: { id }',
+  rollback: 'rolls back an open transaction: { id }',
 } as const;
 
 export function onRequest(leader: Leader, request: Request, ctx: Ctx): void {
   const { f, value, session } = request;
   const ops = opsOf(request);
   if (!Array.isArray(ops) || !ops.every(Array.isArray)) {
-    ctx.fail(request, `${f} needs a list of [f, key, value]: give the clients transactions`, {
+    ctx.fail(request, `${f} needs a list of [f, key, value]; set transactions for the clients`, {
       kind: 'permanent',
     });
     return;
@@ -61,7 +61,7 @@ function opsOf({ f, key = null, value = null }: Request): Json | undefined {
   return Object.hasOwn(OPERATIONS, f) ? [] : undefined;
 }
 
-/** Handles the request if its session has sent it, or a later one, before. */
+/** Handles the request if its session has already sent the same request or a later one. */
 function isRepeated(leader: Leader, request: Request, ctx: Ctx): boolean {
   const running = leader.bySession.get(request.session);
   const answer = leader.data.answers.get(request.session);
@@ -145,7 +145,7 @@ function newSnapshot(leader: Leader, { request }: Transaction, ctx: Ctx): number
   return newTimestamp(leader, ctx);
 }
 
-/** A shard has carried out an operation, and tells the coordinator. */
+/** Called when a shard reports to the coordinator that it has executed an operation. */
 export function onWorked(leader: Leader, { result }: Sent<'worked'>, ctx: Ctx): void {
   const branch = leader.branches.get(result.id);
   if (branch?.number !== result.branch) return;

@@ -1,9 +1,9 @@
-/** Where keys and coordinators are, how shards reach each other, and their ids and timestamps. */
+/** Placement of keys and coordinators, messaging between shards, and transaction ids and timestamps. */
 import type { Json, NodeId } from '../../../src/model/index.js';
 import { hashOf } from '../../kit/partitioners/index.js';
 import type { Ctx, Leader, Sent } from './types.js';
 
-/** The replicas of each shard. Nodes are dealt out in turn. */
+/** The replicas of each shard. Nodes are assigned round-robin. */
 export function shardsOf(members: readonly NodeId[], replicas: number): readonly (readonly NodeId[])[] {
   const length = Math.max(1, Math.floor(members.length / replicas));
   return Array.from({ length }, (_, shard) => members.filter((_, i) => i % length === shard));
@@ -12,13 +12,13 @@ export function shardsOf(members: readonly NodeId[], replicas: number): readonly
 export const shardOfNode = (node: NodeId, shards: Leader['shards']): number =>
   (node - shards[0]![0]!) % shards.length;
 
-/** Whole numbers are dealt out in turn, other keys by their hash. */
+/** Whole-number keys are assigned round-robin, and other keys by their hash. */
 export const shardOfKey = (key: Json | undefined, shards: Leader['shards']): number =>
   Math.abs(Number.isInteger(key) ? (key as number) : hashOf(JSON.stringify(key ?? null)).low) % shards.length;
 
 const NUMBERS_PER_TERM = 2 ** 32;
 
-/** A number that is unique in the run, and tells its shard and term. */
+/** A number that is unique in the run, and encodes its shard and term. */
 export const newNumber = (leader: Leader): number =>
   (leader.log.term * NUMBERS_PER_TERM + ++leader.numbers) * leader.shards.length + leader.shard;
 
@@ -43,7 +43,7 @@ export function witness(leader: Leader, timestamp: number): void {
   if (timestamp > leader.clock) leader.clock = timestamp;
 }
 
-/** A timestamp after all that this leader has seen (Kulkarni et al., "Logical Physical Clocks", 2014). */
+/** Returns a timestamp later than any that this leader has seen (Kulkarni et al., "Logical Physical Clocks", 2014). */
 export function newTimestamp(leader: Leader, ctx: Ctx): number {
   leader.clock = Math.max(leader.clock + 1, ctx.wallClock());
   return leader.clock;

@@ -75,7 +75,7 @@ function overwriter(leader: Leader, key: Json, snapshot: number): Commit | strin
   return isInDoubt(writer) ? IN_DOUBT : { at: writer.at, overwrittenAt: writer.conflicts.overwrittenAt };
 }
 
-/** Notes a reader's timestamp on these keys, and changes their number of readers in doubt. */
+/** Records a reader's timestamp on these keys, and updates their number of readers in doubt. */
 export function markReads({ marks }: Leader, keys: Iterable<Json>, readAt: number, inDoubt = 0): void {
   for (const key of keys) {
     const mark = marks.get(key);

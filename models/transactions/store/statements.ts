@@ -116,7 +116,10 @@ function isSecondWriter({ level, data }: Leader, { snapshot }: Branch, key: Json
   return true;
 }
 
-/** Why the branch cannot commit, if so. It never waits for a lock here, so commits cannot deadlock. */
+/**
+ * Returns the reason why the branch cannot commit, if any. It never waits for a lock here, so commits cannot
+ * deadlock.
+ */
 export function validate(leader: Leader, branch: Branch, readOnly: boolean, ctx: Ctx): string | undefined {
   const { level, data } = leader;
   if (level.defersLocks)

@@ -28,7 +28,7 @@ type Protocol =
     }
   | { kind: 'executed'; id: number; step: number; branch: number; value: Json }
   | { kind: 'prepare'; id: number; branch: number; readOnly: boolean }
-  /** `finished`: earlier commits that the participant has logged, and will not ask for again. */
+  /** `finished`: earlier commits that the participant has logged, and will not inquire about again. */
   | { kind: 'prepared'; id: number; at: number; conflicts: Conflicts; finished: readonly number[] }
   | { kind: 'refused'; id: number; why: string; clock: number; isDeadlock: boolean }
   /** An abort has no `commit`. */
@@ -38,7 +38,7 @@ type Protocol =
   | { kind: 'probe'; id: number; probe: Probe }
   | { kind: 'deadlock'; id: number; step: number }
   | { kind: 'leading' }
-  // A node sends the others to itself.
+  // The remaining messages are ones that a node sends to itself.
   | { kind: 'worked'; result: Sent<'executed'> }
   | { kind: 'proceed'; id: number }
   | { kind: 'announce'; id: number; commit: Commit }
@@ -76,7 +76,10 @@ export interface Transaction {
   request: Request;
   ops: readonly MicroOp[];
   done: MicroOp[];
-  /** `idle`: between requests; `deciding`: the decision is not durable yet; `committing`: it is, but nobody knows. */
+  /**
+   * `idle`: between requests. `deciding`: the decision is not durable yet. `committing`: it is durable but not yet
+   * announced.
+   */
   phase: 'idle' | 'executing' | 'preparing' | 'deciding' | 'committing';
   step: number;
   snapshot: number;
@@ -98,7 +101,10 @@ export interface Participant {
 /** The part of a transaction at one shard. */
 export interface Branch {
   readonly id: number;
-  /** Differs if a late copy of a message opens the branch again, so that the coordinator never continues that one. */
+  /**
+   * Changes if a late duplicate message reopens the branch, so that the coordinator never continues the reopened
+   * branch.
+   */
   readonly number: number;
   readonly snapshot: number;
   /** `committing`: at the coordinator's shard, which is never in doubt. `resolving`: the decision is being logged. */
@@ -126,7 +132,7 @@ export interface Lock {
   /** Monotonic time at which it became exclusive. */
   exclusiveAt: Duration;
   readonly queue: Branch[];
-  /** Branches that need no lock, but the holder's outcome. */
+  /** Branches that wait for the holder's outcome but do not need the lock. */
   readonly readers: Branch[];
 }
 
@@ -140,10 +146,10 @@ export interface Wait {
   blockedSince: Duration | undefined;
 }
 
-/** What a shard's leader has in memory only. */
+/** The state that a shard's leader keeps only in memory. */
 export interface Leader {
   readonly shard: number;
-  /** The replicas of each shard, and the one that last spoke as its leader. */
+  /** The replicas of each shard, and the last known leader of each. */
   readonly shards: readonly (readonly NodeId[])[];
   readonly leaders: (NodeId | undefined)[];
   readonly level: Level;

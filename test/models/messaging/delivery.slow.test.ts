@@ -219,7 +219,7 @@ test.each<[string, string, RegExp, Settings]>([
     /^fail.*ledger\.write.*crash (db|orders)/,
     { ...FEW, 'nodes.ledger.params.inbox': 'false' },
   ],
-  ['read-model', 'read-your-writes(users)', /^fail/, behind('answer')],
+  ['read-model', 'read-your-writes(users)', /^fail/, behind('read-stale')],
   ['read-model', 'read-your-writes(users)', /^pass/, behind('wait')],
   ['read-model', 'read-your-writes(users)', /^pass/, behind('read-database')],
   ['million-subscribers', 'lag(senders) < 19s from posts', /^fail: longest lag 2[01]\./, {}],

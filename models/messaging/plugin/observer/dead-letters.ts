@@ -23,7 +23,7 @@ export function followDeadLetters<F extends Flow>(flows: readonly F[]): readonly
     for (const { moves = [] } of copies)
       for (const move of moves) {
         const next = arrivals.get(move);
-        // Its target is no broker, or may have it on a disk.
+        // The target is not a broker, or it is down and may have the message on disk.
         if (next === undefined || next.some(({ down }) => down !== undefined)) return undefined;
         for (const { message } of next) copies.add(message);
         hasReturned ||= next.some(({ message }) => message === start);
@@ -50,7 +50,7 @@ export function followDeadLetters<F extends Flow>(flows: readonly F[]): readonly
   }));
 }
 
-/** A consumer has decided on it, or the broker keeps it as a dead letter. */
+/** Whether a consumer has acknowledged or rejected the message, or the broker keeps it as a dead letter. */
 function isSettled(message: MessageHistory): boolean {
   const fate = fateOf(message);
   return fate === 'acknowledged' || fate === 'rejected' || (fate === 'dead' && message.moves === undefined);

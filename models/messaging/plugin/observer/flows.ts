@@ -52,7 +52,7 @@ function ofBroker(
       const last = (deliveries.at(-1) ?? publishes.at(-1) ?? entry.deliveries.at(-1))!;
       const dropped = drops.findLast(({ subscription = index }) => subscription === index);
       const moved = firstOk(moves);
-      // A consumer that never answers does not keep a message that the broker has given up.
+      // A message that the broker has discarded does not count as held by a consumer that never responds.
       const givenUp = Math.max(dropped?.position ?? -1, moved?.sent.position ?? -1);
       const isUnderWay = (each: Transfer) => open.has(each) && each.sent.position > givenUp;
       return {
@@ -77,7 +77,7 @@ function ofBroker(
   });
 }
 
-/** The flow with the writes of a source in the place of its publishes. Writes and messages are matched by origin. */
+/** Replaces the publishes of a flow by the writes of a source. Writes and messages are matched by origin. */
 function fromSource(
   flow: Traced,
   source: string,

@@ -7,12 +7,12 @@ export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
   /** Identifies the client operation that caused it, through any number of services and brokers. */
   readonly origin: number;
   readonly publishes: Transfer[];
-  /** To the consumers of all subscriptions, and to dead-letter queues. */
+  /** Deliveries to the consumers of all subscriptions, and to dead-letter queues. */
   readonly deliveries: Transfer[];
   readonly drops: (Drop & { readonly subscription: number | undefined })[];
 }
 
-/** A request until it is answered. */
+/** A request that is waiting for its response. */
 export interface Seen {
   readonly transfer: { -readonly [K in Exclude<keyof Transfer, 'effects'>]: Transfer[K] } & {
     effects: string[] | undefined;
@@ -22,11 +22,11 @@ export interface Seen {
   incarnation: number;
   readonly origin: number;
   readonly isDelivery: boolean;
-  /** If a consumer sent it to change something: its name, and the effects of that delivery. */
+  /** Set if this is a write by a consumer: the name of the write, and the effects of the delivery that caused it. */
   readonly effect: { readonly name: string; readonly of: string[] } | undefined;
-  /** The delivery that caused it, through any number of services; of a delivery, that one. */
+  /** The delivery that caused this request, through any number of services. A delivery is its own cause. */
   readonly cause: Cause | undefined;
-  /** If it was sent to change something for a delivery: the call that it is an attempt of, and its idempotency key. */
+  /** Set if this is a write caused by a delivery: the call that this attempt belongs to, and its idempotency key. */
   readonly attempt: { readonly name: string; readonly call: string; readonly key: string } | undefined;
 }
 

@@ -11,7 +11,10 @@ export interface StoredMessage {
   readonly delay: Duration;
   readonly ttl: Duration;
   readonly publishedAt: Instant;
-  /** Of a dead letter: the queues, by their first node, where it has died since a consumer last rejected it. */
+  /**
+   * For a dead letter: the queues (identified by their first node) that dead-lettered it since a consumer last
+   * rejected it.
+   */
   readonly diedIn: readonly NodeId[] | undefined;
 }
 
@@ -39,7 +42,7 @@ export type Command =
   | { readonly kind: 'renew'; readonly receipt: Receipt }
   | { readonly kind: 'join'; readonly consumer: NodeId; readonly channel: Channel }
   | { readonly kind: 'leave'; readonly consumers: readonly NodeId[] }
-  /** Sets how many more deliveries the consumer asks for. */
+  /** Sets how many more deliveries the consumer requests. */
   | { readonly kind: 'credit'; readonly consumer: NodeId; readonly credit: number }
   /** The dead letter with that number need not be kept any longer. */
   | { readonly kind: 'forwarded'; readonly number: number }
@@ -51,7 +54,7 @@ export interface Deliver extends Receipt {
   readonly channel: Channel;
   readonly message: StoredMessage;
   readonly redelivered: boolean;
-  /** As far as the queue remembers; after `recover` even a first delivery is flagged. */
+  /** Based on what the queue remembers. After `recover`, even a first delivery is flagged. */
   readonly isFirst: boolean;
 }
 
@@ -71,7 +74,10 @@ export type Effect =
   | { readonly kind: 'deduplicated' | 'refused' | Death }
   | { readonly kind: 'published'; readonly message: StoredMessage }
   | { readonly kind: 'acked'; readonly message: StoredMessage; readonly subscription: number }
-  /** A subscription has given up a message that it had accepted. It is also `dropped` or `dead-lettered`. */
+  /**
+   * A subscription has discarded a message that it had accepted. A `dropped` or `dead-lettered` effect accompanies
+   * this.
+   */
   | {
       readonly kind: 'discarded';
       readonly message: StoredMessage;

@@ -1,4 +1,4 @@
-/** Consumers connect, answer and leave; their messages are acknowledged or come back. */
+/** Handles consumers that connect, respond and leave. Their messages are acknowledged or requeued. */
 import type { NodeId } from '../../../../src/model/index.js';
 import type { Channel, Receipt, Verdict } from './commands.js';
 import { checkAt, dispatch, hold, updateTurn } from './dispatch.js';
@@ -37,7 +37,7 @@ export function join(queue: Queue, node: NodeId, channel: Channel): void {
   setCredit(queue, node, params.pull ? 0 : Infinity);
 }
 
-/** All of them leave before any message is delivered again. */
+/** Removes all these consumers before any of their messages is redelivered. */
 export function leave(queue: Queue, nodes: readonly NodeId[]): void {
   const leaving = nodes.flatMap((node) => queue.consumers.get(node) ?? []);
   for (const consumer of leaving) {
@@ -62,10 +62,10 @@ export function setCredit(queue: Queue, node: NodeId, credit: number): void {
   dispatch(queue, queue.subscriptions[consumer.subscription]!);
 }
 
-/** Applies a consumer's answer. A repetition changes nothing. */
+/** Applies a consumer's response. A duplicate response changes nothing. */
 export function settle(queue: Queue, receipt: Receipt, verdict: Verdict): void {
   const { lateAck, onTimeout } = queue.setup.params;
-  // A broker that has no timeout for single messages cannot tell a silent failure from work.
+  // A broker without per-message timeouts cannot distinguish a silent failure from work in progress.
   if (verdict === 'ignore' && onTimeout === 'disconnect') return;
   const subscription = queue.subscriptions[receipt.subscription]!;
   const item = subscription.items.get(receipt.position);
@@ -114,7 +114,7 @@ export function check(queue: Queue, consumer: Consumer): void {
   }
 }
 
-/** A lock of BullMQ is gone at its deadline, even if no check has noticed yet. */
+/** A BullMQ lock expires at its deadline, even if no check has noticed yet. */
 const isCurrent = ({ setup, now }: Queue, item: Item, tag: number): boolean =>
   item.status === 'held' && item.tag === tag && (setup.params.onTimeout !== 'stall' || now < item.deadline);
 

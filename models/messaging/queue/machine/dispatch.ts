@@ -1,4 +1,4 @@
-/** Gives ready messages to consumers that have room, and expires those at the head. */
+/** Delivers ready messages to consumers with free capacity, and expires messages at the head of the queue. */
 import { type Instant, SECOND } from '../../../../src/model/index.js';
 import { insert, remove } from './heap.js';
 import { detach, finish, kill, promoteDue } from './items.js';
@@ -32,7 +32,7 @@ export function dispatch(queue: Queue, subscription: Subscription): void {
 
 const expiryOf = ({ message }: Item): Instant => message.publishedAt + message.delay + message.ttl;
 
-/** The head; at `maxUnacked` only a message that was delivered before. */
+/** Returns the head of the queue. At `maxUnacked`, only a message that was delivered before qualifies. */
 function nextItem({ setup }: Queue, { ready, unacked, returned }: Subscription): Item | undefined {
   if (unacked < setup.params.maxUnacked || ready[0]!.deliveries > 0) return ready[0];
   return returned > 0 ? ready.find(({ deliveries }) => deliveries > 0) : undefined;
@@ -44,7 +44,7 @@ function takeTurn(queue: Queue, { turn, consumers }: Subscription): Consumer | u
   const { dispatch } = queue.setup.params;
   if (dispatch === 'round-robin' || dispatch === 'rotation') return turn.shift();
   if (dispatch === 'random') {
-    // The linear congruential generator of Numerical Recipes, so that all replicas draw alike.
+    // The linear congruential generator of Numerical Recipes, so that all replicas draw the same numbers.
     queue.operationSeed = (Math.imul(queue.operationSeed, 1664525) + 1013904223) >>> 0;
     return turn.splice(Math.floor((queue.operationSeed / 2 ** 32) * turn.length), 1)[0];
   }
@@ -55,7 +55,10 @@ function takeTurn(queue: Queue, { turn, consumers }: Subscription): Consumer | u
 const hasRoom = ({ credit, unanswered, prefetch }: Consumer): boolean =>
   credit > 0 && unanswered.size < prefetch;
 
-/** A consumer that has got room waits behind the others. A full one leaves the line: with `rotation` only at its turn. */
+/**
+ * A consumer that regains capacity joins the back of the waiting list. A full consumer leaves the list; with
+ * `rotation`, it leaves only when its turn comes.
+ */
 export function updateTurn(queue: Queue, consumer: Consumer): void {
   const { turn } = queue.subscriptions[consumer.subscription]!;
   const waits = queue.setup.params.dispatch === 'rotation' ? consumer.credit > 0 : hasRoom(consumer);

@@ -1,4 +1,4 @@
-/** A binary min-heap whose elements know their place, so that any of them can be removed in logarithmic time. */
+/** A binary min-heap whose elements store their index, so that any of them can be removed in logarithmic time. */
 
 /** Ordered by `major`, then `minor`. An element is in at most one heap; `place` is -1 if in none. */
 export interface Ranked {

@@ -1,16 +1,17 @@
-/** The way of a message through one subscription: added, ready, returned, and finished or dead. */
+/** The life cycle of a message in one subscription: added, ready, requeued, and acknowledged or dead-lettered. */
 import { Fifo, type Instant } from '../../../../src/model/index.js';
 import { keyInData } from '../../../kit/key-value.js';
 import { DEATHS, type Death, type StoredMessage } from './commands.js';
 import { insert, remove } from './heap.js';
 import type { Item, Queue, Subscription } from './state.js';
 
-/** Beyond the ranks of ordinary messages. */
+/** An offset that exceeds the rank of every ordinary message. */
 const FAR = 2 ** 51;
 
 /**
- * The rank for each place, from a rising number. `front`: behind others that went there. `first`: before all, whatever
- * their priority. `last`: behind later messages too.
+ * Computes the sort key for each requeue position from an increasing counter. `front`: at the head, behind other
+ * requeued messages. `first`: before all messages, whatever their priority. `last`: behind even the messages that
+ * arrive later.
  */
 const RANKS = {
   first: (n: number) => -n,
@@ -82,7 +83,10 @@ export function makeReady(queue: Queue, item: Item, where: 'in-place' | keyof ty
   insert(subscription.ready, item, where === 'first' ? -1 : item.message.priority, item.rank);
 }
 
-/** `delayEnds: on-fetch`: a consumer takes a message, and so moves those whose delay is over into the queue. */
+/**
+ * With `delayEnds: on-fetch`, moves the messages whose delay has ended into the queue when a consumer takes a
+ * message.
+ */
 export function promoteDue(queue: Queue, { due, items }: Subscription): void {
   for (const position of due.splice(0)) {
     const item = items.get(position);

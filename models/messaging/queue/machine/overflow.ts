@@ -1,4 +1,4 @@
-/** `drop-head`, after a publish and after messages have come back. */
+/** Applies `drop-head` after a publish and after messages have been requeued. */
 import { dispatch } from './dispatch.js';
 import { deadLetter, discard } from './items.js';
 import { type Item, lengthOf, type Queue, type Subscription } from './state.js';
@@ -26,6 +26,6 @@ export function dropHeads(queue: Queue, subscription: Subscription): void {
   dispatch(queue, subscription);
 }
 
-/** The next message; the oldest if all count for the length, or if all that wait are blocked. */
+/** The message to drop: the next ready one, or the oldest if all messages count towards the limit or none is ready. */
 const headOf = ({ setup }: Queue, { ready, items }: Subscription): Item =>
   setup.params.queueLimitCounts === 'ready' && ready.length > 0 ? ready[0]! : items.values().next().value!;

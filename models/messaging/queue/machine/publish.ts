@@ -34,7 +34,7 @@ export function publish(queue: Queue, message: StoredMessage, body?: StoredMessa
   for (const subscription of subscriptions) store(queue, subscription, stored);
 }
 
-/** A subscription that is full after `coming` more messages. */
+/** Finds a subscription that would be full after `coming` more messages. */
 export function fullOne(queue: Queue, coming: number): Subscription | undefined {
   const { queueLimit } = queue.setup.params;
   return queueLimit === Infinity

@@ -1,17 +1,17 @@
-/** Where and when a message comes back, and when it has come back too often. */
+/** Decides where and when a message is requeued, and when it has been delivered too often. */
 import { delayUntil, kill, makeReady } from './items.js';
 import type { Item, Queue } from './state.js';
 
 const attemptsOf = ({ deliveries, stalls }: Item): number => deliveries - stalls;
 
-/** After a timeout or the loss of its consumer. It counts even if the consumer never began with the message. */
+/** Requeues a message after a timeout or a disconnect. The delivery counts even if the consumer never started on it. */
 export function takeBack(queue: Queue, item: Item): void {
   const { maxDeliveries, requeue } = queue.setup.params;
   if (attemptsOf(item) >= maxDeliveries) kill(queue, item, 'exhausted');
   else makeReady(queue, item, requeue === 'in-place' ? requeue : 'front');
 }
 
-/** After a failure that the consumer has reported. */
+/** Requeues a message after a failure that the consumer has reported. */
 export function retry(queue: Queue, item: Item): void {
   const { maxDeliveries, retryDelay, retryFactor, retryDelayMax } = queue.setup.params;
   if (attemptsOf(item) >= maxDeliveries) kill(queue, item, 'exhausted');

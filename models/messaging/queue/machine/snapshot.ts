@@ -46,7 +46,10 @@ export function restore(setup: Setup, snapshot: Snapshot): Queue {
   return queue;
 }
 
-/** The unanswered deliveries after that counter, on the channels of an epoch; `undefined` if one has been taken back. */
+/**
+ * Returns the unacknowledged deliveries after that counter on the channels of an epoch, or `undefined` if any was
+ * revoked.
+ */
 export function deliveriesSince(
   queue: Queue,
   counter: number,

@@ -4,7 +4,7 @@ import type { Params } from '../params.js';
 import type { Channel, Effect, StoredMessage } from './commands.js';
 import type { Ranked } from './heap.js';
 
-/** What never changes, and is the same on all replicas. */
+/** The configuration, which never changes and is the same on all replicas. */
 export interface Setup {
   readonly params: Params;
   /** The first node of the queue's group. */
@@ -16,7 +16,10 @@ export interface Setup {
   >;
 }
 
-/** A subscription's copy of a message. In its heap `ready` while ready; among the timers while delayed or held. */
+/**
+ * A subscription's copy of a message. It is in the heap `ready` while ready, and in the timer heap while delayed or
+ * held.
+ */
 export interface Item extends Ranked {
   readonly kind: 'item';
   readonly message: StoredMessage;
@@ -30,27 +33,27 @@ export interface Item extends Ranked {
   deliveries: number;
   stalls: number;
   redelivered: boolean;
-  /** Of the last delivery: its number and timeout, and whether a check has seen it since its last renewal. */
+  /** The number and timeout of the last delivery, and whether a check has seen it since its last renewal. */
   tag: number;
   deadline: Instant;
   suspect: boolean;
 }
 
-/** Among the timers with its next check. */
+/** A consumer. It is in the timer heap, ordered by the time of its next check. */
 export interface Consumer extends Ranked {
   readonly kind: 'consumer';
   readonly node: NodeId;
   readonly subscription: number;
   readonly prefetch: number;
   readonly channel: Channel;
-  /** Positions by tag of the deliveries that count for its prefetch. */
+  /** Maps the tag of each delivery that counts towards the prefetch limit to the position of its item. */
   readonly unanswered: Map<number, number>;
   credit: number;
   inTurn: boolean;
   respondedAt: Instant;
 }
 
-/** Among the timers with the expiry of its head. */
+/** A subscription. It is in the timer heap, ordered by the expiry time of its head. */
 export interface Subscription extends Ranked {
   readonly kind: 'subscription';
   readonly index: number;
@@ -59,14 +62,14 @@ export interface Subscription extends Ranked {
   readonly ready: Item[];
   /** Positions of delayed items that are due and have no place in the queue yet. */
   readonly due: number[];
-  /** For each FIFO group that has a message, those blocked behind it. */
+  /** For each FIFO group that has a message, the messages that are blocked behind it. */
   readonly groups: Map<Json, Fifo<Item>>;
   /** In the order of connecting. */
   readonly consumers: Consumer[];
   /** Consumers that wait for a message, the next one first. */
   readonly turn: Consumer[];
   blocked: number;
-  /** Number of items that were delivered at least once, and of those that are ready again. */
+  /** Number of items that were delivered at least once, and how many of them are ready again. */
   unacked: number;
   returned: number;
   checkedAt: Instant;

@@ -1,7 +1,7 @@
 /** nginx's `least_conn`. */
 import { type Candidate, isBusier, type Picker, smoothWeighted } from '../../../../src/model/index.js';
 
-/** Ties are decided by smooth weighted round robin, which looks at every server. */
+/** Ties are decided by smooth weighted round robin, which visits every server. */
 export function nginxLeastConnections<S extends Candidate>(servers: readonly S[]): Picker<S> {
   const ties = smoothWeighted(servers);
   return {

@@ -1,7 +1,7 @@
-/** What the load balancer adds to the interface of balancing algorithms. */
+/** The load balancer's extensions to the interface of balancing algorithms. */
 import type { Candidate, Picker, Request } from '../../../../src/model/index.js';
 
-/** An algorithm that may look at the request. */
+/** An algorithm that may inspect the request. */
 export interface RequestPicker<S extends Candidate> extends Omit<Picker<S>, 'pick'> {
   pick(allowed: (server: S) => boolean, request: Request): S | undefined;
 }

@@ -51,7 +51,7 @@ export function haproxyRandom<S extends NamedCandidate>(
   };
 }
 
-/** Shares out the slots for the present load and one more request, by weight: whole numbers, at least 1 each. */
+/** Divides the slots for the current load plus one request by weight. Each server gets a whole number, at least 1. */
 function slotsOf(servers: readonly Candidate[], boundPercent: number): readonly number[] {
   const slots = Math.ceil((servers.reduce((sum, { load }) => sum + load, 1) * boundPercent) / 100);
   const total = totalWeight(servers);
@@ -63,7 +63,7 @@ function slotsOf(servers: readonly Candidate[], boundPercent: number): readonly 
   });
 }
 
-/** A server that is out keeps its points and is passed over, so only a new weight needs a new ring. */
+/** A server that is out of rotation keeps its points and is skipped, so only a weight change rebuilds the ring. */
 function ringOf<S extends NamedCandidate>(servers: readonly S[], points: number) {
   let ring: Partitioner | undefined;
   return {

@@ -3,10 +3,10 @@ import { type Candidate, type Request, smoothWeighted } from '../../../../src/mo
 import { type Key, mix32 } from '../../../kit/partitioners/index.js';
 import { type RequestPicker, totalWeight } from './picker.js';
 
-/** How often nginx hashes anew before it falls back to round robin. */
+/** Number of times that nginx rehashes before it falls back to round robin. */
 const REHASHES_MAX = 20;
 
-/** HAProxy's `static-rr`: walks the table, and goes on at the same slot when the table changes. */
+/** HAProxy's `static-rr`: walks the table, and continues at the same slot when the table changes. */
 export function staticRoundRobin<S extends Candidate>(servers: readonly S[]): RequestPicker<S> {
   const { slots, weightChanged } = tableOf(servers);
   let next = 0;
