@@ -11,8 +11,8 @@ mutants:
     source: 'Mohan, Lindsay and Obermarck 1986'
     file: models/transactions/store/participant.ts
     scenario: scenarios/transactions/hunt-two-phase-locking.yaml
-    find: "if (phase === 'active' && silence >= ctx.params.timeout) close(leader, id, ctx);"
-    replace: "if (silence >= ctx.params.timeout) onDecision(leader, { kind: 'decision', id, commit: undefined }, ctx);"
+    find: "if (phase === 'active' && silence >= ctx.params.waitTimeout) close(leader, id, ctx);"
+    replace: "if (silence >= ctx.params.waitTimeout) onDecision(leader, { kind: 'decision', id, commit: undefined }, ctx);"
     foundBy: [strict-serializable(app), atomic-commit]
   - name: a restarted participant does not take its locks again
     source: 'Mohan, Lindsay and Obermarck 1986'
