@@ -144,7 +144,7 @@ export function onInquire(leader: Leader, { id, from }: Received<Sent<'inquire'>
     const commit = leader.data.commits[shardOfNode(from, leader.shards)]!.get(id);
     if (leader.shards.length > 1)
       ctx.sometimes(
-        commit === undefined ? 'an abort is presumed' : 'a participant asks and learns of a commit',
+        commit === undefined ? 'an abort is presumed' : 'a participant learns of a commit by inquiring',
       );
     ctx.send(from, { kind: 'decision', id, commit });
   }

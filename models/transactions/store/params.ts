@@ -99,9 +99,9 @@ export function sometimes(settings: Settings, nodes: number) {
   const isSharded = nodes >= 2 * settings.replicas;
   const { defersLocks, firstWins, isSsi, reads } = levelOf(settings);
   return [
-    'a repeated request gets its first answer',
+    'a repeated request receives its original response',
     isSharded && 'a participant recovers in doubt',
-    isSharded && 'a participant asks and learns of a commit',
+    isSharded && 'a participant learns of a commit by inquiring',
     isSharded && 'an abort is presumed',
     isSharded && 'a participant has lost its locks',
     !defersLocks && 'a deadlock is found within a shard',

@@ -71,7 +71,7 @@ function isRepeated(leader: Leader, request: Request, ctx: Ctx): boolean {
   if (request.sequence < last) ctx.unknown(request, 'superseded by a later operation of its session');
   else if (JSON.stringify(asked ?? null) !== JSON.stringify(request.value ?? null)) ctx.fail(request, REUSED);
   else if (answer?.sequence === last) {
-    ctx.sometimes('a repeated request gets its first answer');
+    ctx.sometimes('a repeated request receives its original response');
     reply(leader, request, answer, ctx);
   } else running!.request = request;
   return true;

@@ -102,7 +102,7 @@ test.each([
   ],
   [{ params: { eventLoss: '1%' } }, 'invalidation: event, without which'],
   [{ params: { stampede: 'xfetch' } }, 'before an entry expires'],
-  [{ params: { replicas: 2, warmFor: '1s', leases: true } }, '0s with leases'],
+  [{ params: { replicas: 2, warmFor: '1s', leases: true } }, 'because with leases'],
 ] as const)('%j is refused', (parts, problem) => {
   expect(JSON.stringify(parsed(parts))).toContain(problem);
 });

@@ -58,7 +58,7 @@ describe.each(['server', 'program', 'aside'] as const)('%s', (place) => {
   test('a lost event leaves it until it expires', () => {
     const lost = events({}, { at: '2s', 'drop-next': 'cache', message: 'event' });
     expect(lost.values).toEqual([1, 1, 1, 1, 1]);
-    expect(lost.accusation()).toMatch(/The cache at cache\/1 had this value since 1\.6/);
+    expect(lost.accusation()).toMatch(/The cache at cache\/1 had held this value since 1\.6/);
     expect(events({ eventLoss: '100%', ttl: '2s' }).values).toEqual([1, 1, 1, 1, 2]);
   });
 
@@ -169,7 +169,7 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
     const lost = behind(crash('2.4s'));
     expect([lost.writes, lost.values, lost.total('lost')]).toEqual([['ok', 'ok', 'ok'], [3, 1], 2]);
     expect(lost.accusation()).toMatch(
-      /2 versions.*The cache at cache\/1 had acknowledged the write before the store had it/,
+      /2 versions.*The cache at cache\/1 had acknowledged the write before the store received it/,
     );
     expect([behind(crash('2.6s')).values, behind(crash('2.6s')).total('lost')]).toEqual([[3, 3], 0]);
   });

@@ -140,7 +140,7 @@ test.each<[string, Settings, string]>([
   [FILE, { expect: '[ at-least-once(orders) unles dropped ]' }, 'did you mean unless'],
   [FILE, { expect: '[ lag(billing) > 5s ]' }, '< or <='],
   [FILE, { [`${QUEUE}.consumers`]: 'orders' }, 'other than the queue'],
-  ['services/charged-hunt.yaml', { expect: '[ in-order(shop) ]' }, 'no group has the model of a broker'],
+  ['services/charged-hunt.yaml', { expect: '[ in-order(shop) ]' }, 'no group uses a broker model'],
   ['messaging/outbox.yaml', { 'nodes.shop.params.operations': '[ publish db ]' }, 'use call db'],
   ['messaging/outbox.yaml', { 'nodes.db.count': '3' }, 'at most 1'],
 ])('%s with %j is refused: %s', (file, settings, problem) => {

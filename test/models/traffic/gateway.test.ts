@@ -113,6 +113,6 @@ test.each([
 test.each([
   ['algorithm: fixed-window, burst: 3', /has no burst/],
   ['undelayedBurst: 3', /does not delay requests/],
-  ['onStoreFailure: closed', /a store beside it/],
+  ['onStoreFailure: closed', /unless limiterStore is set/],
   ['limiterStore: api', /has the operation throttle/],
 ])('%s is an error', (params, error) => expect(() => send(params, [0])).toThrow(error));
