@@ -24,9 +24,9 @@ describe('a register that forgets in a crash', () => {
     );
     expect(message).toMatch(/told that \d+ was written/);
     expect(message).toMatch(/became 1 fault and/);
-    expect(message).toMatch(/Remaining faults:\n {4}crash [^\n]*\n\n {2}See it again/);
+    expect(message).toMatch(/Remaining faults:\n {4}crash [^\n]*\n\n {2}Reproduce/);
     const wide = message.split('\n').filter((line) => line.length > 80);
-    expect(wide.filter((line) => !/See it again|In this test/.test(line))).toEqual([]);
+    expect(wide.filter((line) => !/Reproduce|In this test/.test(line))).toEqual([]);
   });
 
   test('leaves its smallest case as a scenario file, which fails in the same way', () => {
@@ -34,7 +34,7 @@ describe('a register that forgets in a crash', () => {
     const path = message.match(/Reproduce: (\S+minimal\.yaml)/)![1]!;
     const text = readFileSync(path, 'utf8');
     expect(text).toMatch(/^# linearizable\(app\) fails\. Found by\n# {3}assertHolds\(loadScenario\(/);
-    expect(text).toMatch(/seed \d+; \d+ faults? and \d+ operations became 1 fault and/);
+    expect(text).toMatch(/seed \d+; shrunk from \d+ faults? and \d+ operations to 1 fault and/);
     const minimal = loadScenario(path, { models: { '../../register.js': forgetful } });
     expect(minimal.scenario.faults).toHaveLength(1);
     const { record } = runScenario(minimal);
