@@ -1,8 +1,8 @@
 /**
  * Nodes that timestamp their events and notify each other, with any of the clocks in this folder.
  *
- * A request is a write: its node stamps it, waits if the clock requires it, answers, and notifies a random peer, whose
- * receipt is an event too. So some events are causally related, and others only ordered in real time.
+ * Each request is a write. The node timestamps it, waits if the clock requires it, responds, and notifies a random peer.
+ * Receiving that notification is also an event, so some events are causally related and others only ordered in real time.
  */
 import type { AnyModel, Model, Request } from '../../src/model/index.js';
 import {
@@ -19,13 +19,14 @@ import { params } from './stamps/params.js';
 import { assumes, sometimes } from './stamps/testing.js';
 import { type Ctx, type Event, type EventId, measures, type Stamps, type State } from './stamps/types.js';
 
-/** The model with other implementations of the clocks. */
+/** Creates the model with the given clock implementations. */
 export const stampsWith = (clockOf: ClockOf): Model<Stamps> => ({
   name: 'clocks/stamps',
-  about: 'Nodes that stamp writes and messages by wall, Lamport, hybrid or vector clocks, or by TrueTime.',
+  about:
+    'Nodes that timestamp writes and messages with wall, Lamport, hybrid or vector clocks, or with TrueTime.',
   source:
     'Lamport, CACM 21(7), 1978; Mattern 1989; Kulkarni et al., OPODIS 2014; Corbett et al. (Spanner), OSDI 2012, §3 and §4.1.2',
-  leavesOut: 'clock synchronisation: errors and uncertainty of clocks come from the scenario.',
+  leavesOut: 'Clock synchronisation. The scenario sets the error and uncertainty of each clock.',
   params,
   callees: [],
   measures,
@@ -33,7 +34,7 @@ export const stampsWith = (clockOf: ClockOf): Model<Stamps> => ({
   appliesWhen: { uncertainty: { clock: ['true-time'] } },
   init(durable, ctx) {
     const last = durable as Event | undefined;
-    if (last !== undefined) ctx.sometimes('a node goes on from its last stamp');
+    if (last !== undefined) ctx.sometimes('a node restarts from its last timestamp');
     const { clock, uncertainty } = ctx.params;
     return { clock, uncertainty, last, answered: 0 };
   },
@@ -48,7 +49,7 @@ export const stampsWith = (clockOf: ClockOf): Model<Stamps> => ({
       const clock = clockOf(state.clock);
       const [last, reading] = [lastStamp(clock, state), readingOf(ctx)];
       const stamp = clock.receipt(last, write.stamp, reading);
-      if (clock.isBefore(clock.event(last, reading), stamp)) ctx.sometimes('a message moves a clock on');
+      if (clock.isBefore(clock.event(last, reading), stamp)) ctx.sometimes('a message advances a clock');
       happen(state, stamp, ctx, write);
     },
   },
@@ -69,10 +70,10 @@ const readingOf = (ctx: Ctx): Reading => ({
   uncertainty: ctx.params.uncertainty,
 });
 
-/** Records one more event of the node, on disk too, because the next timestamp depends on it. */
+/** Records a new event of the node and persists it, because the next timestamp depends on it. */
 function happen(state: State, stamp: Stamp, ctx: Ctx, cause?: EventId): Event {
   if (typeof stamp === 'object' && 'count' in stamp && stamp.count > 0)
-    ctx.sometimes('events share a time and are counted');
+    ctx.sometimes('the logical counter orders events with the same time');
   state.last = {
     node: ctx.self,
     number: (state.last?.number ?? 0) + 1,
@@ -84,7 +85,7 @@ function happen(state: State, stamp: Stamp, ctx: Ctx, cause?: EventId): Event {
   return state.last;
 }
 
-/** Answers and notifies a peer, after the commit wait (Spanner §4.1.2). */
+/** Responds to the client and notifies a peer, after the commit wait (Spanner §4.1.2). */
 function commit(
   clock: Clock<Stamp>,
   state: State,
@@ -93,7 +94,7 @@ function commit(
 ): void {
   const wait = clock.wait(write.stamp, readingOf(ctx));
   if (wait > 0) {
-    ctx.sometimes('a write waits for its stamp to be past');
+    ctx.sometimes('a write waits until its timestamp is in the past');
     ctx.after(wait, { kind: 'commit', request, write });
     return;
   }

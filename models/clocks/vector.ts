@@ -17,7 +17,7 @@ export const ORIGIN: Vector = [];
 export const countOf = (vector: Vector, node: number): number =>
   vector.find(([each]) => each === node)?.[1] ?? 0;
 
-/** The vector with another count for a node. */
+/** Returns a copy of the vector with the node's count replaced. */
 export const withCount = (vector: Vector, node: number, count: number): Vector =>
   join(
     vector.filter(([each]) => each !== node),

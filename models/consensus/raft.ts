@@ -28,10 +28,11 @@ export const raft: Model<Raft> = {
   about: 'A key-value store replicated by Raft, with elections, snapshots and membership changes.',
   source: 'Ongaro and Ousterhout 2014 (extended version); Ongaro, dissertation, 2014',
   leavesOut:
-    'Snapshots travel whole, not in chunks. Learners exist only while a membership change brings them up ' +
-    'to date. Only leaders answer reads (except `stale`). No client-side session registration: at most ' +
-    '100,000 sessions are remembered. A record lost in the middle of the log is noticed and ends the log ' +
-    'there, but is not repaired before the node votes again. Processors are never busy: only messages and disks take time.',
+    'Snapshots are sent whole, not in chunks. Learners exist only while they catch up during a membership' +
+    ' change. Only the leader serves reads, except with `reads: stale`. Clients do not register sessions,' +
+    ' and at most 100,000 sessions are kept. If a record in the middle of the log is lost, the node ' +
+    'truncates its log there and may vote before the log is repaired. CPU time is not modelled: only ' +
+    'messages and disks take time.',
   operations: OPERATIONS,
   countMax: 1000,
   params,
@@ -54,7 +55,7 @@ export const raft: Model<Raft> = {
   monitor,
 };
 
-/** The voters of the latest configuration: spare servers hold nothing, and removed ones get no more entries. */
+/** The voters of the latest configuration. Spare servers store nothing, and removed servers receive no more entries. */
 function replicas(nodes: readonly NodeView<State>[]): readonly NodeId[] {
   const states = nodes.flatMap(({ state }) => state ?? []);
   if (states.length === 0) return [];

@@ -1,16 +1,17 @@
 /**
- * A service that calls two others concurrently, with a timeout for each, and combines their answers.
+ * A service that calls two others concurrently, with a timeout for each, and combines their responses.
  *
- * Written as a process. The profile is required; without recommendations the answer is degraded.
+ * The handler is a generator. The profile is required; without recommendations the response is degraded.
  */
 import { defineModel, delay, nodes } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 
 export const frontend = defineModel({
   name: 'examples/frontend',
-  about: 'A service that calls two others in parallel, with timeouts, and degrades without the second.',
-  source: 'Dean and Barroso, The Tail at Scale, CACM 56(2), 2013, on fan-out and good-enough answers',
-  leavesOut: 'retries, hedged requests and circuit breakers: the scenario file defines them under calls',
+  about:
+    'A service that calls two others in parallel with a timeout, and returns a degraded response if the second fails.',
+  source: 'Dean and Barroso, The Tail at Scale, CACM 56(2), 2013, on fan-out and good-enough responses',
+  leavesOut: 'Retries, hedged requests and circuit breakers. The scenario file defines them under `calls`.',
   params: {
     profiles: nodes('Node group of the user profile service'),
     recommendations: nodes('Node group of the recommendation service'),

@@ -28,9 +28,9 @@ type Ctx = Context<Gossip>;
 
 export const gossip: Model<Gossip> = {
   name: 'examples/gossip',
-  about: 'Push-pull anti-entropy of one version number among many peers.',
+  about: 'Many peers that spread one version number by push-pull gossip.',
   source: 'Demers et al., Epidemic Algorithms for Replicated Database Maintenance, PODC 1987, §1.3',
-  leavesOut: 'membership: the number of nodes is fixed and known to all',
+  leavesOut: 'Membership changes. The set of nodes is fixed, and every node knows it.',
   params,
   init(_durable, ctx) {
     ctx.setTimer({ kind: 'round' }, ctx.params.interval());

@@ -1,5 +1,5 @@
 /**
- * A station: requests wait for one of `c` servers, are served for a random time, and are answered.
+ * A station: requests wait for one of `c` servers, are served for a random time, and get a response.
  *
  * With exponential service and Poisson arrivals it is the M/M/c queue.
  */
@@ -28,7 +28,7 @@ export const station: Model<Station> = {
   name: 'examples/station',
   about: 'One queue in front of c servers, first come first served (M/M/c with exponential times).',
   source: 'Kleinrock, Queueing Systems, volume 1, chapter 3 (1975)',
-  leavesOut: 'priorities, impatience, failures of single servers',
+  leavesOut: 'Priorities, queue timeouts, and failures of individual servers.',
   params,
   resources: ({ servers, queueLimit }) => ({ servers: { servers, queueLimit } }),
   queue: {

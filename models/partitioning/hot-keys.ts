@@ -4,10 +4,11 @@
  * Requests are counted in a Count-Min sketch and a Space-Saving sketch. A key is hot when its share of requests exceeds
  * a threshold, until it falls below a lower one (hysteresis). Mitigations: none; split the key into parts (a write goes
  * to one part, a read to all); copy it (a write goes to all copies, a read to one); let concurrent reads share one
- * answer; cache answers in the router. A copied key is not linearizable, because one read may see a write before all
- * copies have it and the next one may not. Reading only clean copies avoids that, as in CRAQ.
- * The router stands for a tier of processes that agree on which keys are hot. Caches and shared reads are local to each
- * process.
+ * response; cache responses in the router. A copied key is not linearizable, because one read may see a write before
+ * all copies have it and the next one may not. Reading only clean copies avoids that, as in CRAQ.
+ *
+ * One node represents several router processes that agree on which keys are hot. Each process has its own cache and
+ * coalesces its own reads.
  */
 import type { Model } from '../../src/model/index.js';
 import { coolDown, merge } from './hot-keys/cool.js';
@@ -21,14 +22,14 @@ import { write } from './hot-keys/write.js';
 export const hotKeys: Model<HotKeys> = {
   name: 'partitioning/hot-keys',
   about:
-    'Routes requests to shards, finds hot keys by sketches, and splits, copies, coalesces or caches them until they cool down.',
+    'A router that detects hot keys with sketches, and splits, copies, coalesces or caches them while they are hot.',
   source:
     'Cormode & Muthukrishnan, Count-Min, 2005; Metwally et al., Space-Saving, 2005; Kleppmann, Designing ' +
     'Data-Intensive Applications, 2017, chapter 6, on skewed workloads; Nishtala et al., Scaling Memcache at ' +
     'Facebook, NSDI 2013; clean reads: Terrace & Freedman, Object Storage on CRAQ, USENIX ATC 2009',
   leavesOut:
-    'agreement among the processes of the tier on what is hot; shards that fail (a write that was ' +
-    'not answered may have happened); versions come from the router’s clock',
+    'Router processes always agree on which keys are hot. Shard failures are not handled: a write without' +
+    ' a response may have taken effect. Versions come from the router’s clock.',
   params,
   callees: ['named'],
   measures,
@@ -45,20 +46,20 @@ export const hotKeys: Model<HotKeys> = {
     cleanReads &&
       !waitForCopies && {
         param: 'cleanReads',
-        problem: 'true only with waitForCopies, without which it is unknown which copies are clean',
+        problem: 'false, unless waitForCopies is true (the router must know which copies are up to date)',
       },
   ],
-  // A restart loses which keys were hot and where their parts are.
+  // After a restart, the router would not know which keys were hot or where their parts are.
   assumes: () => ({ never: ['crash', 'message-lost', 'message-altered', 'record-lost', 'clock-jump'] }),
   sometimes: ({ coldBelow, mitigation }) => [
-    'a key is found hot',
+    'a key is detected as hot',
     coldBelow > 0 && 'a key cools down',
     coldBelow > 0 && mitigation === 'split' && 'the parts of a key are merged',
   ],
   init: (_durable, ctx) => start(ctx),
   on: {
     *request(state, request, ctx) {
-      // There is a single tier, whose processes share this state.
+      // The first node represents all router processes.
       if (ctx.self !== ctx.members[0]) {
         ctx.redirect(request, ctx.members[0]);
         return;

@@ -3,7 +3,7 @@
  * doubles its weight, and the cost of lookups.
  *
  * No virtual time passes: everything is measured at the start. Members and keys are random in each run, so that runs
- * over several seeds give confidence intervals. Requests are answered with the owner of their key.
+ * over several seeds give confidence intervals. A request returns the owner of its key.
  */
 import type { Model } from '../../src/model/index.js';
 import {
@@ -20,18 +20,18 @@ import { movedExpected, probesExpected, standardErrorExpected } from './placemen
 import { type Ctx, measures, type Placement, params, RULES } from './placement/types.js';
 
 const ON_RING = ['ring', 'bounded', 'ketama'];
-/** Each ring is built several times in a run. */
+/** Maximum number of virtual nodes on a ring. It is limited because each run builds the ring several times. */
 const POINTS_MAX = 1_000_000;
 
 export const placement: Model<Placement> = {
   name: 'partitioning/placement',
   about:
-    'Assigns keys to members by any algorithm: balance, keys moved by changes of members, cost of a lookup.',
+    'Measures a partitioning algorithm: load balance, keys moved by membership changes, and lookup cost.',
   source:
-    'Karger et al., Consistent Hashing and Random Trees, STOC 1997, and what each algorithm names (foretell ' +
-    'partition); a cache in front: Fan et al., Small Cache, Big Effect, SoCC 2011',
+    'Karger et al., Consistent Hashing and Random Trees, STOC 1997, and the source of each algorithm (see foretell ' +
+    'partition); for the front-end cache, Fan et al., Small Cache, Big Effect, SoCC 2011',
   leavesOut:
-    'time, popularity of keys, zones, and weights except for one that doubles; see foretell partition',
+    'Time, key popularity, zones, and weights (except for one member that doubles its weight). See also foretell partition.',
   countMax: 100,
   params,
   callees: [],
@@ -48,17 +48,17 @@ export const placement: Model<Placement> = {
     ON_RING.some((each) => each === partitioner) &&
       virtualNodes * members > POINTS_MAX && {
         param: 'virtualNodes',
-        problem: `at most ${POINTS_MAX} virtualNodes of all members together`,
+        problem: `at most ${POINTS_MAX} virtual nodes in total over all members`,
       },
     partitioner === 'ketama' &&
       virtualNodes < 4 && {
         param: 'virtualNodes',
-        problem: 'at least 4 for ketama, which has four points to a hash',
+        problem: 'at least 4 for ketama, which derives four virtual nodes from each hash',
       },
     partitioner === 'maglev' &&
       (tableSize < members || !isPrime(tableSize)) && {
         param: 'tableSize',
-        problem: 'a prime, and at least as many entries as members',
+        problem: 'a prime that is at least the number of members',
       },
   ],
   init(_durable, ctx) {
@@ -116,10 +116,10 @@ function draw(ctx: Ctx): Layout {
 }
 
 const DIGITS = 8;
-/** 36^8, the number of texts of eight digits and letters. */
+/** 36^8, the number of alphanumeric strings of length 8. */
 const TEXTS = 2821109907456;
 
-/** A uniformly distributed text of eight digits and letters. */
+/** A uniformly distributed alphanumeric string of length 8. */
 const textOf = (uniform: number): string =>
   Math.floor(uniform * TEXTS)
     .toString(36)

@@ -1,9 +1,9 @@
 /**
  * A sharded secondary index: local (each shard indexes its own rows) or global (partitioned by term).
  *
- * With a local index, a query asks every shard and waits for the slowest, while a write touches one. With a global
- * index, a query asks the shard of the term and then those with matching rows, while a write touches the shards of the
- * row and of the term.
+ * With a local index, a query goes to every shard and waits for the slowest, while a write goes to one shard. With a
+ * global index, a query goes to the shard of the term and then to the shards of the matching rows, while a write goes
+ * to the shards of the row and of the term.
  */
 import type { Model, NodeId, Request } from '../../src/model/index.js';
 import {
@@ -17,12 +17,13 @@ import {
 
 export const secondaryIndex: Model<SecondaryIndex> = {
   name: 'partitioning/secondary-index',
-  about: 'Queries by a secondary index that is local to each shard (scatter and gather) or global (by term).',
+  about:
+    'A router for queries on a secondary index, which is either local to each shard (scatter-gather) or global (partitioned by term).',
   source:
     'Kleppmann, Designing Data-Intensive Applications, 2017, chapter 6, on partitioning and secondary indexes; ' +
     'Dean and Barroso, The Tail at Scale, CACM 56(2), 2013',
   leavesOut:
-    'rows: shards (such as queueing/station) only take time and answer; transactions between row and index',
+    'Stored data: the shards (such as queueing/station) only take time to respond. Transactions that span a row and its index entry.',
   params,
   callees: ['named'],
   measures,
@@ -36,7 +37,7 @@ export const secondaryIndex: Model<SecondaryIndex> = {
       const { upstream, index, rows } = ctx.params;
       const random = () => upstream[Math.floor(ctx.random() * upstream.length)]!;
       if (request.f === 'write') {
-        // The shard of the row, and that of the term if it is another one.
+        // A write goes to the row's shard and, with a global index, also to the term's shard.
         scatter(state, request, 'write', index === 'local' ? [random()] : [random(), random()], 0, ctx);
       } else if (index === 'local') scatter(state, request, 'query', upstream, 0, ctx);
       else scatter(state, request, 'query', [random()], rows, ctx);
@@ -55,7 +56,7 @@ export const secondaryIndex: Model<SecondaryIndex> = {
   },
 };
 
-/** Sends each part in a process of its own, to measure its latency. */
+/** Sends each subrequest from a separate handler, so that its latency can be measured. */
 function scatter(
   state: State,
   request: Request,
@@ -72,7 +73,7 @@ function scatter(
   for (const shard of to) ctx.send(ctx.self, { kind: 'part', n, f, to: shard });
 }
 
-/** Counts an answered part. After the last one of an index query, fetches the rows. */
+/** Counts a completed subrequest. After the last subrequest of an index query, fetches the rows. */
 function gather(state: State, n: number, open: Open, ctx: Ctx): void {
   const { slowAfter, upstream } = ctx.params;
   const now = ctx.monotonicClock();
@@ -90,8 +91,8 @@ function gather(state: State, n: number, open: Open, ctx: Ctx): void {
 }
 
 /**
- * The theory beside the share of slow queries is 1 - (1 - p)^n, where p is the measured share of slow answers and the n
- * parts are independent.
+ * Records whether a query was slow. Theory predicts a share of 1 - (1 - p)^n slow queries, where p is the measured share
+ * of slow responses and n is the number of independent subrequests.
  */
 function measureQuery(state: State, parts: readonly boolean[], isSlow: boolean, ctx: Ctx): void {
   for (const slow of parts) {
@@ -102,7 +103,7 @@ function measureQuery(state: State, parts: readonly boolean[], isSlow: boolean, 
   ctx.measure('slow', isSlow, { theory: anySlow(state.slowParts / state.parts, parts.length) });
 }
 
-/** The probability that at least one of n parts is slow, if each is with probability p. */
+/** The probability that at least one of n subrequests is slow, if each is slow with probability p. */
 export function anySlow(p: number, n: number): number {
   let none = 1;
   for (let i = 0; i < n; i++) none *= 1 - p;

@@ -1,9 +1,9 @@
 /**
- * A shard: a queue with servers, and the newest version of each stored key.
+ * A shard: a thread pool with a queue, which stores the newest version of each key.
  *
  * The caller decides which keys belong here and assigns versions. A write carries its version; a read returns version
- * and value, or null. An optional memory of recently read keys shortens reads. It is written through, so answers are
- * never stale.
+ * and value, or null. An optional cache of recently read keys makes reads faster. The cache is write-through, so
+ * responses are never stale.
  */
 import {
   delay,
@@ -20,7 +20,7 @@ import { createMemory, load, type Memory, recall } from './shard/memory.js';
 /** Version and value. */
 export type Cell = readonly [number, Json];
 
-/** Deletes a cell without an answer. */
+/** Deletes a cell without sending a response. */
 export interface Drop extends Message {
   readonly kind: 'drop';
   readonly key: Json;
@@ -57,16 +57,16 @@ interface Shard {
 
 export const shard: Model<Shard> = {
   name: 'partitioning/shard',
-  about: 'A shard behind a queue: stores the newest version of each key, and answers with it.',
+  about: 'A shard with a request queue and an optional cache. It stores the newest version of each key.',
   source:
-    'DeCandia et al., Dynamo, SOSP 2007, §4: keys and versions, located by the caller; the queue is an M/M/c; its ' +
-    'memory evicts the least recently used key (LRU: Mattson et al., IBM Systems Journal 9(2), 1970)',
+    'DeCandia et al., Dynamo, SOSP 2007, §4, for versioned keys that the caller locates; Mattson et al., ' +
+    'IBM Systems Journal 9(2), 1970, for the LRU cache',
   leavesOut:
-    'disks: writes are durable at once, but lost in a crash; the time of deletes; reads from ' +
-    'memory wait in the same queue as all others',
+    'There is no disk, so a crash loses all data. Deletes take no time. Cache hits wait in the same queue' +
+    ' as other requests.',
   params,
   callees: [],
-  measures: { hit: share('reads served from memory') },
+  measures: { hit: share('reads served from the cache') },
   assumes: () => ({ never: ['crash', 'message-altered', 'record-lost'] }),
   resources: ({ threads, queueLimit }) => ({ threads: { servers: threads, queueLimit } }),
   appliesWhen: { cacheService: { cacheKeys: { above: 0 } } },

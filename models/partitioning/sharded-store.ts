@@ -1,19 +1,21 @@
 /**
  * A sharded, replicated store whose nodes join, leave and fail while clients continue.
  *
- * Keys map to slots. A partitioner computes which nodes should hold each slot; a coordinator decides which nodes do, in
- * numbered views with an owner and further holders. The owner answers clients: it replicates each operation to all
- * holders before it is committed, and before a read it confirms with them that its view is current. All changes are
- * changes of views: failed nodes are removed; a new holder first gets a copy, at a limited rate, and from then on must
- * acknowledge every operation; a slot moves by being copied to its next holders. So at most one owner can commit at any
- * time, despite crashes and lost, late or duplicate messages, and without clocks. Sessions move with their keys, so
- * that retried requests are applied once.
+ * Keys map to slots. A partitioner computes the target nodes of each slot. A coordinator decides which nodes currently
+ * hold it, in numbered views: each view lists the holders (replicas), one of which is the owner (primary). The owner
+ * serves clients. It replicates each operation to all holders before committing it, and before a read it confirms with
+ * them that its view is current.
+ *
+ * Every change is a new view. Failed nodes are removed. A new holder first receives a copy, at a limited rate, and from
+ * then on must acknowledge every operation. A slot moves by being copied to its next holders. So at most one owner can
+ * commit at any time, despite crashes and lost, late or duplicate messages, and without relying on clocks. Sessions move
+ * with their keys, so that retried requests are applied once.
  *
  * W. Lin et al., "PacificA: Replication in Log-Based Distributed Storage Systems", MSR-TR-2008-25 (primary, prepared
  * lists, configurations by number); L. Lamport, D. Malkhi and L. Zhou, "Vertical Paxos and Primary-Backup Replication",
- * PODC 2009; A. Adya et al., "Slicer", OSDI 2016 (assignments from a coordinator beside the data); Redis Cluster
+ * PODC 2009; A. Adya et al., "Slicer", OSDI 2016 (assignments from a coordinator off the data path); Redis Cluster
  * specification (slots, MOVED); C. Clark et al., NSDI 2005 (pre-copy); C. Lee et al., "RIFL", SOSP 2015 (completion
- * records move with the data). The first node of the group is the coordinator and holds no keys. Each concept has its
+ * records move with the data). The first node of the group is the coordinator and holds no keys.
  */
 
 import type { Model, NodeId, NodeView } from '../../src/model/index.js';
@@ -44,11 +46,11 @@ export const shardedStore: Model<ShardedStore> = {
   source:
     'Lin et al., "PacificA", MSR-TR-2008-25; Lamport et al., "Vertical Paxos and Primary-Backup Replication", PODC 2009; Adya et al., "Slicer", OSDI 2016; Redis Cluster specification; Clark et al., NSDI 2005 (pre-copy); Lee et al., "RIFL", SOSP 2015',
   leavesOut:
-    'The coordinator is a single node with a disk: while it is down, owners serve, but no view changes, and no ' +
-    'owner that restarts serves. A slot whose last holder is gone waits for it. There are no leases: each read ' +
-    'asks all holders. Holders other than the owner do no work for requests and answer no reads. Slots neither ' +
-    'split nor merge, and all have the same weight. A node sends one copy at a time. Logs are kept whole and ' +
-    'never snapshot.',
+    'The coordinator is a single node with a disk. While it is down, owners keep serving, but slots ' +
+    'cannot move and an owner that restarts cannot serve. A slot is unavailable while all its replicas ' +
+    'are down. There are no leases, so each read contacts all replicas. Only the owner spends service ' +
+    'time on requests and serves reads. Slots have equal weight and never split or merge. A node copies ' +
+    'one slot at a time. Logs are never compacted.',
   operations: OPERATIONS,
   countMax: 1000,
   params,
@@ -57,10 +59,10 @@ export const shardedStore: Model<ShardedStore> = {
   rules: RULES,
   appliesWhen: { virtualNodes: { partitioner: ['ring', 'bounded', 'ketama'] } },
   checkParams: ({ moveRate, heartbeat, nodeTimeout }) => [
-    moveRate <= 0 && { param: 'moveRate', problem: 'more than 0: copies would never end' },
+    moveRate <= 0 && { param: 'moveRate', problem: 'a bandwidth above 0, so that copies can finish' },
     nodeTimeout < 2 * heartbeat && {
       param: 'nodeTimeout',
-      problem: 'at least two heartbeats, or all nodes would seem to be gone',
+      problem: 'at least two heartbeat intervals, so that healthy nodes are not considered dead',
     },
   ],
   resources: () => ({ server: { servers: 1, queueLimit: Infinity } }),

@@ -1,9 +1,9 @@
 /**
  * Tablets: key ranges, each on one server, which are split when hot and merged when cold.
  *
- * The node is master and router in one. All servers share a file system, so a tablet moves by reassignment: requests
- * wait for a moment while no server has it. A parameter sets how row keys are built, because that determines the load:
- * with keys that begin with the time, all writes go to the last range.
+ * The node is both master and router. All servers share a file system, so moving a tablet copies no data; its requests
+ * only wait for the hand-off. `keyedBy` sets how row keys are built, which determines the load: if keys begin with the
+ * time, all writes go to the last range.
  */
 import type { Model } from '../../src/model/index.js';
 import { balance } from './tablets/balance.js';
@@ -24,13 +24,14 @@ const SAMPLE_MAX = 64;
 
 export const tablets: Model<Tablets> = {
   name: 'partitioning/tablets',
-  about: 'Ranges of keys on servers: tablets that split when hot, merge when cold, and move between servers.',
+  about:
+    'A router for range partitioning. Key ranges (tablets) split when hot, merge when cold, and move between servers.',
   source:
     'Chang et al., Bigtable: A Distributed Storage System for Structured Data, OSDI 2006, §5; hot ranges and ' +
     'salted keys: Kleppmann, Designing Data-Intensive Applications, 2017, chapter 6',
   leavesOut:
-    'rows: servers (such as queueing/station) only take time and answer; scans; servers that fail; moving tablets ' +
-    'that are not split',
+    'Stored data: the servers (such as queueing/station) only take time to respond. Scans. Server ' +
+    'failures. Moving a tablet without splitting it.',
   params,
   callees: ['named'],
   measures,
@@ -40,7 +41,7 @@ export const tablets: Model<Tablets> = {
     upstream.length === 0 && { param: 'upstream', problem: 'at least one node group' },
     mergeBelow * 2 > splitAbove && {
       param: 'mergeBelow',
-      problem: 'at most half of splitAbove, or merged tablets would be split again',
+      problem: 'at most half of splitAbove, so that merged tablets are not split again',
     },
   ],
   sometimes: ({ splitAbove, mergeBelow }) => [

@@ -3,7 +3,7 @@
  *
  * The key of a request is its tenant. A poisonous tenant, whose requests never end or crash workers, also takes down
  * tenants that have no other workers. The assignment is random in each run, so that the share of affected tenants can
- * be compared with its probability. Workers may be any stateless model that answers requests.
+ * be compared with its probability. Workers may be any stateless model that responds to requests.
  */
 import {
   type Context,
@@ -50,11 +50,12 @@ type Ctx = Context<Tenants>;
 export const tenants: Model<Tenants> = {
   name: 'partitioning/tenants',
   about:
-    'Gives each tenant all workers, a cell or a shuffle shard, and measures how many tenants one of them can harm.',
+    'A router that isolates tenants with cells or shuffle sharding, and measures how many tenants one faulty tenant affects.',
   source:
     'MacCárthaigh, Workload Isolation Using Shuffle-Sharding, Amazon Builders’ Library, 2019; AWS ' +
     'Well-Architected, Reducing the Scope of Impact with Cell-Based Architecture, 2023',
-  leavesOut: 'health checks: every request tries failed workers again; quotas; moving tenants',
+  leavesOut:
+    'Health checks: every request tries failed workers again. Quotas. Moving tenants between workers.',
   params,
   callees: ['named'],
   measures,
@@ -85,7 +86,7 @@ export const tenants: Model<Tenants> = {
         if (measured) harm.retried += 1;
       }
       if (measured) harm.failed += 1;
-      ctx.unknown(request, 'none of the tenant’s workers answers');
+      ctx.unknown(request, 'none of the tenant’s workers responded');
     },
   },
   monitor({ measure }) {
@@ -102,7 +103,7 @@ export const tenants: Model<Tenants> = {
   },
 };
 
-/** Number of workers per tenant, at most all. */
+/** The total number of workers, and the number per tenant, which is capped at the total. */
 const sizesOf = ({ params: { upstream: workers, workersPerTenant } }: Ctx) => ({
   workers: workers.length,
   each: Math.min(workersPerTenant, workers.length),

@@ -1,7 +1,7 @@
 /**
- * A dispatcher: forwards each request to one of several servers, or to several and returns the first answer.
+ * A dispatcher: forwards each request to one of several servers, or to several and returns the first response.
  *
- * Answers pass through it, so it knows the number of outstanding requests of each server. It only uses `ctx.forward`
+ * Responses pass through it, so it knows the number of outstanding requests of each server. It only uses `ctx.forward`
  * with a policy, so any model can do the same.
  */
 import { choice, defineModel, type Policy } from '../../src/model/index.js';
@@ -27,22 +27,21 @@ const params = {
 export const dispatcher = defineModel({
   name: 'queueing/dispatcher',
   about:
-    'Load balancer: sends each request to one of several servers, at random, in turn or by load, or copies of it to a few of them.',
+    'A load balancer that picks a server at random, round-robin or by load, or sends redundant copies to several servers.',
   source:
     'Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, IEEE TPDS 12(10), 2001; Gardner et al., ' +
     'Redundancy-d: The Power of d Choices for Redundancy, Operations Research 65(4), 2017; Dean and Barroso, The ' +
     'Tail at Scale, CACM 56(2), 2013, on tied requests',
   leavesOut:
-    'weights for servers of different speed, the load from other dispatchers, health checks; the dispatcher ' +
-    'itself takes no time; the cancellation of a copy is lost if it overtakes the copy (order: fifo on the links ' +
-    'prevents it)',
+    'Server weights, load from other dispatchers, and health checks. The dispatcher itself takes no time.' +
+    ' A cancellation is lost if it overtakes its request; `order: fifo` on the links prevents that.',
   params,
   callees: ['named'],
   appliesWhen: { choices: { balance: ['power-of-d', 'redundant'] }, cancel: { balance: ['redundant'] } },
   checkParams: ({ upstream, balance, choices }) => [
     upstream.length === 0 && { param: 'upstream', problem: 'at least one node group' },
     balance === 'redundant' &&
-      choices < 2 && { param: 'choices', problem: 'at least 2 copies, or another policy' },
+      choices < 2 && { param: 'choices', problem: 'at least 2 with balance: redundant' },
   ],
   queue: {
     kind: 'front',

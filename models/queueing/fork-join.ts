@@ -1,5 +1,5 @@
 /**
- * Fork-join: sends a request to many leaves and answers when enough of them have answered.
+ * Fork-join: sends a request to many leaves and responds when enough of them have responded.
  *
  * The slowest needed leaf determines the latency, so the tail of one leaf becomes the median of many. Hedging sends a
  * late request to another leaf as well. The resource `join` measures the time from fork to join.
@@ -38,7 +38,7 @@ const params = {
 };
 
 interface State {
-  /** All leaves, in random order; the last ones drawn are in front. */
+  /** All leaves in random order, starting with those chosen for the latest request. */
   readonly drawn: NodeId[];
   /** Callees for each leaf: the leaf itself, and others for hedging. */
   readonly callees: ReadonlyMap<NodeId, Callee>;
@@ -47,13 +47,15 @@ interface State {
 
 export const forkJoin = defineModel({
   name: 'queueing/fork-join',
-  about: 'Sends a request to many leaves, hedges those that are late, and answers when enough have answered.',
+  about:
+    'Sends each request to many leaves, optionally hedges slow ones, and responds when enough leaves have responded.',
   source:
     'Nelson and Tantawi, Approximate Analysis of Fork/Join Synchronization in Parallel Queues, IEEE TC 37(6), ' +
     '1988; Dean and Barroso, The Tail at Scale, CACM 56(2), 2013, on fan-out and hedged requests',
   leavesOut:
-    'trees deeper than one level (chain several for those), the time to combine answers, their content; ' +
-    'the cancellation of a copy is lost if it overtakes the copy (order: fifo on the links prevents it)',
+    'Trees with more than one level (chain several groups instead). The content of responses, and the ' +
+    'time to combine them. A cancellation is lost if it overtakes its request; `order: fifo` on the links' +
+    ' prevents that.',
   params,
   callees: ['named'],
   checkParams: ({ upstream, fanOut, quorum, hedgeAfter, timeout }) => [

@@ -1,8 +1,8 @@
 /**
- * A source: generates customers, alone or in batches, and sends them on without waiting for answers.
+ * A source: generates requests, singly or in batches, and sends them without waiting for responses.
  *
- * The cheapest open loop: one message per arrival and one request per customer, without a history; the stations measure
- * the customers. Set `reply: false` at the stations to avoid useless answers.
+ * This is the cheapest open-loop workload: it records no history, and the stations measure the requests. Set
+ * `reply: false` at the stations to avoid unused responses.
  */
 import { type Context, count, delay, type Model, names } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
@@ -22,9 +22,9 @@ interface Tick {
 }
 
 interface State {
-  /** Number of customers so far. */
+  /** Number of requests sent so far. */
   sent: number;
-  /** One object for all arrivals. */
+  /** The timer message, reused for all arrivals to avoid allocation. */
   readonly tick: Tick;
 }
 
@@ -37,9 +37,9 @@ type Ctx = Context<Source>;
 
 export const source: Model<Source> = {
   name: 'queueing/source',
-  about: 'An open source of customers, who arrive alone or in batches and get no answer.',
+  about: 'An open-loop source that sends requests singly or in batches and does not wait for responses.',
   source: 'Kleinrock, Queueing Systems, volume 1 (1975), §1.1 and §4.5 (bulk arrivals)',
-  leavesOut: 'a history of operations, which clients record',
+  leavesOut: 'Operation histories. Use clients to record one.',
   params,
   callees: ['named'],
   checkParams: ({ upstream }) => [
@@ -70,7 +70,7 @@ function send(state: State, ctx: Ctx): void {
   const { upstream, balance, operationNames } = ctx.params;
   const n = state.sent++;
   const choices = upstream.length;
-  // Draws only if there is a choice.
+  // A single target needs no random number.
   const place = choices === 1 ? 0 : balance === 'random' ? Math.floor(ctx.random() * choices) : n % choices;
   ctx.notify(upstream[place]!, { f: operationOf(operationNames, ctx) });
 }

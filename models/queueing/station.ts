@@ -1,10 +1,10 @@
 /**
- * A station: requests wait for one of `c` servers, are served, and then answered or passed on.
+ * A station: requests wait for one of `c` servers, are served, and then complete or move to the next station.
  *
  * Supports service disciplines, queue limits, priorities, balking, reneging, retrials and contention. Without those,
  * each request allocates only its completion message.
  *
- * Use `queueing/source` for customers that need no answer. A finite population is a client group with `arrivals:
+ * Use `queueing/source` for requests that need no response. A finite population is a client group with `arrivals:
  * closed(think=…)` and one client per member; a closed network is the same with `next`.
  */
 import type { Model, NodeId, Route } from '../../src/model/index.js';
@@ -16,16 +16,16 @@ import type { Ctx, Station } from './station/types.js';
 export const station: Model<Station> = {
   name: 'queueing/station',
   about:
-    'A queue in front of c servers: disciplines, limits, impatience, retrials, contention, and the way to the ' +
-    'next station.',
+    'A queue in front of c servers, with queue disciplines, limits, timeouts, retries, contention, and ' +
+    'routing to other stations.',
   source:
     'Kleinrock, Queueing Systems, volume 1 (1975), chapters 3 and 4; Gross et al., Fundamentals of Queueing ' +
     'Theory, 4th ed. (2008), §2.10 impatience, §3.3 priorities, §3.5 retrials; Gunther, Guerrilla Capacity ' +
     'Planning (2007), chapter 4, for contention and crosstalk',
   leavesOut:
-    'servers that differ or fail one by one, vacations, set-up times, service of several at once; customers that ' +
-    'have balked or lost patience do not come back; a copy that has gone on to the next station cannot be ' +
-    'cancelled; finite populations (use clients with arrivals: closed(think=…))',
+    'Servers that differ or fail individually, vacations, set-up times and batch service. Requests that ' +
+    'balk or time out do not return. A request that has moved on to the next station cannot be cancelled.' +
+    ' For a finite population, use clients with `arrivals: closed(think=…)`.',
   params,
   callees: [],
   appliesWhen: {
@@ -75,7 +75,7 @@ export const station: Model<Station> = {
       else if (ctx.params.reply) ctx.ok(request, null);
     },
     'gave-up'({ controlled }, { request }, ctx) {
-      if (ctx.params.reply) ctx.fail(request, controlled ? 'dropped from the queue' : 'out of patience');
+      if (ctx.params.reply) ctx.fail(request, controlled ? 'dropped from the queue' : 'queue timeout');
     },
   },
 };
@@ -89,7 +89,7 @@ const usl =
   (n: number): number =>
     1 / (1 + sigma * (n - 1) + kappa * n * (n - 1));
 
-/** Where a request goes next, if anywhere. One draw selects both the group and the member. */
+/** The next node of a request, if any. One random number selects both the group and the member. */
 function nextOf(routes: readonly Route[], ctx: Ctx): NodeId | undefined {
   if (routes.length === 0) return undefined;
   let draw = ctx.random();

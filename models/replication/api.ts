@@ -1,10 +1,10 @@
-/** What a quorum system declares, so that theory can be shown beside its results. Published as `foretell/families/replication`. */
+/** The trait that lets reports compare a quorum system with theory. Published as `foretell/families/replication`. */
 import { defineTrait, type ParamsSpec, type SettingsOf, type TraitValue } from '../../src/model/index.js';
 
 /**
- * The parameters, by name, that make a model a quorum system with known theory: how many replicas must answer, the four
- * delays of the WARS model, and when a write is looked for. `plain` tells whether all other parameters are compatible:
- * all replicas are asked, or a random quorum.
+ * Names the parameters of a quorum system that theory needs: the quorum sizes, the four delays of the WARS model, and
+ * the probe times. `plain` returns whether requests go to all replicas or to a random quorum, or `undefined` if other
+ * settings make the theory inapplicable.
  */
 export interface Quorums<P extends ParamsSpec = ParamsSpec, Measure = string> {
   readonly replicas: keyof P & string;

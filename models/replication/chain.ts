@@ -1,10 +1,10 @@
 /**
- * Chain replication: writes enter at the head and pass down to the tail, which answers them and all reads.
+ * Chain replication: writes enter at the head and pass down to the tail, which acknowledges them and serves all reads.
  *
  * R. van Renesse and F. Schneider, "Chain replication for supporting high throughput and availability", OSDI 2004.
  * With `reads: any`, CRAQ: J. Terrace and M. Freedman, "Object storage on CRAQ", USENIX ATC 2009. The first node of the
  * group is the master and holds no copy; the others are the chain. The paper assumes fail-stop nodes. Here a failure
- * shows only as silence, so nodes answer under leases, and the master removes a node only after its lease has expired
+ * shows only as missing messages, so nodes serve under leases, and the master removes a node only after its lease has expired
  * (Gray and Cheriton, SOSP 1989).
  */
 
@@ -24,14 +24,15 @@ import { logSynced, syncLog } from './durable-log.js';
 export const chain: Model<Chain> = {
   name: 'replication/chain',
   about:
-    'A key-value store replicated along a chain; the first node of the group is the master that keeps it.',
+    'A key-value store with chain replication. The first node of the group is the master, which manages the chain’s membership.',
   source:
     'van Renesse and Schneider, "Chain replication for supporting high throughput and availability", OSDI 2004; Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009',
   leavesOut:
-    'The master is a single node: while it is down, no node is dropped or joins, and leases expire. Logs are kept ' +
-    'whole and never snapshot. While a node that joins catches up, nothing is answered. Clients do not know head ' +
-    'and tail: any node forwards the request. CRAQ keeps no multiple versions: a node applies what the tail has. ' +
-    'Links that reorder messages slow it down: a message that arrives too early is sent again a heartbeat later.',
+    'The master is a single node. While it is down, the chain cannot change and leases expire. Logs are ' +
+    'never compacted. No request completes while a joining node catches up. Clients do not know the head ' +
+    'and the tail, so other nodes forward their requests. With CRAQ, a node keeps only the committed ' +
+    'version of a key. Reordering slows the chain down, because a message that arrives early is dropped ' +
+    'and resent one heartbeat later.',
   operations: OPERATIONS,
   countMax: 1000,
   params,

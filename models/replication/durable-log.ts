@@ -62,7 +62,7 @@ export function syncLog(state: DurableLog<unknown>, ctx: Ctx): void {
   if (startSync(state, ctx)) state.syncingIndex = state.log.length;
 }
 
-/** Records that a sync is complete. Returns false for one that was replaced. */
+/** Records that a sync is complete. Returns false if a later sync has replaced it. */
 export function logSynced(state: DurableLog<unknown>, writes: number): boolean {
   if (!finishSync(state, writes)) return false;
   state.durableIndex = Math.max(state.durableIndex, state.syncingIndex);

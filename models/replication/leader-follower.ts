@@ -35,9 +35,9 @@ export const leaderFollower: Model<LeaderFollower> = {
   source:
     'Gray, Helland, O\'Neil and Shasha, "The dangers of replication and a solution", SIGMOD 1996; Hayashibara et al., SRDS 2004 (phi accrual); Kleppmann, "How to do distributed locking", 2016 (fencing)',
   leavesOut:
-    'Snapshots: logs are kept and sent whole. Members never change. A node that was cut off claims an epoch when ' +
-    'it comes back, and so interrupts a leader that others still hear. The first node leads at the start. An ' +
-    'asynchronous leader that is cut off goes on acknowledging until it hears of its successor.',
+    'There are no snapshots and no membership changes. The first node is the initial leader. A node that ' +
+    'returns from a partition starts an election, even if the leader is healthy. With asynchronous ' +
+    'replication, a partitioned leader keeps acknowledging writes until it learns of its successor.',
   operations: OPERATIONS,
   countMax: 1000,
   params,

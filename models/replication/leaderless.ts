@@ -32,13 +32,14 @@ export const leaderless: Model<Leaderless> = {
   about: 'A key-value store without a leader: quorums, read repair, hinted handoff and anti-entropy.',
   source: 'DeCandia et al. 2007 (Dynamo); Bailis et al. 2012 (PBS) for the delays and measures',
   leavesOut:
-    'Membership changes and virtual nodes. Clients pass no context: a write descends from what its coordinator ' +
-    'reads or holds (`context`), so two concurrent writes of one coordinator are ordered by ' +
-    'its numbers. Requests are not deduplicated: one that a client retries (attempts) is carried out again.',
+    'There are no membership changes and no virtual nodes. Clients pass no version context: a write ' +
+    'supersedes the versions that its coordinator reads or stores (see `context`), so concurrent writes ' +
+    'through one coordinator do not become siblings. Requests are not deduplicated, so a retried request ' +
+    'is executed again.',
   operations: {
-    read: 'the value or values of a key, in the form set by `readResult`',
-    write: 'sets it',
-    delete: 'removes it',
+    read: 'returns the value or values of a key, in the form set by `readResult`',
+    write: 'sets the value of a key',
+    delete: 'deletes a key',
   },
   countMax: 1000,
   params,
@@ -53,7 +54,7 @@ export const leaderless: Model<Leaderless> = {
     sloppy &&
       !hintedHandoff && {
         param: 'sloppy',
-        problem: 'needs hintedHandoff: true, or writes held by stand-ins never reach the replicas',
+        problem: 'needs hintedHandoff: true, so that writes stored on fallback nodes reach the replicas',
       },
   ],
   init(durable, ctx) {

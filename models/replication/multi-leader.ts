@@ -4,7 +4,7 @@
  * M. Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 5 (topologies, conflicts); version vectors
  * after Parker et al. 1983; CRDTs after Shapiro et al., INRIA RR-7506, 2011, and Roh et al., JPDC 2011.
  *
- * The member that accepts an operation gives it a number and a timestamp, and answers when it is on disk. The operation
+ * The member that accepts an operation gives it a number and a timestamp, and responds when it is on disk. The operation
  * then spreads along the topology. Each member applies it once, in causal order, keeps it in a durable log, and
  * forwards it if the topology requires that.
  */
@@ -31,28 +31,27 @@ import { logSynced, store, syncLog } from './multi-leader/storage.js';
 import { assumes, sometimes } from './multi-leader/testing.js';
 import { type Ctx, type MultiLeader, measures, RULES, type State } from './multi-leader/types.js';
 
-/** The model with other implementations of conflict resolution. */
+/** Creates the model with the given implementation of conflict resolution. */
 export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> => ({
   name: 'replication/multi-leader',
   about:
-    'Every member accepts writes and sends them to the others later; conflicts are resolved by the chosen method.',
+    'A store in which every member accepts writes and replicates them asynchronously. Conflicts are resolved by last-write-wins, merging or CRDTs.',
   source:
     'Kleppmann, Designing Data-Intensive Applications, 2017, ch. 5; Shapiro et al., INRIA RR-7506, 2011; Roh et al., JPDC 71(3), 2011',
   leavesOut:
-    'Members that join or leave. The log of operations and tombstones of lists are never deleted. A request that ' +
-    'a client sends to two members may be done twice. Transactions over several keys; cas, which needs agreement. ' +
-    'Rings do not route around failures: operations that a failed member should pass on wait for it, or for ' +
-    'anti-entropy.',
+    'There are no membership changes, multi-key transactions or cas. The operation log and the tombstones' +
+    ' of lists are never deleted. A request that a client sends to two members may be executed twice. A ' +
+    'ring does not route around a failed member, so operations wait for its return or for anti-entropy.',
   operations: {
-    read: 'the value of a key, whatever its object',
-    write: 'of a register: sets it',
-    inc: 'of a counter: adds a number, 1 if there is none',
-    dec: 'of a counter: subtracts a number, 1 if there is none',
-    add: 'of a counter: adds a number; of a set: an element',
-    remove: 'of a set or a list: removes an element',
-    contains: 'of a set: whether it has an element',
-    append: 'of a list: adds an element at its end',
-    insert: 'of a list: adds an element somewhere',
+    read: 'returns the value of a key, for any data type',
+    write: 'sets a register',
+    inc: 'adds a number to a counter (default 1)',
+    dec: 'subtracts a number from a counter (default 1)',
+    add: 'adds a number to a counter, or an element to a set',
+    remove: 'removes an element from a set or a list',
+    contains: 'returns whether a set contains an element',
+    append: 'appends an element to a list',
+    insert: 'inserts an element at a random position of a list',
   },
   countMax: 1000,
   params,
@@ -101,7 +100,7 @@ export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> => ({
 
 export const multiLeader: AnyModel = multiLeaderWith(resolutionOf);
 
-/** After each handler: starts disk writes, and answers clients whose writes are durable. */
+/** After each handler: starts disk writes, and sends the acknowledgements that are due. */
 function finish(state: State, ctx: Ctx): void {
   syncLog(state, ctx);
   acknowledge(state, ctx);

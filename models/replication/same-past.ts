@@ -38,7 +38,7 @@ export function checkSamePast<Entry extends Numbered, Found>(
       const found = check(
         isSame,
         () =>
-          `has another entry ${at} of epoch ${entry.epoch} than was seen before: ${text(entry)} after epoch ${prevEpoch}, not ${text(known.entry)} after epoch ${known.prevEpoch}.`,
+          `has ${text(entry)} (after epoch ${prevEpoch}) as entry ${at} of epoch ${entry.epoch}, but that entry was previously ${text(known.entry)} (after epoch ${known.prevEpoch}).`,
       );
       if (found !== undefined || at < checkedUpTo) return found;
     }

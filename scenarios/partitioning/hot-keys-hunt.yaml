@@ -29,4 +29,4 @@ hunt:
     nodes.router.params.mitigation: [ split, copy, none ]
     nodes.shard.params.cacheKeys: [ 0, 2 ]
   kinds: [ hold, pause, slow, delay, degrade, clock ]
-  sometimes: [ "router: a key is found hot", "router: a key cools down" ]
+  sometimes: [ "router: a key is detected as hot", "router: a key cools down" ]

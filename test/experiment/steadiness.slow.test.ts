@@ -68,7 +68,7 @@ describe('a backlog', () => {
 
   test.each([
     ['turned away', 'service: exponential(1ms), queueLimit: 20', 'poisson(1500/s)'],
-    ['out of patience', 'service: exponential(1ms), queueTimeout: exponential(20ms)', 'poisson(1500/s)'],
+    ['queue timeout', 'service: exponential(1ms), queueTimeout: exponential(20ms)', 'poisson(1500/s)'],
     ['a closed loop', 'service: exponential(1ms)', 'closed(think=exponential(1ms))'],
   ])('does not grow where customers are %s', (_, station, arrivals) => {
     for (const stated of [true, false])

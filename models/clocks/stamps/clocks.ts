@@ -1,4 +1,4 @@
-/** A common interface for the clocks: how they stamp, how timestamps compare, and which rules they keep. */
+/** A common interface for the clocks: how they create and compare timestamps, and which invariants they guarantee. */
 import type { Duration, Instant, NodeId } from '../../../src/model/index.js';
 import { compareHybrid, type HybridStamp, stampEvent, stampReceipt } from '../hybrid.js';
 import { tick, witness } from '../lamport.js';
@@ -20,7 +20,7 @@ export interface Reading {
  * `clock-condition`: an event that happened before another has the smaller timestamp (Lamport 1978). `concurrency`:
  * concurrent events have concurrent timestamps (Mattern 1989). `near-clocks`: a timestamp's time is the latest that any
  * clock showed in the event's causal past (Kulkarni et al. 2014, theorem 2). `external-consistency`: a write that began
- * after another was answered has the larger timestamp (Corbett et al. 2012, §4.1.2).
+ * after another was acknowledged has the larger timestamp (Corbett et al. 2012, §4.1.2).
  */
 export const RULES = ['clock-condition', 'concurrency', 'near-clocks', 'external-consistency'] as const;
 export type Rule = (typeof RULES)[number];

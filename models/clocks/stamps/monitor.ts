@@ -1,4 +1,4 @@
-/** Checks timestamps against the true order of events: the rules that each clock keeps, and the measures of all. */
+/** Checks each clock's invariants against the true order of events, and records the measures. */
 import type { Instant, Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
 import type { Clock, ClockOf, Rule, Stamp } from './clocks.js';
 import { measureEvent } from './measures.js';
@@ -30,7 +30,7 @@ export const monitor =
       const { topmost = write } = known;
       const isLater = clock.isBefore(topmost.event.stamp, write.event.stamp);
       known = { ...known, answered: write, topmost: isLater ? write : topmost };
-      // How far the timestamp is ahead of the clock, apart from the nanosecond that makes it unique.
+      // The commit wait is twice the uncertainty, ignoring the nanosecond that makes a timestamp unique.
       const theory = state.clock === 'true-time' ? 2 * state.uncertainty : 0;
       measure('wait', now - write.at, { theory });
     }

@@ -6,9 +6,9 @@ import type { Happened, Truth } from './truth.js';
 export interface Known {
   readonly truth: Truth;
   readonly recent: readonly Happened[];
-  /** The write that was answered last. */
+  /** The write that was acknowledged last. */
   readonly answered: Happened | undefined;
-  /** The answered write with the largest timestamp. */
+  /** The acknowledged write with the largest timestamp. */
   readonly topmost: Happened | undefined;
 }
 
@@ -19,28 +19,32 @@ export interface Test {
   readonly should: string;
 }
 
-type RequestMessage = (clock: Clock<Stamp>, it: Happened, known: Known) => readonly Test[];
+type TestsOf = (clock: Clock<Stamp>, it: Happened, known: Known) => readonly Test[];
 
 const isBefore = (clock: Clock<Stamp>, a: Happened, b: Happened): boolean =>
   clock.isBefore(a.event.stamp, b.event.stamp);
 
-export const ASKS: Readonly<Record<Rule, RequestMessage>> = {
-  // Comparing with these two is enough, because the order is transitive.
+export const TESTS: Readonly<Record<Rule, TestsOf>> = {
+  // The direct predecessors are enough, because the order is transitive.
   'clock-condition': (clock, it) =>
-    it.after.map((other) => ({ holds: isBefore(clock, other, it), other, should: 'it should come after' })),
+    it.after.map((other) => ({
+      holds: isBefore(clock, other, it),
+      other,
+      should: 'its timestamp should be later than that of',
+    })),
   concurrency: (clock, it, { truth, recent }) =>
     recent
       .filter((other) => !truth.isBefore(other, it))
       .map((other) => ({
         holds: !isBefore(clock, other, it) && !isBefore(clock, it, other),
         other,
-        should: 'it should be concurrent with',
+        should: 'its timestamp should be concurrent with that of',
       })),
   'near-clocks': (clock, it) => [
     {
       holds: clock.timeOf?.(it.event.stamp) === Math.max(0, it.clockMax),
       other: undefined,
-      should: `the latest that any clock had shown on the way to it was ${it.clockMax}`,
+      should: `its time should equal the latest clock reading in its causal past, ${it.clockMax}`,
     },
   ],
   'external-consistency': (clock, it, { topmost }) =>
@@ -50,7 +54,7 @@ export const ASKS: Readonly<Record<Rule, RequestMessage>> = {
           {
             holds: isBefore(clock, topmost, it),
             other: topmost,
-            should: 'it was asked after the answer to, and should come after,',
+            should: 'its timestamp should be later than that of a write that had already been acknowledged,',
           },
         ],
 };

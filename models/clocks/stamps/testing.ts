@@ -16,10 +16,10 @@ export const assumes = ({ clock }: Settings): Assumptions => ({
 /** The conditions that are possible with these parameters. */
 export const sometimes = ({ clock }: Settings) =>
   [
-    'a node goes on from its last stamp',
-    clock !== 'wall' && clock !== 'true-time' && 'a message moves a clock on',
-    clock === 'hybrid' && 'events share a time and are counted',
-    clock === 'true-time' && 'a write waits for its stamp to be past',
+    'a node restarts from its last timestamp',
+    clock !== 'wall' && clock !== 'true-time' && 'a message advances a clock',
+    clock === 'hybrid' && 'the logical counter orders events with the same time',
+    clock === 'true-time' && 'a write waits until its timestamp is in the past',
   ] as const;
 
 export type Condition = Exclude<ReturnType<typeof sometimes>[number], false>;

@@ -12,7 +12,7 @@ export interface Happened {
   readonly at: Instant;
   /** The previous event of its node, and for a receipt the write that the message is about. */
   readonly after: readonly Happened[];
-  /** By member: the number of its events that happened before this one, which counts itself. */
+  /** For each member, the number of its events that happened before this event, including this event itself. */
   readonly past: readonly number[];
   /** The latest wall clock reading among these events. */
   readonly clockMax: Instant;

@@ -32,7 +32,7 @@ export interface State {
   readonly uncertainty: Duration;
   /** The node's latest event; on disk. */
   last: Event | undefined;
-  /** Number of the last write that was answered. */
+  /** Number of the last write that was acknowledged. */
   answered: number;
 }
 
@@ -43,12 +43,12 @@ export type Message =
   | { readonly kind: 'news'; readonly write: Event };
 
 export const measures = {
-  inverted: share('effects not stamped after their cause'),
-  misordered: share('writes not stamped after one answered before'),
-  offset: duration('stamps off true time'),
+  inverted: share('events timestamped no later than their cause'),
+  misordered: share('writes timestamped out of real-time order'),
+  offset: duration('timestamp offset from true time'),
   wait: duration('commit wait'),
-  bytes: count('bytes of a stamp'),
-  count: count('events counted under one time'),
+  bytes: count('timestamp size in bytes'),
+  count: count('logical counter of hybrid timestamps'),
 };
 
 export interface Stamps {

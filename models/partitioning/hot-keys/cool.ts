@@ -1,9 +1,9 @@
 /**
  * Ends the mitigation of a key that is no longer hot: merges its parts at its owner, or drops its copies.
  *
- * Copies can be dropped at once, because the owner has every write. Parts have to be merged first: from now on writes
- * go to the owner, while reads still ask all parts. When the last write to a part has been answered, the newest cell of
- * all parts is written to the owner, which can then answer alone. If a shard does not answer, the next window retries.
+ * Copies can be dropped immediately, because the owner has every write. Parts must be merged first. During a merge,
+ * writes go to the owner and reads still query all parts. When the last write to a part has completed, the newest cell
+ * of all parts is written to the owner. If a shard does not respond, the merge is retried in the next window.
  */
 import type { Process } from '../../../src/model/index.js';
 import { cooled, track } from './detect.js';
@@ -53,7 +53,7 @@ function forget(state: State, key: string, heat: Heat, ctx: Ctx): void {
 }
 
 /**
- * Drops the parts or copies at other shards, once no earlier read is in progress: such a read may have asked the owner
+ * Drops the parts or copies at other shards, once no earlier read is in progress: such a read may have queried the owner
  * before the merge, and must not find a part empty after it.
  */
 export function dropOthers(state: State, key: string, heat: Heat, ctx: Ctx): void {

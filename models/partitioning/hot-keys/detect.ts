@@ -1,15 +1,15 @@
 /**
  * Detects hot keys from two sketches.
  *
- * Space-Saving names candidates, but overestimates keys that appeared late; Count-Min estimates any key, but has no
- * list of keys. Both only overestimate, so the smaller value is the better upper bound, and a lower bound is that minus
- * its maximum error. A key becomes hot when the lower bound exceeds the threshold, and cold when the upper bound is
- * below the second one.
+ * Space-Saving lists candidates, but overestimates keys that appeared late. Count-Min estimates any key, but has no
+ * list of keys. Neither underestimates, so the smaller value is an upper bound. The Space-Saving count minus its maximum
+ * error is a lower bound. A key becomes hot when the lower bound exceeds `hotAbove`, and cold when the upper bound
+ * falls below the lower threshold.
  */
 import { countMin, hashOf, spaceSaving } from '../../kit/partitioners/index.js';
 import type { Ctx, Heat, State } from './state.js';
 
-/** Counts a request, and marks its key as hot if it has become so. */
+/** Counts a request, and marks its key as hot if it exceeds the threshold. */
 export function notice(state: State, key: string, ctx: Ctx): void {
   const { sketch, frequent, hot } = state;
   const estimate = countMin.add(sketch, hashOf(key));
@@ -28,8 +28,8 @@ export function notice(state: State, key: string, ctx: Ctx): void {
   hot.set(key, { period: state.periods, hotAt: now, cooling: false, writes: 0, reads: 0, merging: false });
   ctx.measure('found', now - since);
   track(state, ctx);
-  ctx.count('keys found hot');
-  ctx.sometimes('a key is found hot');
+  ctx.count('hot keys detected');
+  ctx.sometimes('a key is detected as hot');
 }
 
 /** Hot keys whose share has fallen below the lower threshold. */

@@ -19,7 +19,7 @@ export function monitor({ name, check, measure }: Watched<HotKeys>): Monitor<Hot
         RULES[0],
         holds,
         () =>
-          `${name(node)} answered a read without a write that had been acknowledged (hot: ${[...state.hot.keys()].join(', ') || 'none'})`,
+          `${name(node)} served a read that missed an acknowledged write (hot keys: ${[...state.hot.keys()].join(', ') || 'none'})`,
       );
     },
     ended() {

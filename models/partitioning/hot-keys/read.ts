@@ -31,7 +31,7 @@ export function* read(state: State, request: Request, key: string, ctx: Ctx): Pr
     case 'copy':
       return answer(yield* fromCopy(state, key, heat!, ctx), !waitForCopies);
     case 'coalesce':
-      // A read of the same key in the same process gets this answer, which may be older than that read.
+      // Concurrent reads of the key in this process share one response, which may be stale for the later reads.
       return answer(yield* ctx.share(slot, () => fromOwner(state, key, ctx)), true);
     case 'near-cache':
       return answer(yield* throughCache(state, key, slot, ctx), true);
@@ -53,7 +53,7 @@ function* throughCache(state: State, key: string, slot: string, ctx: Ctx): Proce
 
 /**
  * Returns the newest cell of all parts. During a merge, a newer cell found in a part is first written to the owner,
- * because later reads may ask only the owner, and a write that timed out may reach a part at any time.
+ * because later reads may query only the owner, and a write that timed out may reach a part at any time.
  */
 function* fromParts(state: State, key: string, heat: Heat, ctx: Ctx): Process<Found> {
   const places = placesOf(state, key, heat, ctx);
@@ -63,8 +63,8 @@ function* fromParts(state: State, key: string, heat: Heat, ctx: Ctx): Process<Fo
 }
 
 /**
- * Drops parts and copies only when no read of them is in progress. Otherwise a write that timed out could arrive after
- * the drop and be taken for the newest.
+ * Reads parts or copies of a hot key. They are not dropped while such a read is in progress, because a write that timed
+ * out could arrive after the drop and be mistaken for the newest version.
  */
 function* askHot(
   state: State,
@@ -91,8 +91,8 @@ function* fromCopy(state: State, key: string, heat: Heat, ctx: Ctx): Process<Fou
 }
 
 /**
- * Fills a copy with the owner's cell, unless a write was in progress when the owner was asked: a write from before the
- * key was hot goes only to the owner, and may have completed after its answer. Later writes reach the copy too.
+ * Fills a copy with the owner's cell, unless a write was in progress when the owner was read. A write that began before
+ * the key was hot goes only to the owner, and may complete after that read. Later writes also reach the copy.
  */
 function* fill(state: State, key: string, place: Place, ctx: Ctx): Process<Found> {
   const clean = isClean(state, key);

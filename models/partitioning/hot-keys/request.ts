@@ -1,4 +1,4 @@
-/** Requests to shards: reads, writes, and the newest of several answers. */
+/** Reads from and writes to shards, and selects the newest of several responses. */
 import { type CallResult, type Process, type RequestSpec, SECOND } from '../../../src/model/index.js';
 import type { Cell } from '../shard.js';
 import type { Ctx, Place, State } from './state.js';
@@ -50,7 +50,7 @@ export function* store(state: State, places: readonly Place[], cell: Cell, ctx: 
   return results.find((result) => !result.ok);
 }
 
-/** Writes a cell without waiting for the answer. */
+/** Writes a cell without waiting for the response. */
 export function copyTo(state: State, place: Place, cell: Cell, ctx: Ctx): void {
   count(state, place);
   ctx.notify(place.to, writeOf(place, cell));

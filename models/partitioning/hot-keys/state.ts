@@ -27,19 +27,19 @@ interface Fade extends Message {
   readonly kind: 'fade';
 }
 
-/** To the router itself: merge the parts of a key that is no longer hot. */
+/** A message from the router to itself, which merges the parts of a key that is no longer hot. */
 interface Merge extends Message {
   readonly kind: 'merge';
   readonly key: string;
 }
 
 export const measures = {
-  busiest: count('busiest shard over the mean'),
-  work: count('work for the shards per request'),
+  busiest: count('load of the busiest shard / mean'),
+  work: count('shard requests per client request'),
   stale: share('reads that missed an acknowledged write'),
-  staleness: duration('time since the first write that such a read missed'),
-  hot: share('requests for keys found hot'),
-  found: duration('time to find a hot key'),
+  staleness: duration('staleness of stale reads'),
+  hot: share('requests for hot keys'),
+  found: duration('time to detect a hot key'),
   cooled: duration('time to cool down'),
 };
 
@@ -51,7 +51,7 @@ export interface HotKeys {
   messages: Request | Fade | Merge;
   sends: Drop;
   measures: keyof typeof measures;
-  conditions: 'a key is found hot' | 'a key cools down' | 'the parts of a key are merged';
+  conditions: 'a key is detected as hot' | 'a key cools down' | 'the parts of a key are merged';
   rules: (typeof RULES)[number];
 }
 export type Ctx = Context<HotKeys>;
@@ -62,7 +62,7 @@ export interface State {
   readonly hot: Map<string, Heat>;
   /** The shards of a key, its owner first. */
   readonly shardsOf: (key: string, count: number) => readonly NodeId[];
-  /** Cached answers, by process and key. */
+  /** Cached responses, by process and key. */
   readonly cache: Map<string, Kept>;
   /** Number of writes in progress, by key. */
   readonly writing: Map<string, number>;
@@ -77,7 +77,7 @@ export interface State {
   readonly sent: Map<NodeId, number>;
   /** Acknowledged writes by key. */
   readonly acknowledged: Map<string, Acknowledged>;
-  /** Number of reads that must see every acknowledged write, and of those that missed one. */
+  /** `strict` counts reads that must see every acknowledged write; `missed` counts strict reads that missed one. */
   readonly reads: { strict: number; missed: number };
   readonly fade: () => void;
 }

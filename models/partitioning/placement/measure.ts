@@ -24,10 +24,10 @@ export type ChangeKind = (typeof CHANGES)[number];
 
 export interface PlacementMetrics {
   readonly keys: number;
-  /** Number of keys without a present owner, before or after any of the changes. */
+  /** Number of keys whose owner is not a current member, before or after any of the changes. */
   readonly lost: number;
   readonly balance?: { readonly standardError: number; readonly maxOverMean: number };
-  /** By change; without those that the algorithm does not support. */
+  /** Key movement for each kind of change that the algorithm supports. */
   readonly moves?: Readonly<Partial<Record<ChangeKind, Moves>>>;
   /** Load of the busiest member relative to the mean, with all keys equally popular. */
   readonly busiest?: number;
@@ -35,10 +35,10 @@ export interface PlacementMetrics {
   readonly probes?: number;
 }
 
-/** Shares of keys. */
+/** Key movement caused by one change, as shares of all keys. */
 export interface Moves {
   readonly moved: number;
-  /** Keys that moved without need: neither from the leaving member nor to the new one. */
+  /** Keys that moved unnecessarily: neither from the leaving member nor to the new one. */
   readonly strayed: number;
   /** The minimum that must move to keep loads fair. */
   readonly least: number;
@@ -49,7 +49,7 @@ const COUNTED_MAX = 500;
 /** Name of the member that joins, different from all others. */
 const NEWCOMER = 'newcomer';
 
-/** `place`: index of the member that leaves or doubles its weight. `cached`: number of keys answered by a cache. */
+/** `place`: index of the member that leaves or doubles its weight. `cached`: number of keys served by a cache. */
 export function measure(
   layout: Layout,
   keys: Keys,

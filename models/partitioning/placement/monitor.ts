@@ -1,4 +1,4 @@
-/** Invariants of a layout: each key has a present owner, and moves only if it must. */
+/** Invariants of a layout: each key belongs to a current member, and moves only if it must. */
 import type { Monitor, NodeId, Watched } from '../../../src/model/index.js';
 import { algorithmOf } from '../../kit/partitioners/index.js';
 import { CHANGES } from './measure.js';
@@ -15,7 +15,7 @@ export function monitor({ name, check }: Watched<Placement>): Monitor<Placement>
       const found = check(
         'owned',
         lost === 0,
-        () => `${lost} of ${keys} keys of ${name(node)} belong to nobody who is there`,
+        () => `${lost} of ${keys} keys of ${name(node)} are not assigned to any current member`,
       );
       if (found !== undefined || moves === undefined || !algorithmOf(layout.algorithm).movesLeast)
         return found;
@@ -23,8 +23,7 @@ export function monitor({ name, check }: Watched<Placement>): Monitor<Placement>
       return check(
         'moves-least',
         strayed === 0,
-        () =>
-          `${layout.algorithm} moved ${Math.round(strayed * keys)} of ${keys} keys that need not have moved`,
+        () => `${layout.algorithm} moved ${Math.round(strayed * keys)} of ${keys} keys unnecessarily`,
       );
     },
   };

@@ -1,7 +1,7 @@
 /**
  * Closed forms for layouts: balance, movement and cost of lookups.
  *
- * `undefined` where there is none. Pure functions.
+ * The functions are pure, and return `undefined` if no closed form is known.
  */
 import type { Layout } from '../../kit/partitioners/index.js';
 import type { ChangeKind } from './measure.js';
@@ -32,9 +32,9 @@ const CONSISTENT: readonly string[] = [...UNIFORM, ...OF_POINTS, 'multi-probe'].
 );
 
 /**
- * Shares of keys that move: 1/N when a member leaves, 1/(N + 1) when one joins, and to 2/(N + 1) in total when one
- * doubles its weight. With modulo, a key stays only if its hash leaves the same remainder for two coprime numbers: one
- * in the larger of them.
+ * Share of keys that move: 1/N when a member leaves, 1/(N + 1) when one joins, and 2/(N + 1) - 1/N when one doubles its
+ * weight. With modulo, a key stays only if its hash has the same remainder for the old and the new member count. These
+ * are coprime, so the probability is one over the larger count.
  */
 export function movedExpected(
   { algorithm, members }: Layout,
@@ -50,8 +50,8 @@ export function movedExpected(
 }
 
 /**
- * Jump hash moves to the newest of j buckets with probability 1/j: 1 + 1/2 + … + 1/N jumps. AnchorHash hashes again for
- * each removed bucket that it meets, the j-th of j with probability 1/j: 1 + 1/(N + 1) + … + 1/capacity.
+ * Expected probes per lookup. Jump hash jumps to bucket j with probability 1/j, which gives 1 + 1/2 + … + 1/N. AnchorHash
+ * rehashes at removed bucket j with probability 1/j, which gives 1 + 1/(N + 1) + … + 1/capacity.
  */
 export function probesExpected({ algorithm, members, table }: Layout): number | undefined {
   const n = members.length;

@@ -30,12 +30,12 @@ export const params = {
 
 export const measures = {
   error: share('standard error of the loads'),
-  fullest: count('fullest member over the mean'),
-  busiest: count('busiest member over an even share of all requests'),
-  leave: count('keys moved when one leaves, over the least possible'),
-  join: count('keys moved when one joins, over the least possible'),
-  double: count('keys moved when one counts twice, over the least possible'),
-  probes: count('looks per lookup'),
+  fullest: count('keys of the fullest member / mean'),
+  busiest: count('load of the busiest member / even share'),
+  leave: count('keys moved when a member leaves / minimum'),
+  join: count('keys moved when a member joins / minimum'),
+  double: count('keys moved when a weight doubles / minimum'),
+  probes: count('probes per lookup'),
 };
 
 export const RULES = ['owned', 'moves-least'] as const;

@@ -20,18 +20,18 @@ const MOVED = 'moved';
 /** The store's measures in the order of the panels, with axis titles. */
 const PANELS = [
   [MOVED, 'keys that moved'],
-  ['change', 'time it took (ms)'],
+  ['change', 'duration (ms)'],
   ['sent', 'KiB sent'],
-  ['forwarded', 'requests handed on'],
+  ['forwarded', 'requests forwarded'],
 ] as const;
 
 export const moves: Chart<SweepResult> = {
   name: 'moves',
-  title: 'What moves when members change',
-  question: 'How much moves when members change, and for how long?',
+  title: 'Cost of a membership change',
+  question: 'How much data does a membership change move, and how long does it take?',
   howToRead: () =>
-    'Each line is one design. Further left is better: fewer keys move, the change is over sooner, and fewer requests reach an owner that has given their keys away. The bar through a mark is its 95 % confidence interval over the runs, where there are enough of them.',
-  needs: 'changes of members in variants that differ in words',
+    'Each row is one design. Further left is better: fewer keys move, the change finishes sooner, and fewer requests must be forwarded by a key’s previous owner. Bars show 95 % confidence intervals if there are enough runs.',
+  needs: 'membership changes in named variants',
   applies: (result) => movedOf(result).length > 1,
   finding,
   spec,
@@ -40,7 +40,7 @@ export const moves: Chart<SweepResult> = {
 const rowOf = ({ rows }: SweepPoint, measure: string): Row | undefined =>
   rows.find((row) => row.measured === measure && row.quantile === undefined && row.value !== null);
 
-/** Moved keys of each variant that has the figure, in ascending order. */
+/** The share of moved keys for each variant that measured it, in ascending order. */
 const movedOf = (result: SweepResult) =>
   variantsAlone(result)
     .flatMap(({ told, points }) =>

@@ -28,7 +28,7 @@ export const params = {
   slowAfter: duration('10ms', 'Latency above which a response counts as slow'),
 };
 
-/** To the router itself: one part of a request, to be sent to a shard. */
+/** A message from the router to itself, which sends one part of a request to a shard. */
 interface Part extends Message {
   readonly kind: 'part';
   /** Number of the request. */
@@ -44,11 +44,11 @@ export interface Open {
   readonly since: number;
   /** When its current parts were sent. */
   readonly from: number;
-  /** Number of parts without an answer. */
+  /** Number of parts that have no response yet. */
   left: number;
   /** Number of rows to fetch afterwards. */
   readonly rows: number;
-  /** For each answered part, including rows: whether it was slow. */
+  /** For each completed part, including row fetches: whether it was slow. */
   readonly slow: boolean[];
 }
 
@@ -62,7 +62,7 @@ export interface State {
 
 export const measures = {
   slow: share('slow queries'),
-  'slow-part': share('slow answers of single shards'),
+  'slow-part': share('slow responses of individual shards'),
 };
 
 export interface SecondaryIndex {

@@ -41,7 +41,7 @@ export function firstConfig(group: Group): Durable {
   return { config, layout, wanted: layout.members.map(({ id }) => id) };
 }
 
-/** The coordinator holds slots only if it is the only node; spare nodes hold none at first. */
+/** The coordinator holds slots only if it is the only node; spare nodes hold none initially. */
 function firstLayout(group: Group): Layout {
   const { params, members } = group;
   const { partitioner, virtualNodes } = params;
@@ -56,7 +56,7 @@ function firstLayout(group: Group): Layout {
   });
 }
 
-/** A member with its zone; nodes are assigned to zones in turn. */
+/** A member with its zone; nodes are assigned to zones round-robin. */
 function memberNamed(id: string, group: Group): Member {
   const { zones } = group.params;
   const place = group.members.findIndex((node) => group.name(node) === id);

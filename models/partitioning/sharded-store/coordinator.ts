@@ -1,5 +1,5 @@
 /**
- * The coordinator: decides which nodes hold each slot, and which should.
+ * The coordinator: decides the current holders and the target nodes of each slot.
  *
  * Only the coordinator changes views, and it persists each decision before sending it. Owners propose views with the
  * holders that they have copied a slot to; the coordinator itself removes nodes that it has not heard from for a while
@@ -25,22 +25,22 @@ export function onChangeMembership(state: State, request: Request, ctx: Ctx): vo
   const wanted = holdersNamed(request.value ?? null, ctx);
   if (wanted === undefined || wanted.length === 0) {
     const expected =
-      'members must be a list of nodes of this group, with at least one beside the coordinator';
+      'members must be a list of nodes of this group, with at least one node other than the coordinator';
     ctx.fail(request, expected);
     return;
   }
   const { config, wanted: before } = lead.durable;
   const isAskedAgain = isSameSet(wanted, before);
   if (!isAskedAgain && !config.complete)
-    ctx.sometimes('a change of members begins before the last one is complete');
+    ctx.sometimes('a membership change begins before the previous one is complete');
   if (!isAskedAgain && lead.request !== undefined)
-    ctx.unknown(lead.request, 'other members were asked for meanwhile');
+    ctx.unknown(lead.request, 'superseded by a later membership change');
   lead.request = request;
   if (isAskedAgain) respondToAdmin(lead, ctx);
   else decide(state, lead, retargeted(lead.durable, wanted, config.gone, ctx), ctx);
 }
 
-/** The configuration with other members, or other failed ones. A failed node that is named joins when it is back. */
+/** The configuration after the members or the failed nodes change. A failed member gets slots once it returns. */
 function retargeted(
   { config, layout: before }: Durable,
   wanted: readonly string[],
@@ -61,7 +61,7 @@ export function onReport(state: State, { from, version, proposals }: Arrived<'re
   const { config } = lead.durable;
   const views = [...config.views];
   const accepted = proposals.filter(({ slot, view }) => view.number === views[slot]!.number + 1);
-  if (accepted.length < proposals.length) ctx.sometimes('a view is proposed when another is decided already');
+  if (accepted.length < proposals.length) ctx.sometimes('a view is proposed after another has been decided');
   for (const { slot, view } of accepted) {
     if (view.owner !== views[slot]!.owner) ctx.sometimes('a slot is handed over');
     views[slot] = view;
@@ -77,7 +77,7 @@ function decide(state: State, lead: Lead, { config: agreed, layout, wanted }: Du
   const complete = views.every((view, slot) => isAt(view, targets[slot]!));
   const before = lead.durable.config;
   const config = { ...agreed, version: before.version + 1, views, complete };
-  if (complete && !before.complete) ctx.sometimes('a change of members is completed');
+  if (complete && !before.complete) ctx.sometimes('a membership change completes');
   lead.durable = { config, layout, wanted };
   ctx.persist(lead.durable);
   sendConfig(state, lead, ctx);
@@ -89,7 +89,7 @@ function withoutGone(view: View, target: readonly NodeId[], gone: readonly NodeI
   const holders = view.holders.filter((id) => !gone.includes(id));
   if (holders.length === 0 || holders.length === view.holders.length) return view;
   const isOwnerGone = !holders.includes(view.owner);
-  ctx.sometimes(isOwnerGone ? 'an owner that is gone is replaced' : 'a holder that is gone is left out');
+  ctx.sometimes(isOwnerGone ? 'a failed owner is replaced' : 'a failed replica is removed');
   const successor = target.find((id) => holders.includes(id)) ?? holders[0]!;
   return { number: view.number + 1, owner: isOwnerGone ? successor : view.owner, holders };
 }
@@ -106,20 +106,20 @@ function respondToAdmin(lead: Lead, ctx: Ctx): void {
   lead.request = undefined;
 }
 
-/** Marks nodes as failed that were not heard from for a while, and as back when they are heard again. */
+/** Marks nodes as failed after `nodeTimeout` without a message, and as alive when a message arrives again. */
 export function detectFailures(state: State, lead: Lead, ctx: Ctx): void {
   const { config, wanted } = lead.durable;
   const now = ctx.monotonicClock();
   const others = ctx.members.filter((id) => id !== state.id);
-  // After a pause of its own, silence proves nothing (Cassandra's failure detector: CASSANDRA-9183).
+  // If the coordinator itself was paused, missing heartbeats prove nothing (see CASSANDRA-9183).
   const wasAway = now - lead.lookedAt > 2 * ctx.params.heartbeat;
   lead.lookedAt = now;
   for (const id of others)
     if ((wasAway || !lead.heardAt.has(id)) && !config.gone.includes(id)) lead.heardAt.set(id, now);
   const gone = others.filter((id) => now - (lead.heardAt.get(id) ?? -Infinity) > ctx.params.nodeTimeout);
-  // If it hears from no node, it is probably partitioned itself.
+  // If all nodes seem to have failed, the coordinator itself is probably partitioned.
   if (gone.length === others.length || isSameSet(gone, config.gone)) return;
-  if (config.gone.some((id) => !gone.includes(id))) ctx.sometimes('a node that was gone is back');
+  if (config.gone.some((id) => !gone.includes(id))) ctx.sometimes('a node that was considered dead returns');
   decide(state, lead, retargeted(lead.durable, wanted, gone, ctx), ctx);
 }
 

@@ -16,8 +16,7 @@ import { sendWhenDurable } from './storage.js';
 import type { Ctx } from './types.js';
 
 /**
- * After sending this many times the slot's size, the rest is sent at once, because copying might never end otherwise
- * (Clark et al., §3).
+ * Once this multiple of the slot's size has been sent, the rest goes in one chunk. Otherwise the copy might never finish
  */
 const ROUNDS_MAX = 8;
 
@@ -40,13 +39,13 @@ export function goOn(state: State, ctx: Ctx): void {
   }
 }
 
-/** Whether the copy is still needed. It can be given up until the last chunk is sent. */
+/** Whether the copy is still needed. It can be abandoned until the last chunk is sent. */
 function isWanted({ slots, config }: State, { slot, view, to }: Copy): boolean {
   const tenure = slots.get(slot)?.tenure;
   return tenure?.view.number === view && (tenure.peers.has(to) || config.targets[slot]!.includes(to));
 }
 
-/** Starts the next copy: of the slot with the fewest holders. */
+/** Starts copying the slot with the fewest holders. */
 function begin(state: State, ctx: Ctx): Copy | undefined {
   const { slots, config } = state;
   let next: { readonly slot: number; readonly to: number; readonly holders: number } | undefined;
@@ -165,7 +164,7 @@ export function onTook(
   return isWhole;
 }
 
-/** An operation was committed: its key and session must be copied again. */
+/** Marks the key and session of a committed operation to be copied again. */
 export function noteCommitted({ copy }: State, number: number, { key, client }: Operation, ctx: Ctx): void {
   if (copy?.slot !== number || copy.inFlight?.position !== undefined) return;
   if (!copy.keys.has(keyInData(key))) ctx.sometimes('a key that was copied is written again');

@@ -1,5 +1,5 @@
 /**
- * The other holders: append the owner's log, and acknowledge how much of it is durable.
+ * Holders other than the owner append its log entries and acknowledge how much of it is durable.
  *
  * A node that has taken part in a view ignores owners of earlier ones, so a replaced owner cannot commit (PacificA:
  * replicas ignore messages of other configurations; Vertical Paxos: a new configuration seals the old one).
@@ -37,7 +37,7 @@ function take(state: State, slot: Slot, message: Arrived<'append'>, ctx: Ctx): v
   const news = operations.slice(kept - after);
   const isNew = view > slot.view;
   if (!isNew && news.length === 0) return;
-  if (isNew && kept < lengthOf(slot)) ctx.sometimes('operations that were never committed are forgotten');
+  if (isNew && kept < lengthOf(slot)) ctx.sometimes('uncommitted operations are discarded');
   if (slot.tenure !== undefined) leave(state, number, slot, ctx);
   write(state, { kind: 'entries', slot: number, view, after: kept, operations: news, committed }, ctx);
 }

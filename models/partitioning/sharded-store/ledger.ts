@@ -24,7 +24,7 @@ export const emptyLedger = (): Ledger => ({
 export function lackOf(state: State, number: number, { operations, machine }: Ledger): string | undefined {
   const slot = state.slots.get(number);
   if (slot === undefined) return 'has no copy';
-  if (!isWhole(slot)) return 'has only a part of the copy';
+  if (!isWhole(slot)) return 'has an incomplete copy';
   const durable = durableLength(slot, state);
   if (durable < operations.length) return `has ${durable} of ${operations.length} operations on disk`;
   const mine: Machine = { data: new Map(slot.machine.data), sessions: new Map(slot.machine.sessions) };

@@ -7,7 +7,7 @@ import type { ShardedStore } from './types.js';
 const KIB = 1024;
 
 export function measureChanges(measure: Watched<ShardedStore>['measure']) {
-  /** By slot: the owner; since when there is none; since when there are too few holders. */
+  /** For each slot: its owner, the time since which it has had no owner, and since which it has been under-replicated. */
   const owners = new Map<number, NodeId>();
   const idleSince = new Map<number, Instant>();
   const shortSince = new Map<number, Instant>();

@@ -4,7 +4,7 @@ import type { Synced } from '../../kit/group-commit.js';
 import type { Operation, Session } from '../../kit/key-value.js';
 import type { Layout } from '../../kit/partitioners/index.js';
 
-/** The holders of a slot, and the one that answers clients. The views of a slot are numbered without gaps. */
+/** The holders of a slot, and the owner, which serves clients. The views of a slot are numbered without gaps. */
 export interface View {
   readonly number: number;
   readonly owner: NodeId;
@@ -16,7 +16,7 @@ export interface View {
 export interface Config {
   /** Number of the decision; larger is newer. */
   readonly version: number;
-  /** Number of the change of targets, from 1. */
+  /** Counts the changes to `targets`, from 1. */
   readonly change: number;
   /** Views by slot. */
   readonly views: readonly View[];
@@ -56,7 +56,7 @@ export interface Chunk {
 
 /** A disk record. Replaying all records gives the durable state. */
 export type Record =
-  /** In this view, the log continues with these operations after position `after`, and nothing else. */
+  /** Replaces the log after position `after` with these operations. */
   | {
       readonly kind: 'entries';
       readonly slot: number;
@@ -74,7 +74,7 @@ export type Forward = {
   readonly request: Request;
   readonly slot: number;
   readonly hops: number;
-  /** The view in which, as the sender knows, the receiver owns the slot. */
+  /** The view in which the receiver owns the slot, according to the sender. */
   readonly view: number;
 };
 
@@ -119,7 +119,7 @@ export type Message =
       readonly attempt: number;
       readonly number: number;
     }
-  /** To the node itself: resend what was not acknowledged; send the next chunk. */
+  /** Timers: `tick` resends unacknowledged messages, and `pace` sends the next chunk. */
   | { readonly kind: 'tick' }
   | { readonly kind: 'pace' }
   /** The server has processed the request. */

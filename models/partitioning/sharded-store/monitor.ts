@@ -46,18 +46,23 @@ export function monitor({ members, name, check, measure }: Watched<ShardedStore>
       return check(
         'one-log',
         isSame,
-        () => `${name(node)} has another operation ${position} in slot ${slot}.`,
+        () =>
+          `${name(node)} applied a different operation at position ${position} of slot ${slot} than another node did.`,
       );
     }
     const isNext = position === operations.length + 1;
     const inTurn = view > ledger.view || (view === ledger.view && ledger.by === node);
     const found =
-      check('one-log', isNext, () => `${name(node)} skips operations before ${position} of slot ${slot}.`) ??
+      check(
+        'one-log',
+        isNext,
+        () => `${name(node)} skipped operations before position ${position} of slot ${slot}.`,
+      ) ??
       check(
         'one-owner',
         inTurn,
         () =>
-          `${name(node)} commits in slot ${slot} in view ${view}, after ${name(ledger.by!)} in view ${ledger.view}.`,
+          `${name(node)} committed to slot ${slot} in view ${view} after ${name(ledger.by!)} had committed in view ${ledger.view}.`,
       );
     operations.push(operation);
     applyOperation(machine, operation);
@@ -65,7 +70,7 @@ export function monitor({ members, name, check, measure }: Watched<ShardedStore>
     return found ?? checkHeld(slot, position);
   };
 
-  /** All holders of the slot that are up have this many operations. */
+  /** Checks that every running holder of the slot has `position` operations on disk. */
   const checkHeld = (slot: number, position: number): Found => {
     for (const holder of config?.views[slot]?.holders ?? []) {
       const state = up.get(holder);
@@ -75,7 +80,8 @@ export function monitor({ members, name, check, measure }: Watched<ShardedStore>
       const found = check(
         'copies-whole',
         has >= position,
-        () => `Operation ${position} of slot ${slot} is committed, and ${name(holder)} has ${has} on disk.`,
+        () =>
+          `Operation ${position} of slot ${slot} is committed, but ${name(holder)} has only ${has} operations on disk.`,
       );
       if (found !== undefined) return found;
     }
@@ -89,7 +95,7 @@ export function monitor({ members, name, check, measure }: Watched<ShardedStore>
     return check(
       'copies-whole',
       lack === undefined,
-      () => `${name(node)} holds slot ${slot} in view ${number}, and ${lack}.`,
+      () => `${name(node)} is a replica of slot ${slot} in view ${number}, but ${lack}.`,
     );
   };
 
@@ -100,7 +106,11 @@ export function monitor({ members, name, check, measure }: Watched<ShardedStore>
     const known = views.get(key);
     views.set(key, text);
     if (known === undefined) return undefined;
-    return check('one-view-per-number', known === text, () => `Slot ${slot} has two views ${number}.`);
+    return check(
+      'one-view-per-number',
+      known === text,
+      () => `Slot ${slot} has two different views with the number ${number}.`,
+    );
   };
 
   const checkConfig = (now: Instant, next: Config): Found => {
@@ -115,7 +125,7 @@ export function monitor({ members, name, check, measure }: Watched<ShardedStore>
       found ??= check(
         'complete-means-held',
         isReached,
-        () => `Change ${next.change} is called complete, and some slot is not held as it is to be.`,
+        () => `Membership change ${next.change} is marked complete, but a slot is not on its target nodes.`,
       );
     metrics.decided(next, (slot) => ledgerOf(slot).machine.data.size, now);
     config = next;
@@ -130,7 +140,7 @@ export function monitor({ members, name, check, measure }: Watched<ShardedStore>
       return check(
         'deleted-when-left',
         !isHolder,
-        () => `${name(node)} deletes slot ${slot}, which it holds in the newest view.`,
+        () => `${name(node)} deleted slot ${slot} although it is a replica of that slot in the newest view.`,
       );
     }
     metrics[event.kind](slot, node, now);

@@ -1,5 +1,5 @@
 /**
- * Reads without clocks: the owner answers from committed data, after all other holders have confirmed that there is no
+ * Reads without clocks: the owner serves committed data, after all other holders have confirmed that there is no
  * later view.
  *
  * A confirmation round that began after the read arrived proves that no operation was committed elsewhere before. Reads
@@ -18,13 +18,13 @@ export function read(state: State, number: number, slot: Slot, request: Request,
   respondToReads(state, number, slot, tenure, ctx);
 }
 
-/** Answers reads whose round is complete, and starts the next round if reads are waiting and none is in progress. */
+/** Responds to reads whose round is complete, and starts the next round if reads are waiting and none is in progress. */
 export function respondToReads(state: State, number: number, slot: Slot, tenure: Tenure, ctx: Ctx): void {
   const { peers, reads, inherited } = tenure;
   if (reads.length === 0) return;
   if (confirmedOf(tenure) === tenure.round && reads.at(-1)!.round > tenure.round) {
     tenure.round += 1;
-    if (peers.size > 0) ctx.sometimes('a read waits until the other holders have confirmed the view');
+    if (peers.size > 0) ctx.sometimes('a read waits until the other replicas have confirmed the view');
     sendToAll(state, number, slot, tenure, ctx);
   }
   if (slot.applied < inherited) return;
@@ -35,5 +35,5 @@ export function respondToReads(state: State, number: number, slot: Slot, tenure:
   if (done.length > 0) respondToReads(state, number, slot, tenure, ctx);
 }
 
-/** The latest round that all other holders have answered. */
+/** The latest round that all other holders have confirmed. */
 const confirmedOf = ({ peers, round }: Tenure): number => leastOf(peers, round, (peer) => peer.round);

@@ -57,7 +57,7 @@ export function applyNext(state: State, number: number, slot: Slot): Entry {
   return entry;
 }
 
-/** Applies a chunk. The first one of an attempt starts the copy anew, the last one completes it. */
+/** Applies a chunk. The first one of an attempt restarts the copy, and the last one completes it. */
 function take(state: State, { slot, view, attempt, number, items, position }: Chunk): void {
   if (number === 1) {
     if (state.slots.has(slot)) state.events.push({ kind: 'deleted', slot });

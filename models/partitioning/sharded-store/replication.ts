@@ -2,8 +2,8 @@
  * The owner's log: an operation is committed when all other holders have it on disk too.
  *
  * PacificA (Lin et al., MSR-TR-2008-25): the committed list of the primary is a prefix of every replica's prepared
- * list. Besides the holders of the view, nodes that this owner has proposed as holders must acknowledge too, as long as
- * the decision is unknown.
+ * list. Nodes that this owner has proposed as holders must also acknowledge, until the owner learns the coordinator's
+ * decision.
  */
 import type { Request } from '../../../src/model/index.js';
 import { answer, answered, type Operation } from '../../kit/key-value.js';
@@ -16,7 +16,7 @@ import { durableLength, lengthOf, type Slot, type State, type Tenure } from './s
 import { write } from './storage.js';
 import type { Ctx } from './types.js';
 
-/** Appends an operation to the log, to be answered when it is committed. */
+/** Appends an operation to the log. The client gets its response when the operation is committed. */
 export function propose(
   state: State,
   number: number,
@@ -46,7 +46,7 @@ export function onAppended(
   advance(state, number, slot, slot.tenure, ctx);
 }
 
-/** More of this node's logs is durable: commits what all holders have. */
+/** Called after a sync: commits the operations that all holders now have on disk. */
 export function advanceAll(state: State, ctx: Ctx): void {
   for (const number of state.open) {
     const slot = state.slots.get(number);
@@ -55,13 +55,13 @@ export function advanceAll(state: State, ctx: Ctx): void {
   }
 }
 
-/** Commits what all holders have on disk, and answers the waiting clients. */
+/** Commits the operations that all holders have on disk, and responds to the waiting clients. */
 function advance(state: State, number: number, slot: Slot, tenure: Tenure, ctx: Ctx): void {
   const { peers, requests, inherited } = tenure;
   const committed = leastOf(peers, durableLength(slot, state), ({ acked }) => acked);
   while (slot.applied < committed) {
     const { operation } = applyNext(state, number, slot);
-    if (slot.applied <= inherited) ctx.sometimes('a new owner commits what it inherited');
+    if (slot.applied <= inherited) ctx.sometimes('a new owner commits operations of the previous owner');
     noteCommitted(state, number, operation, ctx);
     const request = requests.get(slot.applied);
     requests.delete(slot.applied);

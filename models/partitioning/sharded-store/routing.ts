@@ -1,9 +1,9 @@
 /**
- * Routes requests: the owner of the slot carries them out; other nodes forward or redirect them.
+ * Routes requests: the owner of the slot executes them; other nodes forward or redirect them.
  *
- * Clients may ask any node (DeCandia et al., SOSP 2007, §4.5: "route its request through a generic load balancer"), or
- * are redirected and told the owners of all slots (Redis Cluster's MOVED). A forwarded request names the view in which
- * the receiver is the owner, so that the receiver can wait until it knows that view.
+ * Clients may send to any node (DeCandia et al., SOSP 2007, §4.5: "route its request through a generic load balancer"),
+ * or are redirected and receive the slot map (Redis Cluster's MOVED). A forwarded request names the view in which the
+ * receiver is the owner, so that the receiver can wait until it has that view.
  */
 import type { NodeId, Request } from '../../../src/model/index.js';
 import { slotOfKey } from './assignment.js';
@@ -16,7 +16,7 @@ import type { Ctx } from './types.js';
 
 /** After this many hops a request goes back to the client, because the nodes' configurations are outdated. */
 const HOPS_MAX = 4;
-/** Maximum number of requests waiting for a slot; beyond it clients are told to retry. */
+/** Maximum number of requests waiting for a slot; beyond it clients must retry. */
 const WAITING_MAX = 10_000;
 
 /** A request to be routed; `view` as in `Forward`. */
@@ -45,10 +45,10 @@ function sendAway({ config }: State, request: Request, to: NodeId | undefined, c
 
 function noteLate(state: State, ctx: Ctx): void {
   state.handedOn += 1;
-  ctx.sometimes('a request is handed on by the old owner');
+  ctx.sometimes('the previous owner forwards a request');
 }
 
-/** Waits for the server, if requests take time; the slot may have moved when it is done. */
+/** Queues the request for its service time, if any. The slot may move in the meantime. */
 function begin(state: State, underway: Underway, ctx: Ctx): void {
   const { request, slot, hops } = underway;
   const work = ctx.params.service();
@@ -66,11 +66,11 @@ export function onServed(
     carryOut(state, number, slot, request, ctx);
     return;
   }
-  ctx.sometimes('a slot is given away while a request for it waits for the server');
+  ctx.sometimes('a slot moves while a request for it is queued');
   handOn(state, { request, slot: number, hops }, ctx);
 }
 
-/** The slot has moved since the request arrived. It was not carried out, or the next owner has its outcome. */
+/** Forwards a request whose slot has moved. This is safe: if it was already executed, the next owner has its outcome. */
 function handOn(state: State, { request, slot, hops }: Omit<Underway, 'view'>, ctx: Ctx): void {
   noteLate(state, ctx);
   const { owner, number } = state.config.views[slot]!;
@@ -79,7 +79,7 @@ function handOn(state: State, { request, slot, hops }: Omit<Underway, 'view'>, c
   else ctx.send(owner, { kind: 'forward', ...underway });
 }
 
-/** Leaves ownership of a slot: waiting requests go to the next owner. */
+/** Gives up ownership of a slot and forwards waiting requests to the next owner. */
 export function leave(state: State, number: number, slot: Slot, ctx: Ctx): void {
   const { requests, reads } = slot.tenure!;
   slot.tenure = undefined;
@@ -96,7 +96,7 @@ function hold(state: State, { request, slot, hops, view }: Underway, ctx: Ctx): 
     sendAway(state, request, undefined, ctx);
     return;
   }
-  ctx.sometimes('a request waits for a slot that is on its way');
+  ctx.sometimes('a request waits for a slot that is moving');
   state.waiting.set(slot, [...waiting, { kind: 'forward', request, slot, hops, view }]);
 }
 

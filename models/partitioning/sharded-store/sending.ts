@@ -23,7 +23,7 @@ export function sendLog(state: State, number: number, slot: Slot, to: NodeId, ct
   sendWhenDurable(state, to, { kind: 'append', ...message }, since, ctx);
 }
 
-/** Resends what other holders have not acknowledged. */
+/** Resends the operations and rounds that other holders have not acknowledged. */
 export function sendAgain(state: State, ctx: Ctx): void {
   for (const [number, slot] of state.slots) {
     const { tenure } = slot;

@@ -1,5 +1,5 @@
 /**
- * The owner carries out a request once, and answers when the result is committed.
+ * The owner executes each request once, and responds when the result is committed.
  *
  * A retried request is recognised by its session. Sessions are stored per slot, because a retry has the same key and so
  * the same slot (as RIFL's completion records migrate with the objects: Lee et al., SOSP 2015).
@@ -27,7 +27,7 @@ export function carryOut(state: State, number: number, slot: Slot, request: Requ
   else {
     ctx.sometimes('a retried request is answered from its session');
     if (slot.copiedSessions.has(operation.client))
-      ctx.sometimes('a session that moved answers a retried request');
+      ctx.sometimes('a retried request is deduplicated after its slot has moved');
     answer(request, outcome, ctx);
   }
 }

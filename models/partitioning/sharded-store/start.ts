@@ -44,7 +44,7 @@ export function createState(durable: Durable | undefined, ctx: Ctx): State {
 /** Records `sometimes` conditions about the state in which a node restarts. */
 function noteStart({ slots, lead }: State, ctx: Ctx): void {
   if ([...slots.values()].some(({ arriving }) => arriving !== undefined))
-    ctx.sometimes('whoever is getting a copy crashes in the middle of it');
+    ctx.sometimes('a node crashes while it receives a copy');
   if (lead?.durable.config.complete === false)
     ctx.sometimes('the coordinator crashes in the middle of a change');
 }

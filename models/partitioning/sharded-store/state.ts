@@ -22,7 +22,7 @@ export interface Slot {
   pending: Entry[];
   /** For an incomplete copy: its attempt, and the number of chunks received. */
   arriving: { readonly attempt: number; received: number } | undefined;
-  /** Sessions that came with the copy and have sent nothing since. */
+  /** Client sessions that were copied from another node and have had no operation since. */
   readonly copiedSessions: Set<number>;
   /** Number of the last record that changed the slot; messages about it wait until that is durable. */
   lastRecord: number;
@@ -41,7 +41,7 @@ export interface Tenure {
    * Nodes that must acknowledge each operation: the other holders, and nodes that this owner has proposed as holders.
    */
   readonly peers: Map<NodeId, Peer>;
-  /** Requests to answer, by position in the log. */
+  /** Requests that await a response, by position in the log. */
   readonly requests: Map<number, Request>;
   /** The latest round, and the reads that wait for one. */
   round: number;
@@ -51,13 +51,13 @@ export interface Tenure {
 export interface Peer {
   /** Length of its durable log. */
   acked: number;
-  /** The latest round that it answered. */
+  /** The latest round that it confirmed. */
   round: number;
   /** Whether it has a complete, durable copy. */
   whole: boolean;
 }
 
-/** The copy that a node is sending; one at a time. Lost in a crash and then started anew. */
+/** The copy that a node is sending; one at a time. After a crash it restarts from the beginning. */
 export interface Copy {
   readonly slot: number;
   readonly view: number;
@@ -66,7 +66,7 @@ export interface Copy {
   /** Keys whose latest value was not sent yet. */
   readonly keys: Set<Json>;
   readonly sessions: Set<number>;
-  /** Number of items after which the rest is sent at once, because keys are written faster than copied. */
+  /** Number of items after which the rest is sent in one chunk, because keys are written faster than copied. */
   readonly enough: number;
   sent: number;
   number: number;
@@ -82,11 +82,11 @@ export interface Lead {
   durable: Durable;
   readonly heardAt: Map<NodeId, Duration>;
   lookedAt: Duration;
-  /** The administrator's request, answered when the change is complete. */
+  /** The administrator's request, which gets its response when the change is complete. */
   request: Request | undefined;
 }
 
-/** What the current step changed, for the monitor. */
+/** A change made in the current step, for the monitor. */
 export type Event =
   | {
       readonly kind: 'applied';

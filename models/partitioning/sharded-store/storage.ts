@@ -1,7 +1,7 @@
 /**
  * The log on disk, with group commit, and messages that wait until records are durable.
  *
- * A node sends nothing that a crash could make untrue.
+ * A node never sends a message that depends on data that a crash could lose.
  */
 import { finishSync } from '../../kit/group-commit.js';
 import type { Message, Outgoing, Record } from './messages.js';

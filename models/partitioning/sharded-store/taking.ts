@@ -31,9 +31,9 @@ function takeChunk(state: State, chunk: Chunk, from: NodeId, ctx: Ctx): void {
   const { slot, view, attempt, number } = chunk;
   const held = state.slots.get(slot);
   if (isNext(held, chunk)) write(state, { kind: 'taken', chunk }, ctx);
-  else if (isHere(held, chunk)) ctx.sometimes('a chunk comes again');
+  else if (isHere(held, chunk)) ctx.sometimes('a duplicate chunk arrives');
   else {
-    if (held !== undefined) ctx.sometimes('a chunk of an earlier attempt comes late');
+    if (held !== undefined) ctx.sometimes('a chunk of an earlier attempt arrives late');
     return;
   }
   sendWhenDurable(

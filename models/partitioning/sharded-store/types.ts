@@ -19,11 +19,11 @@ export const RULES = [
 
 export const measures = {
   moved: share('keys that moved'),
-  change: duration('change of members'),
-  ownerless: duration('slot without an owner'),
-  'under-replicated': duration('slot with too few copies'),
-  sent: count('KiB sent in a change'),
-  forwarded: count('requests handed on by old owners in a change'),
+  change: duration('duration of a membership change'),
+  ownerless: duration('time a slot had no owner'),
+  'under-replicated': duration('time a slot was under-replicated'),
+  sent: count('KiB sent per membership change'),
+  forwarded: count('requests forwarded per membership change'),
 };
 
 export interface ShardedStore {

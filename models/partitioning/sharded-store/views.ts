@@ -4,7 +4,7 @@
  *
  * Only the coordinator decides. A proposed holder must already acknowledge every operation, so that nothing is lost
  * whenever the coordinator accepts it (Vertical Paxos: the new configuration has everything that the old one
- * committed). An owner that crashed has forgotten what it proposed, and asks for a new view.
+ * committed). An owner that crashed has forgotten what it proposed, and requests a new view.
  */
 import type { NodeId } from '../../../src/model/index.js';
 import { isAt } from './assignment.js';
@@ -80,7 +80,7 @@ function proposalsOf(state: State, ctx: Ctx): readonly Proposal[] {
   for (const [number, slot] of state.slots) {
     const view = state.config.views[number]!;
     if (view.owner !== state.id || view.number !== slot.view || !isWhole(slot)) continue;
-    if (slot.tenure === undefined) ctx.sometimes('an owner starts again in its own view');
+    if (slot.tenure === undefined) ctx.sometimes('an owner restarts during its own view');
     const next = nextView(state.config, view, state.config.targets[number]!, slot.tenure, ctx);
     if (next !== undefined) proposals.push({ slot: number, view: next });
   }
@@ -105,6 +105,6 @@ function nextView(
   if (isReached && !isAt(view, target)) return { number, owner: target[0]!, holders: target };
   // A proposed node that has failed must still acknowledge in this view, but not in the next.
   const isStuck = newcomers.some(([id]) => gone.includes(id));
-  if (isStuck) ctx.sometimes('a newcomer without whom nothing is committed is gone');
+  if (isStuck) ctx.sometimes('a new replica fails and blocks commits');
   return whole.length > 0 || isStuck ? { number, owner, holders: have } : undefined;
 }

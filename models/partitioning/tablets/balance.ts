@@ -16,7 +16,7 @@ export function balance(state: State, ctx: Ctx): void {
   if (total >= REQUESTS_MIN) {
     const unevenness = (Math.max(...all) * all.length) / total;
     ctx.measure('busiest', unevenness);
-    ctx.track('busiest over the mean', Math.round(unevenness * 10) / 10);
+    ctx.track('busiest server / mean', Math.round(unevenness * 10) / 10);
   }
   const cut = state.tablets.flatMap((tablet) => split(tablet, loads, ctx));
   state.tablets = merge(cut, ctx);

@@ -4,7 +4,7 @@ import type { Ctx } from './types.js';
 
 const DIGITS = 8;
 const BASE = 36;
-/** 36^8, the number of texts of eight digits and letters. */
+/** 36^8, the number of alphanumeric strings of length 8. */
 const TEXTS = 2821109907456;
 
 export function rowKey(request: Request, ctx: Ctx): string {

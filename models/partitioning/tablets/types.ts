@@ -59,8 +59,8 @@ export interface State {
 }
 
 export const measures = {
-  busiest: count('busiest server over the mean, by window'),
-  tablets: count('tablets, by window'),
+  busiest: count('load of the busiest server / mean'),
+  tablets: count('number of tablets'),
 };
 
 export const RULES = ['every-key-has-one-tablet'] as const;

@@ -1,7 +1,7 @@
 /**
- * How many tenants are affected when some workers fail: measured, and the probability.
+ * Measures how many tenants are affected when some workers fail, and computes the theoretical share.
  *
- * If all workers of one tenant fail, another tenant loses all of its own with probability 1 / C(n, k) in shuffle shards
+ * If all workers of one tenant fail, another tenant loses all its workers with probability 1 / C(n, k) in shuffle shards
  * of k out of n (hypergeometric), and k/n in cells. If tenants share all workers, all are affected. Pure functions.
  */
 import { share } from '../../../src/model/index.js';
@@ -10,7 +10,7 @@ import { overlaps } from '../../kit/partitioners/index.js';
 /** Outcomes of a tenant's requests. */
 export interface Harm {
   requests: number;
-  /** Number of workers that did not answer in time. */
+  /** Number of workers that did not respond in time. */
   retried: number;
   failed: number;
   /** Index of the worker to try next. */
@@ -37,10 +37,10 @@ export function oddsOf(isolation: 'none' | 'cells' | 'shuffle', workers: number,
 
 export const measures = {
   'cut-off': share('tenants cut off'),
-  affected: share('tenants that lost a worker at least'),
+  affected: share('tenants that lost at least one worker'),
 };
 
-/** A tenant is cut off if most of its requests failed, and touched if any had to be retried. */
+/** A tenant is cut off if most of its requests failed, and affected if any had to be retried. */
 export function measureHarm(
   tenants: Iterable<Harm>,
   { cutOff, affected }: Odds,

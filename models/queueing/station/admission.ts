@@ -1,9 +1,9 @@
-/** Admission to a station: balking, full queues, retries, patience. */
+/** Admission to a station: balking, full queues, retries, queue timeouts. */
 import type { Request, ServeOptions, WorkOptions } from '../../../src/model/index.js';
 import { overloadOf } from '../../kit/overload.js';
 import type { Ctx, State, StationMessage } from './types.js';
 
-/** Which features the parameters use. One draw tells whether patience is unlimited, because then it is constant. */
+/** Finds which features the parameters enable. One sample shows whether `queueTimeout` is unlimited, which is constant. */
 export function featuresOf({ params }: Ctx): Omit<State, 'options'> {
   const { balking, retries, queueTimeout, priorities, service, discipline, reply, next } = params;
   const byUrgency = discipline === 'priority' || discipline === 'preemptive';
@@ -63,7 +63,7 @@ function optionsOf(state: State, request: Request, ctx: Ctx): ServeOptions<Stati
 }
 
 /**
- * Priority and class of a request: those of its operation if operations differ, else the priority that it came with.
+ * Priority and class of a request. They come from its operation if operations differ; otherwise it keeps its own priority.
  */
 function workOf(state: State, { f, priority = 0 }: Request, ctx: Ctx): WorkOptions | undefined {
   const { priorities, service } = ctx.params;
@@ -72,7 +72,7 @@ function workOf(state: State, { f, priority = 0 }: Request, ctx: Ctx): WorkOptio
   return priorities.length > 0 || priority === 0 ? work : { ...work, priority };
 }
 
-/** Cached for each operation. */
+/** Priority and class of an operation, cached. */
 function ofOperation({ options }: State, f: string, ctx: Ctx): WorkOptions {
   const { priorities } = ctx.params;
   const known = options.get(f);

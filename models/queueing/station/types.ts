@@ -10,9 +10,9 @@ interface About<K extends string> extends Message {
 export type StationMessage = Request | About<'served'> | About<'gave-up'> | About<'refused'>;
 
 export interface State {
-  /** Whether no optional feature is used: no balking, patience, retries or priorities. */
+  /** Whether no optional feature is used: no balking, queue timeout, retries or priorities. */
   readonly plain: boolean;
-  /** Whether requests are neither answered nor passed on. */
+  /** Whether served requests get no response and go to no other station. */
   readonly silent: boolean;
   /** Whether the queue has overload control. */
   readonly controlled: boolean;

@@ -87,7 +87,7 @@ export function acknowledge(state: State, tick: boolean, ctx: Ctx): void {
   ctx.send(to, { kind: 'have', epoch, index, entryEpoch: epochAt(log, index), committed, tick });
 }
 
-/** The tail has all entries up to `index`, so they are committed. The tail also answers the waiting clients. */
+/** Commits the entries up to `index`, which the tail has stored. The tail also responds to their clients. */
 export function advance(state: State, index: number, answering: boolean, ctx: Ctx): void {
   const before = state.committed;
   while (state.committed < index) {

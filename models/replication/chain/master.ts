@@ -12,7 +12,7 @@ import type { Config, Ctx, Params, Renew, State } from './types.js';
 export const leaseOver = ({ lease, driftBound }: Params): Duration =>
   Math.ceil((lease * (1 + driftBound)) / (1 - driftBound));
 
-/** Starts or restarts the master; all silences count from now. */
+/** Starts or restarts the master; the timeouts of all nodes start now. */
 export function startMaster(state: State, ctx: Ctx): void {
   const now = ctx.monotonicClock();
   for (const node of ctx.members) if (node !== state.id) state.heardAt.set(node, now);
@@ -37,10 +37,10 @@ export function dropSilent(state: State, ctx: Ctx): void {
   const since = ctx.monotonicClock() - leaseOver(ctx.params);
   const alive = config.chain.filter((node) => state.heardAt.get(node)! > since);
   if (alive.length === config.chain.length) return;
-  // A joining node that has not caught up holds no lease, so it can be removed at once.
+  // A joining node that has not caught up holds no lease, so it can be removed immediately.
   const chain = alive.filter((node) => node !== config.joining);
   if (chain.length === 0) return;
-  ctx.sometimes('a silent node is dropped from the chain');
+  ctx.sometimes('an unresponsive node is removed from the chain');
   change(state, { epoch: config.epoch + 1, chain, joining: undefined }, ctx);
 }
 

@@ -36,7 +36,7 @@ export function monitor({ members, name, check }: Watched<Chain>): Monitor<Chain
   ]);
   /** The epoch of each committed entry, by index. */
   const committed: number[] = [0];
-  /** The master's configuration. A node that learns of an earlier one late has no lease. */
+  /** The epoch of the master's configuration. A node that learns of an earlier one late has no lease. */
   let latest = 0;
 
   /** Checks durable entries only: no other node has seen the rest, and a crash may lose it. */

@@ -2,7 +2,7 @@
  * A node of the chain: client requests, its lease, and its position in a new configuration.
  *
  * Reads at nodes other than the tail follow CRAQ (Terrace and Freedman, USENIX ATC 2009, §2.3): a key without
- * uncommitted writes is clean and answered at once; otherwise the node asks the tail which version is committed.
+ * uncommitted writes is clean and is read locally; otherwise the node queries the tail for the committed version.
  */
 import type { NodeId, Received, Request } from '../../../src/model/index.js';
 import { lookUp, operationOf } from '../../kit/key-value.js';
@@ -11,7 +11,7 @@ import { acknowledge, advance, settle } from './links.js';
 import { headOf, isHead, isMember, isTail, tailOf } from './state.js';
 import type { Ctx, Renewed, RequestMessage, State, Version } from './types.js';
 
-/** Maximum numbers of waiting entries and reads; beyond them clients are told to retry. */
+/** Maximum numbers of waiting entries and reads; beyond them clients must retry. */
 const WAITING_MAX = 10_000;
 
 /** `from`: the sender, a client or a node that forwards the request. */
@@ -32,7 +32,7 @@ function onWrite(state: State, request: Request, ctx: Ctx): void {
   const operation = operationOf(request);
   if (typeof operation === 'string') ctx.fail(request, operation);
   else if (state.log.length - state.committed >= WAITING_MAX) ctx.redirect(request, state.id);
-  // A retried operation goes down the chain again; it is applied once, and the tail repeats its answer.
+  // A retried operation goes down the chain again; it is applied once, and the tail repeats its response.
   else {
     const epoch = state.config!.epoch;
     store(state, { index: state.log.length + 1, epoch, operation, request }, ctx);
@@ -46,7 +46,7 @@ function onRead(state: State, request: Request, from: NodeId, ctx: Ctx): void {
   else if (!mayRespond || ctx.params.reads === 'tail' || tail === undefined)
     passOn(state, request, from, tail, ctx);
   else if (isClean(state, request)) {
-    ctx.sometimes('a read of a clean key is answered before the tail');
+    ctx.sometimes('a node other than the tail serves a read of a clean key');
     answer(state, request, ctx);
   } else if (state.tailQueries.size < WAITING_MAX) {
     state.asked += 1;
@@ -66,7 +66,7 @@ function isClean({ log, committed }: State, { key = null }: Request): boolean {
   return true;
 }
 
-/** CRAQ: the tail answers which entry is committed. */
+/** CRAQ: the tail reports its last committed entry. */
 export function onAsk(state: State, { from, epoch, life, id }: Received<RequestMessage>, ctx: Ctx): void {
   if (epoch !== state.config?.epoch || !isTail(state) || !hasLease(state, ctx)) return;
   ctx.send(from, { kind: 'version', epoch, life, id, committed: state.committed });
@@ -88,7 +88,7 @@ export function renew(state: State, ctx: Ctx): void {
   ctx.send(ctx.members[0]!, { kind: 'renew', life, sentAt: ctx.monotonicClock(), joined });
 }
 
-/** The master received this node's message of `sentAt`, and will not remove it before a lease from then has expired. */
+/** Handles a lease renewal. The master will not remove this node until one lease duration after `sentAt`. */
 export function onRenewed(state: State, { life, sentAt, config }: Renewed, ctx: Ctx): void {
   if (life !== state.life || config.epoch < (state.config?.epoch ?? 0)) return;
   const isNew = config.epoch > (state.config?.epoch ?? 0);

@@ -30,7 +30,7 @@ export function createState(durable: Config | undefined, ctx: Ctx): State {
 
 export const headOf = (config: Config | undefined): NodeId | undefined => config?.chain[0];
 
-/** The last node that may answer clients. */
+/** The tail of the chain; `undefined` while a joining node catches up. */
 export const tailOf = (config: Config | undefined): NodeId | undefined => {
   if (config === undefined) return undefined;
   return config.joining === undefined ? config.chain[config.chain.length - 1] : undefined;

@@ -14,10 +14,10 @@ export const assumes = ({ driftBound }: Settings): Assumptions => ({
 /** The conditions that are possible with these parameters. */
 export const sometimes = ({ reads }: Settings) =>
   [
-    'a silent node is dropped from the chain',
+    'an unresponsive node is removed from the chain',
     'a node has joined the chain',
     'entries are cut from a log',
-    reads === 'any' && 'a read of a clean key is answered before the tail',
+    reads === 'any' && 'a node other than the tail serves a read of a clean key',
     reads === 'any' && 'a read of a dirty key waits for the tail',
   ] as const;
 

@@ -12,7 +12,7 @@ import type { Condition } from './testing.js';
 export interface Config {
   readonly epoch: number;
   readonly chain: readonly NodeId[];
-  /** The last node, if it has just joined. It answers no client before the master knows that it has caught up. */
+  /** The last node, if it has just joined. It serves no client before the master knows that it has caught up. */
   readonly joining: NodeId | undefined;
 }
 
@@ -21,7 +21,7 @@ export interface Entry {
   /** Epoch of the configuration whose head accepted it. */
   readonly epoch: number;
   readonly operation: Operation;
-  /** The client's request, which the tail answers. */
+  /** The client's request, to which the tail responds. */
   readonly request: Request;
 }
 
@@ -63,8 +63,8 @@ export type Renewed = {
   readonly config: Config;
 };
 
-/** CRAQ: asks the tail for its last committed entry. */
-export type RequestMessage = {
+/** CRAQ: queries the tail for its last committed entry. */
+export type VersionQuery = {
   readonly kind: 'ask';
   readonly epoch: number;
   readonly life: number;
@@ -87,9 +87,9 @@ export type Message =
   | Have
   | Renew
   | Renewed
-  /** From the master: a new configuration exists; ask for it. */
+  /** The master announces a new configuration, which the receiver then fetches. */
   | { readonly kind: 'nudge' }
-  | RequestMessage
+  | VersionQuery
   | Version
   /** Timer. */
   | { readonly kind: 'tick' }
@@ -98,7 +98,7 @@ export type Message =
 export interface State extends DurableLog<Entry> {
   readonly id: NodeId;
   readonly isMaster: boolean;
-  /** Number of this incarnation, to ignore answers to earlier ones. */
+  /** Number of this incarnation, to ignore responses to earlier incarnations. */
   readonly life: number;
   /** `undefined` until the master has sent it. */
   config: Config | undefined;
@@ -122,7 +122,7 @@ export interface State extends DurableLog<Entry> {
   complete: number;
   /** For a joining node: the epoch in which it has caught up. */
   joined: number;
-  /** CRAQ: reads that wait for the tail's answer. */
+  /** CRAQ: reads that wait for the tail's response. */
   readonly tailQueries: Map<number, Request>;
   asked: number;
   // For the master

@@ -3,7 +3,7 @@
  * abstract data types: building blocks for collaborative applications", JPDC 71(3), 2011, §5; RR-7506, specification
  * 19).
  *
- * An insertion names the element that it follows. Of several after the same one, the latest comes first, so timestamps
+ * An insertion names the element that it follows. Among insertions after one element, the latest comes first. So timestamps
  * must respect causality, and operations must arrive in causal order. Deleted elements stay as tombstones, because a
  * concurrent insertion may name them. Pure functions over plain data.
  */

@@ -1,5 +1,5 @@
 /**
- * Applies acknowledged entries in log order, and answers the clients that wait for them.
+ * Applies acknowledged entries in log order, and responds to the clients that wait for them.
  *
  * If a failover removes an applied entry, the state is rebuilt from the start of the log.
  */
@@ -37,6 +37,6 @@ export function undo(state: State, ctx: Ctx): void {
   applyCommitted(state, ctx);
 }
 
-/** The token for an answer sent now: the last entry applied. */
+/** The session token for a response, which identifies the last applied entry. */
 export const tokenOf = (state: State, { params }: Ctx): Json | undefined =>
   params.reads === 'token' ? [epochAt(state.log, state.lastApplied), state.lastApplied] : undefined;

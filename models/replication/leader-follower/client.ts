@@ -2,7 +2,7 @@
  * Client requests: writes and reads at the leader, reads at followers if allowed, and tokens.
  *
  * A token names the last entry whose effect the session has seen (Terry et al., PDIS 1994, use a vector). A node that
- * has applied that entry can answer the session's reads. If the leader of that epoch or a later one does not have the
+ * has applied that entry can serve the session's reads. If the leader of that epoch or a later one does not have the
  * entry, it is lost; the session gets an error, and a new one begins.
  */
 import type { Json, Request } from '../../../src/model/index.js';
@@ -13,15 +13,15 @@ import { append } from './leader.js';
 import { waitForRead } from './reads.js';
 import type { Ctx, State } from './types.js';
 
-/** Maximum number of writes waiting for acknowledgement; beyond it clients are told to retry. */
+/** Maximum number of writes waiting for acknowledgement; beyond it clients must retry. */
 const PENDING_MAX = 10_000;
 
 export function onRequest(state: State, request: Request, ctx: Ctx): void {
   const isLeader = state.role === 'leader';
   const knows = knowledge(state, ctx.token(request));
   if (isLeader && knows === 'lost') {
-    ctx.sometimes('a session is told that what it saw is lost');
-    ctx.unknown(request, 'what this session has seen was lost in a failover');
+    ctx.sometimes('a session learns that a write it had seen is lost');
+    ctx.unknown(request, 'a write that this session had seen was lost in a failover');
   } else if (request.f === 'read') read(state, request, knows, ctx);
   else if (!isLeader || knows === 'later') ctx.redirect(request, isLeader ? undefined : state.leader);
   else write(state, request, ctx);
@@ -47,7 +47,7 @@ function read(state: State, request: Request, knows: Knowledge, ctx: Ctx): void 
     ctx.ok(request, lookUp(state.machine, request.key ?? null), tokenOf(state, ctx));
   else if (isLeader && knows !== 'later') waitForRead(state, request, ctx);
   else {
-    if (mayRespond) ctx.sometimes('a node does not have yet what the session saw');
+    if (mayRespond) ctx.sometimes('a node is behind the session token');
     ctx.redirect(request, isLeader ? undefined : state.leader);
   }
 }

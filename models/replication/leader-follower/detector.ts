@@ -42,7 +42,7 @@ export function watch(state: State, ctx: Ctx): void {
   ctx.setTimer({ kind: 'suspect' }, after);
 }
 
-/** The silence after which phi reaches the threshold. */
+/** The time without a heartbeat after which phi reaches the threshold. */
 export function silenceAt(threshold: number, intervals: readonly Duration[], expected: Duration): Duration {
   const deviations = DEVIATIONS[threshold - 1]!;
   if (intervals.length < ENOUGH) return Math.round(expected + (deviations * expected) / 4);

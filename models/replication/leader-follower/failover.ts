@@ -1,5 +1,5 @@
 /**
- * Failover: a node that suspects the leader asks the others to grant it an epoch, and promotes the best of them.
+ * Failover: a node that suspects the leader requests a new epoch from the others, and promotes one of the granting nodes.
  *
  * With fencing, an epoch needs grants of a majority, and a node that granted it never follows a lower one again, even
  * after a crash (fencing tokens: M. Kleppmann, "How to do distributed locking", 2016; Gray and Cheriton, SOSP 1989, for
@@ -13,7 +13,7 @@ import { lead, stepDown } from './leader.js';
 import { isBehind, majorityOf, positionOf, storeEpochs } from './state.js';
 import type { Claim, Ctx, Granted, Position, State } from './types.js';
 
-/** The leader is suspected. Waits for a short random time, so that not all nodes claim an epoch at once. */
+/** The leader is suspected. Waits for a short random time, so that not all nodes claim an epoch simultaneously. */
 export function onSuspect(state: State, ctx: Ctx): void {
   if (state.role === 'leader') return;
   ctx.setTimer({ kind: 'claiming' }, Math.round(ctx.random() * ctx.params.electionWait));
@@ -71,7 +71,7 @@ export function onDecide(state: State, ctx: Ctx): void {
   if (state.role !== 'claimant') return;
   ctx.cancelTimer('decide');
   if (state.fencing && state.grants.size < majorityOf(ctx.members.length)) {
-    ctx.sometimes('a claim has no majority');
+    ctx.sometimes('a candidate gets no majority');
     stepDown(state, undefined, ctx);
     return;
   }
@@ -80,7 +80,7 @@ export function onDecide(state: State, ctx: Ctx): void {
     beginToLead(state, ctx);
     return;
   }
-  ctx.sometimes('another node than the one that asked is promoted');
+  ctx.sometimes('a node other than the candidate is promoted');
   ctx.send(chosen, { kind: 'promote', epoch: state.epoch });
   stepDown(state, undefined, ctx);
 }
@@ -108,7 +108,7 @@ function beginToLead(state: State, ctx: Ctx): void {
   lead(state, ctx);
 }
 
-/** A later epoch exists or, without fencing, the leader is alive. */
+/** Handles a refusal, which means that a later epoch exists or, without fencing, the leader is alive. */
 export function onFenced(state: State, epoch: number, ctx: Ctx): void {
   if (state.fencing || state.role === 'leader') {
     if (epoch <= state.epoch) return;

@@ -86,7 +86,7 @@ function takeOver(state: State, entries: readonly Entry[], ctx: Ctx): void {
   }
 }
 
-/** Tells the leader how many of its entries are on disk here. */
+/** Reports to the leader how many of its entries are on disk here. */
 export function acknowledge(state: State, ctx: Ctx): void {
   if (state.role !== 'follower' || state.leader === undefined) return;
   const { epoch, matched, durableIndex, round } = state;

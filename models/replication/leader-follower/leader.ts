@@ -2,7 +2,7 @@
  * The leader: appends and sends entries, counts durable copies, and acknowledges writes.
  *
  * As in Raft (§5.3, §5.4.2): followers' logs are made equal to the leader's, and entries of earlier leaders count as
- * committed only together with one of its own.
+ * committed only together with an entry of the current leader.
  */
 import type { NodeId, Received } from '../../../src/model/index.js';
 import type { Operation } from '../../kit/key-value.js';
@@ -57,7 +57,7 @@ export function onBeat(state: State, ctx: Ctx): void {
   );
   beginRound(state, true, ctx);
   ctx.setTimer({ kind: 'beat' }, ctx.params.heartbeat);
-  countCopies(state, ctx); // a follower may have fallen silent
+  countCopies(state, ctx); // a follower may have exceeded `syncTimeout`
 }
 
 export function onAppended(state: State, appended: Received<Appended>, ctx: Ctx): void {
@@ -99,7 +99,7 @@ function onAcknowledged(
   return peer;
 }
 
-/** Finds the last write with enough durable copies, and answers the waiting clients. */
+/** Finds the last write with enough durable copies, and responds to the waiting clients. */
 export function countCopies(state: State, ctx: Ctx): void {
   if (state.role !== 'leader') return;
   const index = Math.min(reached(state, state.copies), keptUp(state, ctx));
@@ -125,12 +125,12 @@ function keptUp(state: State, ctx: Ctx): number {
   let index = Number.POSITIVE_INFINITY;
   for (const { match, heardAt } of state.peers.values()) {
     if (heardAt >= since) index = Math.min(index, match);
-    else if (match < state.log.length) ctx.sometimes('a silent follower no longer counts');
+    else if (match < state.log.length) ctx.sometimes('writes stop waiting for an unresponsive follower');
   }
   return index;
 }
 
-/** Answers the reads whose round a majority has answered. */
+/** Responds to the reads whose round a majority has confirmed. */
 function countRounds(state: State, ctx: Ctx): void {
   confirmRounds(state, ctx);
   respondToReads(state, ctx);

@@ -42,7 +42,8 @@ export function monitor({ members, name, check, measure }: Watched<LeaderFollowe
       ? check(
           'epochs-only-grow',
           epoch > was.epoch,
-          () => `${name(node)} had granted or followed epoch ${was.epoch}, and now obeys epoch ${epoch}.`,
+          () =>
+            `${name(node)} had granted or followed epoch ${was.epoch}, but now follows the lower epoch ${epoch}.`,
         )
       : undefined;
 
@@ -52,7 +53,7 @@ export function monitor({ members, name, check, measure }: Watched<LeaderFollowe
     const found = check(
       'one-leader-per-epoch',
       other === undefined,
-      () => `${name(node)} leads epoch ${state.epoch}, which ${name(other!)} has led.`,
+      () => `${name(node)} leads epoch ${state.epoch}, which ${name(other!)} has already led.`,
     );
     if (found !== undefined) return found;
     leaders.set(state.epoch, node);
@@ -66,7 +67,7 @@ export function monitor({ members, name, check, measure }: Watched<LeaderFollowe
     if (!keeps) return undefined;
     return check('acknowledged-is-kept', lost.length === 0, () => {
       const [first] = lost as readonly [Entry];
-      return `${name(node)} leads epoch ${epoch} without the entry ${first.index} of epoch ${first.epoch}, which was acknowledged; ${lost.length} such are lost.`;
+      return `${name(node)} leads epoch ${epoch} without the acknowledged entry ${first.index} of epoch ${first.epoch}. Acknowledged entries lost: ${lost.length}.`;
     });
   };
 
@@ -86,7 +87,7 @@ export function monitor({ members, name, check, measure }: Watched<LeaderFollowe
       'applied-in-order',
       lastApplied <= commitIndex && commitIndex <= log.length,
       () =>
-        `${name(node)} has applied ${lastApplied} entries and knows ${commitIndex} to be acknowledged, but has ${log.length}.`,
+        `${name(node)} has applied ${lastApplied} entries and knows ${commitIndex} to be acknowledged, but its log has ${log.length} entries.`,
     );
 
   const checkCommit = (node: NodeId, was: Seen, state: State, now: Instant): Found => {
@@ -105,7 +106,7 @@ export function monitor({ members, name, check, measure }: Watched<LeaderFollowe
         'enough-copies',
         holders.length >= state.copies,
         () =>
-          `${name(node)}, leader of epoch ${state.epoch}, acknowledged entry ${index}, which ${holders.map(name).join(', ') || 'nobody'} had on disk; ${state.copies} should.`,
+          `${name(node)}, leader of epoch ${state.epoch}, acknowledged entry ${index}, which ${holders.map(name).join(', ') || 'no node'} had on disk. Copies required: ${state.copies}.`,
       ) ?? checkKept(missing, node, state)
     );
   };

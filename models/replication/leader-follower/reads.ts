@@ -11,7 +11,7 @@ import { tokenOf } from './apply.js';
 import { beginRound } from './sending.js';
 import type { Ctx, State } from './types.js';
 
-/** Maximum number of waiting reads; beyond it clients are told to retry. */
+/** Maximum number of waiting reads; beyond it clients must retry. */
 const READS_MAX = 10_000;
 
 export function waitForRead(state: State, request: Request, ctx: Ctx): void {
@@ -22,7 +22,7 @@ export function waitForRead(state: State, request: Request, ctx: Ctx): void {
   const { fencing, replication, reads } = ctx.params;
   const isChecked = fencing && replication !== 'async' && reads === 'leader';
   const index = Math.max(state.startIndex, state.commitIndex, indexOf(ctx.token(request)));
-  // Answers to a round that began before the read prove nothing.
+  // Only a round that begins after the read can confirm leadership for it.
   state.reads.push({ request, index, round: isChecked ? state.round + 1 : 0 });
   if (isChecked && state.confirmedRound === state.round) beginRound(state, false, ctx);
   respondToReads(state, ctx);

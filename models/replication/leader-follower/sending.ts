@@ -29,7 +29,7 @@ export function send(state: State, peer: Peer, beat: boolean, ctx: Ctx): void {
   });
 }
 
-/** The last round that a majority answered, including the leader. */
+/** Records the last round that a majority has confirmed, including the leader. */
 export function confirmRounds(state: State, ctx: Ctx): void {
   const others = majorityOf(ctx.members.length) - 1;
   const rounds = [...state.peers.values()].map(({ round }) => round).sort((a, b) => b - a);

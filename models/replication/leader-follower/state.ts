@@ -3,7 +3,7 @@ import { emptyMachine } from '../../kit/key-value.js';
 import { epochAt, openLog } from '../durable-log.js';
 import type { Ctx, Entry, Params, Position, State } from './types.js';
 
-/** State that is written and synced in an instant, so that grants and promotions survive crashes. */
+/** State that is persisted without delay, so that grants and promotions survive crashes. */
 export interface Durable {
   readonly highest: number;
   readonly led: number;
@@ -47,13 +47,13 @@ function copiesOf({ replication, acks }: Params, count: number): number {
   return replication === 'sync' ? majorityOf(count) : 1 + Math.min(acks, count - 1);
 }
 
-/** True if every majority that grants an epoch contains a copy, because the most complete node is promoted. */
+/** Whether acknowledged writes survive failovers: every majority has a copy, and its most up-to-date node is promoted. */
 const keeps = (params: Params, count: number): boolean =>
   params.fencing &&
   params.promote === 'most-up-to-date' &&
   copiesOf(params, count) + majorityOf(count) > count;
 
-/** Persists the epochs at once. */
+/** Persists the epochs immediately. */
 export const storeEpochs = ({ highest, led }: State, ctx: Ctx): void => ctx.persist({ highest, led });
 
 /** The durable part of the log. */

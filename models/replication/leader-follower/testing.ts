@@ -15,11 +15,11 @@ export const sometimes = ({ fencing, replication, reads }: Settings) =>
     'an old leader is refused',
     'entries are cut from a log',
     'a retried request is answered from its session',
-    'another node than the one that asked is promoted',
-    fencing && 'a claim has no majority',
-    replication === 'sync' && 'a silent follower no longer counts',
-    reads === 'token' && 'a node does not have yet what the session saw',
-    reads === 'token' && replication === 'async' && 'a session is told that what it saw is lost',
+    'a node other than the candidate is promoted',
+    fencing && 'a candidate gets no majority',
+    replication === 'sync' && 'writes stop waiting for an unresponsive follower',
+    reads === 'token' && 'a node is behind the session token',
+    reads === 'token' && replication === 'async' && 'a session learns that a write it had seen is lost',
   ] as const;
 
 export type Condition = Exclude<ReturnType<typeof sometimes>[number], false>;

@@ -60,7 +60,7 @@ export type Mismatch = {
   readonly round: number;
 };
 
-/** The sender suspects its leader and asks to be granted an epoch. */
+/** The sender suspects its leader and requests a new epoch. */
 export type Claim = { readonly kind: 'claim'; readonly epoch: number };
 export type Granted = { readonly kind: 'granted'; readonly epoch: number; readonly position: Position };
 
@@ -75,7 +75,7 @@ export type Message =
   | Granted
   /** The receiver becomes the leader of this epoch. */
   | { readonly kind: 'promote'; readonly epoch: number }
-  /** Timers: the leader is suspected; the claim is sent; the grants are counted; the next heartbeat. */
+  /** Timers: the leader is suspected; a new epoch is requested; the grants are counted; the next heartbeat. */
   | { readonly kind: 'suspect' }
   | { readonly kind: 'claiming' }
   | { readonly kind: 'decide' }
@@ -94,12 +94,12 @@ export interface Peer {
   probing: boolean;
   /** Last entry known to be on its disk. */
   match: number;
-  /** Latest round that it answered. */
+  /** Latest round that it confirmed. */
   round: number;
   heardAt: Duration;
 }
 
-/** A read to be answered when a majority has answered `round` and the entry is applied. */
+/** A read that waits until a majority has confirmed `round` and entry `index` is applied. */
 export interface WaitingRead {
   readonly request: Request;
   readonly round: number;
@@ -116,7 +116,7 @@ export interface State extends DurableLog<Entry> {
   role: 'follower' | 'claimant' | 'leader';
   /** With fencing: the highest epoch granted or followed. Without: the epoch of the current leader. */
   epoch: number;
-  /** The highest epoch known, and the last one that it led. On disk at once. */
+  /** The highest known epoch, and the last epoch that this node led. Both are persisted immediately. */
   highest: number;
   led: number;
   leader: NodeId | undefined;
@@ -154,7 +154,7 @@ export const RULES = [
 
 export const measures = {
   rpo: count('acknowledged writes lost in a failover (RPO)'),
-  rto: duration('time to the next answered write (RTO)'),
+  rto: duration('time until writes succeed again (RTO)'),
 };
 
 export interface LeaderFollower {

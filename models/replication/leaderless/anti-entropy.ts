@@ -2,7 +2,7 @@
  * Anti-entropy: two nodes compare Merkle trees of the keys they share, and exchange versions that differ.
  *
  * DeCandia et al., SOSP 2007, §4.7. Each message contains one level of the tree. At the leaves, the node that finds a
- * difference sends its versions and receives the other's. Tombstones past their grace period are ignored.
+ * difference sends its versions and receives the other's. Expired tombstones are ignored.
  */
 import type { NodeId } from '../../../src/model/index.js';
 import { childrenOf, isLeaf, leafOf, merkleTree, ROOT } from './merkle.js';

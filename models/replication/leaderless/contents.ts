@@ -1,7 +1,7 @@
 /**
  * The readable data of a replica: keys with their current values, in the same order on every node.
  *
- * Only where every node stores every key; otherwise contents differ by design.
+ * It is defined only if every node stores every key; otherwise contents differ by design.
  */
 import type { Json } from '../../../src/model/index.js';
 import type { State } from './types.js';

@@ -1,8 +1,9 @@
 /**
- * Coordinators: the node that a client asks queries the replicas, waits for r or w answers, and replies.
+ * The coordinator is the node that receives a client's request. It queries the replicas, waits for r or w responses,
+ * and responds to the client.
  *
- * DeCandia et al., SOSP 2007, §4.5. Each node counts once, even if it answers twice. `silence.ts` handles replicas that
- * do not answer.
+ * DeCandia et al., SOSP 2007, §4.5. Each node counts once, even if it responds twice. `silence.ts` handles replicas that
+ * do not respond.
  */
 import type { NodeId, Request } from '../../../src/model/index.js';
 import { successor } from '../../clocks/version-vector.js';
@@ -28,13 +29,13 @@ export function onRequest(state: State, request: Request, ctx: Ctx): void {
 
 function problemWith({ f }: Request, { params, members }: Ctx): string | undefined {
   if (f === 'cas')
-    return 'cas needs one order of all writes, which a leaderless store does not have; consensus/raft does';
+    return 'cas needs a total order of writes, which a leaderless store does not have; use consensus/raft';
   if (f !== 'read' && f !== 'write' && f !== 'delete')
-    return `${f} is unknown here: read, write or delete a key`;
+    return `${f} is not supported; use read, write or delete`;
   const most = Math.max(params.r, params.w);
   const replicas = replicasOf(members.length, params.replicas);
   return most > replicas
-    ? `${most} replicas must answer, and there are ${replicas}; lower r or w`
+    ? `${most} replicas must respond, but there are only ${replicas}; lower r or w`
     : undefined;
 }
 
@@ -71,7 +72,7 @@ function begin(state: State, slot: Slot, caller: Requester, ctx: Ctx): Operation
 const ownFirst = (owners: readonly NodeId[], self: NodeId): readonly NodeId[] =>
   owners.includes(self) ? [self, ...owners.filter((each) => each !== self)] : owners;
 
-/** The replicas to ask when `needed` answers are required. */
+/** The replicas to contact when `needed` responses are required. */
 function chosen({ owners }: Operation, needed: number, ctx: Ctx): readonly NodeId[] {
   const { sendTo } = ctx.params;
   if (sendTo === 'all') return owners;
@@ -80,7 +81,7 @@ function chosen({ owners }: Operation, needed: number, ctx: Ctx): readonly NodeI
   return Array.from({ length: needed }, () => left.splice(Math.floor(ctx.random() * left.length), 1)[0]!);
 }
 
-/** Asks the replicas for their versions. */
+/** Queries the replicas for their versions. */
 function ask(operation: Operation, phase: 'context' | 'read', ctx: Ctx): void {
   enter(operation, phase, ctx);
   sendToNodes(operation, chosen(operation, ctx.params.r, ctx), ctx);
@@ -122,13 +123,13 @@ export function onFound(state: State, { from, id, versions }: Arrived<'found'>, 
   else if (phase === 'read') haveRead(state, operation, seen, ctx);
 }
 
-/** Called when r replicas have answered. */
+/** Called when r replicas have responded. */
 function haveRead(state: State, operation: Operation, seen: Versions, ctx: Ctx): void {
   const { found } = operation;
   operation.versions = seen;
   if (seen.length > 1) ctx.sometimes('a read finds versions in conflict');
   const differed = found.some(({ versions }) => !sameVersions(versions, seen));
-  if (differed) ctx.sometimes('a read finds replicas apart');
+  if (differed) ctx.sometimes('a read finds divergent replicas');
   state.notes.push({ kind: 'compared', differed });
   const { readRepair } = ctx.params;
   if (readRepair === 'blocking') {
@@ -151,7 +152,7 @@ export function onStored(state: State, { from, id }: Arrived<'stored'>, ctx: Ctx
   if (operation.answered && owners.every((owner) => stored.includes(owner))) state.operations.delete(id);
 }
 
-/** The coordinator gives up. A write that was already sent to replicas is `unknown`. */
+/** Ends an operation that timed out. If a write was already sent to replicas, its outcome is unknown. */
 export function onTimeout(state: State, id: number, ctx: Ctx): void {
   const operation = state.operations.get(id);
   if (operation === undefined) return;
@@ -159,10 +160,10 @@ export function onTimeout(state: State, id: number, ctx: Ctx): void {
   const { request, phase, answered } = operation;
   if (answered) return;
   state.notes.push({ kind: 'gave up', id });
-  ctx.sometimes('a quorum does not answer in time');
+  ctx.sometimes('a quorum does not respond in time');
   if (request === undefined) return;
   const need = phase === 'write' || phase === 'repair' ? ctx.params.w : ctx.params.r;
-  const problem = `fewer than ${need} replicas answered in time`;
+  const problem = `fewer than ${need} replicas responded in time`;
   if (phase === 'write') ctx.unknown(request, problem);
   else ctx.fail(request, problem);
 }

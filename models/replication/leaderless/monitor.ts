@@ -28,7 +28,8 @@ export function monitor({ name, check, measure }: Watched<Leaderless>): Monitor<
       const broken = check(
         'only-what-was-written',
         issued.get(id) === writtenAs(place.slot, version),
-        () => `${name(node)} holds ${textOf(version)} under ${place.slot}, which nobody wrote there`,
+        () =>
+          `${name(node)} holds ${textOf(version)} under ${place.slot}, although no client wrote it to that key`,
       );
       if (broken !== undefined) return broken;
     }
@@ -48,7 +49,7 @@ export function monitor({ name, check, measure }: Watched<Leaderless>): Monitor<
       'deleted-stays-deleted',
       back === undefined,
       () =>
-        `${name(node)} had deleted ${slot} and holds ${textOf(back!)} again, which is older than the delete`,
+        `${name(node)} had deleted ${slot} but now stores ${textOf(back!)}, which is older than the delete`,
     );
   }
 
@@ -58,7 +59,8 @@ export function monitor({ name, check, measure }: Watched<Leaderless>): Monitor<
     return check(
       'acknowledged-is-stored',
       holding >= need,
-      () => `${name(node)} acknowledged ${textOf(version)}, which ${holding} of ${need} nodes had stored`,
+      () =>
+        `${name(node)} acknowledged ${textOf(version)}, which only ${holding} of the required ${need} nodes had stored`,
     );
   }
 
@@ -68,7 +70,8 @@ export function monitor({ name, check, measure }: Watched<Leaderless>): Monitor<
     return check(
       'reconciled',
       lacking === undefined,
-      () => `${name(node)} was sent ${textOf(lacking!)} of ${slot} by anti-entropy and holds nothing as new`,
+      () =>
+        `${name(node)} was sent ${textOf(lacking!)} of ${slot} by anti-entropy, but stores neither that version nor a newer one`,
     );
   }
 

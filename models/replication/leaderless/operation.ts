@@ -1,9 +1,9 @@
-/** The phases of a coordinator's operation: ask nodes, store at nodes, answer. */
+/** The phases of a coordinator's operation: query nodes, store at nodes, respond to the client. */
 import type { NodeId } from '../../../src/model/index.js';
 import type { Ctx, Operation, Phase, Slot, State } from './types.js';
 import { liveValues, winningValue } from './versions.js';
 
-/** Starts a phase: no node has been asked in it yet, and the patience timer starts again. */
+/** Starts a phase: clears the list of contacted nodes and restarts the replica timeout. */
 export function enter(operation: Operation, phase: Phase, ctx: Ctx): void {
   operation.phase = phase;
   operation.asked = [];
@@ -28,7 +28,7 @@ export function putNodes(
   for (const node of nodes) ctx.send(node, { kind: 'put', id, slot, versions, owner: ownerOf(node) });
 }
 
-/** Answers the client; the operation may continue to repair replicas. */
+/** Responds to the client; the operation may continue to repair replicas. */
 export function answer(state: State, operation: Operation, ctx: Ctx): void {
   const { request, probedAfter, slot, versions, id } = operation;
   operation.answered = true;
@@ -44,7 +44,7 @@ export function answer(state: State, operation: Operation, ctx: Ctx): void {
   ctx.ok(request, ctx.params.readResult === 'one' ? winningValue(versions) : liveValues(versions));
 }
 
-/** Schedules a probe: the coordinator's own read of the key, after each time of `probeAfter` in turn. */
+/** Schedules a probe: a read of the key by the coordinator itself. Probes use the times in `probeAfter` in rotation. */
 function armProbe(state: State, slot: Slot, ctx: Ctx): void {
   const { probeAfter } = ctx.params;
   const delay = probeAfter[state.probes++ % probeAfter.length];

@@ -1,5 +1,5 @@
 /**
- * When the parameters match the WARS model, so that theory can be shown beside the simulation.
+ * Declares which settings match the WARS model, so that reports can compare the simulation with theory.
  *
  * Bailis et al., VLDB 2012, §5: no repairs, no timeouts, and one message per write and replica.
  */

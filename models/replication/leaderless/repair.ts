@@ -1,7 +1,7 @@
 /**
  * Read repair: sends newer versions found by a read to the replicas that lack them.
  *
- * DeCandia et al., SOSP 2007, §5. In the background it does not delay reads. Blocking, it is the second phase of a read
+ * DeCandia et al., SOSP 2007, §5. Background repair does not delay reads. Blocking repair is the second read phase
  * in Attiya, Bar-Noy and Dolev, "Sharing memory robustly in message-passing systems", JACM 1995: no later read returns
  * an older version.
  */
@@ -10,7 +10,7 @@ import { answer, enter, putNodes } from './operation.js';
 import type { Ctx, Operation, State } from './types.js';
 import { mergeAll, sameVersions } from './versions.js';
 
-/** All replicas asked have answered or timed out: sends the versions to those that lack them. */
+/** Repairs stale replicas, once all queried replicas have responded or timed out. */
 export function repairAnswered(state: State, operation: Operation, ctx: Ctx): void {
   state.operations.delete(operation.id);
   const { found, owners } = operation;
@@ -25,7 +25,7 @@ export function repairAnswered(state: State, operation: Operation, ctx: Ctx): vo
   putNodes(operation, nodes, ctx);
 }
 
-/** Answers when w replicas store the version read. */
+/** Blocking read repair: responds once w replicas have stored the version that was read. */
 export function spread(state: State, operation: Operation, ctx: Ctx): void {
   const { found, versions, owners } = operation;
   const holders = found.filter((each) => sameVersions(each.versions, versions)).map(({ node }) => node);

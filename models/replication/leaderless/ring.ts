@@ -1,5 +1,5 @@
 /**
- * The ring: which nodes store a key, and which ones stand in for them.
+ * The ring: which nodes store a key, and which nodes are their fallbacks.
  *
  * DeCandia et al., SOSP 2007, §4.2 and §6.2 (strategy 3: partitions of equal size). Each node has one position, and a
  * key is stored by the N nodes from its position on. Pure functions.
@@ -18,7 +18,7 @@ export function hashOf(text: string): number {
 export const replicasOf = (members: number, replicas: number): number =>
   replicas === 0 ? members : Math.min(replicas, members);
 
-/** The N replicas of a key, then the other nodes in the order in which they stand in. */
+/** The N replicas of a key, then the other nodes in the order in which they serve as fallbacks. */
 export function preference(
   slot: string,
   members: readonly NodeId[],

@@ -1,8 +1,9 @@
 /**
- * Replicas that do not answer: after `replicaTimeout` a coordinator asks others, uses stand-ins, or keeps a hint.
+ * Handles unresponsive replicas. After `replicaTimeout`, the coordinator contacts other replicas, uses fallback nodes, or
+ * keeps a hint.
  *
- * DeCandia et al., SOSP 2007, §4.6. A stand-in stores versions for the owner and hands them over later (`hints.ts`). A
- * replica that is down, partitioned or slow looks the same.
+ * DeCandia et al., SOSP 2007, §4.6. A fallback node stores versions for the owner and delivers them later (`hints.ts`).
+ * The coordinator cannot distinguish a replica that is down from one that is partitioned or slow.
  */
 import type { NodeId } from '../../../src/model/index.js';
 import { putNodes, sendToNodes } from './operation.js';
@@ -36,7 +37,7 @@ function storeElsewhere(state: State, operation: Operation, ctx: Ctx): void {
   if (sloppy) {
     const substitutes = standIns(operation, silent.length);
     const ownerOf = new Map<NodeId, NodeId>(substitutes.map((node, i) => [node, silent[i]!]));
-    if (substitutes.length > 0) ctx.sometimes('a node stands in for a replica');
+    if (substitutes.length > 0) ctx.sometimes('a fallback node replaces a replica');
     putNodes(operation, substitutes, ctx, (node) => ownerOf.get(node)!);
   } else if (hintedHandoff && operation.phase === 'write') {
     // A hint does not count for w, because no replica has stored the version.
@@ -46,6 +47,6 @@ function storeElsewhere(state: State, operation: Operation, ctx: Ctx): void {
   if (answered) state.operations.delete(id);
 }
 
-/** The next nodes on the ring that were not asked yet. */
+/** The next nodes on the ring that were not contacted yet. */
 const standIns = ({ others, asked }: Operation, count: number): readonly NodeId[] =>
   others.filter((node) => !asked.includes(node)).slice(0, Math.max(0, count));

@@ -1,7 +1,7 @@
 /**
  * Storage of a node: its own copies, and copies for other nodes. Everything that must survive a crash is written here.
  *
- * Versions are returned and acknowledged only when they are durable. Tombstones are dropped after their grace period.
+ * Versions are returned and acknowledged only when they are durable. Tombstones are dropped after `tombstoneTtl`.
  */
 
 import type { Instant, NodeId } from '../../../src/model/index.js';
@@ -10,7 +10,7 @@ import { replicasOf } from './ring.js';
 import type { Ctx, Filing, Hint, Place, Receipt, Slot, State, Versions } from './types.js';
 import { merge, mergeAll, sameVersions } from './versions.js';
 
-/** Numbers reserved on disk at a time; a crash skips the unused ones. */
+/** How many operation numbers are reserved on disk at a time. After a crash, unused numbers are skipped. */
 const RESERVED = 1000;
 
 const NAMES = 'names';
@@ -70,7 +70,7 @@ export function lookUp(state: State, slot: Slot): Versions {
   return mergeAll(state.rule, [own, ...kept.map(({ versions }) => versions)]);
 }
 
-/** Stores versions beside the existing ones. When they are durable, they become readable and the receipt is sent. */
+/** Merges versions into the stored ones. When they are durable, they become readable and the receipt is sent. */
 export function keep(
   state: State,
   place: Place,
@@ -101,7 +101,7 @@ export function takeSynced(state: State, writes: number): readonly Filing[] {
   return finishSync(state, writes) ? state.filings.splice(0, count) : [];
 }
 
-/** Versions of {@link keep} are durable and become readable. */
+/** Makes versions readable that {@link keep} stored and that are now durable. */
 export function showKept(state: State, { place, versions, receipt }: Filing, ctx: Ctx): void {
   const name = nameOf(place);
   const filed = ctx.disk.read(name) as Filed | undefined;
@@ -137,13 +137,13 @@ export function forgetHint(state: State, name: string, hint: Hint, ctx: Ctx): bo
   return true;
 }
 
-/** Schedules the next removal of tombstones, once per grace period. */
+/** Schedules the next removal of tombstones, once per `tombstoneTtl`. */
 export function armPurge(ctx: Ctx): void {
   const { tombstoneTtl } = ctx.params;
   if (tombstoneTtl > 0 && tombstoneTtl < Infinity) ctx.setTimer({ kind: 'purge' }, tombstoneTtl);
 }
 
-/** Removes tombstones past their grace period, also on disk. */
+/** Removes expired tombstones, also on disk. */
 export function onPurge(state: State, ctx: Ctx): void {
   armPurge(ctx);
   for (const [slot, versions] of state.entries) {
@@ -157,7 +157,7 @@ export function onPurge(state: State, ctx: Ctx): void {
   }
 }
 
-/** Without tombstones past their grace period. */
+/** Returns the versions without expired tombstones. */
 export function remembered(versions: Versions, ctx: Ctx): Versions {
   const { tombstoneTtl } = ctx.params;
   if (tombstoneTtl === Infinity || !versions.some(({ deleted }) => deleted)) return versions;

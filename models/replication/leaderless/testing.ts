@@ -5,8 +5,8 @@ import type { params } from './params.js';
 type Settings = SettingsOf<typeof params>;
 
 /**
- * Requests are not deduplicated, so a duplicated one is carried out twice. Clocks matter for last-write-wins and for
- * the grace period of tombstones; drift within a run is much shorter than that.
+ * Requests are not deduplicated, so a duplicated one is executed twice. Clocks matter for last-write-wins and for
+ * the expiry of tombstones. The drift within a run is negligible compared with `tombstoneTtl`.
  */
 export const assumes = ({ conflicts, tombstoneTtl }: Settings): Assumptions => ({
   never: [
@@ -20,12 +20,12 @@ export const assumes = ({ conflicts, tombstoneTtl }: Settings): Assumptions => (
 /** The conditions that are possible with these parameters. */
 export const sometimes = ({ conflicts, readRepair, hintedHandoff, sloppy, antiEntropy }: Settings) =>
   [
-    'a read finds replicas apart',
-    'a quorum does not answer in time',
+    'a read finds divergent replicas',
+    'a quorum does not respond in time',
     conflicts === 'version-vector' && 'a read finds versions in conflict',
     readRepair !== 'none' && 'a read repairs a replica',
     hintedHandoff && 'a hint is handed over',
-    sloppy && 'a node stands in for a replica',
+    sloppy && 'a fallback node replaces a replica',
     antiEntropy !== Infinity && 'anti-entropy finds a difference',
   ] as const;
 

@@ -37,7 +37,7 @@ export interface Place {
 
 export type LeaderlessMessage =
   | Request
-  /** Coordinator to replica: asks for its versions. */
+  /** Coordinator to replica: requests its versions. */
   | { readonly kind: 'get'; readonly id: number; readonly slot: Slot }
   | { readonly kind: 'found'; readonly id: number; readonly versions: Versions }
   /** Coordinator to replica: store these versions, for yourself or for `owner`. */
@@ -48,7 +48,7 @@ export type LeaderlessMessage =
       readonly versions: Versions;
       readonly owner: NodeId;
     }
-  /** Stand-in to owner: versions that were kept for it. */
+  /** Fallback node to owner: versions that were kept for it. */
   | {
       readonly kind: 'hand';
       readonly name: string;
@@ -66,7 +66,7 @@ export type LeaderlessMessage =
       readonly share: Share;
       readonly answer: boolean;
     }
-  /** To the node itself: the delays of WARS. */
+  /** Messages from a node to itself that implement the WARS delays. */
   | { readonly kind: 'look'; readonly get: Arrived<'get'> }
   | { readonly kind: 'keep'; readonly put: Arrived<'put'> }
   | { readonly kind: 'depart'; readonly to: NodeId; readonly message: LeaderlessMessage }
@@ -84,7 +84,7 @@ export type Arrived<Kind extends LeaderlessMessage['kind']> = Received<
   Extract<LeaderlessMessage, { kind: Kind }>
 >;
 
-/** `context`: reads the existing versions before a write; `repair`: stores the version read before answering. */
+/** `context`: reads the existing versions before a write; `repair`: stores the version read before responding. */
 export type Phase = 'context' | 'write' | 'read' | 'repair' | 'settle';
 
 /** One operation at its coordinator. */
@@ -95,11 +95,11 @@ export interface Operation {
   /** For a probe: the time since the write was acknowledged. */
   readonly probedAfter: Duration | undefined;
   readonly slot: Slot;
-  /** The N replicas of the key, and possible stand-ins. */
+  /** The N replicas of the key, and the possible fallback nodes. */
   readonly owners: readonly NodeId[];
   readonly others: readonly NodeId[];
   phase: Phase;
-  /** Nodes asked in this phase. */
+  /** Nodes contacted in this phase. */
   asked: NodeId[];
   /** Versions returned by each node, once per node. */
   found: { readonly node: NodeId; readonly versions: Versions }[];
@@ -186,18 +186,18 @@ export const RULES = [
 
 export const measures = {
   stale: share('reads that missed an acknowledged write'),
-  staleness: duration('time since the first write that such a read missed'),
-  missed: count('writes that such a read missed'),
-  behind: count('versions that a read was behind'),
+  staleness: duration('staleness of stale reads'),
+  missed: count('writes missed per stale read'),
+  behind: count('versions missed per read'),
   'within-2': share('reads of one of the last 2 versions'),
   'within-3': share('reads of one of the last 3 versions'),
   'within-5': share('reads of one of the last 5 versions'),
   'within-10': share('reads of one of the last 10 versions'),
   /** A curve over the time since the write. */
   visible: share('reads that see a write'),
-  'divergent-reads': share('reads that found replicas apart'),
-  lost: share('acknowledged writes lost to an earlier one'),
-  'hint-wait': duration('time a hint waited'),
+  'divergent-reads': share('reads that found divergent replicas'),
+  lost: share('acknowledged writes lost to an earlier write'),
+  'hint-wait': duration('time until a hint was delivered'),
   'divergent-keys': share('keys whose replicas differ at the end'),
 };
 

@@ -28,8 +28,8 @@ export type Rule = 'lww' | 'version-vector';
 export const idOf = ({ node, time }: Version): string => `${time}/${node}`;
 
 /**
- * A total order of versions; the last one wins. With last-write-wins by wall clock, otherwise by Lamport time, which is
- * larger than those of all included versions.
+ * A total order of versions, in which the last one wins. Last-write-wins orders by wall clock. Version vectors order by
+ * Lamport time, so that a version ranks above all versions that it includes.
  */
 export const compareRank = (rule: Rule, a: Version, b: Version): number =>
   (rule === 'lww' ? a.at - b.at : 0) || compareStamps(a, b);
@@ -42,7 +42,7 @@ export const rankOf = (rule: Rule, { at, time, node }: Version): readonly number
 export const covers = (rule: Rule, newer: Version, older: Version): boolean =>
   rule === 'lww' ? compareRank(rule, newer, older) >= 0 : descends(newer, older);
 
-/** The remaining versions of both, the winner first. */
+/** Merges two lists of versions and drops superseded ones. The winner comes first. */
 export function merge(rule: Rule, a: readonly Version[], b: readonly Version[]): readonly Version[] {
   if (a.length === 0) return b;
   if (b.length === 0 || sameVersions(a, b)) return a;

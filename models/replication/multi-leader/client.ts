@@ -1,8 +1,8 @@
 /**
- * Client requests: any member answers them at once, without asking others.
+ * Client requests: any member serves them locally, without contacting other members.
  *
  * A retried request is recognised by the member that accepted it, and by those that have received the operation since.
- * A retry to any other member is carried out a second time.
+ * A retry to any other member is executed a second time.
  */
 import type { Instant, Json, Request, RequestSpec } from '../../../src/model/index.js';
 import { REUSED } from '../../kit/key-value.js';
@@ -34,7 +34,7 @@ export function onRequest(
       ctx.fail(request, REUSED);
       return;
     }
-    ctx.sometimes('a request comes twice and is done once');
+    ctx.sometimes('a duplicate request is applied only once');
     respondDurably(state, request, ask.value, ctx);
     return;
   }

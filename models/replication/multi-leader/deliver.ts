@@ -15,10 +15,10 @@ export function deliver(
   ctx: Ctx,
 ): void {
   for (const op of ops) {
-    if (isKnown(state, op)) ctx.sometimes('an operation comes twice');
+    if (isKnown(state, op)) ctx.sometimes('a duplicate operation arrives');
     else if (isReady(state, op)) takeEffect(state, op, resolution, ctx);
     else {
-      ctx.sometimes('an operation waits for another');
+      ctx.sometimes('an operation waits for its dependencies');
       state.waiting.push(op);
     }
   }
@@ -32,12 +32,12 @@ export function takeEffect(state: State, op: Op, resolution: Resolution<unknown,
   ctx.count('operations-applied');
   if (isConflict) {
     ctx.count('conflicts');
-    ctx.sometimes('two members write the same key without knowing of each other');
+    ctx.sometimes('two members write the same key concurrently');
   }
   if (loss === undefined) return;
-  ctx.sometimes('a write is lost to another');
+  ctx.sometimes('a write is lost in a conflict');
   if (loss.isKnowing && ctx.params.timestamps === 'wall')
-    ctx.sometimes('a write is lost to one that it had seen');
+    ctx.sometimes('a write is lost to a causally earlier write');
 }
 
 const isKnown = ({ seen, waiting }: State, { stamp }: Op): boolean =>

@@ -2,7 +2,7 @@
  * Replicates operations: sends each once to every downstream member, resends what is not acknowledged, and compares
  * with neighbours periodically (anti-entropy: Demers et al., PODC 1987, §1.3).
  *
- * The version vector that a member last sent tells which operations it lacks, so there are no queues of messages. Only
+ * The version vector that a member last sent shows which operations it lacks, so there are no queues of messages. Only
  * durable operations are sent or acknowledged.
  */
 import type { NodeId } from '../../../src/model/index.js';
@@ -77,7 +77,8 @@ export function acknowledge(state: State, ctx: Ctx): void {
 }
 
 /**
- * A member reports what it has. It gets more only if it asks and has made progress, so that no endless exchange arises.
+ * Handles an acknowledgement. More operations are sent only if the peer requests them and has made progress, so that the
+ * exchange always ends.
  */
 export function onAck(state: State, { from, seen, again }: Arrived<'ack'>, ctx: Ctx): void {
   const peer = peerOf(state, from, ctx);
@@ -107,15 +108,15 @@ export function onCompare(state: State, { from, seen, answer }: Arrived<'compare
   peer.acked = join(peer.acked, seen);
   fillUp(state, from, peer, ctx);
   if (answer || covers(state.seen, seen)) return;
-  ctx.sometimes('members that compare find that one lacks something');
+  ctx.sometimes('anti-entropy finds missing operations');
   ctx.send(from, { kind: 'compare', seen: state.durableSeen, answer: true });
 }
 
-/** Sends one batch of operations that the peer lacks; its answer requests the next. */
+/** Sends one batch of operations that the peer lacks; its acknowledgement requests the next batch. */
 function fillUp(state: State, to: NodeId, peer: Peer, ctx: Ctx): void {
   const ops = missing(state, all(state), undefined, peer.acked).slice(0, ctx.params.maxBatch);
   if (ops.length === 0) return;
-  ctx.sometimes('members that compare find that one lacks something');
+  ctx.sometimes('anti-entropy finds missing operations');
   ctx.count('operations-filled-in', ops.length);
   ctx.send(to, { kind: 'ops', ops, again: true });
 }
@@ -154,7 +155,7 @@ function notePassedOn(state: State, index: number, from: VersionVector, ctx: Ctx
     (origin) =>
       origin !== state.self && origin !== index && seenOf(from, origin) < seenOf(state.durableSeen, origin),
   );
-  if (isPassedOn) ctx.sometimes('an operation is passed on');
+  if (isPassedOn) ctx.sometimes('an operation is forwarded');
 }
 
 const all = ({ byOrigin }: State): readonly number[] => byOrigin.map((_, origin) => origin);

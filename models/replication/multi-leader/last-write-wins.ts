@@ -2,7 +2,7 @@
  * Last write wins: a write carries the whole value, and the one with the later timestamp remains (Johnson and Thomas,
  * "The maintenance of duplicate databases", RFC 677, 1975).
  *
- * The losing write is lost, although its client was told that it succeeded. Wall clock timestamps may violate
+ * The losing write is lost, although it was acknowledged. Wall clock timestamps may violate
  * causality: then even a write that had seen another one can lose to it.
  */
 import type { Json, RequestSpec } from '../../../src/model/index.js';
@@ -27,7 +27,7 @@ export function lastWriteWins(object: Params['object']): Resolution<Winner, Json
   };
 }
 
-/** The write of the two that is lost. */
+/** Returns which of the two writes is lost, if any. */
 function lossOf(winner: Winner, op: Op): Loss | undefined {
   if (winner === undefined) return undefined;
   const [won, lost] = isLater(op.stamp, winner.stamp) ? [op, winner] : [winner, op];

@@ -75,7 +75,7 @@ function started({ check, name }: ReplicaView, seen: Seen, state: State): Found 
   Object.assign(seen, { ...fresh, state, applied: [] });
   if (before === 0) return undefined;
   const kept = state.log.length;
-  const explain = () => `${name(seen.id)} had ${before} operations on disk and starts with ${kept}`;
+  const explain = () => `${name(seen.id)} had ${before} operations on disk, but restarted with ${kept}`;
   return check('durable', kept >= before, explain);
 }
 
@@ -87,13 +87,14 @@ function watchNew({ check, name }: ReplicaView, seen: Seen, state: State, note: 
     const explain = () => `${name(seen.id)} applies operation ${number} of member ${origin + 1}`;
     const last = seenOf(seen.applied, origin);
     const isTooSoon = number > last + 1 || (state.delivery === 'causal' && !covers(seen.applied, op.deps));
-    let found: Found = check('applied-once', number > last, () => `${explain()} once more`);
+    let found: Found = check('applied-once', number > last, () => `${explain()} a second time`);
     // A member's first operation without dependencies can always be applied.
     if (isTooSoon || last > 0 || op.deps.some((each) => each > 0))
       found ??= check(
         'causal-order',
         !isTooSoon,
-        () => `${explain()}, whose writer had seen [${op.deps}], when it has [${seen.applied}]`,
+        () =>
+          `${explain()}, which depends on version vector [${op.deps}], but has applied only [${seen.applied}]`,
       );
     if (found !== undefined) return found;
     seen.applied[origin] = number;
@@ -116,7 +117,7 @@ function compareAll({ check, name, text }: ReplicaView, seen: Seen, all: readonl
       const [key, entry] = different!;
       const match = other.entries.get(key);
       const held = match === undefined ? 'nothing' : text(match, other);
-      return `${name(seen.id)} and ${name(id)} have applied the same operations, and hold ${text(entry, one)} and ${held} under ${key}`;
+      return `${name(seen.id)} and ${name(id)} have applied the same operations, but store ${text(entry, one)} and ${held} for key ${key}`;
     });
     if (found !== undefined) return found;
   }

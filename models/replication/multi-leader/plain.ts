@@ -13,7 +13,7 @@ const EMPTY: Readonly<Record<ObjectName, Json>> = { register: null, counter: 0, 
 
 export const emptyOf = (object: ObjectName): Json => EMPTY[object];
 
-/** The whole value after an operation. `chance` gives the position of an insertion that names none. */
+/** The whole value after an operation. `chance` draws the position of an insertion. */
 export function changed(
   object: ObjectName,
   value: Json,
@@ -73,7 +73,7 @@ export function amountOf({ f, value }: RequestSpec): number | undefined {
   return f === 'dec' ? -amount : amount;
 }
 
-/** A random position for an insertion that names none. */
+/** A random position for an insertion. */
 export const placeFor = (length: number, chance: () => number): number => Math.floor(chance() * (length + 1));
 
 export const refusal = (object: ObjectName, { f }: RequestSpec): { readonly refused: string } => ({

@@ -23,7 +23,7 @@ export interface Resolution<S, E> {
   apply(content: S, op: Op, heads: readonly Op[]): S;
   /** The value that a client reads. */
   read(content: S): Json;
-  /** Which write is lost when this operation meets the content, if any. */
+  /** Which write is lost when this operation is applied to the content, if any. */
   loss?(content: S, op: Op): Loss | undefined;
 }
 

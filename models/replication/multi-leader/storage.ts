@@ -1,7 +1,7 @@
 /**
- * The log on disk, with group commit, and the answers that wait for it.
+ * The log on disk, with group commit, and the responses that wait for it.
  *
- * Operations, acknowledgements and answers are sent only when everything that they depend on is durable. This includes
+ * Operations, acknowledgements and responses are sent only when everything that they depend on is durable. This includes
  * reads, because a value that was read must not disappear in a crash.
  */
 
@@ -15,7 +15,7 @@ export function store(ops: readonly Op[], ctx: Ctx): void {
   for (const op of ops) ctx.disk.append(LOG, op);
 }
 
-/** Answers a client when all operations applied so far are durable. */
+/** Responds to a client when all operations applied so far are durable. */
 export function respondDurably(state: State, request: Request, value: Json, ctx: Ctx): void {
   if (state.durableWrites === state.log.length) ctx.ok(request, value);
   else state.held.push({ length: state.log.length, request, value });
@@ -27,7 +27,7 @@ export function syncLog(state: State, ctx: Ctx): void {
   startSync(state, ctx);
 }
 
-/** A sync is complete: sends the answers that waited for it. */
+/** A sync is complete: sends the responses that waited for it. */
 export function logSynced(state: State, length: number, ctx: Ctx): void {
   const before = state.durableWrites;
   if (!finishSync(state, length)) return;

@@ -18,16 +18,16 @@ export const assumes = ({ topology, antiEntropy }: Settings): Assumptions => ({
 /** The conditions that are possible with these parameters. */
 export const sometimes = ({ topology, conflicts, timestamps }: Settings) =>
   [
-    'two members write the same key without knowing of each other',
-    'an operation comes twice',
+    'two members write the same key concurrently',
+    'a duplicate operation arrives',
     'an operation is sent again',
-    'members that compare find that one lacks something',
+    'anti-entropy finds missing operations',
     'a member starts from its log',
-    'a request comes twice and is done once',
-    'an operation waits for another',
-    topology !== 'all-to-all' && 'an operation is passed on',
-    conflicts === 'lww' && 'a write is lost to another',
-    conflicts === 'lww' && timestamps === 'wall' && 'a write is lost to one that it had seen',
+    'a duplicate request is applied only once',
+    'an operation waits for its dependencies',
+    topology !== 'all-to-all' && 'an operation is forwarded',
+    conflicts === 'lww' && 'a write is lost in a conflict',
+    conflicts === 'lww' && timestamps === 'wall' && 'a write is lost to a causally earlier write',
   ] as const;
 
 export type Condition = Exclude<ReturnType<typeof sometimes>[number], false>;

@@ -48,11 +48,11 @@ export interface Peer {
   /** Operations sent to it, and those that had been sent at the last check for resending. */
   sent: VersionVector;
   sentBefore: VersionVector;
-  /** The acknowledgement that it should get. */
+  /** The kind of acknowledgement that is due to this peer. */
   owed: 'nothing' | 'ack' | 'more';
 }
 
-/** An answer that waits until everything it depends on is durable. */
+/** A response that waits until everything it depends on is durable. */
 export interface Held {
   readonly length: number;
   readonly request: Request;
@@ -93,7 +93,7 @@ export interface State extends GroupCommit {
 
 export type Message =
   | Request
-  /** Operations in causal order. `again`: they answer a request for missing ones, and more may follow. */
+  /** Operations in causal order. `again`: the receiver was missing them, and more may follow. */
   | { readonly kind: 'ops'; readonly ops: readonly Op[]; readonly again: boolean }
   /** The sender's durable operations. `again`: it requests those that it lacks. */
   | { readonly kind: 'ack'; readonly seen: VersionVector; readonly again: boolean }
@@ -115,10 +115,10 @@ export type Params = ParamsOf<typeof params>;
 export const RULES = ['applied-once', 'causal-order', 'durable', 'strong-eventual-consistency'] as const;
 
 export const measures = {
-  'time-to-reach-most': duration('time-to-reach-most'),
-  'time-to-reach-all': duration('time-to-reach-all'),
-  'in-conflict': share('in-conflict'),
-  lost: share('lost'),
+  'time-to-reach-most': duration('time to reach a majority of members'),
+  'time-to-reach-all': duration('time to reach all members'),
+  'in-conflict': share('writes in conflict'),
+  lost: share('lost writes'),
 };
 
 export interface MultiLeader {

@@ -1,8 +1,8 @@
 /**
- * Theory of quorums: the WARS model if all replicas are asked, k-staleness if some are chosen at random.
+ * Theory of quorums: the WARS model if requests go to all replicas, and k-staleness if they go to random replicas.
  *
- * Only if nothing but the model's four delays takes time, and all nodes of the group are replicas. Uses Monte Carlo
- * trials with fixed random numbers.
+ * It applies only if nothing but the model's four delays takes time, and all nodes of the group are replicas. It uses
+ * Monte Carlo trials with fixed random numbers.
  */
 
 import type { Quorum, WarsResult } from '../../../src/analysis/toolkit.js';
@@ -78,7 +78,7 @@ function visibleRows(
     });
 }
 
-/** Latency rows, if all operations are reads and writes and all are answered. */
+/** Latency rows, for the reads and writes of clients that do not retry, at quantiles below the timeout. */
 function latencyRows(
   { clients }: Scenario,
   target: string,

@@ -37,17 +37,16 @@ const ALWAYS_COLOR = OKABE_ITO.black;
 
 export const tVisibility: Chart<SweepResult> = {
   name: 't-visibility',
-  title: 'When writes are seen, and what it costs',
-  question: 'How soon does a read see a write, and what does it cost to see it sooner?',
+  title: 'Write visibility and latency',
+  question: 'How soon is a write visible to reads, and how much latency does earlier visibility cost?',
   howToRead: (result) =>
     sentences(
-      'Above, each curve is one setting: the share of reads that return a write, by the time since it was acknowledged; shaded, the 95 % confidence interval over the runs.',
-      `Below, the ${levelName(quantileOf(result))} latency of operations with the same settings: the further left, the cheaper.`,
+      'In the upper panel, each curve is one setting. It shows the share of reads that return a write, against the time since the write was acknowledged. Shaded bands are 95 % confidence intervals.',
+      `The lower panel shows the ${levelName(quantileOf(result))} latency for the same settings. Further left is faster.`,
       hasTheory(settingsOf(result)) &&
-        'Dashed lines and upright strokes: the WARS model, computed from the delays of the quorums and not from the simulation.',
+        'Dashed lines and vertical ticks show the prediction of the WARS model, which is computed independently of the simulation.',
     ),
-  needs:
-    'reads that look for a write at two times or more (probeAfter of a model), with two settings or more',
+  needs: 'at least two settings of a model that has at least two times in probeAfter',
   applies: (result) => settingsOf(result).length > 1,
   finding,
   spec,
@@ -55,7 +54,7 @@ export const tVisibility: Chart<SweepResult> = {
 
 const hasTheory = (settings: readonly Setting[]): boolean => settings.some(({ seen }) => has(seen, 'theory'));
 
-/** A curve: of one setting that may miss a write, or of all others together. */
+/** One curve. Each setting that can miss a write has its own; all other settings share one. */
 interface Curve {
   readonly name: string;
   readonly color: string;
@@ -68,26 +67,26 @@ function curvesOf(settings: readonly Setting[]): readonly Curve[] {
   const [one] = always;
   const own = partial.map((setting, i): Curve => ({ name: setting.name, color: SERIES[i]!, setting }));
   if (one === undefined) return own;
-  const name = always.length === 1 ? one.name : `${always.length} settings that never miss one`;
+  const name = always.length === 1 ? one.name : `${always.length} settings that never miss a write`;
   return [...own, { name, color: ALWAYS_COLOR, setting: one }];
 }
 
-/** Infinite if an operation is not answered. */
+/** The sum of the operations' latencies; infinite if an operation got no response. */
 const total = ({ costs }: Setting): number =>
   costs.reduce((sum, { latency_ms, missing }) => sum + (missing === undefined ? latency_ms : Infinity), 0);
 const isUnanswered = (setting: Setting): boolean => total(setting) === Infinity;
 const cheapest = (settings: readonly Setting[]): Setting | undefined =>
   settings.toSorted((a, b) => total(a) - total(b) || 0)[0];
 
-/** `44 % of reads see a write at once with R = 1, W = 1; all do with R = 3, W = 1, for 15 ms instead of 11.4 ms`. */
+/** `44 % of reads see a write immediately with R = 1, W = 1; all do with R = 3, W = 1, for 15 ms instead of 11.4 ms`. */
 function finding(result: SweepResult): string {
   const settings = settingsOf(result);
   const first = cheapest(settings)!;
   const strict = cheapest(settings.filter(({ always }) => always));
-  if (first.always) return `${first.name} is cheapest, and every read sees every write at once`;
+  if (first.always) return `${first.name} is fastest, and every write is visible immediately`;
   const seen = `${percent(first.seen[0]!.share)} of reads see a write ${soonest(first)} with ${first.name}`;
   if (strict === undefined || first.costs.length === 0 || isUnanswered(strict)) return seen;
-  return `${seen}; all do with ${strict.name}, for ${quantity(total(strict), 'ms')} instead of ${quantity(total(first), 'ms')}`;
+  return `${seen}; all do with ${strict.name}, at a latency of ${quantity(total(strict), 'ms')} instead of ${quantity(total(first), 'ms')}`;
 }
 
 function spec(result: SweepResult): Spec {
@@ -102,8 +101,8 @@ function spec(result: SweepResult): Spec {
     {
       title: finding(result),
       subtitle: [
-        drawn.length > 0 && `Costs: ${level} of ${operations.join(' and ')} together, the cheapest first.`,
-        hasTheory(settings) && 'Dashed, and upright strokes: theory.',
+        drawn.length > 0 && `Sorted by the sum of the ${level} latencies of ${operations.join(' and ')}.`,
+        hasTheory(settings) && 'Dashed lines and vertical ticks show theory.',
         drawn.some(isUnanswered) && ARROWS_LEGEND,
         notDrawn(settings.filter(({ always }) => !always).length - CURVES_MAX, 'more curve'),
         notDrawn(rows.length - ROWS_MAX, 'more setting'),

@@ -21,7 +21,7 @@ export type Seen = Drawn & {
 
 export type Cost = Drawn & Latency & { readonly operation: string };
 
-/** Percentiles to choose the cost from. */
+/** Candidates for the latency percentile that the chart shows. */
 const QUANTILES = [0.999, 0.99, 0.9] as const;
 const ENOUGH = 0.99;
 
@@ -66,14 +66,14 @@ const nameOf = ({ at }: SweepPoint, result: SweepResult): string =>
     )
     .join(', ');
 
-/** The earliest time at which reads look for the write: `at once`, `after 3 ms`. */
+/** The earliest probe time as text: `immediately`, `after 3 ms`. */
 export const soonest = ({ seen: [first] }: Setting): string =>
-  first!.after_ms === 0 ? 'at once' : `after ${quantity(first!.after_ms, 'ms')}`;
+  first!.after_ms === 0 ? 'immediately' : `after ${quantity(first!.after_ms, 'ms')}`;
 
-/** `44 % at once, 99 % by 50 ms`. */
+/** `44 % immediately, 99 % by 50 ms`. */
 export function reportedOf(setting: Setting): string {
   const { seen, always } = setting;
-  if (always) return 'every read sees it at once';
+  if (always) return 'always visible immediately';
   const soon = `${percent(seen[0]!.share)} ${soonest(setting)}`;
   const enough = seen.find(({ share }) => share >= ENOUGH);
   const last = seen.at(-1)!;

@@ -29,7 +29,7 @@ describe('what is kept', () => {
         invariant,
       } = run(`mitigation: ${mitigation}`, undefined, seed);
       expect({ linearizable, invariant }).toEqual({ linearizable: 'pass', invariant: 'pass' });
-      expect(metric('requests for keys found hot')).toBeGreaterThan(0.2);
+      expect(metric('requests for hot keys')).toBeGreaterThan(0.2);
       expect(metric('reads that missed an acknowledged write')).toBe(0);
     }
   });
@@ -59,9 +59,7 @@ describe('what is kept', () => {
 
   test('no answer is older than a cache keeps it, give or take the way', () => {
     const worst = (ttl: number) =>
-      run(`mitigation: near-cache, ttl: ${ttl}ms`).statistic(
-        'time since the first write that such a read missed',
-      );
+      run(`mitigation: near-cache, ttl: ${ttl}ms`).statistic('staleness of stale reads');
     expect(worst(20)).toBeLessThan(30);
     expect(worst(200)).toBeGreaterThan(30);
   });
@@ -69,17 +67,17 @@ describe('what is kept', () => {
 
 describe('who is found', () => {
   test('nobody where nobody is hot, and the celebrity where there is one', () => {
-    expect(run('mitigation: none', 'uniform(100)').statistic('keys found hot')).toBe(0);
-    expect(run('mitigation: none', 'hot(1000, 1, 30%)').statistic('keys found hot')).toBe(1);
+    expect(run('mitigation: none', 'uniform(100)').statistic('hot keys detected')).toBe(0);
+    expect(run('mitigation: none', 'hot(1000, 1, 30%)').statistic('hot keys detected')).toBe(1);
   });
 
   test('with too few counters the celebrity is not found: Space-Saving cannot tell it from the others', () => {
-    expect(run('mitigation: none, topK: 1', 'hot(1000, 1, 30%)').statistic('keys found hot')).toBe(0);
+    expect(run('mitigation: none, topK: 1', 'hot(1000, 1, 30%)').statistic('hot keys detected')).toBe(0);
   });
 
   test('a sketch that is far too narrow finds nobody more, as both have to agree', () => {
     expect(
-      run('mitigation: none, sketchWidth: 2, sketchDepth: 1', 'uniform(100)').statistic('keys found hot'),
+      run('mitigation: none, sketchWidth: 2, sketchDepth: 1', 'uniform(100)').statistic('hot keys detected'),
     ).toBe(0);
   });
 });
@@ -88,18 +86,18 @@ describe('what it costs', () => {
   const cost = (mitigation: string) => run(`mitigation: ${mitigation}`, 'hot(1000, 1, 50%)');
   test('splitting and copying multiply one side of the work and divide the load of the owner', () => {
     const none = cost('none');
-    expect(none.statistic('work for the shards per request')).toBeCloseTo(1, 10);
+    expect(none.statistic('shard requests per client request')).toBeCloseTo(1, 10);
     for (const mitigation of ['split', 'copy']) {
       const { statistic: metric } = cost(mitigation);
-      expect(metric('busiest shard over the mean')).toBeLessThan(
-        none.statistic('busiest shard over the mean') - 0.5,
+      expect(metric('load of the busiest shard / mean')).toBeLessThan(
+        none.statistic('load of the busiest shard / mean') - 0.5,
       );
-      expect(metric('work for the shards per request')).toBeGreaterThan(1.4);
+      expect(metric('shard requests per client request')).toBeGreaterThan(1.4);
     }
   });
   test('caching and coalescing save work', () => {
     for (const mitigation of ['near-cache', 'coalesce'])
-      expect(cost(mitigation).statistic('work for the shards per request')).toBeLessThan(1);
+      expect(cost(mitigation).statistic('shard requests per client request')).toBeLessThan(1);
   });
 });
 

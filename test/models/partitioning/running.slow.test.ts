@@ -51,7 +51,7 @@ describe('tenants', () => {
   });
 
   test('13 of 28 share a worker with it', { timeout: 30_000 }, () => {
-    const { values, theory } = hurt('shuffle', 'tenants that lost a worker at least');
+    const { values, theory } = hurt('shuffle', 'tenants that lost at least one worker');
     expect(theory).toBeCloseTo(13 / 28, 12);
     expect(apart(values, 13 / 28)).toBeLessThan(4);
   });
@@ -105,7 +105,7 @@ describe('a secondary index', () => {
       // Beside each run stands what its own shards make of it.
       for (const { measures: own } of records) {
         const { theory } = own.find(({ name }) => name === 'slow queries')!;
-        const p = mean(own.find(({ name }) => name === 'slow answers of single shards')!.values);
+        const p = mean(own.find(({ name }) => name === 'slow responses of individual shards')!.values);
         expect(theory).toBeCloseTo(anySlow(p, shards), 12);
       }
     },
@@ -117,7 +117,7 @@ describe('a secondary index', () => {
 });
 
 describe('tablets', () => {
-  const BUSIEST = 'busiest server over the mean, by window';
+  const BUSIEST = 'load of the busiest server / mean';
   const uneven = (settings: Settings) => metrics('timestamp-keys', BUSIEST, settings, 1);
   const keyed = (by: string, splitAbove: string) =>
     uneven({ 'nodes.router.params.keyedBy': by, 'nodes.router.params.splitAbove': splitAbove }).values[0]!;
@@ -135,7 +135,7 @@ describe('tablets', () => {
     const record = (settings: Settings) =>
       simulate(scenarioOf(`${FOLDER}/hot-ranges.yaml`, settings), models, { seed: '1' }).record;
     const { measures: own, counters, violations } = record({});
-    const [load, count] = [BUSIEST, 'tablets, by window'].map(
+    const [load, count] = [BUSIEST, 'number of tablets'].map(
       (name) => own.find((each) => each.name === name)!.values,
     );
     expect(load![0]).toBe(8);

@@ -47,14 +47,14 @@ describe('in a run', () => {
     const [without, with20] = [run(0), run(20)];
     for (const { linearizable, invariant } of [without, with20])
       expect({ linearizable, invariant }).toEqual({ linearizable: 'pass', invariant: 'pass' });
-    expect(without.statistic('reads served from memory', 'shard')).toBe(0);
-    expect(with20.statistic('reads served from memory', 'shard')).toBeGreaterThan(0.55);
+    expect(without.statistic('reads served from the cache', 'shard')).toBe(0);
+    expect(with20.statistic('reads served from the cache', 'shard')).toBeGreaterThan(0.55);
     // The shard does less; it is asked as often.
     expect(with20.statistic('utilisation', 'shard')).toBeLessThan(
       0.8 * without.statistic('utilisation', 'shard'),
     );
-    expect(with20.statistic('busiest shard over the mean')).toBeCloseTo(
-      without.statistic('busiest shard over the mean'),
+    expect(with20.statistic('load of the busiest shard / mean')).toBeCloseTo(
+      without.statistic('load of the busiest shard / mean'),
       1,
     );
   });

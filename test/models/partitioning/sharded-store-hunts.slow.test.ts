@@ -9,13 +9,13 @@ const DB = 'nodes.db.params';
 const SEEDS = 150;
 const TIMEOUT = 120_000;
 /** Not in every few hundred seeds. */
-const RARE = ['a chunk of an earlier attempt comes late'];
+const RARE = ['a chunk of an earlier attempt arrives late'];
 /** With one copy these need somebody who gets one at that moment. */
 const WITH_COPIES = [
-  'operations that were never committed are forgotten',
-  'an owner that is gone is replaced',
-  'a holder that is gone is left out',
-  'a newcomer without whom nothing is committed is gone',
+  'uncommitted operations are discarded',
+  'a failed owner is replaced',
+  'a failed replica is removed',
+  'a new replica fails and blocks commits',
 ];
 
 describe('the store is linearizable, and nothing committed is lost', () => {
@@ -25,7 +25,7 @@ describe('the store is linearizable, and nothing committed is lost', () => {
     [
       'three, with nothing to do for the server',
       { [`${DB}.replicas`]: '3', [`${DB}.service`]: '0s', [`${DB}.moveService`]: '0s' },
-      ['a slot is given away while a request for it waits for the server'],
+      ['a slot moves while a request for it is queued'],
     ],
   ])('%s', { timeout: TIMEOUT }, (_, settings, idle) => {
     const {

@@ -47,7 +47,7 @@ describe('the chain', () => {
     const times = (condition: string) =>
       record.conditions.find((each) => each.condition === condition)?.times ?? 0;
     expect(record.violations).toEqual([]);
-    expect(times('a silent node is dropped from the chain')).toBe(1);
+    expect(times('an unresponsive node is removed from the chain')).toBe(1);
     expect(times('a node has joined the chain')).toBe(1);
     expect(writtenAfter(record, 1.6 * S)).toBeGreaterThan(10);
     expect(writtenAfter(record, 2.5 * S)).toBeGreaterThan(5);

@@ -139,7 +139,7 @@ describe('replicas that were away', () => {
 
   test('hints wait until their owner is back', () => {
     const { values } = only('antiEntropy: none, readRepair: none');
-    const waited = values('a hint waited');
+    const waited = values('hint was delivered');
     expect(waited.length).toBeGreaterThan(0);
     expect(Math.max(...waited)).toBeGreaterThan(1e9);
   });

@@ -48,9 +48,9 @@ describe.each(['all-to-all', 'ring', 'star'])('%s', (topology) => {
 
   test('everybody hears of everything once', () => {
     const run = runHunted(calm);
-    expect(times(run, 'an operation comes twice')).toBe(0);
+    expect(times(run, 'a duplicate operation arrives')).toBe(0);
     expect(times(run, 'an operation is sent again')).toBe(0);
-    const passedOn = times(run, 'an operation is passed on');
+    const passedOn = times(run, 'an operation is forwarded');
     if (topology === 'all-to-all') expect(passedOn).toBeNaN();
     else expect(passedOn).toBeGreaterThan(0);
     expect(heldBy(run)).toHaveLength(3);
@@ -59,7 +59,7 @@ describe.each(['all-to-all', 'ring', 'star'])('%s', (topology) => {
   test('what is lost on the way is sent again until it is there', () => {
     const run = runHunted({ ...calm, 'network.loss': '20%' });
     expect(times(run, 'an operation is sent again')).toBeGreaterThan(0);
-    expect(times(run, 'an operation comes twice')).toBeGreaterThan(0);
+    expect(times(run, 'a duplicate operation arrives')).toBeGreaterThan(0);
     expect(run.record.violations).toEqual([]);
     heldBy(run);
   });
@@ -98,7 +98,7 @@ describe('counters', () => {
 
 test('clocks that differ lose as much as a partition, and stamps that follow what was seen do not', () => {
   const run = runScenario(loadScenario(scenarioFile('multi-leader-partition')));
-  const lost = (group: string) => meanOf(run, group, 'lost');
+  const lost = (group: string) => meanOf(run, group, 'lost writes');
   expect(lost('in-step')).toBeGreaterThan(0.05);
   expect(lost('in-step')).toBeLessThan(0.12);
   expect(lost('behind-100ms')).toBeGreaterThan(lost('in-step'));

@@ -51,8 +51,8 @@ test('of many, those that the axis does not change are marks below the curves', 
   expect(panels.map(headingOf)).toEqual([
     'Standard error of the loads',
     'Standard error of the loads, whatever the points',
-    'Fullest member over the mean',
-    'Fullest member over the mean, whatever the points',
+    'Keys of the fullest member / mean',
+    'Keys of the fullest member / mean, whatever the points',
   ]);
   const named = (panel: Panel) => MANY.filter((name) => JSON.stringify(panel).includes(`"${name}"`));
   expect(named(panels[0]!)).toEqual(['ring']);
@@ -67,7 +67,7 @@ test('a figure that differs by less than its intervals is not drawn, unless ther
       points: result.points.map((each, i) => ({
         ...each,
         rows: each.rows.map((row) =>
-          row.metric === 'fullest member over the mean'
+          row.metric === 'keys of the fullest member / mean'
             ? { ...row, value: 1 + i / 100, ciLow: 1 + i / 100 - width, ciHigh: 1 + i / 100 + width }
             : row,
         ),
@@ -84,7 +84,9 @@ test('who has nothing to show of a figure has no line in its panel', () => {
     ...result,
     points: result.points.map((each) => ({
       ...each,
-      rows: each.rows.filter(({ metric }) => metric !== 'fullest member over the mean' || each.at[0] !== 1),
+      rows: each.rows.filter(
+        ({ metric }) => metric !== 'keys of the fullest member / mean' || each.at[0] !== 1,
+      ),
     })),
   };
   const lines = panelsOf(without).map((panel) =>

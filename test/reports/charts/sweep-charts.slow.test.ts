@@ -260,24 +260,26 @@ test('where theory knows the mean alone, the mean is drawn beside it', () => {
   expect(texts(latencyByVariant.spec(meansOnly(variability())))).toContain('mean');
 });
 
-test('the picture of quorums says what is seen at once, and what it costs to see all', () => {
+test('the picture of quorums says what is seen immediately, and what it costs to see all', () => {
   const spec = tVisibility.spec(quorums());
   expect(titleOf(spec)).toBe(
-    '50 % of reads see a write at once with R = 1, W = 1; all do with R = 2, W = 2, for 24.7 ms instead of 10.6 ms',
+    '50 % of reads see a write immediately with R = 1, W = 1; all do with R = 2, W = 2, at a latency of 24.7 ms instead of 10.6 ms',
   );
   expect(texts(spec)).toEqual(
     expect.arrayContaining([
       'R = 1, W = 2',
-      '50 % at once, 99 % by 50 ms',
-      'every read sees it at once',
+      '50 % immediately, 99 % by 50 ms',
+      'always visible immediately',
       'theory',
     ]),
   );
   expect(subtitleOf(spec)).toMatch(/p99\.9 of read and write together/);
   const plain = tVisibility.spec(quorums({ theory: false, runs: 1, costs: false }));
   expect(texts(plain)).not.toContain('theory');
-  expect(titleOf(plain)).toBe('50 % of reads see a write at once with R = 1, W = 1');
-  expect(titleOf(tVisibility.spec(quorums({ sizes: [2, 3] })))).toMatch(/cheapest, and every read sees/);
+  expect(titleOf(plain)).toBe('50 % of reads see a write immediately with R = 1, W = 1');
+  expect(titleOf(tVisibility.spec(quorums({ sizes: [2, 3] })))).toMatch(
+    /fastest, and every write is visible/,
+  );
   expect(titleOf(tVisibility.spec(quorums({ times: [3, 400] })))).toMatch(/see a write after 3 ms with/);
 });
 
@@ -302,7 +304,7 @@ test('the rows of the picture: times in ms, shares with intervals, theory beside
 test('moves: the title names who moves least and most, and nothing is drawn where nothing moved', () => {
   const spec = moves.spec(changes());
   expect(titleOf(spec)).toBe('18.3 % of the keys move with partitioner ring, 83.3 % with partitioner modulo');
-  expect(texts(spec)).toEqual(expect.arrayContaining(['keys that moved', 'time it took (ms)']));
+  expect(texts(spec)).toEqual(expect.arrayContaining(['keys that moved', 'duration (ms)']));
   expect(moves.applies(variability())).toBe(false);
   expect(moves.applies(changes({ designs: ['ring'] }))).toBe(false);
 });

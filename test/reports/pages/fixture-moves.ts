@@ -9,9 +9,14 @@ export function changes({ runs = 3, members = 5, designs = ['modulo', 'ring', 'j
     const of = 'store';
     const rows = [
       row({ metric: 'keys that moved', of, unit: 'ratio', measured: 'moved' }, moved, 0.03, runs),
-      row({ metric: 'change of members', of, unit: 'ms', measured: 'change' }, 9000 * moved, 0.05, runs),
       row(
-        { metric: 'requests handed on by old owners in a change', of, unit: 'count', measured: 'handed' },
+        { metric: 'duration of a membership change', of, unit: 'ms', measured: 'change' },
+        9000 * moved,
+        0.05,
+        runs,
+      ),
+      row(
+        { metric: 'requests forwarded per membership change', of, unit: 'count', measured: 'handed' },
         4000 * moved * moved,
         0.1,
         runs,

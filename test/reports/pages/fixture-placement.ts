@@ -32,7 +32,7 @@ export function placement({
           theory: error,
         },
         row(
-          { metric: 'fullest member over the mean', of: 'keys', unit: 'count', measured: 'fullest' },
+          { metric: 'keys of the fullest member / mean', of: 'keys', unit: 'count', measured: 'fullest' },
           1 + error,
           0.05,
           runs,

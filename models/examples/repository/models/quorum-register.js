@@ -1,5 +1,5 @@
 /**
- * A register per key, replicated on all nodes (Attiya, Bar-Noy and Dolev, 1995). The node that a client asks first
+ * A register per key, replicated on all nodes (Attiya, Bar-Noy and Dolev, 1995). The node that receives a request first
  * queries all nodes for the newest version, and then stores that version or a new one at all nodes. Each phase needs a
  * majority, because two majorities always have a node in common.
  */
@@ -9,7 +9,7 @@ import { defineModel } from 'foretell/model';
 const NOTHING = { version: [0, 0, 0], value: null };
 const isNewer = ([a, b, c], [x, y, z]) => a > x || (a === x && (b > y || (b === y && c > z)));
 
-/** Counts a node's answer in this phase, once; true when a majority has answered. */
+/** Counts a node's response, once per phase. Returns true when it completes a majority. */
 function isMajority(operation, phase, from, ctx) {
   if (operation?.phase !== phase || operation.heard.includes(from)) return false;
   operation.heard.push(from);
@@ -20,7 +20,7 @@ export const quorumRegister = defineModel({
   name: 'quorum-register',
   about: 'A register per key, read and written through majorities.',
   source: 'Attiya, Bar-Noy and Dolev, "Sharing memory robustly in message-passing systems", JACM 1995',
-  leavesOut: 'sending again what is lost; clients that ask another node when one is silent (attempts)',
+  leavesOut: 'Retransmission of lost messages, and client retries at another node (attempts).',
   params: {},
   sometimes: ['a read repairs a node'],
 
@@ -31,7 +31,7 @@ export const quorumRegister = defineModel({
       if (request.sequence <= (durable.seen[request.session] ?? 0)) return; // a duplicate message
       durable.seen[request.session] = request.sequence;
       const id = ++durable.asked;
-      ctx.persist(durable); // so that answers to requests from before a crash are ignored
+      ctx.persist(durable); // so that responses to requests from before a crash are ignored
       pending[id] = { request, phase: 'query', newest: NOTHING, heard: [] };
       for (const node of ctx.members) ctx.send(node, { kind: 'query', id, key: request.key });
     },

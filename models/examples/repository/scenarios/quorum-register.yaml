@@ -1,5 +1,5 @@
 name: A register on a majority
-question: Is it linearizable, whatever goes wrong?
+question: Is the register linearizable under all faults?
 duration: 3s
 nodes:
   store: { model: ../models/quorum-register.js, count: 3 }

@@ -24,7 +24,7 @@ export function measureNotes(measure: Watched<Leaderless>['measure']) {
   const issuedAt = new Map<string, Instant>();
   const began = new Map<string, Instant>();
 
-  /** Writes acknowledged until `by` that rank higher than the version read. */
+  /** Writes acknowledged no later than `by` that rank higher than the version read. */
   function missedBy(slot: string, read: Version | undefined, by: Instant, rule: Rule): readonly Commit[] {
     const missed: Commit[] = [];
     const known = commits.get(slot) ?? [];

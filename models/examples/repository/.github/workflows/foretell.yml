@@ -1,7 +1,7 @@
 name: foretell
 on: [push, pull_request]
 jobs:
-  # Minutes: past failures, and a thousand seeds of each scenario.
+  # Takes a few minutes: replays past failures, then runs a thousand seeds of each scenario.
   test:
     runs-on: ubuntu-latest
     steps:
@@ -15,7 +15,7 @@ jobs:
         if: failure()
         with: { name: failures, path: out }
 
-  # A hundred thousand seeds on ten machines, put together at the end.
+  # Runs a hundred thousand seeds on ten machines. The next job merges the results.
   hunt:
     if: github.ref == 'refs/heads/main'
     runs-on: ubuntu-latest

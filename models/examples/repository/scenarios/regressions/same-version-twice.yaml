@@ -1,7 +1,7 @@
-# Versions were a number and the node that wrote: two writes through one node at the same time had the same, and
-# nodes disagreed for ever about what it stood for. Found by foretell hunt, and made smaller in 25 runs.
-name: Two writes at once through one node
-question: Does every write have a version of its own?
+# A version used to consist of only a number and the writing node. Two concurrent writes through one node got the same
+# version, and the nodes never agreed on its value. Found by foretell hunt and shrunk in 25 runs.
+name: Two concurrent writes through one node
+question: Does every write get a unique version?
 duration: 910ms
 seed: "15"
 runs: 1
