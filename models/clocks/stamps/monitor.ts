@@ -2,7 +2,7 @@
 import type { Instant, Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
 import type { Clock, ClockOf, Rule, Stamp } from './clocks.js';
 import { measureEvent } from './measures.js';
-import { ASKS, type Known, type Test } from './rules.js';
+import { type Known, TESTS, type Test } from './rules.js';
 import { createTruth, type Happened } from './truth.js';
 import type { Stamps, State } from './types.js';
 
@@ -21,7 +21,7 @@ export const monitor =
     function evaluate(clock: Clock<Stamp>, it: Happened): Violation<Rule> | undefined {
       let found: Violation<Rule> | undefined;
       for (const rule of clock.keeps)
-        for (const test of ASKS[rule](clock, it, known))
+        for (const test of TESTS[rule](clock, it, known))
           found ??= check(rule, test.holds, () => explain(it, test, name));
       return found;
     }

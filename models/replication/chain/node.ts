@@ -9,7 +9,7 @@ import { lookUp, operationOf } from '../../kit/key-value.js';
 import { store } from '../durable-log.js';
 import { acknowledge, advance, settle } from './links.js';
 import { headOf, isHead, isMember, isTail, tailOf } from './state.js';
-import type { Ctx, Renewed, RequestMessage, State, Version } from './types.js';
+import type { Ctx, Renewed, State, Version, VersionQuery } from './types.js';
 
 /** Maximum numbers of waiting entries and reads; beyond them clients must retry. */
 const WAITING_MAX = 10_000;
@@ -67,7 +67,7 @@ function isClean({ log, committed }: State, { key = null }: Request): boolean {
 }
 
 /** CRAQ: the tail reports its last committed entry. */
-export function onAsk(state: State, { from, epoch, life, id }: Received<RequestMessage>, ctx: Ctx): void {
+export function onAsk(state: State, { from, epoch, life, id }: Received<VersionQuery>, ctx: Ctx): void {
   if (epoch !== state.config?.epoch || !isTail(state) || !hasLease(state, ctx)) return;
   ctx.send(from, { kind: 'version', epoch, life, id, committed: state.committed });
 }

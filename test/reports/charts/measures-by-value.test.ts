@@ -48,7 +48,7 @@ test('a figure that only variants have which are not drawn has no panel', () => 
   const result = placement({ algorithms, points: [100] });
   const points = result.points.map((each) => {
     const isLast = each.at[0] === 30;
-    return { ...each, rows: each.rows.filter(({ metric }) => isLast || !metric.startsWith('fullest')) };
+    return { ...each, rows: each.rows.filter(({ metric }) => isLast || !metric.includes('fullest')) };
   });
   const drawn = JSON.stringify(measuresByValue.spec({ ...result, points }));
   expect(drawn).toContain('tandard error');

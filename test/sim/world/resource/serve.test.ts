@@ -25,7 +25,7 @@ describe('serve', () => {
     ]);
   });
 
-  test('who runs queue timeout leaves, and is told of it; who began by then stays', () => {
+  test('a waiting job leaves at its queue timeout and is notified; a job in service stays', () => {
     const station = driven({});
     station.at(0, (ctx) => {
       ctx.serve('cpu', 10 * MS, done(1), told(1, 0));
