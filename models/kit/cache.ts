@@ -41,7 +41,7 @@ export interface Cache<V> {
 }
 
 /**
- * `createCache(ctx.params, ctx)`, or `createCache({ policy: 'sieve', capacity: 100 }, ctx)`. It sets no timers: background
+ * `createCache(ctx.params, ctx)`, or `createCache({ eviction: 'sieve', capacity: 100 }, ctx)`. It sets no timers: background
  * work is caught up with at the next use. `onEvict` must not use the cache.
  *
  * @throws RangeError for an unknown policy, or a setting out of its range

@@ -12,7 +12,7 @@ duration: 30s
 warmUp: 17s
 runs: 3
 nodes:
-  cache: { model: caching/cache, params: { store: db, policy: lru, capacity: 1200 } }
+  cache: { model: caching/cache, params: { upstream: db, eviction: lru, capacity: 1200 } }
   db: { model: service, params: { threads: 100, operations: [ wait 10ms ] } }
 network: { latency: 0.25ms }
 clients:
@@ -25,6 +25,6 @@ sweep:
   policy:
     lru: {}
     lru with admission: { nodes.cache.params.admitAfter: 2 }
-    arc: { nodes.cache.params.policy: arc }
-    sieve: { nodes.cache.params.policy: sieve }
-    s3-fifo: { nodes.cache.params.policy: s3-fifo }
+    arc: { nodes.cache.params.eviction: arc }
+    sieve: { nodes.cache.params.eviction: sieve }
+    s3-fifo: { nodes.cache.params.eviction: s3-fifo }

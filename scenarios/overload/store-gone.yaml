@@ -11,7 +11,7 @@ nodes:
   gateway:
     model: traffic/gateway
     count: 3
-    params: { servers: api, per: tenant, limit: 90, burst: 30, store: counters, onStoreFailure: local, divide: true }
+    params: { upstream: api, limitPer: tenant, limit: 90, burst: 30, limiterStore: counters, onStoreFailure: local, divide: true }
   counters: { model: traffic/limiter-store }
   api: { model: service, params: { threads: 4, operations: [ compute exponential(20ms) ] } }
 network: { latency: 0.5ms }

@@ -16,7 +16,7 @@ runs: 5
 nodes:
   pool:
     model: service
-    params: { threads: 72, queue: 300, cores: 8, operations: [ compute exponential(2ms), wait exponential(18ms) ] }
+    params: { threads: 72, queueLimit: 300, cores: 8, operations: [ compute exponential(2ms), wait exponential(18ms) ] }
 network:
   latency: 0ms
 clients:

@@ -15,7 +15,7 @@ warmUp: 2s
 nodes:
   lb:
     model: traffic/load-balancer
-    params: { servers: shop, check: request }
+    params: { upstream: shop, check: request }
   shop:
     model: service
     count: 6

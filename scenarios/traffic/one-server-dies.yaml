@@ -13,7 +13,7 @@ runs: 3
 nodes:
   lb:
     model: traffic/load-balancer
-    params: { servers: api, balance: least-connections, check: connect }
+    params: { upstream: api, balance: least-connections, check: connect }
   api:
     model: service
     count: 3

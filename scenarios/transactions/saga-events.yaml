@@ -16,8 +16,8 @@ nodes:
     model: messaging/queue
     params: { subscribers: [orders, stock, ledger, shipping], prefetch: 20, retryDelay: 50ms, visibilityTimeout: 300ms }
   stock: { model: transactions/stock, params: { available: 3, expiresAfter: 300ms }, calls: *calls }
-  ledger: { model: transactions/ledger, params: { refuses: 15% }, calls: *calls }
-  shipping: { model: transactions/task, params: { refuses: 20% }, calls: *calls }
+  ledger: { model: transactions/ledger, params: { rejectShare: 15% }, calls: *calls }
+  shipping: { model: transactions/task, params: { rejectShare: 20% }, calls: *calls }
 clients:
   shoppers: { target: orders, arrivals: poisson(10/s), until: 1s, operations: { checkout: 100% }, keys: uniform(2) }
 expect:

@@ -63,7 +63,9 @@ describe('a resource that completes 10 jobs a second', () => {
     const { verdict, reasons, expectations, resources } = resultOf('constant(15/s)');
     expect([verdict, expectations[0]!.verdict]).toEqual(['fail', 'pass']);
     expect(reasons).toEqual([
-      expect.stringMatching(/^the backlog of lp \(spool\) grows without end: 15\.0\/s .* (9\.9\d|10\.0)\/s/),
+      expect.stringMatching(
+        /^the backlog of lp \(spool\) grows without bound: 15\.0\/s .* (9\.9\d|10\.0)\/s/,
+      ),
     ]);
     // The queue grows from 0 to 300.
     expect(resources).toMatchObject([{ group: 'lp', resource: 'spool', utilisation: null }]);
@@ -99,7 +101,7 @@ describe('a resource that completes 10 jobs a second', () => {
   ])('does not pass if it falls behind during %s', (_, arrivals, more) => {
     expect(resultOf(arrivals, more)).toMatchObject({
       verdict: 'inconclusive',
-      reasons: [expect.stringContaining('may grow without end')],
+      reasons: [expect.stringContaining('may grow without bound')],
     });
   });
 
@@ -112,6 +114,6 @@ describe('a resource that completes 10 jobs a second', () => {
       'profile(0s: 5/s, 15s: 5/s, 16s: 40/s, 20s: 40/s, 21s: 10/s)',
     );
     expect([verdict, steadiness.needs_s]).toEqual(['inconclusive', 240]);
-    expect(reasons).toEqual([expect.stringContaining('may grow without end')]);
+    expect(reasons).toEqual([expect.stringContaining('may grow without bound')]);
   });
 });

@@ -155,7 +155,7 @@ describe('the story of a failure', () => {
     const faults = ['at: 1s, for: 1s, crash: db/1', 'at: 2.5s, crash: "random(db, 2)"'];
     const detail = failure(raft({ expect: ['progress(app) within 1s'], faults }));
     expect(detail.failure).toMatchObject({ title: 'progress(app) within 1s' });
-    expect(detail.failure!.context).toMatch(/Active then: crash random\(db, 2\) at 2500ms/);
+    expect(detail.failure!.context).toMatch(/Active faults: crash random\(db, 2\) at 2500ms/);
     expect(detail.window!.why).toMatch(/^an expectation fails at 3\.[45]/);
   });
 

@@ -130,7 +130,7 @@ describe('over all runs', () => {
 test('the run that is shown is one that violates it', () => {
   expect(aggregated(evaluating(linearizable), runs(1, 2, 7), wrongAt7).runToShow()).toEqual({
     seed: '3',
-    why: 'the first that violates what was judged',
+    why: 'the first that violates an observed expectation',
   });
 });
 

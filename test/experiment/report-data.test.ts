@@ -199,14 +199,14 @@ describe('the story of a failure', () => {
   test('else of a broken rule, an idle fault, a bound', () => {
     const timeline = (parts: Partial<RunRecord>, expect: readonly Expectation[] = []) =>
       reported(record('1', many(10), parts), expect).detail.failure!;
-    expect(timeline({ violations: [violation()] }).title).toBe('db.log matching broken on db/2 at 0.25 s');
+    expect(timeline({ violations: [violation()] }).title).toBe('db.log matching violated on db/2 at 0.25 s');
     expect(timeline({ faults: [fault(0)] }).title).toBe(
-      'fault touched nothing: crash db/1 at 400ms for 200ms',
+      'fault affected nothing: crash db/1 at 400ms for 200ms',
     );
     const slow = bound('max(app) < 1us', { kind: 'max' }, '<', 1000);
     expect(timeline({}, [slow])).toMatchObject({
       title: 'max(app) < 1us',
-      explanation: 'Observed 1.00 ms over all runs. Broken by these runs alone: seed 1.',
+      explanation: 'Observed 1.00 ms over all runs. These runs also violate the bound individually: seed 1.',
     });
   });
 });

@@ -60,7 +60,7 @@ describe('a value whose backlog grows', () => {
       verdict: 'fail',
       value: null,
       missing: 'growing',
-      observed: 'the backlog of server grows without end',
+      observed: 'the backlog of server grows without bound',
     });
     expect(found.nextCheaper!.load).toBeGreaterThan(1.05);
     expect(found.nextCheaper!.confidenceReached).toBeGreaterThan(0.99);
@@ -75,7 +75,7 @@ describe('a value whose backlog grows', () => {
     const found = await size({ at: servers(345), range: [3, 4], slo: 'availability(users) > 90%' });
     expect(found.answer?.number).toBe(4);
     expect(at(found, 3)).toMatchObject({ verdict: 'fail', value: 1 });
-    expect(at(found, 3)!.observed).toMatch(/^100 %.*, but the backlog of server grows without end$/);
+    expect(at(found, 3)!.observed).toMatch(/^100 %.*, but the backlog of server grows without bound$/);
   });
 
   test('is not what a busy queue is', async () => {
@@ -95,7 +95,7 @@ describe('runs that end before queues have settled', () => {
     expect(at(found, 98)).toMatchObject({ verdict: 'fail' });
     expect(at(found, 98)!.duration_s).toBeGreaterThan(100);
     expect(found.notes?.at(-1)).toMatch(
-      /^Runs of 5.00 s end before queues as busy as some of these have settled; those last longer, up to .* at \d\d$/,
+      /^Runs of 5.00 s end before the busiest queues reach a steady state, so they were lengthened up to .* at \d\d$/,
     );
   });
 
@@ -109,6 +109,6 @@ describe('runs that end before queues have settled', () => {
     const found = await size({ at: () => rates(99.9), range: [1, 2], slo: 'mean(users) < 100s' });
     expect(found).toMatchObject({ answer: null, undecided: true });
     expect(found.steps[0]).toMatchObject({ value: null, missing: 'too short', confidenceReached: null });
-    expect(found.steps[0]!.observed).toMatch(/^runs are too short, each would have to last .*/);
+    expect(found.steps[0]!.observed).toMatch(/^runs are too short; each would have to last .*/);
   });
 });

@@ -38,7 +38,7 @@ describe('MSER-5', () => {
     const { verdict, reasons } = results(scenario, 2).result;
     expect(verdict).toBe('fail');
     expect(reasons).toEqual([
-      expect.stringContaining('grows without end'),
+      expect.stringContaining('grows without bound'),
       expect.stringContaining('a longer run is needed'),
     ]);
   });

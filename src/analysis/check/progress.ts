@@ -24,7 +24,8 @@ export function evaluateProgress(
 ): Evaluation {
   const group = scenario.clients.find(({ name }) => name === client);
   const operations = record.clients.find(({ name }) => name === client)?.operations ?? [];
-  if (group === undefined || operations.length === 0) return nothingChecked(`${client} performed no operations`);
+  if (group === undefined || operations.length === 0)
+    return nothingChecked(`${client} performed no operations`);
   const healing = healingOf(record);
   const told = ({ completedAt }: Operation) => completedAt ?? record.endedAt;
   const after = operations.filter((each) => told(each) >= healing.at);

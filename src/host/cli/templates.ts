@@ -73,7 +73,7 @@ nodes:
   lb:
     model: traffic/load-balancer
     params:
-      servers: api
+      upstream: api
       balance: round-robin
       check: connect
       attempts: 1
@@ -254,7 +254,7 @@ nodes:
   cache:
     model: caching/cache
     count: 2
-    params: { store: database, capacity: 1000, ttl: 1min, leases: true }
+    params: { upstream: database, capacity: 1000, ttl: 1min, leases: true }
   database:
     model: service
     params:

@@ -48,10 +48,10 @@ test('the same: exit 0, in words and as JSON', () => {
   const told = determinism(file, '--seed', '7', '--set', 'duration=100ms');
   expect(told).toMatchObject({ status: 0, stderr: '' });
   expect(told.stdout).toMatch(
-    /^PASS {2}fair\n +The same run each time: seed 7, \d+ events, digest\s+[0-9a-f]{16}\n/,
+    /^PASS {2}fair\n +All runs are identical: seed 7, \d+ events, digest\s+[0-9a-f]{16}\n/,
   );
-  expect(told.stdout).toContain('Once more\n  The same.\n');
-  expect(told.stdout).toContain('With the other event queue\n  The same.\n');
+  expect(told.stdout).toContain('Repeated run\n  No difference.\n');
+  expect(told.stdout).toContain('With the other event queue\n  No difference.\n');
   const json = JSON.parse(determinism(file, '--json', '--against', 'freeze').stdout) as Determinism;
   expect(json).toMatchObject({
     kind: 'determinism',

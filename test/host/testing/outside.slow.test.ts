@@ -86,7 +86,7 @@ describe('scenario files as tests', () => {
     expect(output).toMatch(/× files\.test\.ts > A bad one > every rule held/);
     expect(output).toMatch(/Error: linearizable\(app\) does not hold: a stale read/);
     expect(output).toMatch(
-      /fault "partition isolate\(store\) at 2s for 100ms" touched nothing \(seeds 5, 6\)/,
+      /fault "partition isolate\(store\) at 2s for 100ms" affected nothing \(seeds 5, 6\)/,
     );
     expect(output).toMatch(/Reproduce: npx foretell run \S*bad\.yaml --seed \d --runs 1/);
   });

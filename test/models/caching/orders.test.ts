@@ -8,7 +8,7 @@ const hold = (at: number, ms: number, message: string, to = 'cache') => ({
   'hold-next': to,
   message,
 });
-const VERSIONS = { invalidation: 'versioned-keys', versions: 'db' };
+const VERSIONS = { invalidation: 'versioned-keys', versionStore: 'db' };
 
 describe.each(['server', 'program', 'aside'] as const)('%s', (place) => {
   // Nishtala et al., NSDI 2013, §3.2.1: a stale set. With versions, the first reply is the version.
@@ -88,10 +88,10 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
 
   test('write-through caches what is written; write-around does not', () => {
     const hits = (params: object) => run({ place, params, writes: [1000], reads: [1100] }).total('hit');
-    expect([{}, { leases: true }, VERSIONS].map((more) => hits({ writes: 'through', ...more }))).toEqual([
-      1, 1, 1,
-    ]);
-    expect(hits({ writes: 'around' })).toBe(0);
+    expect([{}, { leases: true }, VERSIONS].map((more) => hits({ writePolicy: 'through', ...more }))).toEqual(
+      [1, 1, 1],
+    );
+    expect(hits({ writePolicy: 'around' })).toBe(0);
   });
 
   test('with invalidation by TTL, a write leaves the entry', () => {
@@ -106,9 +106,9 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
   });
 
   test('reordered updates leave the older value; reordered deletes do not', () => {
-    const reordered = (writes: string) =>
+    const reordered = (writePolicy: string) =>
       run({
-        ...two({ writes, invalidation: 'event' }),
+        ...two({ writePolicy, invalidation: 'event' }),
         writes: [1000, 1100],
         reads: [1200, 1210, 5000, 5010],
         faults: [hold(1000, 500, 'event', 'cache/2')],
@@ -124,7 +124,7 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
     const raced = (leases: boolean) =>
       run({
         place,
-        params: { writes: 'through', leases },
+        params: { writePolicy: 'through', leases },
         writes: [1000, 1100],
         reads: [5000],
         faults: [hold(1000, 500, 'reply')],
@@ -158,7 +158,7 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
   const behind = (...faults: object[]) =>
     run({
       place,
-      params: { writes: 'behind', flushAfter: '500ms' },
+      params: { writePolicy: 'behind', flushAfter: '500ms' },
       writes: [1000, 2000, 2100],
       reads: [2200, 5000],
       faults,

@@ -25,7 +25,7 @@ describe('picking', () => {
   test('round robin, with weights by server or by group', () => {
     expect(balance('', every(1, 6)).order).toBe('abcabc');
     expect(balance('weights: [3, 2, 1]', every(1, 12)).order).toBe('aababcaababc');
-    expect(balance('servers: [s, spare], weights: [1, 2]', every(1, 5)).order).toBe('dabcd');
+    expect(balance('upstream: [s, spare], weights: [1, 2]', every(1, 5)).order).toBe('dabcd');
     expect(balance('weights: [5], balance: smooth-weighted', every(1, 7)).order).toBe('aabacaa');
   });
 
@@ -46,7 +46,7 @@ describe('picking', () => {
   test('least time leaves a server after one slow answer, and returns when that has faded', () => {
     const behave: Setup['behave'] = (server, now) =>
       server === 'b' ? 0.002 : Math.abs(now - 2) < 0.06 ? 0.04 : 0.001;
-    const { share } = balance('balance: least-time, decay: 2s', every(0.1, 120), { servers: 2, behave });
+    const { share } = balance('balance: peak-ewma, decay: 2s', every(0.1, 120), { servers: 2, behave });
     // 40 ms fade to 2 ms in 2 s × ln 20 = 6 s.
     expect(share('a', 0.7, 1.8)).toBe(1);
     expect(share('a', 2.15, 8)).toBe(0);
@@ -54,7 +54,7 @@ describe('picking', () => {
   });
 
   test('least time weighs latency by load', () => {
-    const { order } = balance('balance: least-time', [...every(0.1, 2), ...atOnce(12, { at: 1 })], {
+    const { order } = balance('balance: peak-ewma', [...every(0.1, 2), ...atOnce(12, { at: 1 })], {
       servers: 2,
       behave: (server) => (server === 'a' ? 0.01 : 0.03),
     });
@@ -105,7 +105,7 @@ describe('priority and locality', () => {
 describe('connections', () => {
   test('a client stays with its server until its connection ends', () => {
     const order = (params: string, ...faults: string[]) =>
-      balance(`per: connection, ${params}`, [...every(1, 5), { at: 10 }], { faults }).order;
+      balance(`balancePer: connection, ${params}`, [...every(1, 5), { at: 10 }], { faults }).order;
     expect(order('')).toBe('aaaaaa');
     expect(order('keepAliveRequests: 2')).toBe('aabbcc');
     expect(order('keepAliveTimeout: 2s')).toBe('aaaaab');
@@ -116,7 +116,7 @@ describe('connections', () => {
   test('least connections counts connections, however busy they are', () => {
     const others = [1, 2, 3].map((client) => ({ at: client, client }));
     expect(
-      balance('per: connection, balance: least-connections', [...atOnce(3, { takes: 9 }), ...others], {
+      balance('balancePer: connection, balance: least-connections', [...atOnce(3, { takes: 9 }), ...others], {
         servers: 2,
       }).order,
     ).toBe('aaabab');
@@ -196,9 +196,9 @@ describe('queues and retries', () => {
   const uneven = [{ at: 0.5, takes: 5 }, ...atOnce(3, { takes: 1 })];
 
   test.each([
-    ['queue: common', 'abbb', [5, 1, 2, 3]],
-    ['queue: per-server', 'abab', [5, 1, 6, 2]],
-    ['queue: none', 'ab!!', [5, 1, 0, 0]],
+    ['queueScope: common', 'abbb', [5, 1, 2, 3]],
+    ['queueScope: per-server', 'abab', [5, 1, 6, 2]],
+    ['queueScope: none', 'ab!!', [5, 1, 0, 0]],
     ['queueLimit: 1', 'abb!', [5, 1, 2, 0]],
     ['queueTimeout: 1.5s', 'abb!', [5, 1, 2, 1.5]],
   ])('%s', (params, order, times) => {
@@ -248,7 +248,7 @@ describe('queues and retries', () => {
 });
 
 describe('traps', () => {
-  test.each(['least-connections', 'least-time'])(
+  test.each(['least-connections', 'peak-ewma'])(
     'a dead server looks idle to %s, until a check takes it out',
     (how) => {
       const lost = (params: string) =>
@@ -289,7 +289,7 @@ describe('traps', () => {
 describe('scenario files', () => {
   const parse = (text: string) => parseScenario(text, { file: 'x', models, readFile: () => undefined });
   const file = (params: string) =>
-    `duration: 1s\nnodes: { s: { model: service, count: 2 }, lb: { model: traffic/load-balancer, params: { servers: s, ${params} } } }`;
+    `duration: 1s\nnodes: { s: { model: service, count: 2 }, lb: { model: traffic/load-balancer, params: { upstream: s, ${params} } } }`;
 
   test('stated values beat those of like, and survive printing', () => {
     const parsed = parse(file('like: nginx@1.22, maxFails: 0, weights: [2, 2]'));

@@ -5,11 +5,11 @@ import { run, server } from '../../sim/calls/running.js';
 const RETRYING = 'calls: { api: { attempts: 2, timeout: 100ms } }';
 const PROXIES = {
   balancer:
-    'model: traffic/load-balancer, params: { servers: api, attempts: 2, retryTimeouts: true, timeout: 100ms }',
-  gateway: `model: traffic/gateway, params: { servers: api }, ${RETRYING}`,
-  'HTTP proxy': `model: caching/http-proxy, params: { origin: api }, ${RETRYING}`,
+    'model: traffic/load-balancer, params: { upstream: api, attempts: 2, retryTimeouts: true, timeout: 100ms }',
+  gateway: `model: traffic/gateway, params: { upstream: api }, ${RETRYING}`,
+  'HTTP proxy': `model: caching/http-proxy, params: { upstream: api }, ${RETRYING}`,
   'gateway with an HTTP library':
-    'model: traffic/gateway, params: { servers: api }, calls: { api: { like: got, timeout: 100ms } }',
+    'model: traffic/gateway, params: { upstream: api }, calls: { api: { like: got, timeout: 100ms } }',
 };
 
 test.each(Object.entries(PROXIES))('the retry of a %s has a key only if the client sent one', (_, proxy) => {
@@ -18,7 +18,7 @@ test.each(Object.entries(PROXIES))('the retry of a %s has a key only if the clie
     run(
       `duration: 5s
 nodes:
-  edge: { model: traffic/gateway, params: { servers: proxy } }
+  edge: { model: traffic/gateway, params: { upstream: proxy } }
   proxy: { ${proxy} }
   api: { model: api, count: 2 }
 clients:
@@ -36,7 +36,7 @@ const failing = (kind: 'error' | 'permanent' | 'throttled', params: string) => {
   run(
     `duration: 2s
 nodes:
-  lb: { model: traffic/load-balancer, params: { servers: api, ${params} } }
+  lb: { model: traffic/load-balancer, params: { upstream: api, ${params} } }
   api: { model: api, count: 3 }
 clients: { users: { target: lb, arrivals: constant(100/s), maxOperations: 30, operations: { get: 100% } } }`,
     { api },
@@ -74,7 +74,7 @@ test.each(['fixed-window', 'sliding-log'])('four nodes that divide a %s of 2/s a
   run(
     `duration: 20s
 nodes:
-  gateway: { model: traffic/gateway, count: 4, params: { servers: api, algorithm: ${algorithm}, limit: 2, divide: true } }
+  gateway: { model: traffic/gateway, count: 4, params: { upstream: api, algorithm: ${algorithm}, limit: 2, divide: true } }
   api: { model: api }
 clients: { users: { target: gateway, balance: round-robin, arrivals: constant(40/s), until: 19s } }`,
     { api },

@@ -12,7 +12,7 @@ test('requests that wait for a server count as the queue of the balancer', () =>
 duration: 20s
 network: { latency: 0ms }
 nodes:
-  lb: { model: traffic/load-balancer, params: { servers: api, maxConnections: 1 } }
+  lb: { model: traffic/load-balancer, params: { upstream: api, maxConnections: 1 } }
   api: { model: queueing/station, params: { service: exponential(1ms) } }
 clients: { users: { target: lb, arrivals: poisson(500/s), history: false } }
 expect: [ queue(lb) < 0.4, queue(lb) < 0.6 ]`;

@@ -174,7 +174,7 @@ function manyEvaluated(): SweepResult {
 
 test('guarantees: the title counts the variants for which all of them hold, and cells name a seed', () => {
   const spec = guarantees.spec(guaranteesSweep());
-  expect(titleOf(spec)).toBe('All 3 guarantees hold for 1 of 3 variants whatever the condition: consensus');
+  expect(titleOf(spec)).toBe('All 3 guarantees hold for 1 of 3 variants for every condition: consensus');
   const said = texts(spec);
   expect(said.filter((text) => text === 'seed 3').length).toBe(2 * 3); // colour and word of each
   expect(said).toEqual(
@@ -190,11 +190,11 @@ test('guarantees: the title counts the variants for which all of them hold, and 
 test('the heat map tells apart where servers cannot keep up, and why cells are empty', () => {
   const spec = heatMap.spec(grid());
   expect(titleOf(spec)).toMatch(
-    /^Where servers keep up, the p99 latency of users is [\d.]+ ms \(users arrivals 80\/s, desk servers 6\) to 246 ms \(.*\); at 26 of 72 combinations they do not$/,
+    /^Without saturation, the p99 latency of users is [\d.]+ ms \(users arrivals 80\/s, desk servers 6\) to 246 ms \(.*\); 26 of 72 combinations saturate$/,
   );
-  expect(subtitleOf(spec)).toContain('Black, with a dot: servers were busy all the time (26 cells).');
+  expect(subtitleOf(spec)).toContain('Black, with a dot: servers were saturated (26 cells).');
   expect(subtitleOf(spec)).toContain(
-    'Pale grey: no figure, for too few (2 cells), lost (1 cell) and not done (1 cell).',
+    'Pale grey: no value. Reasons: too few (2 cells), lost (1 cell) and not run (1 cell).',
   );
   const written = texts(spec);
   for (const text of ['too few', 'lost', 'not done']) expect(written).toContain(text);
@@ -214,7 +214,7 @@ test('the colours of a heat map are of what keeps up alone, and logarithmic only
 test('where cells are too small for numbers, those without a figure keep their mark', () => {
   const spec = heatMap.spec(grid(range(10, 10, 50), range(1, 1, 20)));
   expect(texts(spec)).toContain('×');
-  expect(subtitleOf(spec)).toContain('Pale grey, with ×: no figure');
+  expect(subtitleOf(spec)).toContain('Pale grey, with ×: no value');
 });
 
 test('scalability is told in words: what is serial, what pairs cost, where it peaks', () => {
@@ -223,13 +223,13 @@ test('scalability is told in words: what is serial, what pairs cost, where it pe
     'Throughput of workers peaks at workers ≈ 49, near 13,804 per s: 3.1 % of the work is serial',
   );
   expect(words(threads({ kappa: 0 }))).toBe(
-    'Throughput of workers never falls as workers grows: 3.1 % of the work is serial, at most 31,613 per s however many',
+    'Throughput of workers never falls as workers grows: 3.1 % of the work is serial, which limits it to 31,613 per s',
   );
   expect(words(threads({ kappa: 1e-5 }))).toBe(
-    'Throughput of workers still grows at workers = 96; by the fit it peaks at workers ≈ 311',
+    'Throughput of workers still grows at workers = 96; the fitted curve peaks at workers ≈ 311',
   );
   expect(subtitleOf(scalability.spec(threads()))).toContain(
-    '3.1 % of the work only one can do at a time (sigma 0.031); keeping in step costs 0.04 % more for each pair (kappa 0.0004).',
+    '3.1 % of the work is serial (sigma 0.031); coherency adds 0.04 % per pair (kappa 0.0004).',
   );
   expect(scalability.applies(hockeyStick())).toBe(false);
 });
@@ -242,7 +242,7 @@ test('of several stations with theory, what clients see comes first', () => {
   const spec = latencyAgainstLoad.spec(two);
   expect(titleOf(spec)).toMatch(/^The p99 latency of users/);
   expect(texts(spec)).toEqual(
-    expect.arrayContaining(['latency of users', 'time in server', 'time in database']),
+    expect.arrayContaining(['latency of users', 'response time of server', 'response time of database']),
   );
 });
 
@@ -255,7 +255,7 @@ test('where theory knows the mean alone, the mean is drawn beside it', () => {
     return { ...result, points: result.points.map((it) => ({ ...it, rows: rows(it.rows) })) };
   };
   const lines = (result: SweepResult) => texts(latencyAgainstLoad.spec(result));
-  expect(lines(meansOnly(small()))).toEqual(expect.arrayContaining(['mean', 'time in server (ms)']));
+  expect(lines(meansOnly(small()))).toEqual(expect.arrayContaining(['mean', 'response time of server (ms)']));
   expect(lines(small())).not.toContain('mean');
   expect(texts(latencyByVariant.spec(meansOnly(variability())))).toContain('mean');
 });

@@ -181,7 +181,7 @@ export function staleRead(options: RunOptions = {}): ReportData {
     detail: {
       ...healthy.detail,
       seed: '3',
-      why: 'the first that was not as expected',
+      why: 'the first that did not pass',
       operations,
       window: {
         ...window,

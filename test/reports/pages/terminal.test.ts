@@ -139,7 +139,7 @@ describe('terminal summary', () => {
       // A command is never broken, so that it can be copied.
       for (const result of results)
         for (const line of summary(result, { width, color: false }).split('\n'))
-          if (!line.includes('See it again')) expect(line.length).toBeLessThanOrEqual(width);
+          if (!line.includes('Replay:')) expect(line.length).toBeLessThanOrEqual(width);
   });
 
   test('ends no line in blanks', () => {
@@ -170,12 +170,12 @@ test('what was set on the command line stands beside the question', () => {
   const said = (settings: readonly string[]) =>
     summary({ ...rest, result: { ...result, question: 'How fast?', settings: [...settings] } }, plain);
   expect(said(['clients.app.arrivals=poisson(20/s)'])).toContain(
-    'How fast? Here with clients.app.arrivals=poisson(20/s).',
+    'How fast? Overrides: clients.app.arrivals=poisson(20/s).',
   );
-  expect(said([])).not.toContain('Here with');
+  expect(said([])).not.toContain('Overrides:');
 });
 
-test('figures of stations that are 0 are left out, but no station is', () => {
+test('figures of stations that are 0 are omitted, but no station is', () => {
   const run = stationRun();
   const zero = run.result.rows.map((row) =>
     row.of === 'server' && row.metric.startsWith('wait')
@@ -190,6 +190,6 @@ test('figures of stations that are 0 are left out, but no station is', () => {
   expect(said).toMatch(/^ *server +utilisation/m);
   expect(said).toMatch(/^ *idle +utilisation/m);
   expect(said).not.toMatch(/wait mean/);
-  expect(said).toContain('Figures that are 0 are left out.');
+  expect(said).toContain('Metrics that are 0 are omitted.');
   expect(summary(run, plain)).toMatch(/wait mean/);
 });

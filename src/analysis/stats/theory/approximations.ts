@@ -31,7 +31,8 @@ export function kingman(queue: Omit<TwoMoments, 'servers'>): Steady {
   return twoMoments({ ...queue, servers: 1 }, wait, {
     name: 'GI/G/1 (Kingman)',
     source: 'Kingman, Math. Proc. Cambridge Phil. Soc. 57 (1961)',
-    assumes: 'independent times between arrivals and of service, one server, FIFO; accurate under heavy traffic',
+    assumes:
+      'independent times between arrivals and of service, one server, FIFO; accurate under heavy traffic',
   });
 }
 

@@ -241,6 +241,8 @@ function warningsOf(
   const peak = uslPeak(coefficients);
   const largest = points.reduce((most, { concurrency }) => Math.max(most, concurrency), 0);
   if (peak !== Infinity && peak > largest)
-    warnings.push(`the peak lies beyond the highest concurrency measured, ${largest}, so it is an extrapolation`);
+    warnings.push(
+      `the peak lies beyond the highest concurrency measured, ${largest}, so it is an extrapolation`,
+    );
   return warnings;
 }

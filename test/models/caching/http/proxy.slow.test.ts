@@ -15,10 +15,10 @@ import { play } from './play.js';
 const RULES = `
 RFC 9111 §4.2.3: Age and the fetch count | | 0: 200 1s max-age=5 age=2 | 0: 9; 2.9: 1; 3.1: 2 | 0.0 3.1 | 9*v0.0@1.0; v0.0@2.9; 2*v3.1@4.1
 §4: a late client gets nothing that expired on its way | | 0: 200 3s max-age=1 | 0: 1; 0.5: 1; 2: 2 | 0.0 3.0 | v0.0@3.0; v0.0@3.0; 2*v3.0@6.0
-§5.1: tiers add up the age | grace: 0s > grace: 0s | 0: 200 0s max-age=4 | 0: 1^; 3.9: 1; 4.1: 1 | 0.0 4.1 | v0.0@0.0; v0.0@3.9; v4.1@4.1
+§5.1: tiers add up the age | staleWhileRevalidate: 0s > staleWhileRevalidate: 0s | 0: 200 0s max-age=4 | 0: 1^; 3.9: 1; 4.1: 1 | 0.0 4.1 | v0.0@0.0; v0.0@3.9; v4.1@4.1
 §4.2.2: a tenth of the time since the change | | 0: 200 0s last-modified=50 | 0: 1; 4.9: 1; 5.1: 1 | 0.0 5.1 | v0.0@0.0; v0.0@4.9; v5.1@5.1
 §5.2.2.7: private is never shared | | 0: 200 1s private | 0: 20; 5: 3 | 0.0 19*1.0 3*5.0 | v0.0@1.0 19*v1.0@2.0; 3*v5.0@6.0
-§5.2.2.2: must-revalidate ends grace | grace: 1h | 0: 200 1s max-age=2 must-revalidate | 0: 1; 3: 1 | 0.0 3.0 | v0.0@1.0; v3.0@4.0
+§5.2.2.2: must-revalidate ends grace | staleWhileRevalidate: 1h | 0: 200 1s max-age=2 must-revalidate | 0: 1; 3: 1 | 0.0 3.0 | v0.0@1.0; v3.0@4.0
 §4.4: a write invalidates | | 0: 200 0s | 0: 1; 1: write; 2: 1 | 0.0 2.0 | v0.0@0.0; -; v2.0@2.0
 RFC 5861 §3: a refresh in the background | | 0: 200 0s max-age=1 stale-while-revalidate=5; 1: 503 1s | 0: 1; 2: 3; 4: 1; 6.1: 1 | 0.0 2.0 4.0 6.1 | v0.0@0.0; 3*v0.0@2.0; v0.0@4.0; 503@7.1
 §4: stale-if-error ends | | 0: 200 0s max-age=1 stale-if-error=5; 1: 503 1s; 3: close 1s | 0: 1; 2: 3; 4: 1; 6: 2 | 0.0 2.0 4.0 6.0 | v0.0@0.0; 3*v0.0@3.0; v0.0@5.0; 2*502@7.0
@@ -39,7 +39,7 @@ test.each(
 test('every read is answered, whatever the parameters and responses', () => {
   const one = (...words: string[]) => fc.constantFrom(...words);
   const settings =
-    'collapse: true|lockPoll: 0s|lockTimeout: 700ms|lockAge: 0s|rush: 1|capacity: 0|grace: unlimited|errorTtl: 1s|uncacheableTtl: 0s|backgroundUpdate: false|inactive: 0s';
+    'collapse: true|lockPoll: 0s|lockTimeout: 700ms|lockAge: 0s|rush: 1|capacity: 0|staleWhileRevalidate: unlimited|errorTtl: 1s|uncacheableTtl: 0s|backgroundUpdate: false|inactive: 0s';
   const params = fc.tuple(
     one('none', 'varnish', 'nginx', 'squid', 'trafficserver'),
     fc.subarray(settings.split('|')),
@@ -70,12 +70,12 @@ test('every read is answered, whatever the parameters and responses', () => {
   fc.assert(property, { numRuns: effort(40, 1000), seed: 1 });
 });
 
-const site = ({ proxy = 'origin: origin', headers = 'max-age=3', fault = '', users = '' }) => `
+const site = ({ proxy = 'upstream: origin', headers = 'max-age=3', fault = '', users = '' }) => `
 duration: 10s
 nodes:
   cdn: { model: caching/http-proxy, count: 2, params: { ${proxy} } }
-  lb: { model: traffic/load-balancer, params: { servers: gateway } }
-  gateway: { model: traffic/gateway, params: { servers: origin } }
+  lb: { model: traffic/load-balancer, params: { upstream: gateway } }
+  gateway: { model: traffic/gateway, params: { upstream: origin } }
   origin: { model: caching/http-origin, params: { headers: ${headers} } }
 clients: { users: { target: cdn, balance: round-robin, arrivals: constant(10/s), operations: { read: 100% }, keys: uniform(1), ${users} } }
 faults: [${fault && `{ at: 5s, ${fault} }`}]`;
@@ -83,7 +83,7 @@ const misses = (parts: Parameters<typeof site>[0]) =>
   run(site(parts), {}).measures[0]!.values.filter((hit) => hit === 0).length;
 
 test('headers pass a balancer and a gateway', () => {
-  expect(misses({ proxy: 'origin: lb' })).toBe(2 * 4);
+  expect(misses({ proxy: 'upstream: lb' })).toBe(2 * 4);
 });
 
 test('a fetch outlives the deadline and the cancellation of its client', () => {
@@ -107,7 +107,7 @@ test.each([
   [{ headers: '{ max-age: 3 }' }, 'cache headers, such as'],
   [{ fault: 'respond: origin, headers: [private=1]' }, 'private without a value'],
   [{ fault: 'respond: lb, status: 503' }, 'nodes of the model caching/http-origin'],
-  [{ proxy: 'origin: cdn' }, 'other than the proxy itself'],
+  [{ proxy: 'upstream: cdn' }, 'other than the proxy itself'],
   [{ proxy: '' }, 'a node group'],
 ])('%o is rejected', (parts, message) => {
   expect(() => parsed(site(parts))).toThrow(message);
@@ -123,7 +123,7 @@ test('in front of Raft, one proxy keeps read-your-writes only if writes invalida
   const failures = (invalidate: boolean) => {
     const tree = parse(textOf('cdn/tiers-hunt.yaml'));
     const nodes = {
-      edge: { model: 'caching/http-proxy', params: { origin: 'db', invalidate, timeout: '300ms' } },
+      edge: { model: 'caching/http-proxy', params: { upstream: 'db', invalidate, timeout: '300ms' } },
       db: { model: 'consensus/raft', count: 3 },
     };
     const scenario = parsed(JSON.stringify({ ...tree, nodes, hunt: {}, expect: ['read-your-writes(app)'] }));

@@ -31,9 +31,9 @@ describe.each([CLASSIC, QUORUM])('%s', (like) => {
     );
   });
 
-  test('maxLength counts ready messages; drop-head is exact', () => {
+  test('queueLimit counts ready messages; drop-head is exact', () => {
     const { order } = on({
-      params: { maxLength: 10 },
+      params: { queueLimit: 10 },
       publish: burst(30),
       consumers: { x: { ...hold, prefetch: 5 } },
     });
@@ -115,7 +115,7 @@ test('reject-publish is exact in a classic queue, and lets bursts pass in a quor
   const kept = (like: string, count: number, every = 0) =>
     experiment({
       like,
-      params: { maxLength: 10, overflow: 'reject-publish' },
+      params: { queueLimit: 10, overflow: 'reject-publish' },
       publish: [{ at: 1, count, every }],
     }).events('left').length;
   expect([kept(CLASSIC, 1000), kept(QUORUM, 30), kept(QUORUM, 30, 0.01)]).toEqual([10, 30, 11]);

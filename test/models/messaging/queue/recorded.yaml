@@ -58,21 +58,21 @@
     rabbitmq: { x: 1 3 5 8, y: 2 4 7, z: 6 9 }
     rabbitmq-quorum: { x: 1 3 5 8, y: 2 4 7, z: 6 9 }
 - name: messages return to a full queue that drops its head
-  params: { maxLength: 5, deadLetters: dead }
+  params: { queueLimit: 5, deadLetters: dead }
   publish: [ { at: 0.3, count: 3 }, { at: 1.5, count: 7 } ]
   consumers: { x: { from: 1, until: 2, prefetch: 3, does: hold }, y: { from: 3 } }
   got:
     rabbitmq: { dead: 4 5 1..3, x: 1..3, y: 6..10 }
     rabbitmq-quorum: { dead: 4 5 3 2 1, x: 1..3, y: 6..10 }
 - name: messages return to a full queue that rejects
-  params: { maxLength: 5, overflow: reject-publish }
+  params: { queueLimit: 5, overflow: reject-publish }
   publish: [ { at: 0.3, count: 3 }, { at: 1.2, count: 8, every: 0.15 } ]
   consumers: { x: { from: 0.8, until: 2.7, prefetch: 3, does: hold }, y: { from: 3.3 } }
   got:
     rabbitmq: { unconfirmed: 9..11, x: 1..3, y: 1*..3* 4..8 }
     rabbitmq-quorum: { unconfirmed: 10 11, x: 1..3, y: 1*..3* 4..9 }
 - name: a full queue opens again
-  params: { maxLength: 10, overflow: reject-publish }
+  params: { queueLimit: 10, overflow: reject-publish }
   publish: [ { at: 0.3, count: 13, every: 0.15 }, { at: 3, count: 1 }, { at: 4, count: 1 }, { at: 5, count: 1 } ]
   consumers: { x: { from: 2.5, prefetch: 2, does: hold }, y: { from: 3.5, prefetch: 1, does: hold }, z: { from: 4.5, prefetch: 1, does: hold } }
   lasts: 6
@@ -80,20 +80,20 @@
     rabbitmq: { unconfirmed: 11..13, x: 1 2, y: "3", z: "4" }
     rabbitmq-quorum: { unconfirmed: 12..14, x: 1 2, y: "3", z: "4" }
 - name: refused messages are dead letters
-  params: { maxLength: 3, overflow: reject-publish-dlx, deadLetters: dead }
+  params: { queueLimit: 3, overflow: reject-publish-dlx, deadLetters: dead }
   publish: [ { at: 0.3, count: 6 } ]
   consumers: { x: { from: 1, prefetch: 1 } }
   got:
     rabbitmq: { dead: 4..6, unconfirmed: 4..6, x: 1..3 }
 - name: length 0
-  params: { maxLength: 0, deadLetters: dead }
+  params: { queueLimit: 0, deadLetters: dead }
   publish: [ { at: 0.3, count: 2 }, { at: 2, count: 3 } ]
   consumers: { x: { from: 1, prefetch: 1, does: hold } }
   got:
     rabbitmq: { dead: 1 2 4 5, x: "3" }
     rabbitmq-quorum: { dead: 1 2 4 5, x: "3" }
 - name: length 0 rejects
-  params: { maxLength: 0, overflow: reject-publish }
+  params: { queueLimit: 0, overflow: reject-publish }
   publish: [ { at: 0.3, count: 2 }, { at: 2, count: 3 } ]
   consumers: { x: { from: 1, prefetch: 1, does: hold } }
   got:
@@ -127,7 +127,7 @@
     rabbitmq: { x: 4..7 1..3 }
     bullmq: { x: 4..7 1..3 }
 - name: priorities and drop-head
-  params: { maxLength: 4, deadLetters: dead }
+  params: { queueLimit: 4, deadLetters: dead }
   publish: [ { at: 0.3, count: 3, priority: 3 }, { at: 0.6, count: 3, priority: 1 } ]
   consumers: { x: { from: 1.5, prefetch: 1 } }
   got:
@@ -171,13 +171,13 @@
   got:
     nats-jetstream: { x: 1 2 1* 2* 3 4 3* 4* 5 5* }
 - name: a full stream drops unacknowledged messages
-  params: { visibilityTimeout: 1.5s, maxLength: 4 }
+  params: { visibilityTimeout: 1.5s, queueLimit: 4 }
   publish: [ { at: 0.3, count: 3 }, { at: 1.5, count: 2 } ]
   consumers: { x: { from: 1, prefetch: 2, does: hold }, y: { from: 3, prefetch: 1 } }
   got:
     nats-jetstream: { x: 1 2, y: 2* 3..5 }
 - name: a full stream rejects
-  params: { maxLength: 4, overflow: reject-publish }
+  params: { queueLimit: 4, overflow: reject-publish }
   publish: [ { at: 0.3, count: 3 }, { at: 1.5, count: 3 } ]
   consumers: { x: { from: 1, prefetch: 2, does: hold }, y: { from: 3, prefetch: 1 } }
   got:
@@ -219,13 +219,13 @@
   got:
     bullmq: { x: 1..5 1*..5* }
 - name: a delay ends while no worker runs
-  params: { delay: { late: 0.5s, other: 0s } }
+  params: { deliveryDelay: { late: 0.5s, other: 0s } }
   publish: [ { at: 0.3, count: 2, f: late }, { at: 0.5, count: 2 }, { at: 1.4, count: 2 } ]
   consumers: { x: { from: 2, prefetch: 1 } }
   got:
     bullmq: { x: 3..6 1 2 }
 - name: a delay ends while the worker is busy
-  params: { delay: { late: 0.3s, other: 0s } }
+  params: { deliveryDelay: { late: 0.3s, other: 0s } }
   publish: [ { at: 1, count: 1 }, { at: 1.2, count: 1, f: late }, { at: 1.8, count: 1 } ]
   consumers: { x: { from: 0.4, prefetch: 1, takes: 1.2 } }
   got:
@@ -237,22 +237,22 @@
   lasts: 9
   got:
     bullmq: { x: 1..3, y: 4 5 3* 2* 1* 6 7 }
-- name: more messages than maxLength return while another consumer idles
-  params: { maxLength: 2, deadLetters: dead }
+- name: more messages than queueLimit return while another consumer idles
+  params: { queueLimit: 2, deadLetters: dead }
   publish: [ { at: 1, count: 5 } ]
   consumers: { x: { from: 0.4, until: 2.5, does: hold }, y: { from: 1.8 } }
   got:
     rabbitmq: { dead: 1..3, x: 1..5, y: 4* 5* }
     rabbitmq-quorum: { x: 1..5, y: 1*..5* }
 - name: a message fails while the queue is full
-  params: { maxLength: 2, deadLetters: dead }
+  params: { queueLimit: 2, deadLetters: dead }
   publish: [ { at: 1, count: 3 } ]
   consumers: { x: { from: 0.4, prefetch: 1, takes: 0.5, does: fail-once } }
   got:
     rabbitmq: { dead: "1", x: 1 2 2* 3 3* }
     rabbitmq-quorum: { x: 1..3 1*..3* }
 - name: a burst overflows
-  params: { maxLength: 2, deadLetters: dead }
+  params: { queueLimit: 2, deadLetters: dead }
   publish: [ { at: 0.3, count: 7 } ]
   consumers: { x: { from: 1, prefetch: 1 } }
   got:
@@ -297,7 +297,7 @@
   got:
     rabbitmq-quorum: { dead: 1..4, x: 1..4, y: 5 6 }
 - name: exhausted messages stay in a full stream
-  params: { maxLength: 3, overflow: reject-publish, maxDeliveries: 1 }
+  params: { queueLimit: 3, overflow: reject-publish, maxDeliveries: 1 }
   publish: [ { at: 0.3, count: 2 }, { at: 2, count: 3, every: 0.3 } ]
   consumers: { x: { from: 1, prefetch: 1, does: fail } }
   got:
@@ -310,7 +310,7 @@
   got:
     bullmq: { x: "1", y: 2 3 1* 4 5 }
 - name: a delayed job has a priority
-  params: { delay: { late: 0.5s, other: 0s } }
+  params: { deliveryDelay: { late: 0.5s, other: 0s } }
   publish: [ { at: 0.3, count: 1, f: late, priority: 1 }, { at: 0.5, count: 2, priority: 2 }, { at: 1.4, count: 1, priority: 1 } ]
   consumers: { x: { from: 2, prefetch: 1 } }
   got:
