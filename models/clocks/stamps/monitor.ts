@@ -1,8 +1,8 @@
-/** Checks timestamps against the true order of events: the rules that each clock keeps, and the measures of all. */
+/** Checks each clock's invariants against the true order of events, and records the measures. */
 import type { Instant, Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
 import type { Clock, ClockOf, Rule, Stamp } from './clocks.js';
 import { measureEvent } from './measures.js';
-import { ASKS, type Known, type Test } from './rules.js';
+import { type Known, TESTS, type Test } from './rules.js';
 import { createTruth, type Happened } from './truth.js';
 import type { Stamps, State } from './types.js';
 
@@ -21,7 +21,7 @@ export const monitor =
     function evaluate(clock: Clock<Stamp>, it: Happened): Violation<Rule> | undefined {
       let found: Violation<Rule> | undefined;
       for (const rule of clock.keeps)
-        for (const test of ASKS[rule](clock, it, known))
+        for (const test of TESTS[rule](clock, it, known))
           found ??= check(rule, test.holds, () => explain(it, test, name));
       return found;
     }
@@ -30,7 +30,7 @@ export const monitor =
       const { topmost = write } = known;
       const isLater = clock.isBefore(topmost.event.stamp, write.event.stamp);
       known = { ...known, answered: write, topmost: isLater ? write : topmost };
-      // How far the timestamp is ahead of the clock, apart from the nanosecond that makes it unique.
+      // The commit wait is twice the uncertainty, ignoring the nanosecond that makes a timestamp unique.
       const theory = state.clock === 'true-time' ? 2 * state.uncertainty : 0;
       measure('wait', now - write.at, { theory });
     }
