@@ -97,7 +97,7 @@ test('size lengthens its runs until they decide the bound', async () => {
       parsed(
         service('wait exponential(20ms)', 'availability(users) > 99.96%', {
           duration: `${duration / 1e9}s`,
-          params: `threads: ${threads}, queue: 0,`,
+          params: `threads: ${threads}, queueLimit: 0,`,
         }).replace('constant', 'poisson'),
       ),
     async *runsOf(scenario, seeds) {

@@ -76,7 +76,7 @@ describe('the rate limit of a gateway', () => {
 
   test('rejects what is above it', () =>
     expectNear(limit('limit: 40, burst: 2'), { offered: 100, completed: 40, rejected: 60, utilisation: 1 }));
-  test('applies to each key', () => expectNear(limit('limit: 100, per: key'), { utilisation: 0.25 }));
+  test('applies to each key', () => expectNear(limit('limit: 100, limitPer: key'), { utilisation: 0.25 }));
   test('applies to each node', () => expectNear(limit('limit: 200', 2), { utilisation: 0.25 }));
   test('can be divided', () => expectNear(limit('limit: 200, divide: true', 2), { utilisation: 0.5 }));
   test('is shared through a store', () =>
@@ -149,7 +149,7 @@ describe('the queue of a broker', () => {
   });
   test.each([
     'ttl: 500ms',
-    ...['drop-head', 'reject-publish', 'reject-publish-dlx'].map((how) => `maxLength: 9, overflow: ${how}`),
+    ...['drop-head', 'reject-publish', 'reject-publish-dlx'].map((how) => `queueLimit: 9, overflow: ${how}`),
   ])('rejects the rest with %s', (params) =>
     expectNear(broker(`consumers: a, prefetch: 1, ${params}`)['front queue'], {
       offered: 100,

@@ -59,15 +59,15 @@ test.each([
 test.each([
   ['caching/cache', 'beta', 'beta: 1', 'stampede: xfetch, ttl: 1s'],
   ['caching/cache', 'jitter', 'jitter: 10%', 'ttl: 1s'],
-  ['caching/service', 'jitter', 'jitter: 10%, store: api', 'negativeTtl: 1s'],
-  ['service', 'queue', 'queue: 5', 'threads: 2'],
+  ['caching/service', 'jitter', 'jitter: 10%, upstream: api', 'negativeTtl: 1s'],
+  ['service', 'queueLimit', 'queueLimit: 5', 'threads: 2'],
   ['service', 'priorities', 'threads: 2, priorities: [request]', 'discipline: priority'],
-  ['traffic/load-balancer', 'queueTimeout', 'servers: api, queueTimeout: 1s', 'maxConnections: 1'],
-  ['caching/cache', 'flushAfter', 'flushAfter: 1s, store: api', 'writes: behind'],
-  ['traffic/load-balancer', 'retryErrors', 'servers: api, retryErrors: true', 'like: haproxy'],
-  ['traffic/load-balancer', 'choices', 'servers: api, choices: 3, balance: random', 'like: haproxy'],
-  ['traffic/gateway', 'storeTimeout', 'servers: api, storeTimeout: 1s', 'store: counters'],
-  ['messaging/queue', 'overflow', 'overflow: drop-head', 'maxLength: 0'],
+  ['traffic/load-balancer', 'queueTimeout', 'upstream: api, queueTimeout: 1s', 'maxConnections: 1'],
+  ['caching/cache', 'flushAfter', 'flushAfter: 1s, upstream: api', 'writePolicy: behind'],
+  ['traffic/load-balancer', 'retryErrors', 'upstream: api, retryErrors: true', 'like: haproxy'],
+  ['traffic/load-balancer', 'choices', 'upstream: api, choices: 3, balance: random', 'like: haproxy'],
+  ['traffic/gateway', 'storeTimeout', 'upstream: api, storeTimeout: 1s', 'limiterStore: counters'],
+  ['messaging/queue', 'overflow', 'overflow: drop-head', 'queueLimit: 0'],
   ['replication/leader-follower', 'acks', 'acks: 2', 'replication: semi-sync'],
 ])('%s: %s has no effect in { %s } without { %s }', (model, param, params, needed) => {
   expect(pathsOf(serving(model, params))).toEqual([`nodes.it.params.${param}`]);
@@ -75,8 +75,13 @@ test.each([
 });
 
 test.each([
-  ['traffic/gateway', 'store', 'servers: api, store: redis', 'servers: api, store: counters'],
-  ['traffic/gateway', 'store', 'servers: api, store: api', 'servers: api'],
+  [
+    'traffic/gateway',
+    'limiterStore',
+    'upstream: api, limiterStore: redis',
+    'upstream: api, limiterStore: counters',
+  ],
+  ['traffic/gateway', 'limiterStore', 'upstream: api, limiterStore: api', 'upstream: api'],
   ['queueing/station', 'queueTimeout', 'queueTimeout: 1s, queueLimit: 0', 'queueTimeout: 1s, queueLimit: 1'],
   ['transactions/saga', 'steps', 'steps: [task, db]', 'steps: [task, api]'],
   ['transactions/saga', 'steps', 'style: choreographed, steps: api', 'style: choreographed, steps: task'],
@@ -93,16 +98,28 @@ describe.each([
   ['queueing/station', 'shed: by-priority', 'queueLimit', '5', 'unlimited'],
   ['queueing/station', 'retries: 2, retryAfter: 1s', 'queueLimit', '5', 'unlimited'],
   ['caching/cache', 'stampede: xfetch, beta: 2', 'ttl', '1s', 'unlimited'],
-  ['caching/cache', 'refreshAhead: 1s, store: api', 'ttl', '9s', 'unlimited'],
+  ['caching/cache', 'refreshAhead: 1s, upstream: api', 'ttl', '9s', 'unlimited'],
   ['caching/cache', 'negativeTtl: 5s', 'ttl', '9s', '1s'],
   ['caching/cache', 'holdOff: 1s', 'invalidation', 'sync', 'ttl'],
   ['caching/cache', 'replicas: 2, warmFor: 1s', 'partitioner', 'ring', 'none'],
-  ['traffic/gateway', 'burst: 3, servers: api', 'algorithm', 'token-bucket', 'fixed-window'],
-  ['traffic/load-balancer', 'slowStart: 1s, servers: api', 'balance', 'round-robin', 'hash'],
-  ['traffic/load-balancer', 'queueTimeout: 1s, maxConnections: 1, servers: api', 'queueLimit', '1', '0'],
-  ['traffic/load-balancer', 'queueTimeout: 1s, maxConnections: 1, servers: api', 'queue', 'common', 'none'],
-  ['traffic/load-balancer', 'queueLimit: 4, maxConnections: 1, servers: api', 'queue', 'common', 'none'],
-  ['service', 'discipline: lifo, threads: 2', 'queue', '1', '0'],
+  ['traffic/gateway', 'burst: 3, upstream: api', 'algorithm', 'token-bucket', 'fixed-window'],
+  ['traffic/load-balancer', 'slowStart: 1s, upstream: api', 'balance', 'round-robin', 'hash'],
+  ['traffic/load-balancer', 'queueTimeout: 1s, maxConnections: 1, upstream: api', 'queueLimit', '1', '0'],
+  [
+    'traffic/load-balancer',
+    'queueTimeout: 1s, maxConnections: 1, upstream: api',
+    'queueScope',
+    'common',
+    'none',
+  ],
+  [
+    'traffic/load-balancer',
+    'queueLimit: 4, maxConnections: 1, upstream: api',
+    'queueScope',
+    'common',
+    'none',
+  ],
+  ['service', 'discipline: lifo, threads: 2', 'queueLimit', '1', '0'],
   ['caching/cache', 'capacity: 5', 'memory', '0B', '1MB'],
   ['queueing/fork-join', 'hedgeAfter: 1s, upstream: api', 'timeout', '2s', '1s'],
   ['messaging/queue', 'retryFactor: 2', 'retryDelay', '1s', '0s'],
@@ -132,7 +149,7 @@ test('a parameter is reset only at the points where it has no effect', () => {
 });
 
 test('an experiment does not excuse settings that contradict each other', () => {
-  const cache = serving('caching/cache', 'store: api, refreshAhead: 1s, ttl: 9s');
+  const cache = serving('caching/cache', 'upstream: api, refreshAhead: 1s, ttl: 9s');
   expect(pathsOf(cache, { 'nodes.it.params.ttl': '1s' })).toEqual(['nodes.it.params.refreshAhead']);
 });
 

@@ -30,8 +30,8 @@ test.each([
   ['service', CALL, 'db', 'api'],
   ['service', CALL, 'it', 'api'],
   ['service', 'operations: { read: [{ together: [call every api, wait 1ms] }] }', 'db', 'api'],
-  ['traffic/load-balancer', 'servers: api', 'db', 'api'],
-  ['caching/cache', 'store: api', 'db', 'it'],
+  ['traffic/load-balancer', 'upstream: api', 'db', 'api'],
+  ['caching/cache', 'upstream: api', 'db', 'it'],
 ])('%s with { %s } never calls %s, but calls %s', (model, params, never, callee) => {
   expect(pathsOf(system(model, params, `${never}: { attempts: 2 }`))).toEqual([`nodes.it.calls.${never}`]);
   expect(pathsOf(system(model, params, `${callee}: { attempts: 2 }`))).toEqual([]);
@@ -84,7 +84,7 @@ test.each([
 test('a hedge is compared with the default timeout only where the model gives no other', () => {
   const hedge = 'api: { hedge: after(2s) }';
   expect(pathsOf(system('service', CALL, hedge))).toEqual(['nodes.it.calls.api.hedge']);
-  expect(pathsOf(system('caching/http-proxy', 'origin: api', hedge))).toEqual([]);
+  expect(pathsOf(system('caching/http-proxy', 'upstream: api', hedge))).toEqual([]);
 });
 
 test('a hedge that is left out of a printed file has caused no event', () => {

@@ -1,5 +1,5 @@
 /** The parameters of a station. */
-import { choice, count, delay, ratio, routes } from '../../../src/model/index.js';
+import { choice, count, ratio, routes } from '../../../src/model/index.js';
 import { overloadParams } from '../../kit/overload.js';
 import { shared } from '../../kit/params.js';
 
@@ -30,7 +30,7 @@ export const params = {
   retries: count(0, 'Number of times that a request retries a full queue before it is rejected', {
     unlimited: true,
   }),
-  retryAfter: delay('exponential(10ms)', 'time between these retries'),
+  retryAfter: shared.retryAfter('exponential(10ms)', 'It applies to the retries of a rejected request'),
   contention: ratio('0%', 'Share of the work that is serial (sigma in the Universal Scalability Law)'),
   crosstalk: ratio(
     '0%',

@@ -1,5 +1,5 @@
 /** Parameters of multi-leader replication. */
-import { choice, count, duration, orNone } from '../../../src/model/index.js';
+import { choice, count, orNone } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 
 export const params = {
@@ -33,7 +33,7 @@ export const params = {
     'Number of distinct elements in sets and lists. The clients’ unique values are taken modulo this number, so that elements recur and can be removed',
     { min: 1, unlimited: true },
   ),
-  resendAfter: duration('200ms', 'Time after which an unacknowledged message is sent again'),
+  resendAfter: shared.resendAfter('200ms'),
   antiEntropy: orNone(shared.antiEntropy('1s', 'The peer is a neighbour in the topology'), Infinity),
   maxBatch: shared.maxBatch(100),
 } as const;

@@ -2,12 +2,12 @@
 import {
   type Context,
   defineTrait,
-  delay,
   MILLISECOND,
   type ModelTypes,
   type Process,
   type Request,
 } from '../../../src/model/index.js';
+import { shared } from '../../kit/params.js';
 import { actorOf, type Saga } from './flow.js';
 
 export const EVENT = 'event';
@@ -16,7 +16,7 @@ export const EVENT = 'event';
 export const takesEvents = defineTrait<true>('transactions/takes-events');
 
 export const retryParams = {
-  retryAfter: delay('uniform(25ms, 75ms)', 'Pause before a step, a compensation or an event is sent again'),
+  retryAfter: shared.retryAfter('uniform(25ms, 75ms)', 'It applies to steps, compensations and events'),
 };
 
 type Ctx = Pick<Context<{ params: typeof retryParams; state: unknown }>, 'call' | 'sleep' | 'params'>;

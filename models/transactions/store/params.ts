@@ -41,9 +41,9 @@ export const params = {
     '5s',
     'Maximum time that a transaction waits for a lock, a shard or its client before it fails. A prepared participant waits indefinitely',
   ),
-  resendAfter: duration(
+  resendAfter: shared.resendAfter(
     '100ms',
-    'Time after which an unacknowledged message is sent again. Coordinators resend, and participants request the decision, after one to two of these intervals',
+    'Coordinators resend, and participants request the decision, after one to two of these intervals',
   ),
   ...logParams,
 } as const;

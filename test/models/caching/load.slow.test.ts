@@ -98,7 +98,7 @@ test.each([
   [{ db: { model: 'messaging/queue' }, params: { writePolicy: 'behind' } }, 'upstream is a queue'],
   [
     { db: { model: 'messaging/queue' }, params: { invalidation: 'versioned-keys' } },
-    'each version for a message',
+    'each version as a message',
   ],
   [{ params: { eventLoss: '1%' } }, 'invalidation: event, without which'],
   [{ params: { stampede: 'xfetch' } }, 'before an entry expires'],

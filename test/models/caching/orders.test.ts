@@ -182,8 +182,8 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
 
 test('staleness judges nothing unless a read follows a write', () => {
   const reads = [1000, 2000];
-  expect(run({ reads }).accusation()).toMatch(/^judged nothing: no read followed/);
-  expect(run({ reads, writes: [3000] }).accusation()).toMatch(/^judged nothing/);
+  expect(run({ reads }).accusation()).toMatch(/^nothing was checked: no read followed/);
+  expect(run({ reads, writes: [3000] }).accusation()).toMatch(/^nothing was checked/);
   expect(run({ reads, writes: [1500] }).accusation()).toBeUndefined();
   const writer = { operations: { transfer: '100%' } };
   expect(run({ reads, writes: [1500], writer }).accusation()).toMatch(/but not transfer$/);

@@ -68,8 +68,8 @@ test.each([
 });
 
 test('a program has only its own policies, and redis needs memory for itself', () => {
-  expect(checkCacheParams({ like: 'redis@7.0', policy: 'lfu' })).toEqual([]);
-  expect(checkCacheParams({ like: 'memcached@1.6', policy: 'arc' })[0]!.problem).toContain(
+  expect(checkCacheParams({ like: 'redis@7.0', eviction: 'lfu' })).toEqual([]);
+  expect(checkCacheParams({ like: 'memcached@1.6', eviction: 'arc' })[0]!.problem).toContain(
     'memcached-lru, memcached-old-lru',
   );
   expect(checkCacheParams({ like: 'redis@7.0', memory: 1e6 })[0]!.param).toBe('memory');

@@ -63,7 +63,7 @@ const front = fc.oneof(
     ),
   wordOf('1', '4').map(
     (threads) =>
-      `service, params: { threads: ${threads}, queue: 5, cores: 2, operations: [compute exponential(1ms), call q] }, ` +
+      `service, params: { threads: ${threads}, queueLimit: 5, cores: 2, operations: [compute exponential(1ms), call q] }, ` +
       'calls: { q: { timeout: 20ms, balance: random } }',
   ),
 );

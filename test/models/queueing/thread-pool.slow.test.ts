@@ -69,7 +69,7 @@ test('it may call others instead of waiting; what they refuse or do not answer f
 });
 
 test('without a thread in time it is refused', () => {
-  const nodes = pool('threads: 1, queue: 0, cores: 1', 2);
+  const nodes = pool('threads: 1, queueLimit: 0, cores: 1', 2);
   const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 0.1, freeze: true });
   expect(outcome('app.threads').dropped.get('full')).toBeGreaterThan(1000);
   expect(outcome('app.threads').present).toBeLessThanOrEqual(1);

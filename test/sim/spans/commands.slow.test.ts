@@ -31,7 +31,7 @@ test('run shows the system with its report, or with --spans', () => {
 });
 
 test('the timeline tells when health checks take a server out and bring it back', () => {
-  const params = { servers: 'b', check: 'connect', checkInterval: '100ms' };
+  const params = { upstream: 'b', check: 'connect', checkInterval: '100ms' };
   const group = { a: { model: 'traffic/load-balancer', params }, b: service(['wait 1ms'], { count: 2 }) };
   const faults = [{ at: '1s', for: '1s', crash: 'b/1' }];
   const file = { duration: '3s', nodes: group, clients: { users: users() }, faults, report: ['throughput'] };

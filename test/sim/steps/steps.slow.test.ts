@@ -62,7 +62,7 @@ describe('compute and wait', () => {
   test('a thread is held while its request waits, and the queue for one has an end', () => {
     const twoThreads = { arrivals: busy, params: 'threads: 2,' };
     expect(serve('[ wait 10ms ]', twoThreads).ms.slice(0, 4)).toEqual([10, 10, 20, 20]);
-    const { operations } = serve('[ wait 10ms ]', { arrivals: busy, params: 'threads: 2, queue: 1,' });
+    const { operations } = serve('[ wait 10ms ]', { arrivals: busy, params: 'threads: 2, queueLimit: 1,' });
     expect(operations.slice(0, 4).filter(({ outcome }) => outcome === 'fail')).toMatchObject([
       { error: 'no thread is free' },
     ]);

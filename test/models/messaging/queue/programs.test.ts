@@ -115,6 +115,6 @@ describe('bullmq', () => {
         }).order,
       );
     expect(orders('500ms')).toEqual(['1', '', '']);
-    expect(orders('unlimited')).toEqual(['1', '1*', '1']);
+    expect(orders('none')).toEqual(['1', '1*', '1']);
   });
 });

@@ -49,7 +49,7 @@ test('a more urgent job displaces the newest of the least urgent', () => {
 });
 
 const MODELS = [
-  'service, params: { threads: 1, queue: 20, operations: [ compute 10ms ]',
+  'service, params: { threads: 1, queueLimit: 20, operations: [ compute 10ms ]',
   'queueing/station, params: { queueLimit: 20, service: 10ms',
 ];
 const overloaded = (model: string, more = '', faults = '') =>
