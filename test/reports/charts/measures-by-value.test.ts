@@ -48,7 +48,7 @@ test('a figure that only variants have which are not drawn has no panel', () => 
   const result = placement({ algorithms, points: [100] });
   const points = result.points.map((each) => {
     const isLast = each.at[0] === 30;
-    return { ...each, rows: each.rows.filter(({ metric }) => isLast || !metric.startsWith('fullest')) };
+    return { ...each, rows: each.rows.filter(({ metric }) => isLast || !metric.includes('fullest')) };
   });
   const drawn = JSON.stringify(measuresByValue.spec({ ...result, points }));
   expect(drawn).toContain('tandard error');
@@ -61,5 +61,7 @@ test('a maximum takes the place of its mean', () => {
     ...point,
     rows: point.rows.flatMap((row) => [row, { ...row, quantile: 1, value: 3 * row.value! }]),
   }));
-  expect(titleOf(measuresByValue.spec({ ...result, points }))).toContain('loads, at most: 3 % with');
+  expect(titleOf(measuresByValue.spec({ ...result, points }))).toContain(
+    'Maximum standard error of the loads: 3 % with',
+  );
 });
