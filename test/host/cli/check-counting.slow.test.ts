@@ -42,7 +42,7 @@ test('JSON as Jepsen has it, and what it rests on', () => {
     duplicated: { a: 2 },
     range: ['a', 'a'],
     verdict: 'fail',
-    failure: { explanation: expect.stringContaining('"a" was handed out'), window: [{}, {}] },
+    failure: { explanation: expect.stringContaining('"a" was issued'), window: [{}, {}] },
     otherFailures: [],
     summary: { operations: 2, ok: 2 },
   });

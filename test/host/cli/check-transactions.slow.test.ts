@@ -50,7 +50,7 @@ test('nothing to judge by is unknown', () => {
   const { status, stdout } = check('alone.jsonl', '--object', 'list-append');
   expect([status, stdout]).toEqual([
     2,
-    expect.stringMatching(/^INCONCLUSIVE[\s\S]*nothing was ever written/),
+    expect.stringMatching(/^INCONCLUSIVE[\s\S]*contains no writes/),
   ]);
 });
 

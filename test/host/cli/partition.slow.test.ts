@@ -174,14 +174,14 @@ test('a node that leaves jump in the middle comes with a note', () => {
   expect(json('jump --nodes 10 --keys 10 --remove 9').notes).toEqual([]);
   expect(json('jump --nodes 10 --keys 10 --add 10 --remove 10 --remove 9').notes).toEqual([]);
   expect(json('jump --nodes 10 --keys 10 --remove 3').notes[0]).toMatch(
-    /only the last, 9, can be removed without that/,
+    /only the last node, 9, can be removed without renumbering/,
   );
 });
 
 test('what spreads badly, or cannot be, comes with a note', () => {
   const { notes, space } = json('ring --nodes 100 --virtual-nodes 100 --keys 10 --hash fnv-1a-64');
   expect(space.standardError).toBeGreaterThan(0.3);
-  expect(notes[0]).toMatch(/^fnv-1a-64 hardly mixes names/);
+  expect(notes[0]).toMatch(/^fnv-1a-64 spreads similar node names poorly/);
   expect(json('ring --nodes 100 --virtual-nodes 100 --keys 10 --hash xxh64').notes).toEqual([]);
   expect(json('ring --nodes 3 --keys 10 --replicas 5').notes).toEqual([
     'each key fits on only 3 nodes, not 5',
@@ -205,12 +205,12 @@ test('alone it lists the algorithms, and each has help', () => {
 });
 
 test.each([
-  ['--nodes 3', 'the algorithm comes first'],
+  ['--nodes 3', 'the partitioner must be the first argument'],
   ['ring', '--nodes is missing'],
   ['ring --nodes 0', 'from 1 to'],
   ['ring --nodes a,a', 'names a twice'],
-  ['ring --nodes a=-1,b', 'a number above 0'],
-  ['jump --nodes a=2,b', 'jump knows no weights, but a has 2; take directory'],
+  ['ring --nodes a=-1,b', 'must be above 0'],
+  ['jump --nodes a=2,b', 'jump does not support weights, but a has weight 2; use directory'],
   ['jump --nodes 4 --virtual-nodes 3', 'jump has no --virtual-nodes; it is for ring, ketama or bounded'],
   ['maglev --nodes 5 --table-size 100', 'a prime, such as 101, not 100'],
   ['maglev --nodes 70000', 'too small for 70000 nodes'],
@@ -225,29 +225,29 @@ test.each([
   ['ring --nodes 3 --add x=1000000', 'more than 5000000'],
   ['ring --nodes 3 --weight 0=1000000', 'more than 5000000'],
   ['maglev --nodes 3 --table-size 3 --add 3', 'too small for 4 nodes'],
-  ['directory --nodes 100000 --slots 131072', 'too many to deal'],
+  ['directory --nodes 100000 --slots 131072', 'too many to assign'],
   ['rendezvous --nodes 20000 --keys 2000000', 'use at most 1000000 keys'],
-  ['ring --nodes 3 --keys 20000000', 'at most 10000000 keys'],
-  ['ring --nodes 3 --keys 1e6', 'put a comma behind it: 1e6,'],
+  ['ring --nodes 3 --keys 20000000', 'the maximum count is 10000000'],
+  ['ring --nodes 3 --keys 1e6', 'add a trailing comma: 1e6,'],
   ['ring --nodes 3 --keys a,,b', 'nothing between two commas'],
   ['ring --nodes 3 --keys 3,x --raw', 'numbers below 2^64'],
   ['ring --nodes 3 --keys 18446744073709551616 --raw', 'numbers below 2^64'],
   ['ketama --nodes 3 --keys 99999999999, --raw', 'numbers below 2^32'],
   ['ring --nodes 3 --keys nofile.txt', 'there is no such file'],
-  ['ring --nodes 3 --keys ,', 'a file, keys with commas'],
-  ['ring --nodes 3 --remove 7', 'there is no node 7; there are 0, 1, 2'],
-  ['ring --nodes 9 --remove 9', 'there are 0, 1, 2, … 8'],
+  ['ring --nodes 3 --keys ,', 'a file, comma-separated keys'],
+  ['ring --nodes 3 --remove 7', 'there is no node 7; the nodes are 0, 1, 2'],
+  ['ring --nodes 9 --remove 9', 'the nodes are 0, 1, 2, … 8'],
   ['ring --nodes 3 --keys 0', 'at least one key'],
   ['ring --nodes alpha,beta --remove beat', 'did you mean beta?'],
   ['ring --nodes 1 --remove 0', 'no node would be left'],
-  ['ring --nodes a,b --add a', 'such a node already'],
+  ['ring --nodes a,b --add a', 'node already exists'],
   ['ring --nodes a,b --weight a', 'such as a=2'],
   ['jump --nodes 10 --add 12', 'the next is 10'],
-  ['jump --nodes 10 --weight 3=2', 'jump knows no weights'],
+  ['jump --nodes 10 --weight 3=2', 'jump does not support weights'],
   ['anchor --nodes 3 --capacity 3 --add 9', 'larger --capacity'],
-  ['range --nodes 3 --bounds m', '3 nodes have 2 bounds'],
+  ['range --nodes 3 --bounds m', '3 nodes need 2 bounds'],
   ['range --nodes 3 --bounds m,g', 'ascending'],
-  ['range --nodes 3 --keys 1, --raw', 'leave out --raw'],
+  ['range --nodes 3 --keys 1, --raw', 'remove --raw'],
   ['ring --nodes 3 --zones ,', 'names, such as 3 or eu,us'],
   ['ring --nodes 3 --replicas 0', 'from 1 to 100'],
 ])('%s is a mistake', (line, message) => {
@@ -257,7 +257,7 @@ test.each([
 
 test.each([
   ['empty.txt', '', '', 'there is no key'],
-  ['latin1.txt', Buffer.from([0x62, 0xe4, 0x72, 0x0a]), '', 'texts in UTF-8'],
+  ['latin1.txt', Buffer.from([0x62, 0xe4, 0x72, 0x0a]), '', 'not UTF-8 text'],
   ['raw.txt', '1\n\n0x2\n-3\n', '--raw', 'raw.txt:4: with --raw'],
   ['long.txt', `${'9'.repeat(100_000)}\n`, '--raw', 'long.txt:1: with --raw'],
 ])('a file that holds no keys: %s', (name, content, options, message) => {

@@ -87,7 +87,7 @@ test('prints a table of 80 columns with source and assumptions, and reads option
   expect(status).toBe(0);
   expect(stdout).toMatch(/M\/D\/1, exact/);
   expect(stdout).toMatch(/^ {2}wait +450 ms/m);
-  expect(stdout).toMatch(/holds for +Poisson[\s\S]*source +Crommelin/);
+  expect(stdout).toMatch(/assumes +Poisson[\s\S]*source +Crommelin/);
 });
 
 test('alone it lists every theory with its options and an example', () => {
@@ -204,7 +204,7 @@ describe('mistakes are told, with exit code 64 and no stack', () => {
   const MISTAKES: readonly [string, RegExp][] = [
     ['M/M/d', /no theory "M\/M\/d"; did you mean M\/M\/c\?/],
     ['zzz', /`foretell theory` lists/],
-    ['--json M/M/c', /comes first/],
+    ['--json M/M/c', /must be the first argument/],
     [
       'M/M/c --arrivals 1/s --service 1s',
       /--servers <n> is missing[\s\S]*for example: foretell theory M\/M\/c/,
@@ -214,17 +214,17 @@ describe('mistakes are told, with exit code 64 and no stack', () => {
       /--arrivals[\s\S]*unit[\s\S]*--service[\s\S]*unit[\s\S]*--servers/,
     ],
     ['M/M/c --arrivals 2/s --service 1s --servers 2', /more than 2 servers: 2 servers/],
-    ['M/M/3 --arrivals 2/s --service 1s --servers 2', /M\/M\/3 says 3 where --servers says 2/],
-    ["M/M/1 --arrivals 1/s --service 'uniform(1ms, 2ms)'", /exponential, not uniform/],
+    ['M/M/3 --arrivals 2/s --service 1s --servers 2', /M\/M\/3 implies 3, but --servers is 2/],
+    ["M/M/1 --arrivals 1/s --service 'uniform(1ms, 2ms)'", /exponential times, not uniform/],
     ["M/G/1 --arrivals 1/s --service 'exponental(1ms)'", /did you mean exponential\?/],
     ["M/G/1 --arrivals 1/s --service 'empirical(nowhere.txt)'", /nowhere\.txt: there is no such file/],
-    ['M/M/2/1 --arrivals 1/s --service 1s', /no room for 2/],
+    ['M/M/2/1 --arrivals 1/s --service 1s', /less than the 2 servers/],
     ['M/M/c/K --arrivals 1/s --service 1s --servers 2', /either --capacity <n> or --queue-limit <n>/],
-    ['M/M/1 --arrivals 0/s --service 1s', /more than zero/],
-    ['M/G/1 --arrivals 1/s --service 0s', /more than zero/],
+    ['M/M/1 --arrivals 0/s --service 1s', /mean above zero/],
+    ['M/G/1 --arrivals 1/s --service 0s', /mean above zero/],
     [
       'M/M/c+M --arrivals 10000/s --service 1s --servers 50 --queue-timeout 1h',
-      /some 35820000 customers would wait/,
+      /about 35820000 customers would wait/,
     ],
     ['M/M/1 --arrivals 1/s --service 100ms --quantiles 100%', /between 0% and 100%/],
     ['kingman --service 1s', /either --arrivals <rate> or --interarrival/],
@@ -232,7 +232,7 @@ describe('mistakes are told, with exit code 64 and no stack', () => {
     ['redundancy-d --arrivals 1/s --service 1s --servers 2 --copies 3', /more than the 2 servers/],
     ['priority --class gold:1/s', /name:rate:service/],
     ['priority --class a:1/s:1ms --class a:1/s:1ms', /a is given twice/],
-    ['priority --class a:1/s:1ms --servers 2', /one exponential service/],
+    ['priority --class a:1/s:1ms --servers 2', /same exponential service/],
     ['jackson --station a:1ms:1 --arrivals b:1/s', /no station "b", only a/],
     ["jackson --station a:1ms:1 --arrivals a:1/s --route 'a->a:1'", /never leave/],
     ["jackson --station a:1ms:1 --arrivals a:1/s --route 'a->a:0.6' --route 'a->a:0.6'", /sum to 1.2/],
@@ -241,9 +241,9 @@ describe('mistakes are told, with exit code 64 and no stack', () => {
     ['mva --station a:1ms:1:0 --customers 3', /above 0/],
     ['PS --arrivals 1/s --service 1s --servers 2 --size 1ms', /one server only/],
     ['staffing --arrivals 1/s --service 1s --wait-probability 0%', /between 0% and 100%/],
-    ['staffing --arrivals 1000000/s --service 1s --wait-probability 1%', /load above/],
+    ['staffing --arrivals 1000000/s --service 1s --wait-probability 1%', /load .* above/],
     ['usl --measurements nowhere.csv', /nowhere\.csv: there is no such file/],
-    ["SRPT --arrivals 1/s --service 'mixture(50% 1ms, 50% 2ms)'", /smooth/],
+    ["SRPT --arrivals 1/s --service 'mixture(50% 1ms, 50% 2ms)'", /continuous/],
     ['retrial --arrivals 0.5/s --service 1s --retry 5s --orbit first', /grows without bound unless/],
   ];
   for (const [line, says] of MISTAKES)
@@ -274,7 +274,7 @@ describe('mistakes are told, with exit code 64 and no stack', () => {
       ['n,x\n1,2\n', /no column "concurrency"/],
       ['concurency,throughput\n1,2\n', /did you mean concurency/],
       ['concurrency,throughput\n1,2\n2,none\n', /bad\.csv:3: expected a throughput above zero, found "none"/],
-      ['concurrency,throughput\n1,2\n2,3\n', /three or more/],
+      ['concurrency,throughput\n1,2\n2,3\n', /at least three/],
     ] as const) {
       expect(() => command(['usl', '--measurements', join(DIR, file('bad.csv', text))])).toThrow(says);
     }

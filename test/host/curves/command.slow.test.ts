@@ -101,7 +101,7 @@ test('a broken trace is named by its line, and the figures before it are kept', 
     64,
     'foretell: broken.csv:5: expected a size in bytes in column 3, found "many"\n',
   ]);
-  expect(stdout).toContain('Only the first 3 requests');
+  expect(stdout).toContain('Stopped after 3 requests');
   expect(read('out/broken/latest/rows.csv')).toContain('\nbelady,40,3,2,');
   expect(JSON.parse(read('out/broken/latest/result.json')).stopped).toMatchObject({
     reason: 'broken',
@@ -138,8 +138,8 @@ test.each([
   ['keys.txt --sizes 10,1MiB', 'mixes them'],
   ['keys.txt --sizes 1MiB', '--value-size'],
   ['keys.txt --like redis', '--rate'],
-  ['keys.txt --warm-up 12', 'no read is left'],
-  ['keys.txt --columns size=2', 'the key’s column'],
+  ['keys.txt --warm-up 12', 'no reads remain'],
+  ['keys.txt --columns size=2', 'must include key'],
   ['- --eviction belady --sizes 1', 'belady needs a file'],
 ])('a mistake: %s', (line, message) => {
   expect(foretell('cache', ...line.split(' '))).toEqual({

@@ -33,14 +33,14 @@ test('what is imported but not there comes with what is', () => {
     return notLoaded(error);
   };
   expect(missing('duratoin')).toMatch(/did you mean duration\?$/);
-  expect(missing('percentage')).toMatch(/; it has .*\bdefineModel\b.*\bratio\b/);
+  expect(missing('percentage')).toMatch(/; it exports .*\bdefineModel\b.*\bratio\b/);
   expect(missing('duratoin')).toContain(' (own.js:1); ');
 });
 
 test('what cannot be parsed is told by Node alone', () => {
   const error = new SyntaxError('Unexpected number');
   error.stack = 'SyntaxError: Unexpected number\n    at compile (node:internal/modules/esm/utils.js:346:16)';
-  expect(notLoaded(error)).toBe('cannot be loaded: Unexpected number (node --check shows where)');
+  expect(notLoaded(error)).toBe('cannot be loaded: Unexpected number (node --check shows the position)');
 });
 
 test('a module must export one model', async () => {
