@@ -226,7 +226,7 @@ test('models finds a model by a program that it can be like', () => {
     expect(foretell('models', name).stdout).toMatch(/^traffic\/load-balancer/);
 });
 
-test('who stops reading is no bug of ours, and the exit code still tells', () => {
+test('who stops reading is no internal error, and the exit code still tells', () => {
   const { status, stderr } = spawnSync(
     'bash',
     ['-c', 'set -o pipefail; node "$0" run "$1" --no-report | head -0', CLI, file('stale.yaml', STALE)],

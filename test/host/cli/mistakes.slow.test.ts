@@ -46,7 +46,7 @@ test('an exception is told with file and line, before what follows from it, and 
   const { status, stdout } = foretell('run', file, '--no-report');
   expect(status).toBe(1);
   const text = stdout.replace(/\s+/g, ' ');
-  expect(text).toMatch(/Why - desk\.no-exception broken .* threw TypeError: .* at careless\.js:4/);
+  expect(text).toMatch(/Reasons - desk\.no-exception violated .* threw TypeError: .* at careless\.js:4/);
   expect(text).toContain('No fault had been injected yet.');
   expect(text).not.toMatch(/Active faults|affected nothing/);
   const hunted = foretell('hunt', file, '--runs', '3', '--no-report').stdout.replace(/\s+/g, ' ');
@@ -55,14 +55,14 @@ test('an exception is told with file and line, before what follows from it, and 
 });
 
 test('a model that answers differently each time is named, with the event where two runs part', () => {
-  const operationSeed =
+  const body =
     "if (Math.random() < 0.5) ctx.ok(request, 1); else ctx.setTimer({ kind: 'later', request }, 1e6);";
-  const { status, stderr } = foretell('run', design('operationSeed', operationSeed), '--no-report');
+  const { status, stderr } = foretell('run', design('random', body), '--no-report');
   expect(status).toBe(64);
-  expect(stderr).toMatch(/dice\.yaml: the model \.\/dice\.js answers differently each time/);
+  expect(stderr).toMatch(/random\.yaml: the model \.\/random\.js is not deterministic/);
   expect(stderr).toMatch(/They diverge at event \d+ at /);
-  expect(stderr).toContain('foretell determinism dice.yaml');
-  expect(stderr).not.toContain('bug of ours');
+  expect(stderr).toContain('foretell determinism random.yaml');
+  expect(stderr).not.toContain('internal error');
 });
 
 test('what a model throws outside of a run is told as its own', () => {

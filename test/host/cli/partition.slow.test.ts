@@ -256,7 +256,7 @@ test.each([
 });
 
 test.each([
-  ['empty.txt', '', '', 'there is no key'],
+  ['empty.txt', '', '', 'contains no keys'],
   ['latin1.txt', Buffer.from([0x62, 0xe4, 0x72, 0x0a]), '', 'not UTF-8 text'],
   ['raw.txt', '1\n\n0x2\n-3\n', '--raw', 'raw.txt:4: with --raw'],
   ['long.txt', `${'9'.repeat(100_000)}\n`, '--raw', 'long.txt:1: with --raw'],
