@@ -122,7 +122,7 @@ describe('a sweep', () => {
       appendFileSync(join(folderOf('out')!, 'points.jsonl'), '{"at":[0,0],"verdict":"val');
       const resumed = foretell(...GRID, '--jobs', '2', '--resume');
       expect(resumed.stderr, told).toContain('the last point was not stored whole');
-      if (kept > 0) expect(resumed.stderr, told).toContain(`${kept} of 10 points done before`);
+      if (kept > 0) expect(resumed.stderr, told).toContain(`${kept} of 10 points already completed`);
       expect(resumed.stdout, told).toBe(whole.stdout);
       const again = foretell(...GRID, '--jobs', '2', '--resume'); // nothing is left to do
       expect(again.stdout, told).toBe(whole.stdout);
@@ -172,7 +172,7 @@ clients: { users: { target: server, arrivals: poisson(60/s), operations: { reque
   expect(reasons[0]).toMatch(/^lost: its thread ended with exit code 3, twice \(seeds? \d/);
   for (const { seed } of lost)
     expect(stderr).toContain(
-      `deadly.yaml: load 2: seed ${seed} is lost: its thread ended with exit code 3, twice\n`,
+      `deadly.yaml: load 2: the run with seed ${seed} was lost: its thread ended with exit code 3, twice\n`,
     );
   expect({ verdict, status }).toEqual({ verdict: 'inconclusive', status: 2 });
 });
