@@ -147,7 +147,7 @@ describe('expectations over runs', () => {
   test('a history with no operation in one run fails, though others had some', () => {
     const result = aggregated(scenario([linearizable]), [record('1', many(10)), record('2', [])]).result();
     expect(result.expectations[0]).toMatchObject({ verdict: 'fail', seeds: ['2'] });
-    expect(result.reasons[0]).toContain('judged nothing: app did no operation');
+    expect(result.reasons[0]).toContain('nothing was checked: app performed no operations');
   });
 
   test('a bound is judged on merged metrics: runs too small alone suffice together', () => {

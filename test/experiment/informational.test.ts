@@ -65,7 +65,12 @@ describe('over all runs', () => {
     );
     expect(verdict).toBe('pass');
     expect(informational).toMatchObject([
-      { finding: 'not checked', checked: 0, seeds: [], observed: 'judged nothing: app did no operation' },
+      {
+        finding: 'not checked',
+        checked: 0,
+        seeds: [],
+        observed: 'nothing was checked: app performed no operations',
+      },
       { finding: 'not checked', checked: 0, seeds: [] },
     ]);
   });

@@ -89,7 +89,7 @@ test('with several bounds, figures are those of the one that decides', async () 
   expect([answer?.number, nextCheaper?.number, unit, limit]).toEqual([7, 6, 'ratio', 0.2]);
   expect(nextCheaper).toMatchObject({ value: 0.5, verdict: 'fail' });
   expect(nextCheaper!.observed).toMatch(
-    /errors\(app\) < 20%: 50.0 % .*; mean\(app\) < 10ms: 5.0. ms, of 50.0 % answered/,
+    /errors\(app\) < 20%: 50.0 % .*; mean\(app\) < 10ms: 5.0. ms \(50.0 % succeeded\)/,
   );
 });
 
@@ -111,6 +111,6 @@ test('a size that answers too few is none, however fast it answers them', async 
   const { answer, nextCheaper } = await size({ took: () => 5, failing: (n) => (n < 20 ? 0.25 : 0) });
   expect([answer?.number, nextCheaper?.observed]).toEqual([
     20,
-    expect.stringMatching(/^5.0. ms, of 75.0 % answered$/),
+    expect.stringMatching(/^5.0. ms \(75.0 % succeeded\)$/),
   ]);
 });

@@ -220,7 +220,7 @@ describe('linearizable', () => {
     expect(evaluated(linearizable, run, blind).verdict).toBe('fail');
     expect(evaluated(linearizable, record('1', []))).toMatchObject({
       verdict: 'fail',
-      reason: 'judged nothing: app did no operation',
+      reason: 'nothing was checked: app performed no operations',
     });
   });
 });

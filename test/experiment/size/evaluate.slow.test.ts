@@ -110,7 +110,7 @@ test('who is not answered is slower than any bound', () => {
     many(200, (i) => (i % every === 0 ? { outcome: 'fail' } : { took: 5 + (run % 2) * 0.1 }));
   expect(evaluate([mean], 20, some(2))).toMatchObject({
     verdict: 'fail',
-    bounds: [{ observed: '5.04 ms, of 50.0 % answered' }],
+    bounds: [{ observed: '5.04 ms (50.0 % succeeded)' }],
   });
   expect(evaluate([p90], 20, some(2))).toMatchObject({ verdict: 'fail', bounds: [{ value: null }] });
   // The control: one of 200 is within what either allows.
