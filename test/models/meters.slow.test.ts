@@ -80,7 +80,7 @@ describe('the rate limit of a gateway', () => {
   test('applies to each node', () => expectNear(limit('limit: 200', 2), { utilisation: 0.25 }));
   test('can be divided', () => expectNear(limit('limit: 200, divide: true', 2), { utilisation: 0.5 }));
   test('is shared through a store', () =>
-    expectNear(limit('limit: 200, store: counters', 2), { utilisation: 0.5 }));
+    expectNear(limit('limit: 200, limiterStore: counters', 2), { utilisation: 0.5 }));
   test('is no resource if it is unlimited', () => expect(limit('limit: unlimited')).toBeUndefined());
 });
 
@@ -158,7 +158,7 @@ describe('the queue of a broker', () => {
     }),
   );
   test('leaves out delayed messages', () =>
-    expectNear(broker('consumers: a, delay: 1min')['front queue'], { offered: 100, waiting: 0 }));
+    expectNear(broker('consumers: a, deliveryDelay: 1min')['front queue'], { offered: 100, waiting: 0 }));
   test('is no resource without consumers', () => expect(broker('')['front queue']).toBeUndefined());
 });
 

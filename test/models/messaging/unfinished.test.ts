@@ -27,7 +27,7 @@ describe('lag and the measures of a queue', () => {
     expect(evaluations.map(({ verdict, value }) => [verdict, value])).toEqual(
       Array(5).fill(['fail', Infinity]),
     );
-    const count = /^(\d+) of \d+ messages never acknowledged; longest lag of the successful/.exec(
+    const count = /^(\d+) of \d+ messages never acknowledged; longest lag of the acknowledged/.exec(
       evaluations[0]!.observed,
     )![1];
     expect(evaluations[1]!.observed).toMatch(

@@ -79,7 +79,7 @@ test.each(MODELS)('%s } passes its audit with all controls, cancellations and fa
 });
 
 test.each([
-  ['codelTarget: 5ms', /queue for threads/],
+  ['codelTarget: 5ms', /wait for a thread/],
   ['threads: 1, shed: by-priority', /limited length/],
 ])('%s would have no effect, and is an error', (params, error) =>
   expect(() => overloaded(`service, params: { ${params}`)).toThrow(error),
