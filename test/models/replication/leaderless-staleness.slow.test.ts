@@ -130,7 +130,7 @@ describe('latency', () => {
 describe('k-staleness', () => {
   const FILE = 'replication/quorum-versions.yaml';
   const shares = (r: number, w: number, send = 'random') => {
-    const settings = { [param('r')]: String(r), [param('w')]: String(w), [param('send')]: send };
+    const settings = { [param('r')]: String(r), [param('w')]: String(w), [param('sendTo')]: send };
     const { measures } = simulate(scenarioOf(FILE, settings), models, { seed: '1' }).record;
     const of = (key: string) => measures.find((each) => each.key === key)!.values;
     return { stale: of('stale'), within: (k: number) => of(`within-${k}`) };

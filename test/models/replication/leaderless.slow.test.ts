@@ -73,7 +73,7 @@ describe('answers', () => {
   );
 
   test('a quorum that cannot be is refused', () => {
-    expect(run({ count: 2, params: 'replicas: 0, r: 3' }).operations[0]!.error).toContain('there are 2');
+    expect(run({ count: 2, params: 'replicas: 0, r: 3' }).operations[0]!.error).toContain('there are only 2');
   });
 
   test('a read returns what was written, and nothing once it is deleted', () => {
