@@ -39,12 +39,12 @@ function boundsOn(row: ComparedRow, { a, b }: ComparisonResult): number[] {
 /** One side as a row of its own result. */
 export function sideOf(row: ComparedRow, side: 'a' | 'b') {
   const { [`${side}_missing` as const]: missing, [`${side}_at_least_ms` as const]: at_least_ms } = row;
-  const answered = row[`${side}_answered`];
+  const succeeded = row[`${side}_succeeded`];
   return {
     ...{ value: row[side], unit: row.unit },
     ...(missing !== undefined && { missing }),
     ...(at_least_ms !== undefined && { at_least_ms }),
-    ...(answered !== undefined && { answered }),
+    ...(succeeded !== undefined && { succeeded }),
   };
 }
 
@@ -151,11 +151,11 @@ function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): 
 
 /** The finding for a percentile that falls on a failed operation in either design, with the success rates. */
 function unansweredFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
-  const answered = result.rows.find(
+  const succeeded = result.rows.find(
     ({ metric, of, operation }) => metric === 'availability' && of === row.of && operation === row.operation,
   );
   const text = (side: 'a' | 'b') => {
-    const share = answered?.[side] ?? null;
+    const share = succeeded?.[side] ?? null;
     return share === null
       ? sideText(row, side)
       : `${sideText(row, side)} (${quantity(share, 'ratio')} succeeded)`;

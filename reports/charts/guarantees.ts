@@ -23,7 +23,7 @@ import { counted, listed, short, shortNames } from './text.js';
 import { LABEL_SIZE, textWidth, WIDTH } from './theme.js';
 
 /** Light enough for dark text, and distinguishable in greyscale, where violations are darkest. */
-const COLORS = { holds: '#d6ecf7', violated: '#f2a27a', unknown: '#f6e9a8', 'not checked': '#f1f1f1' };
+const COLORS = { pass: '#d6ecf7', fail: '#f2a27a', inconclusive: '#f6e9a8', 'not checked': '#f1f1f1' };
 const [CELL_MAX, CELL_MIN, ROW, NAME_MAX] = [64, 30, 21, 28];
 const DESIGNS_MAX = 40;
 const BLOCKS_MAX = 8;
@@ -52,10 +52,10 @@ export const guarantees: Chart<SweepResult> = {
 function finding(result: SweepResult): string {
   const grid = expectationGrid(result)!;
   const all = designsOf(grid);
-  const full = all.filter((name) => keepsAll(grid, name, ['holds']));
+  const full = all.filter((name) => keepsAll(grid, name, ['pass']));
   // If not every design is checked for all expectations, only the checked ones count.
   const keeping =
-    full.length > 0 ? full : all.filter((name) => keepsAll(grid, name, ['holds', 'not checked']));
+    full.length > 0 ? full : all.filter((name) => keepsAll(grid, name, ['pass', 'not checked']));
   const which =
     keeping.length > 0 && keeping.length <= 4 ? `: ${listed(keeping.map((name) => short(name, 40)))}` : '';
   const [only] = grid.expectations;
@@ -78,7 +78,7 @@ function keepsAll(
   const points = blocks.flatMap(({ lines }) => lines.filter((line) => line.name === name));
   return points.every(({ point }) => {
     const found = expectations.map((expectation) => findingAt(point, expectation)?.finding ?? 'not checked');
-    return found.includes('holds') && found.every((each) => kept.includes(each));
+    return found.includes('pass') && found.every((each) => kept.includes(each));
   });
 }
 
@@ -149,8 +149,8 @@ function rowsOf(
 
 /** `seed 3` for a violation: the run that shows it. */
 function textOf(finding: Finding, seed: string | undefined): string {
-  if (finding === 'violated') return seed === undefined || seed.length > 4 ? 'no' : `seed ${seed}`;
-  return { holds: 'holds', unknown: '?', 'not checked': '–' }[finding];
+  if (finding === 'fail') return seed === undefined || seed.length > 4 ? 'no' : `seed ${seed}`;
+  return { pass: 'pass', inconclusive: '?', 'not checked': '–' }[finding];
 }
 
 const keyOf = (expectations: readonly GridExpectation[]): string =>
@@ -163,7 +163,7 @@ function remarks(grid: ExpectationGrid, designs: number): Remarks {
   const found = counts(grid);
   return [
     'Orange cells: violated in the run with the seed shown.',
-    found.has('unknown') && 'Yellow, ?: inconclusive.',
+    found.has('inconclusive') && 'Yellow, ?: inconclusive.',
     found.has('not checked') && 'Grey, –: nothing to check.',
     notDrawn(designsOf(grid).length - designs, 'more variant'),
     notDrawn(grid.blocks.length - BLOCKS_MAX, 'more table'),

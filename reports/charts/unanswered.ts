@@ -27,7 +27,7 @@ export function latencyOf(
   if (row === undefined) return undefined;
   const { value, missing, at_least_ms } = row;
   if (value !== null) return { latency_ms: value };
-  if (missing !== 'timeout' && missing !== 'not answered' && missing !== 'not finished') return undefined;
+  if (missing !== 'timeout' && missing !== 'failed' && missing !== 'not finished') return undefined;
   return { latency_ms: at_least_ms ?? 0, missing };
 }
 
@@ -41,7 +41,7 @@ export function raised<T extends { readonly missing?: NoValue }>(
   metric = 'latency_ms',
 ): readonly T[] {
   const top = rows.reduce((most, row) => Math.max(most, Number((row as Spec)[metric] ?? 0)), 0) || 1;
-  return rows.map((row) => (row.missing === 'not answered' ? { ...row, [metric]: top } : row));
+  return rows.map((row) => (row.missing === 'failed' ? { ...row, [metric]: top } : row));
 }
 
 /** The points of a curve up to the first that falls on a failed operation. All later points do too. */

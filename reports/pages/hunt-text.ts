@@ -35,9 +35,9 @@ export function seedsText(result: Pick<HuntResult, 'seeds' | 'shard'>): string {
 
 /** Number of seeds of this shard; `undefined` if only the time was limited. */
 function shareOf({ seeds, shard }: Pick<HuntResult, 'seeds' | 'shard'>): number | undefined {
-  if (seeds.asked === null) return undefined;
+  if (seeds.requested === null) return undefined;
   const { index, of } = shard ?? { index: 1, of: 1 };
-  return Math.max(0, Math.ceil((seeds.asked - (index - 1)) / of));
+  return Math.max(0, Math.ceil((seeds.requested - (index - 1)) / of));
 }
 
 /** `12 of 1,000 runs, first with seed 17`. */

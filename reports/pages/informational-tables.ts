@@ -16,7 +16,7 @@ import { type Block, type Cell, findingCell, left, note, only, right, table } fr
 import { costsOf, type PointMetric } from './sweep-metrics.js';
 
 const NOT_CHECKED = { finding: 'not checked', seeds: [] } as const;
-const SIGNS = { holds: '✓', violated: '✗', unknown: '?', 'not checked': '–' };
+const SIGNS = { pass: '✓', fail: '✗', inconclusive: '?', 'not checked': '–' };
 
 const key = ({ expectations }: ExpectationGrid): string =>
   `${expectations.map(({ initials, text }) => `${initials}: ${text}`).join('; ')}. ✓: no violation found; ✗3: violated in the run with seed 3; ?: inconclusive; –: nothing to check.`;
@@ -29,7 +29,7 @@ export function informationalTables(result: SweepResult): Block[] {
     const summary = `${grid.condition}: ${block.title}`;
     return { kind: 'details', summary, blocks: [blockTable(grid, block, costs)] };
   });
-  const text = `Violated: at least one run violated the expectation, and its seed is shown. Holds: none of ${result.seeds.length} runs violated it, which is not a proof. Not checked: there was nothing to check.`;
+  const text = `Fail: at least one run violated the expectation, and its seed is shown. Pass: none of ${result.seeds.length} runs violated it, which is not a proof. Not checked: there was nothing to check.`;
   // The command that replays the first violation.
   const replay = result.points.flatMap(({ informational }) =>
     informational.flatMap((one) => one.replay ?? []),
@@ -79,10 +79,10 @@ interface Found {
 
 /** The worst finding for an expectation over several conditions, and the conditions that have it. */
 function worstCell(all: readonly Found[]): Cell {
-  const violated = all.filter(({ found }) => found.finding === 'violated');
-  const others = violated.length > 0 ? violated : all.filter(({ found }) => found.finding !== 'holds');
+  const violated = all.filter(({ found }) => found.finding === 'fail');
+  const others = violated.length > 0 ? violated : all.filter(({ found }) => found.finding !== 'pass');
   const [first] = others;
-  if (first === undefined) return findingCell({ finding: 'holds', seeds: [] });
+  if (first === undefined) return findingCell({ finding: 'pass', seeds: [] });
   const everywhere = others.length === all.length;
   const where = everywhere ? 'always' : others.map(({ title }) => title).join(', ');
   const { seeds } = first.found;
@@ -128,7 +128,7 @@ function blockTable(
     name,
     ...expectations.map((expectation) => {
       const found = findingAt(point, expectation) ?? NOT_CHECKED;
-      const seed = found.finding === 'violated' ? (found.seeds[0] ?? '') : '';
+      const seed = found.finding === 'fail' ? (found.seeds[0] ?? '') : '';
       return { ...findingCell(found), brief: `${SIGNS[found.finding]}${seed}` };
     }),
     ...costs.map(({ rowOf }) => measuredCell(rowOf(point))),

@@ -86,7 +86,7 @@ function overloads(result: LimitResult): Block[] {
   const rows = result.overloads.map((each) => [
     `${each.factor} ×`,
     loadText(result, each.load),
-    measuredCell({ value: each.answered, unit: 'ratio' }),
+    measuredCell({ value: each.succeeded, unit: 'ratio' }),
     measuredCell({ ...each.p99, unit: 'ms' }),
     verdictCell(VERDICTS[each.after], { text: afterText(each) }),
   ]);

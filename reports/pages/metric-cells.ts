@@ -1,7 +1,7 @@
 /** Formats a metric for a table cell: with its unit and interval, or the reason why it is missing. */
 
 import { formatDuration, formatMissing, formatNumber, formatRatio } from '../../src/analysis/format.js';
-import { ofAnswered } from '../../src/analysis/metrics/measure.js';
+import { withSuccessRate } from '../../src/analysis/metrics/measure.js';
 import type { Row } from '../../src/analysis/results/result.js';
 import { joinedRange } from '../charts/text.js';
 import { type Block, type Cell, capped, note, type Table } from './page.js';
@@ -26,16 +26,16 @@ export function intervalOf({
 }
 
 export type Measured = Pick<Row, 'value' | 'unit'> &
-  Partial<Pick<Row, 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'answered'>>;
+  Partial<Pick<Row, 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'succeeded'>>;
 
 export function measuredCell(row: Measured | undefined): Cell {
   if (row === undefined) return ABSENT_CELL;
-  const { value, unit, answered, ciLow = null, ciHigh = null } = row;
+  const { value, unit, succeeded, ciLow = null, ciHigh = null } = row;
   const missing = formatMissing(row);
   if (missing !== undefined) return { text: missing, brief: formatMissing(row, 'little room')! };
   if (value === null) return ABSENT_CELL;
   const text = metricText(value, unit);
-  const shown = ofAnswered(text, answered);
+  const shown = withSuccessRate(text, succeeded);
   return {
     text: shown,
     ...(shown !== text && { brief: `${text}*` }),

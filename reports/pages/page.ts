@@ -114,14 +114,9 @@ export const table = (
 
 /** A finding, in the colour of the corresponding verdict. */
 export function findingCell({ finding, seeds }: Pick<InformationalResult, 'finding' | 'seeds'>): Cell {
-  const verdicts = {
-    holds: 'pass',
-    violated: 'fail',
-    unknown: 'inconclusive',
-    'not checked': 'inconclusive',
-  } as const;
-  const named = finding === 'violated' && seeds[0] !== undefined;
-  return { text: finding, verdict: verdicts[finding], ...(named && { small: `(seed ${seeds[0]})` }) };
+  const verdict = finding === 'not checked' ? 'inconclusive' : finding;
+  const named = finding === 'fail' && seeds[0] !== undefined;
+  return { text: finding, verdict, ...(named && { small: `(seed ${seeds[0]})` }) };
 }
 
 /** Converts a path to a relative URL, even if it looks like an absolute one. */

@@ -14,7 +14,7 @@ export interface PointMetric {
   readonly weight: number;
   readonly rowOf: (
     point: SweepPoint,
-  ) => Pick<Row, 'value' | 'unit' | 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'answered'> | undefined;
+  ) => Pick<Row, 'value' | 'unit' | 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'succeeded'> | undefined;
 }
 
 export interface PointMetrics {
@@ -65,13 +65,13 @@ function standardMetrics(result: SweepResult): PointMetrics {
   const { points } = result;
   const [subject] = subjectsOf(result);
   const client = subject?.metric === 'latency' ? subject.of : clientOf(points);
-  const answered = metricOf('success', 5, { metric: 'availability', of: client });
+  const succeeded = metricOf('success', 5, { metric: 'availability', of: client });
   const hasRow = ({ rowOf }: PointMetric) =>
     points.map(rowOf).some((row) => row !== undefined && (row.value !== null || row.missing !== undefined));
-  const allAnswered = points.every((point) => (answered.rowOf(point)?.value ?? 1) === 1);
+  const allAnswered = points.every((point) => (succeeded.rowOf(point)?.value ?? 1) === 1);
   const loads = [
     metricOf('per s', 6, { metric: 'throughput', of: client }),
-    ...(allAnswered ? [] : [answered]),
+    ...(allAnswered ? [] : [succeeded]),
     metricOf('aborted', 7.5, { metric: 'aborted', of: client }),
     { title: 'busy', weight: 7, rowOf: busiest },
     { title: 'at peak', weight: 6.5, rowOf: atPeak },

@@ -11,7 +11,7 @@ const cells = (loss: Loss): readonly Cell[] => [
     text: `${loss.atLeast ? '≥ ' : ''}${formatNumber(loss.minutes)}`,
     ...intervalOf({ ...loss, unit: 'count' }),
   },
-  { text: formatNumber(loss.unanswered_minutes) },
+  { text: formatNumber(loss.failed_minutes) },
 ];
 
 export function yearlyBlocks(yearly: Yearly | undefined): Block[] {

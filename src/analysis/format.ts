@@ -136,7 +136,7 @@ export function formatMissing(
     const least = formatDuration(atLeast * 1e6);
     return room === 'room' ? `over ${least} (timeout)` : `> ${least}`;
   }
-  return missing === 'not answered' && room === 'little room' ? 'failed' : missing;
+  return missing;
 }
 
 /** A condition as named in scenarios: `db: a snapshot is installed`. */

@@ -147,11 +147,11 @@ function byRuns(row: Row, perRun: Both<PerRun>, seeds: readonly string[]): Pick<
 
 /** Additional columns of a row, with the name of its side. */
 function besides(row: Row | undefined, side: 'a' | 'b'): Partial<ComparedRow> {
-  const { missing, at_least_ms, answered } = row ?? {};
+  const { missing, at_least_ms, succeeded } = row ?? {};
   return {
     ...(missing !== undefined && { [`${side}_missing`]: missing }),
     ...(at_least_ms !== undefined && { [`${side}_at_least_ms`]: at_least_ms }),
-    ...(answered !== undefined && { [`${side}_answered`]: answered }),
+    ...(succeeded !== undefined && { [`${side}_succeeded`]: succeeded }),
   };
 }
 

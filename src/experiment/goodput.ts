@@ -1,4 +1,4 @@
-/** Goodput: the operations of all clients that were answered within the latency bounds of a scenario. */
+/** Goodput: the operations of all clients that succeeded within the latency bounds of a scenario. */
 
 import { countAbove, countOf, finiteCountOf } from '../analysis/metrics/histogram.js';
 import type { Metrics } from '../analysis/metrics/metrics.js';
@@ -9,14 +9,14 @@ import type { Expectation } from '../scenario/expectations/index.js';
 /** Numbers of operations. */
 export interface Goodput {
   offered: number;
-  answered: number;
+  succeeded: number;
   /** Answered, and not late. */
   good: number;
 }
 
 /** By the time window in which operations should have started. */
 export function goodputOf(metrics: Metrics, expect: readonly Expectation[]): readonly Goodput[] {
-  const all = Array.from({ length: windowCount(metrics) }, () => ({ offered: 0, answered: 0, good: 0 }));
+  const all = Array.from({ length: windowCount(metrics) }, () => ({ offered: 0, succeeded: 0, good: 0 }));
   for (const [client, operations] of metrics.clients)
     for (const [operation, { windows }] of operations) {
       const limit = lateAfter(expect, client, operation);
@@ -24,7 +24,7 @@ export function goodputOf(metrics: Metrics, expect: readonly Expectation[]): rea
         const latency = windows[i]?.latency;
         if (latency === undefined) continue;
         sum.offered += countOf(latency);
-        sum.answered += finiteCountOf(latency);
+        sum.succeeded += finiteCountOf(latency);
         sum.good +=
           limit === undefined ? finiteCountOf(latency) : countOf(latency) - countAbove(latency, limit);
       }

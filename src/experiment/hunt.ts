@@ -42,7 +42,7 @@ export type Surroundings = Pick<
   'version' | 'file' | 'source' | 'shard' | 'regressions' | 'rerun' | 'files' | 'interrupted'
 > & {
   readonly first: string;
-  readonly asked: number | null;
+  readonly requested: number | null;
   readonly minimals: ReadonlyMap<string, Minimal>;
 };
 
@@ -110,14 +110,14 @@ export function createHunt(scenario: Scenario, { all, required, ownTimes }: Hunt
         found.push({ ...failure, seeds: [...seeds] });
       }
     },
-    result({ first, asked, minimals, ...surroundings }) {
+    result({ first, requested, minimals, ...surroundings }) {
       const { outlasted, ...counted } = totals.sum();
       const { conditions } = counted;
       const names = required === 'all' ? conditions.map(conditionName) : required;
       const { name, question } = scenario;
       return huntResult({
         ...{ scenario: name, question, ...surroundings, ...counted },
-        seeds: { first, done, asked },
+        seeds: { first, done, requested },
         digest,
         failures: found.map(({ signature, explanation, seeds }) => ({
           ...{ signature, explanation, seeds: [...seeds] },

@@ -53,9 +53,9 @@ export async function lossPerYear(
     };
     const outside = fault.at < warmUp || fault.at + (fault.duration ?? 0) > duration;
     const atLeast = outside || goodAtEnd(runs) < RECOVERED * goodAtEnd(calm);
-    each.push({ text: fault.text, perYear, good: minutes('good'), answered: minutes('answered'), atLeast });
+    each.push({ text: fault.text, perYear, good: minutes('good'), succeeded: minutes('succeeded'), atLeast });
   }
-  const sum = (what: 'good' | 'answered') =>
+  const sum = (what: 'good' | 'succeeded') =>
     seeds.map((_, i) => each.reduce((all, one) => all + one[what][i]!, 0));
   return {
     faults: each.map(({ text, perYear, ...runs }) => {
@@ -64,7 +64,7 @@ export async function lossPerYear(
     }),
     total: lossOf({
       good: sum('good'),
-      answered: sum('answered'),
+      succeeded: sum('succeeded'),
       atLeast: each.some(({ atLeast }) => atLeast),
     }),
   };
@@ -73,7 +73,7 @@ export async function lossPerYear(
 /** Minutes per year according to each run, counted in good answers and in all answers. */
 interface ByRun {
   readonly good: readonly number[];
-  readonly answered: readonly number[];
+  readonly succeeded: readonly number[];
   readonly atLeast: boolean;
 }
 
@@ -84,13 +84,13 @@ const goodAtEnd = (runs: Runs): number =>
   );
 
 /** By chance a harmless fault can seem to gain answers; its loss is then 0. */
-function lossOf({ good, answered, atLeast }: ByRun): Loss {
+function lossOf({ good, succeeded, atLeast }: ByRun): Loss {
   const interval = meanInterval(good);
   return {
     minutes: Math.max(0, mean(good)),
     ciLow: interval === undefined ? null : Math.max(0, interval.low),
     ciHigh: interval === undefined ? null : Math.max(0, interval.high),
-    unanswered_minutes: Math.max(0, mean(answered)),
+    failed_minutes: Math.max(0, mean(succeeded)),
     atLeast,
   };
 }

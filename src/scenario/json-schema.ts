@@ -81,7 +81,7 @@ export function scenarioJsonSchema(
     judge: {
       type: 'array',
       description:
-        'Conditions that are checked and reported, but do not make a run fail: holds, violated, unknown, or not asked.',
+        'Conditions that are checked and reported, but do not make a run fail: pass, fail, inconclusive, or not checked.',
       items: expressionRef('expectation'),
     },
     report: {

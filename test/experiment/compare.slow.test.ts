@@ -133,8 +133,8 @@ test('a percentile that one side did not answer is higher than one that it did',
       .result()
       .rows.find((row) => row.quantile === 0.9 && row.operation === 'all');
   const answered = { a: expect.closeTo(10.8, 1), b: null, difference: null };
-  expect(p90([0, 5])).toMatchObject({ ...answered, b_missing: 'not answered', verdict: 'higher' });
-  expect(p90([5, 0])).toMatchObject({ a: null, a_missing: 'not answered', verdict: 'lower' });
+  expect(p90([0, 5])).toMatchObject({ ...answered, b_missing: 'failed', verdict: 'higher' });
+  expect(p90([5, 0])).toMatchObject({ a: null, a_missing: 'failed', verdict: 'lower' });
   expect(p90([5, 5])).toMatchObject({ a: null, b: null, verdict: 'no difference shown' });
   expect(p90([0, 5], 1)).toMatchObject({ ...answered, verdict: 'too few' }); // control
   expect(p90([0, 25])).toMatchObject({ b: expect.closeTo(10.8, 1), verdict: 'no difference shown' }); // control

@@ -40,7 +40,7 @@ describe('over all runs', () => {
     expect(informational).toEqual([
       {
         text: 'linearizable(app)',
-        finding: 'holds',
+        finding: 'pass',
         observed: '60 operations in 3 runs',
         checked: 60,
         seeds: [],
@@ -52,7 +52,7 @@ describe('over all runs', () => {
     const { verdict, reasons, informational } = found(evaluating(linearizable), runs(1, 7, 7));
     expect({ verdict, reasons }).toEqual({ verdict: 'pass', reasons: [] });
     expect(informational).toMatchObject([
-      { finding: 'violated', observed: 'violated in 2 of 3 runs', seeds: ['2', '3'] },
+      { finding: 'fail', observed: 'violated in 2 of 3 runs', seeds: ['2', '3'] },
     ]);
     const demanded = found(scenario([linearizable]), runs(1, 7, 7));
     expect(demanded).toMatchObject({ verdict: 'fail', informational: [] }); // the same, but expected
@@ -73,11 +73,11 @@ describe('over all runs', () => {
   test('runs in which there was nothing to judge are set aside', () => {
     const some = [...runs(1), record('9', [])];
     expect(found(evaluating(linearizable), some).informational).toMatchObject([
-      { finding: 'holds', checked: 20 },
+      { finding: 'pass', checked: 20 },
     ]);
     const other = [record('8', []), ...runs(7)];
     expect(found(evaluating(linearizable), other).informational).toMatchObject([
-      { finding: 'violated', seeds: ['1'] },
+      { finding: 'fail', seeds: ['1'] },
     ]);
   });
 
@@ -92,7 +92,7 @@ describe('over all runs', () => {
     };
     expect(foundWith()).toMatchObject([{ finding: 'not checked', checked: 0, seeds: [] }]);
     const late = { what: 'the last fault', over: of.duration, without: () => run! };
-    expect(foundWith(late)).toMatchObject([{ finding: 'unknown', seeds: ['1'] }]);
+    expect(foundWith(late)).toMatchObject([{ finding: 'inconclusive', seeds: ['1'] }]);
   });
 
   test('a checker that crashes leaves it unknown', () => {
@@ -101,13 +101,13 @@ describe('over all runs', () => {
     };
     const { verdict, informational } = found(evaluating(linearizable), runs(1), crash);
     expect(verdict).toBe('pass');
-    expect(informational).toMatchObject([{ finding: 'unknown', seeds: ['1'] }]);
+    expect(informational).toMatchObject([{ finding: 'inconclusive', seeds: ['1'] }]);
   });
 
   test('bounds are judged on all runs together', () => {
-    expect(found(evaluating(slow), runs(1, 3), content).informational).toMatchObject([{ finding: 'holds' }]);
+    expect(found(evaluating(slow), runs(1, 3), content).informational).toMatchObject([{ finding: 'pass' }]);
     expect(found(evaluating(slow), runs(1, 9), content).informational).toMatchObject([
-      { finding: 'violated', seeds: ['2'] },
+      { finding: 'fail', seeds: ['2'] },
     ]);
   });
 
@@ -121,7 +121,7 @@ describe('over all runs', () => {
     ];
     expect(found(evaluating(rule), broken)).toMatchObject({
       verdict: 'pass',
-      informational: [{ finding: 'violated', seeds: ['1'] }],
+      informational: [{ finding: 'fail', seeds: ['1'] }],
     });
     expect(found(evaluating(), broken)).toMatchObject({ verdict: 'fail' });
   });
@@ -143,7 +143,7 @@ test('a point of a sweep names the command that shows a violation', () => {
     point.take({ kind: 'finished', seed, summary: summarise(of, run, wrongAt7), span: undefined });
   }
   expect(point.result([0]).informational).toMatchObject([
-    { finding: 'violated', seeds: ['2'], replay: replay('2') },
+    { finding: 'fail', seeds: ['2'], replay: replay('2') },
   ]);
 });
 
@@ -156,6 +156,6 @@ test('a point of a sweep names no command where the finding is unknown', () => {
   const [run] = runs(1);
   point.take({ kind: 'finished', seed: '1', summary: summarise(of, run!, crash), span: undefined });
   const [evaluated] = point.result([0]).informational;
-  expect(evaluated).toMatchObject({ finding: 'unknown', seeds: ['1'] });
+  expect(evaluated).toMatchObject({ finding: 'inconclusive', seeds: ['1'] });
   expect(evaluated).not.toHaveProperty('replay');
 });

@@ -69,12 +69,12 @@ describe('charts', () => {
       ),
     );
     const all = latencyOverTime.filter(({ operation }) => operation === 'all');
-    const refused = all.filter(({ missing }) => missing === 'not answered');
+    const refused = all.filter(({ missing }) => missing === 'failed');
     expect([...new Set(refused.map(({ time_s }) => time_s))]).toEqual([0.4, 0.42, 0.44, 0.46, 0.48]);
     const known = latencyPercentiles.filter(({ operation, missing }) => operation === 'all' && !missing);
     expect(Math.max(...known.map(({ quantile }) => quantile))).toBe(0.8);
     expect(latencyPercentiles).toContainEqual(
-      expect.objectContaining({ quantile: 0.9, missing: 'not answered', latency_ms: 4 }),
+      expect.objectContaining({ quantile: 0.9, missing: 'failed', latency_ms: 4 }),
     );
   });
 

@@ -129,7 +129,7 @@ test('percentiles of clients count those who were refused, in theory as measured
   expect(disagree({ ...at(0.5), theory: rowIn(rows, 'sojourn', 'api', { quantile: 0.5 })!.theory! })).toBe(
     true,
   );
-  expect(at(0.99)).toMatchObject({ value: null, missing: 'not answered' });
+  expect(at(0.99)).toMatchObject({ value: null, missing: 'failed' });
   expect(at(0.99).theory).toBeUndefined();
 });
 

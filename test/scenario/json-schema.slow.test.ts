@@ -133,9 +133,7 @@ const result: Result = {
   verdict: 'pass',
   reasons: [],
   digest: '0123456789abcdef',
-  informational: [
-    { text: 'linearizable(app)', finding: 'violated', observed: '…', checked: 12, seeds: ['3'] },
-  ],
+  informational: [{ text: 'linearizable(app)', finding: 'fail', observed: '…', checked: 12, seeds: ['3'] }],
   expectations: [
     { text: 'linearizable(app)', verdict: 'inconclusive', observed: 'budget', checked: 3, seeds: ['2'] },
   ],

@@ -17,7 +17,7 @@ const HOPS_MAX = 12;
 const SHARE_MIN = 0.02;
 const REST = 'other';
 const [ROW_HEIGHT, BARS, NAMES] = [20, 690, 270];
-const AMONG = { all: 'all', slowest: 'slowest 1 %', unanswered: 'failed' };
+const AMONG = { all: 'all', slowest: 'slowest 1 %', failed: 'failed' };
 
 interface Panel {
   readonly title: string;

@@ -42,7 +42,7 @@ export type Measure =
       /** For a ratio: number of operations in the numerator. */
       readonly part: number | undefined;
       /** For a mean or maximum, which covers only successful operations: the share of operations that succeeded. */
-      readonly answered: number | undefined;
+      readonly succeeded: number | undefined;
     }
   /** The quantile falls on a failed or timed-out operation, so it violates any bound. */
   | {
@@ -50,9 +50,9 @@ export type Measure =
       readonly checked: number;
       /** Lower bound of its latency, in ns. */
       readonly atLeast: Duration;
-      readonly why: 'timeout' | 'not answered';
+      readonly why: 'timeout' | 'failed';
       /** Share of all operations that succeeded. */
-      readonly answered: number;
+      readonly succeeded: number;
       /** The same quantile of the successful operations, in ns; `undefined` if they are too few. */
       readonly successful: Duration | undefined;
     }
@@ -127,14 +127,14 @@ export function measureStats(
   moments = Infinity,
 ): Measure {
   const { metric } = what;
-  const [total, answered] = [requestsOf(stats), succeededOf(stats)];
+  const [total, succeeded] = [requestsOf(stats), succeededOf(stats)];
   const hasResponses = metric.kind === 'throughput' && stats.responses > 0;
   if (total === 0 && !hasResponses) return { kind: 'nothing', reason: `no operation of ${nameOf(what)}` };
   switch (metric.kind) {
     case 'availability':
-      return exact(answered / total, total, answered);
+      return exact(succeeded / total, total, succeeded);
     case 'errors':
-      return exact((total - answered) / total, total, total - answered);
+      return exact((total - succeeded) / total, total, total - succeeded);
     case 'degraded':
       return exact(stats.degraded / total, total, stats.degraded);
     case 'aborted':
@@ -149,7 +149,7 @@ export function measureStats(
       // A timeout bounds the latency, so the mean exists if enough operations timed out.
       if (metric.kind === 'mean' && stats.timedOut < BEYOND_MIN && moments <= 1)
         return ifItExists(measured, moments);
-      return measured.kind === 'measured' ? { ...measured, answered: answered / total } : measured;
+      return measured.kind === 'measured' ? { ...measured, succeeded: succeeded / total } : measured;
     }
     case 'quantile':
       return measureQuantile(stats, metric.quantile, what);
@@ -176,20 +176,20 @@ type Latencies = Pick<OperationStats, 'latency' | 'timedOut' | 'patience'>;
 
 /** The result for a quantile that falls on a failed operation. Timeouts rank before rejections. */
 function unanswered({ timedOut, patience, latency }: Latencies, quantile: number): Measure {
-  const [total, answered] = [countOf(latency), finiteCountOf(latency)];
+  const [total, succeeded] = [countOf(latency), finiteCountOf(latency)];
   return {
     kind: 'unanswered',
     checked: total,
     atLeast: timedOut > 0 ? patience : (maxOf(latency) ?? 0),
-    why: quantile * total <= answered + timedOut ? 'timeout' : 'not answered',
-    answered: answered / total,
+    why: quantile * total <= succeeded + timedOut ? 'timeout' : 'failed',
+    succeeded: succeeded / total,
     successful: finiteQuantileOf(latency, quantile),
   };
 }
 
 /** Appends the success rate if it is below 100 %: `12 ms (99.2 % succeeded)`. */
-export const ofAnswered = (text: string, answered: number | undefined): string =>
-  answered === undefined || answered === 1 ? text : `${text} (${formatRatio(answered)} succeeded)`;
+export const withSuccessRate = (text: string, succeeded: number | undefined): string =>
+  succeeded === undefined || succeeded === 1 ? text : `${text} (${formatRatio(succeeded)} succeeded)`;
 
 function measureStation(metrics: Metrics, what: What, { resource, statistic: metric }: StationOf): Measure {
   const station = metrics.stations.get(stationKey(what.of, resource));
@@ -242,7 +242,7 @@ function measureTimes(latency: Histogram, what: What, nothing: string): Measure 
   }
   const bucket = quantileBucket(latency, metric.quantile)!;
   const value = (bucket.low + bucket.high) / 2;
-  return { kind: 'measured', value, bucket, checked: count, part: undefined, answered: undefined };
+  return { kind: 'measured', value, bucket, checked: count, part: undefined, succeeded: undefined };
 }
 
 /** `too few operations (200) for p99, which needs 500`. */
@@ -251,7 +251,7 @@ export const tooFewText = (noun: string, count: number, quantile: number): strin
 
 function exact(value: number, checked: number, part: number | undefined): Measure {
   const bucket = { low: value, high: value };
-  return { kind: 'measured', value, bucket, checked, part, answered: undefined };
+  return { kind: 'measured', value, bucket, checked, part, succeeded: undefined };
 }
 
 function nameOf({ of, operation, during }: What): string {

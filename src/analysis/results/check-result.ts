@@ -34,7 +34,9 @@ const operation = record('An operation of the history.', {
     .literal(true)
     .describe('Present if the response was negative, as when a compare-and-set finds a different value.')
     .optional(),
-  start: number('Position of the invocation in the history. Negative if the operation was invoked before the first event.'),
+  start: number(
+    'Position of the invocation in the history. Negative if the operation was invoked before the first event.',
+  ),
   end: number('Position of its completion.')
     .nullable()
     .describe('Position of its completion; null if it has none.'),
@@ -163,7 +165,10 @@ export const checkResult = z
     record('The results of several checks.', {
       history,
       verdict: verdict.describe('The worst verdict of all checks.'),
-      answers: list('The result of each check, in order, in the same format as a single result.', z.looseObject({ history, verdict })),
+      results: list(
+        'The result of each check, in order, in the same format as a single result.',
+        z.looseObject({ history, verdict }),
+      ),
     }),
   ])
   .describe('Output of foretell check: the result of one check or of several.');

@@ -2,7 +2,7 @@
 import type { TimelineEvent } from './system.js';
 
 /** The kinds of events that clients notice, the worst first. */
-export const OF_CLIENTS: readonly TimelineEvent['kind'][] = ['unanswered', 'degraded', 'delayed'];
+export const OF_CLIENTS: readonly TimelineEvent['kind'][] = ['failed', 'degraded', 'delayed'];
 
 export const GIVING: readonly TimelineEvent['kind'][] = ['full', 'backlog', 'failing', 'breaker'];
 

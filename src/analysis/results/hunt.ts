@@ -90,7 +90,7 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
   seeds: record('The seeds that were run.', {
     first: text('The first seed of the whole hunt.'),
     done: count('Number of completed runs in this shard.'),
-    asked: count('Seeds of the whole hunt.')
+    requested: count('Seeds of the whole hunt.')
       .nullable()
       .describe('Number of seeds of the whole hunt; null if limited by time.'),
   }),
@@ -112,7 +112,9 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
   required: list(
     'Conditions that at least one run had to reach.',
     record('A condition.', {
-      condition: text('The condition as written in the file, such as db: a snapshot is installed during partition.'),
+      condition: text(
+        'The condition as written in the file, such as db: a snapshot is installed during partition.',
+      ),
       seeds: count('Number of runs that reached it.'),
     }),
   ),
@@ -122,7 +124,9 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
     record('A parameter.', {
       name: text('Name of the parameter, such as locks.lease.'),
       length_s: number('Value of the parameter.'),
-      outlasted: count('Number of faults that lasted at least this long, or moved a clock at least this far, over all runs.'),
+      outlasted: count(
+        'Number of faults that lasted at least this long, or moved a clock at least this far, over all runs.',
+      ),
     }),
   ),
   inconclusive: list(

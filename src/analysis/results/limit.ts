@@ -24,8 +24,12 @@ const resource = record('A resource that can saturate.', {
   utilisation: number(
     'Utilisation at the limit, from 0 to 1. If nodes differ, this is the busiest node. If the load varies, this is the peak.',
   ),
-  waitsForFirst: mark('Present if the resource is about as busy as the bottleneck because its work waits for the bottleneck.'),
-  fullAt: numberOrNull('The load at which the resource saturates if utilisation is proportional to load. Null if the load is unknown.'),
+  waitsForFirst: mark(
+    'Present if the resource is about as busy as the bottleneck because its work waits for the bottleneck.',
+  ),
+  fullAt: numberOrNull(
+    'The load at which the resource saturates if utilisation is proportional to load. Null if the load is unknown.',
+  ),
 });
 
 const overload = record('A load spike and the recovery from it. Metrics cover all clients together.', {
@@ -35,13 +39,18 @@ const overload = record('A load spike and the recovery from it. Metrics cover al
   from_s: number('Start of the peak.'),
   to_s: number('End of the peak.'),
   runs: count('Number of runs.'),
-  answered: numberOrNull('Share of the operations during the peak that succeeded.'),
-  p99: record('The p99 latency of the operations during the peak.', { value: numberOrNull('In ms.'), ...circumstances }),
+  succeeded: numberOrNull('Share of the operations during the peak that succeeded.'),
+  p99: record('The p99 latency of the operations during the peak.', {
+    value: numberOrNull('In ms.'),
+    ...circumstances,
+  }),
   after: oneOf(
     'Whether the system recovers after the peak, based on the expectation recovers, the backlogs and the bounds on other metrics. collapses: at least one run has not recovered after within_s.',
     ['recovers', 'collapses', 'unknown'],
   ),
-  within_s: number('The shortest checked time within which every run recovers. If there is none, the longest checked time.'),
+  within_s: number(
+    'The shortest checked time within which every run recovers. If there is none, the longest checked time.',
+  ),
   why: textOrNull('The evidence, if the system does not recover.'),
   windows: list(
     'Operations by the time at which they started, as means over the runs.',
@@ -69,7 +78,10 @@ export const limitResult = record('Output of foretell limit. All loads are in th
     stated: number('The load in the file.'),
     held: numberOrNull('The highest sustainable load, or null if none was found.'),
   }).nullable(),
-  resources: list('The resources at the limit: the bottleneck first, then the others by utilisation.', resource),
+  resources: list(
+    'The resources at the limit: the bottleneck first, then the others by utilisation.',
+    resource,
+  ),
   overloads: list('The overload tests. Empty if no limit was found.', overload),
   needs: needs.exactOptional(),
 });

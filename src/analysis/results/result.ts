@@ -32,11 +32,13 @@ import { yearly } from './yearly.js';
 /** Columns that accompany a value in rows, comparisons and sizings. */
 export const circumstances = {
   missing: oneOf(
-    'Why there is no value although operations ran. too few: there are not enough operations. too short: the runs are too short to estimate the steady-state value. growing: a backlog grows, so the metric grows too. no mean: the distribution is so heavy-tailed that the average grows with the length of the run. timeout, not answered: the percentile falls on an operation that timed out or failed. not finished: the percentile falls on work that never finished, such as an expired message.',
-    ['too few', 'too short', 'growing', 'no mean', 'timeout', 'not answered', 'not finished'],
+    'Why there is no value although operations ran. too few: there are not enough operations. too short: the runs are too short to estimate the steady-state value. growing: a backlog grows, so the metric grows too. no mean: the distribution is so heavy-tailed that the average grows with the length of the run. timeout, failed: the percentile falls on an operation that timed out or failed. not finished: the percentile falls on work that never finished, such as an expired message.',
+    ['too few', 'too short', 'growing', 'no mean', 'timeout', 'failed', 'not finished'],
   ).exactOptional(),
-  at_least_ms: number('Lower bound of a percentile that falls on a failed or timed-out operation.').exactOptional(),
-  answered: number(
+  at_least_ms: number(
+    'Lower bound of a percentile that falls on a failed or timed-out operation.',
+  ).exactOptional(),
+  succeeded: number(
     'Share of operations that succeeded. Present for a mean or maximum if some operations failed, because these statistics cover only successful operations.',
   ).exactOptional(),
 };
@@ -59,11 +61,10 @@ export const row = record('One measurement. Its keys are the columns of rows.csv
   ciHigh: numberOrNull('Upper end of the confidence interval.'),
   runs: count('Number of runs with a value.'),
   theory: number('The theoretical value, where there is a closed form.').exactOptional(),
-  theory_is: oneOf('Whether the theoretical value is exact, the limit for infinitely many servers, or an approximation.', [
-    'exact',
-    'limit',
-    'approximation',
-  ]).exactOptional(),
+  theory_is: oneOf(
+    'Whether the theoretical value is exact, the limit for infinitely many servers, or an approximation.',
+    ['exact', 'limit', 'approximation'],
+  ).exactOptional(),
   ...circumstances,
   after_ms: number('For a point of a curve over time: time since the event.').exactOptional(),
   measured: text('For a measure of a model: its name in the model.').exactOptional(),
@@ -106,14 +107,14 @@ export const evaluated = record(
     text: text('The condition as written in the scenario.'),
     finding: oneOf(
       'The result of the check. not checked: no run had anything to check, which is not evidence that the condition is met.',
-      ['holds', 'violated', 'unknown', 'not checked'],
+      ['pass', 'fail', 'inconclusive', 'not checked'],
     ),
     observed: text('What was observed, or why the check is inconclusive.'),
-    checked: count(
-      'Number of operations or checks on which the result is based, over all runs.',
-    ),
+    checked: count('Number of operations or checks on which the result is based, over all runs.'),
     seeds: texts('Seeds of the runs that fail the condition or are inconclusive. Empty if it passes.'),
-    replay: text('For a violation in a sweep, the command that replays the first failing run.').exactOptional(),
+    replay: text(
+      'For a violation in a sweep, the command that replays the first failing run.',
+    ).exactOptional(),
   },
 );
 
@@ -188,7 +189,7 @@ export type SteadinessResult = TypeOf<typeof steadiness>;
 /** Why a metric has no value, although there were operations. */
 export type NoValue = NonNullable<Row['missing']>;
 /** Why a percentile has no value: the operation timed out, was refused or failed, or the work never finished. */
-export type Unanswered = Extract<NoValue, 'timeout' | 'not answered' | 'not finished'>;
+export type Unanswered = Extract<NoValue, 'timeout' | 'failed' | 'not finished'>;
 
 /** Data for the report. Details are those of one run. The datasets of families are further keys. */
 export interface ReportData {

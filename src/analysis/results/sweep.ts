@@ -111,7 +111,10 @@ export const sweepResult = record('Output of foretell sweep.', {
   ),
   limits: list(
     'The strictest bound on the p99 latency of each client group, such as p99(app) < 60ms.',
-    record('A bound.', { client: text('The client group.'), limit_ms: number('The upper bound on the p99 latency.') }),
+    record('A bound.', {
+      client: text('The client group.'),
+      limit_ms: number('The upper bound on the p99 latency.'),
+    }),
   ).exactOptional(),
   ...outcome,
 });
@@ -130,7 +133,7 @@ const side = record('One of the two designs.', {
   system: system.exactOptional(),
 });
 
-const { missing, at_least_ms, answered } = circumstances;
+const { missing, at_least_ms, succeeded } = circumstances;
 
 export const comparedRow = record('One measurement of both designs. Its keys are the columns of rows.csv.', {
   ...statistic,
@@ -143,10 +146,10 @@ export const comparedRow = record('One measurement of both designs. Its keys are
   verdict: oneOf('How b compares with a.', ['lower', 'higher', 'no difference shown', 'too few']),
   a_missing: missing,
   a_at_least_ms: at_least_ms,
-  a_answered: answered,
+  a_succeeded: succeeded,
   b_missing: missing,
   b_at_least_ms: at_least_ms,
-  b_answered: answered,
+  b_succeeded: succeeded,
   pairs: list(
     'Values for each seed, for metrics shown in a chart; else empty.',
     record('A pair.', {
@@ -181,7 +184,9 @@ export const sizingStep = record('A value that was tried.', {
   ),
   resource: text('Name of the busiest resource, such as api threads.').exactOptional(),
   runs: count('Number of runs.'),
-  runsNeeded: count('An estimate of the number of runs needed, if there were too few operations for a verdict.').exactOptional(),
+  runsNeeded: count(
+    'An estimate of the number of runs needed, if there were too few operations for a verdict.',
+  ).exactOptional(),
   duration_s: number('Length of each run, if longer than in the scenario.').exactOptional(),
   observed: text('The value as text.'),
   violated: text(

@@ -20,7 +20,7 @@ const part = oneOf(
 const percentile = (name: string) =>
   record(`The ${name} of the latency. Failures count as slowest.`, {
     value_ms: numberOrNull('The latency, or null if it is missing.'),
-    missing: oneOf('Why there is no value.', ['too few', 'not answered']).exactOptional(),
+    missing: oneOf('Why there is no value.', ['too few', 'failed']).exactOptional(),
   });
 
 const metrics = {
@@ -37,8 +37,12 @@ const metrics = {
   ),
   p50: percentile('median'),
   p99: percentile('99th percentile'),
-  mean_ms: number('Mean duration regardless of outcome. It is the sum of waiting_ms, working_ms, calling_ms and network_ms.'),
-  waiting_ms: number('Mean time in the node’s queues. For an edge, this includes connection waits and retry backoff.'),
+  mean_ms: number(
+    'Mean duration regardless of outcome. It is the sum of waiting_ms, working_ms, calling_ms and network_ms.',
+  ),
+  waiting_ms: number(
+    'Mean time in the node’s queues. For an edge, this includes connection waits and retry backoff.',
+  ),
   working_ms: number('Mean processing time at the node, excluding queues and calls.'),
   calling_ms: number('Mean time in the node’s own calls and fallbacks.'),
   network_ms: number('Mean time on the network or waiting for a lost response. Always 0 for a node.'),
@@ -64,14 +68,18 @@ const edge = record('The calls from one group to another.', {
   attemptsFailed: number('Share of all attempts that failed, timed out, or were refused by breaker or pool.'),
   retriesPerCall: number('Mean number of retries, including calls that a model repeats after a failure.'),
   hedgesPerCall: number('Mean number of hedged requests.'),
-  breakerOpen_s: numberOrNull('Time for which the breaker was open or half-open, averaged over the callers. Null if there is no breaker.'),
+  breakerOpen_s: numberOrNull(
+    'Time for which the breaker was open or half-open, averaged over the callers. Null if there is no breaker.',
+  ),
   pool: resource.exactOptional(),
 });
 
 const served = {
   name: text('Name of the group or node.'),
   ...metrics,
-  abandoned: number('Share of the processing time spent on requests whose caller gave up before they finished.'),
+  abandoned: number(
+    'Share of the processing time spent on requests whose caller gave up before they finished.',
+  ),
   resources: list('Its limited resources.', resource),
 };
 
@@ -87,7 +95,11 @@ const node = record('A node group that received requests or made calls.', {
 const path = record('The critical path of some operations: what their clients were waiting for.', {
   client: text('Client group.'),
   operation: text('The name of an operation, or all.'),
-  among: oneOf('Which operations the path covers. slowest: the slowest 1 % of the successful operations.', ['all', 'slowest', 'unanswered']),
+  among: oneOf('Which operations the path covers. slowest: the slowest 1 % of the successful operations.', [
+    'all',
+    'slowest',
+    'failed',
+  ]),
   operations: count('Number of operations.'),
   mean_ms: number('Mean duration of the operations, which is the sum of the hops.'),
   hops: list(
@@ -103,12 +115,10 @@ const path = record('The critical path of some operations: what their clients we
 
 const span = record('A span.', {
   parent: count('Index of its parent; missing for the first.').exactOptional(),
-  kind: oneOf('A call consists of attempts, an attempt of visits to nodes, and a visit of steps and further calls.', [
-    'call',
-    'attempt',
-    'visit',
-    'step',
-  ]),
+  kind: oneOf(
+    'A call consists of attempts, an attempt of visits to nodes, and a visit of steps and further calls.',
+    ['call', 'attempt', 'visit', 'step'],
+  ),
   name: text('Name of the span.'),
   node: text('The node on which the span runs.'),
   start_ms: number('Start time, relative to the start of the operation.'),
@@ -124,7 +134,11 @@ const span = record('A span.', {
   error: text('Why it failed.').exactOptional(),
   critical: list(
     'When the span itself, and none of its children, was on the critical path.',
-    record('A period.', { part, start_ms: number('As above.'), duration_ms: number('Start time, relative to the start of the operation.') }),
+    record('A period.', {
+      part,
+      start_ms: number('As above.'),
+      duration_ms: number('Start time, relative to the start of the operation.'),
+    }),
   ),
   omitted: count('Number of children that are left out.').exactOptional(),
 });
@@ -144,7 +158,7 @@ const event = record('An event.', {
   time_s: number('Start of the event. The start of a state is accurate to about 1/240 of the run.'),
   until_s: number('End of the state, if it ended before the run did.').exactOptional(),
   kind: oneOf(
-    'The kind of event. slow: a node processes slowly. full: a resource or pool is saturated. backlog: work queues up at a model’s resource. failing: attempts on an edge fail. unanswered, degraded, delayed: client operations fail, get a fallback or slow down.',
+    'The kind of event. slow: a node processes slowly. full: a resource or pool is saturated. backlog: work queues up at a model’s resource. failing: attempts on an edge fail. failed, degraded, delayed: client operations fail, get a fallback or slow down.',
     [
       'fault',
       'load',
@@ -154,7 +168,7 @@ const event = record('An event.', {
       'failing',
       'retries',
       'breaker',
-      'unanswered',
+      'failed',
       'degraded',
       'delayed',
       'unnoticed',
@@ -173,7 +187,9 @@ export const system = record(
   'The analysis of one run of a system, as printed by foretell run, sweep and compare. Metrics exclude the warm-up and have no confidence intervals.',
   {
     seed: text('Seed of the run.'),
-    findings: texts('Summary sentences: which faults occurred, what saturated or failed first, whether the system recovered, and where time is spent.'),
+    findings: texts(
+      'Summary sentences: which faults occurred, what saturated or failed first, whether the system recovered, and where time is spent.',
+    ),
     timeline: list('The events, in time order.', event),
     edges: list('The edges, in order of first use.', edge),
     nodes: list('The node groups, in scenario order.', node),

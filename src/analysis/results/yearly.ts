@@ -5,7 +5,7 @@ const loss = record('Lost operations, expressed as the equivalent minutes of com
   minutes: number('Mean over the runs.'),
   ciLow: numberOrNull('Lower end of its 95 % confidence interval; null with one run.'),
   ciHigh: numberOrNull('Upper end of the confidence interval.'),
-  unanswered_minutes: number('Minutes per year without the operations that succeeded late.'),
+  failed_minutes: number('Minutes per year without the operations that succeeded late.'),
   atLeast: flag('Whether part of the loss lies outside the measured time.'),
 });
 

@@ -14,7 +14,7 @@ import { intervalOf, type Metric } from './statistics.js';
 import { untrusted } from './trust.js';
 
 /** A metric's value and interval in the unit of results, or why there is no value. */
-export type Estimated = Pick<Row, 'value' | 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'answered'>;
+export type Estimated = Pick<Row, 'value' | 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'succeeded'>;
 
 /** The standard figures of a scenario, with their rows. */
 interface Standard {
@@ -53,11 +53,11 @@ export function metricResultOf(
 export function boundedRows(metrics: readonly MetricResult[], rows: readonly Row[], runs: number): Row[] {
   const own = metrics.filter((metric) => !rows.some((row) => isRowOf(metric, row)));
   return [...new Map(own.map((metric) => [metric.name, metric])).values()].map(
-    ({ row, value, unit, ciLow, ciHigh, missing, at_least_ms, answered }) => ({
+    ({ row, value, unit, ciLow, ciHigh, missing, at_least_ms, succeeded }) => ({
       ...{ ...row, value, unit, ciLow, ciHigh, runs },
       ...(missing !== undefined && { missing }),
       ...(at_least_ms !== undefined && { at_least_ms }),
-      ...(answered !== undefined && { answered }),
+      ...(succeeded !== undefined && { succeeded }),
     }),
   );
 }
@@ -81,7 +81,7 @@ export function estimated(
 ): Estimated {
   if (value === undefined) return NONE;
   // JSON has no `Infinity`.
-  if (!Number.isFinite(value)) return { ...NONE, missing: 'not answered', at_least_ms: 0 };
+  if (!Number.isFinite(value)) return { ...NONE, missing: 'failed', at_least_ms: 0 };
   const { scale } = UNITS[metric.unit];
   const interval = around(value);
   if (interval === undefined || interval.high === Infinity) return { ...NONE, value: value / scale };
@@ -95,12 +95,12 @@ export function estimated(
 }
 
 /** Why a measure has no value, or what share of operations it covers. */
-export function besideOf(measured: Measure): Pick<Row, 'missing' | 'at_least_ms' | 'answered'> {
+export function besideOf(measured: Measure): Pick<Row, 'missing' | 'at_least_ms' | 'succeeded'> {
   if (measured.kind === 'too few' || measured.kind === 'no mean') return { missing: measured.kind };
   if (measured.kind === 'unanswered')
     return { missing: measured.why, at_least_ms: measured.atLeast / UNITS.duration.scale };
-  if (measured.kind === 'nothing' || (measured.answered ?? 1) === 1) return {};
-  return { answered: measured.answered! };
+  if (measured.kind === 'nothing' || (measured.succeeded ?? 1) === 1) return {};
+  return { succeeded: measured.succeeded! };
 }
 
 /** No interval unless every run has a value, because the others would be a biased sample. */

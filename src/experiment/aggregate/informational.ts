@@ -1,21 +1,14 @@
 /**
- * Results of claims that were judged but not demanded, over all runs: holds, violated, unknown, or not asked.
+ * Results of claims that were judged but not demanded, over all runs: pass, fail, inconclusive, or not checked.
  *
  * Pooled like expectations, except that runs in which there was nothing to judge are ignored. If that is true of all
- * runs, the result is `not asked`, never `holds`.
+ * runs, the result is `not checked`, never `pass`.
  */
 
 import type { Evaluation } from '../../analysis/check/evaluation.js';
-import type { Finding, InformationalResult } from '../../analysis/results/result.js';
-import type { Verdict } from '../../analysis/verdict.js';
+import type { InformationalResult } from '../../analysis/results/result.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { type AllRuns, type Heard, poolExpectation } from './pool.js';
-
-const FINDINGS: Readonly<Record<Verdict, Finding>> = {
-  pass: 'holds',
-  fail: 'violated',
-  inconclusive: 'unknown',
-};
 
 const nothingChecked = ({ checked, verdict, idle }: Evaluation): boolean =>
   idle === 'nothing to judge' || (checked === 0 && verdict === 'fail');
@@ -33,11 +26,12 @@ export function poolEvaluated(
     return { text, finding: 'not checked', observed, checked: 0, seeds: [] };
   }
   const { text, verdict, observed, checked } = poolExpectation(expectation, asked, all).result;
-  const finding = FINDINGS[verdict];
   const those = verdict === 'pass' ? [] : asked.filter(({ evaluation }) => evaluation.verdict === verdict);
   const seeds = those.map(({ seed }) => seed);
   const inRuns =
     expectation.kind !== 'bound' && expectation.kind !== 'measured' && seeds.length > 0 && asked.length > 1;
-  const seen = inRuns ? `${finding} in ${seeds.length} of ${asked.length} runs` : observed;
-  return { text, finding, observed: seen, checked, seeds };
+  const seen = inRuns
+    ? `${verdict === 'fail' ? 'violated' : verdict} in ${seeds.length} of ${asked.length} runs`
+    : observed;
+  return { text, finding: verdict, observed: seen, checked, seeds };
 }

@@ -117,7 +117,7 @@ export function tableRows(measures: readonly MeasureRow[], runs: number): readon
         ...(after_ms !== undefined && { after_ms }),
         ...rest,
         ...(quantile === null &&
-          rest.unfinished !== undefined && { answered: 1 - rest.unfinished / metrics }),
+          rest.unfinished !== undefined && { succeeded: 1 - rest.unfinished / metrics }),
       }),
     );
 }

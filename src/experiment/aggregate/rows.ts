@@ -52,9 +52,10 @@ export function rowsOf(estimates: readonly Estimate[], runs: readonly RunMetrics
       const beside = successful === undefined ? {} : { successful_ms: successful / NS_PER_MS };
       return [{ ...row, missing: missing.why, ...least, ...beside }];
     }
-    const answered = shares.get(operationOf(statistic.what)) ?? 1;
-    const partly = (metric.kind === 'mean' || metric.kind === 'max') && station === undefined && answered < 1;
-    return [partly ? { ...row, answered } : row];
+    const succeeded = shares.get(operationOf(statistic.what)) ?? 1;
+    const partly =
+      (metric.kind === 'mean' || metric.kind === 'max') && station === undefined && succeeded < 1;
+    return [partly ? { ...row, succeeded } : row];
   });
   return [...measured, ...countRows(runs.map(({ counts }) => counts))];
 }

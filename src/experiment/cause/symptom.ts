@@ -79,7 +79,7 @@ function ofViolation(violation: ViolationRecord | undefined): Symptom | undefine
 const SYMPTOMS: readonly TimelineEvent['kind'][] = [...OF_CLIENTS, 'backlog', 'breaker', 'failing'];
 
 const ABSENT: Partial<Record<TimelineEvent['kind'], (at: string) => string>> = {
-  unanswered: (at) => `the operations of ${at} do not fail then`,
+  failed: (at) => `the operations of ${at} do not fail then`,
   degraded: (at) => `the operations of ${at} get no fallback then`,
   delayed: (at) => `the operations of ${at} are not slow then`,
   backlog: (at) => `${at} has no backlog then`,

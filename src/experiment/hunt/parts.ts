@@ -40,7 +40,7 @@ const COMMON: readonly (readonly [what: string, of: (part: Part) => string, hint
   ['first seed', ({ seeds }) => seeds.first, 'all parts begin with the same --seed'],
   [
     'number of seeds',
-    ({ seeds }) => (seeds.asked === null ? 'as time allows' : String(seeds.asked)),
+    ({ seeds }) => (seeds.requested === null ? 'as time allows' : String(seeds.requested)),
     'all parts are of the same --runs',
   ],
 ];

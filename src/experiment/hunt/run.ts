@@ -124,7 +124,7 @@ export async function runHunt(
         ...{ version: runner.version, file, regressions, rerun, files: {}, first, minimals, source: hash },
         ...(interrupted && { interrupted: true }),
         shard: shard ?? null,
-        asked: count === SEEDS_MAX ? null : count,
+        requested: count === SEEDS_MAX ? null : count,
       }),
   };
 }

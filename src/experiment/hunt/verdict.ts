@@ -47,8 +47,8 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
     ...past('fail'),
     ...required.filter((each) => each.seeds === 0).map(({ condition }) => `never reached: ${condition}`),
   ];
-  const { done, asked } = parts.seeds;
-  const of = asked === null ? '' : ` of ${formatCount(asked)}`;
+  const { done, requested } = parts.seeds;
+  const of = requested === null ? '' : ` of ${formatCount(requested)}`;
   const unknown = [
     ...(parts.interrupted ? [`interrupted after ${formatCount(done)}${of} seeds`] : []),
     ...unchecked(parts),

@@ -114,7 +114,7 @@ function metricsOf(metrics: Metrics, slo: readonly Expectation[]) {
     from_s: FROM * stepS,
     to_s: TO * stepS,
     runs,
-    answered: totalOf(peak, 'offered') === 0 ? null : totalOf(peak, 'answered') / totalOf(peak, 'offered'),
+    succeeded: totalOf(peak, 'offered') === 0 ? null : totalOf(peak, 'succeeded') / totalOf(peak, 'offered'),
     p99: { value: p99.kind === 'measured' ? p99.value / 1e6 : null, ...besideOf(p99) },
     windows: windows.map(({ offered, good }, i) => ({
       time_s: i * stepS,

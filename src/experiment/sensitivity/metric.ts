@@ -67,6 +67,6 @@ const ofRuns = ({ name, unit }: BoundedMetric, expectation: Parameters<typeof po
     const measures = each.map((run) => run.measures);
     const value = pooledValue(expectation, evaluations, measures);
     if (value === undefined) return NONE;
-    return Number.isFinite(value) ? answerOf(value, unit) : { value: null, text: 'not answered' };
+    return Number.isFinite(value) ? answerOf(value, unit) : { value: null, text: 'failed' };
   },
 });

@@ -17,5 +17,5 @@ export interface BoundEstimate {
   /** If the sample is too small: an estimate of the runs that are needed. */
   readonly runsNeeded?: number;
   /** Why there is no value, or what share of operations it covers. */
-  readonly beside: Pick<SizingStep, 'missing' | 'at_least_ms' | 'answered'>;
+  readonly beside: Pick<SizingStep, 'missing' | 'at_least_ms' | 'succeeded'>;
 }

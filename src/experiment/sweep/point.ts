@@ -81,7 +81,7 @@ export function createPointRuns(
       const { verdict, reasons, digest, seeds: counted, rows, steadiness, ...result } = aggregate.result();
       const informational = result.informational.map((each) => {
         const [seed] = each.seeds;
-        return each.finding === 'violated' && seed !== undefined ? { ...each, replay: replay(seed) } : each;
+        return each.finding === 'fail' && seed !== undefined ? { ...each, replay: replay(seed) } : each;
       });
       const point = {
         at,

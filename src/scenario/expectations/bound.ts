@@ -12,7 +12,7 @@ import {
   formatQuantile,
   formatRatio,
 } from '../../analysis/format.js';
-import { type Measure, measure, ofAnswered } from '../../analysis/metrics/measure.js';
+import { type Measure, measure, withSuccessRate } from '../../analysis/metrics/measure.js';
 import type { Metrics, Share } from '../../analysis/metrics/metrics.js';
 import type { Interval } from '../../analysis/stats/interval.js';
 import { invariant } from '../../kernel/invariant.js';
@@ -43,12 +43,12 @@ export interface Bound extends Compared {
 type Measured = Extract<Measure, { kind: 'measured' }>;
 type Unanswered = Extract<Measure, { kind: 'unanswered' }>;
 
-/** Minimum share of answered operations for a mean or maximum to be meaningful. */
+/** Minimum share of succeeded operations for a mean or maximum to be meaningful. */
 export const SUCCEEDED_MIN = 0.99;
 
 /**
  * Judges a bound. Operations without an answer count as slower than any bound, so they violate percentiles that fall on
- * them, and a mean or maximum if fewer than 99 % were answered. `unknown` if there are too few operations for the
+ * them, and a mean or maximum if fewer than 99 % succeeded. `unknown` if there are too few operations for the
  * quantile, or if the bound lies within the histogram bucket (0.8 % wide) that contains the figure.
  *
  * @param intervalOf the figure's confidence interval, for display only
@@ -70,21 +70,21 @@ export function evaluateBound(
       : evaluation('fail', 'no mean', checked, { value: Infinity, reason });
   }
   if (measured.kind === 'unanswered') {
-    const { why, atLeast, answered, checked } = measured;
+    const { why, atLeast, succeeded, checked } = measured;
     const found =
       why === 'timeout'
         ? formatMissing({ missing: why, at_least_ms: atLeast / 1e6 })
         : noQuantile(bound.metric);
-    const observed = `${found}; ${formatRatio(answered)} of ${formatCount(checked)} answered${successfulText(bound.metric, measured)}`;
+    const observed = `${found}; ${formatRatio(succeeded)} of ${formatCount(checked)} succeeded${successfulText(bound.metric, measured)}`;
     const reason = `${why === 'timeout' ? 'observed' : 'there is'} ${observed}`;
     const value = Infinity;
     return holds(bound, value)
       ? evaluation('pass', observed, checked, { value })
       : evaluation('fail', observed, checked, { value, reason });
   }
-  const { value, checked, bucket, answered = 1 } = measured;
+  const { value, checked, bucket, succeeded = 1 } = measured;
   const observed = describe(bound, measured, intervalOf(measured.value));
-  if (answered < SUCCEEDED_MIN) {
+  if (succeeded < SUCCEEDED_MIN) {
     const reason = `observed ${observed}; it stands for all only where ${formatRatio(SUCCEEDED_MIN)} are`;
     return evaluation('fail', observed, checked, { value, reason });
   }
@@ -106,15 +106,15 @@ function noQuantile(metric: Metric): string {
 }
 
 /** The same percentile of the successful requests, which is what most dashboards show. */
-function successfulText(metric: Metric, { answered, successful }: Unanswered): string {
-  if (metric.kind !== 'quantile' || answered === 0) return '';
+function successfulText(metric: Metric, { succeeded, successful }: Unanswered): string {
+  if (metric.kind !== 'quantile' || succeeded === 0) return '';
   const value = successful === undefined ? 'too few' : formatDuration(successful);
   return `; ${formatQuantile(metric.quantile)} of the successful ones: ${value}`;
 }
 
 function describe(
   { metric, bound }: Bound,
-  { value, part, checked, answered }: Measured,
+  { value, part, checked, succeeded }: Measured,
   interval: Interval | undefined,
 ): string {
   const format = formatOf(metric);
@@ -122,6 +122,6 @@ function describe(
   const text =
     statistic + spreadText(value, interval, format === formatRatio ? SHARES : NOT_NEGATIVE, format);
   return part === undefined
-    ? ofAnswered(text, answered)
+    ? withSuccessRate(text, succeeded)
     : `${text} (${formatCount(part)} of ${formatCount(checked)})`;
 }

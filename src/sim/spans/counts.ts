@@ -101,8 +101,6 @@ export class SpanCounts {
   private percentile(q: number): SystemMetrics['p99'] {
     const value = quantileOf(this.latency, q);
     if (value === undefined) return { value_ms: null, missing: 'too few' };
-    return value === Infinity
-      ? { value_ms: null, missing: 'not answered' }
-      : { value_ms: value / MILLISECOND };
+    return value === Infinity ? { value_ms: null, missing: 'failed' } : { value_ms: value / MILLISECOND };
   }
 }

@@ -102,7 +102,7 @@ export function pathsOf({ client, operations }: ClientRecord): readonly Critical
     return [
       { client, operation, among: 'all', ...meanPath([...answered, ...unanswered]) },
       { client, operation, among: 'slowest', ...meanPath(answered, Math.ceil(countIn(answered) / 100)) },
-      { client, operation, among: 'unanswered', ...meanPath(unanswered) },
+      { client, operation, among: 'failed', ...meanPath(unanswered) },
     ];
   };
   const names = operations.size > 1 ? [...operations.keys()].sort() : [];

@@ -96,7 +96,7 @@ function hunted({ first, outcomes, required }: Campaign, shard: HuntResult['shar
   ];
   return hunt.result({
     ...{ version: '0.1.0', file: 'x.yaml', source: 'abc', shard, regressions, files: {} },
-    ...{ first, asked: outcomes.length, rerun: `foretell hunt x.yaml --all${flag(shard)} --set a=b` },
+    ...{ first, requested: outcomes.length, rerun: `foretell hunt x.yaml --all${flag(shard)} --set a=b` },
     minimals: new Map(hunt.found.map(({ signature, seeds: [seed = ''] }) => [signature, minimal(seed)])),
   });
 }
@@ -182,7 +182,7 @@ describe('merging', () => {
       result: {
         verdict: 'fail',
         shard: null,
-        seeds: { first: '1', done: 12, asked: 12 },
+        seeds: { first: '1', done: 12, requested: 12 },
         failures: [{ seeds: ['4', '11'], explanation: '3', minimal: { seed: '4' } }],
         conditions: [{ seeds: 1, first: '6', during: [{ kind: 'crash', seeds: 1 }] }],
         rerun: 'foretell hunt x.yaml --all --set a=b',
@@ -207,7 +207,7 @@ describe('what does not belong together is refused', () => {
     ],
     [
       'fewer seeds',
-      [one, { ...two, seeds: { ...two.seeds, asked: 11 } }],
+      [one, { ...two, seeds: { ...two.seeds, requested: 11 } }],
       /12, received number of seeds 11/,
       1,
     ],

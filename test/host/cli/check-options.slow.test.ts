@@ -39,10 +39,10 @@ test('each question has its answer, and the exit code is that of the worst', () 
   const { status, stdout } = check('behind.jsonl', '--object', 'register', ...both);
   expect(status).toBe(1);
   expect(stdout).toMatch(/^PASS .*: monotonic-reads$[\s\S]*^FAIL +behind.jsonl as register$/m);
-  const { verdict, answers } = JSON.parse(
+  const { verdict, results } = JSON.parse(
     check('behind.jsonl', '--object', 'register', ...both, '--json').stdout,
   );
-  expect([verdict, answers.map((answer: { verdict: string }) => answer.verdict)]).toEqual([
+  expect([verdict, results.map((answer: { verdict: string }) => answer.verdict)]).toEqual([
     'fail',
     ['pass', 'fail'],
   ]);
@@ -58,7 +58,7 @@ test('a model and a checker, of which one takes the option', () => {
     '--linearizable',
     '--json',
   );
-  const [model, checker] = JSON.parse(stdout).answers;
+  const [model, checker] = JSON.parse(stdout).results;
   expect([status, model.verdict, checker.verdict]).toEqual([0, 'pass', 'pass']);
   expect(model.summary.notes).toContain('--linearizable does not count here');
   expect(checker.summary.notes.join()).not.toContain('--linearizable');

@@ -139,7 +139,7 @@ describe('a model that is right', () => {
     expect(stderr).toBe('');
     expect(status).toBe(0);
     expect(result).toMatchObject({ verdict: 'pass', failures: [], reasons: [] });
-    expect(result.seeds).toEqual({ first: '1', done: 100, asked: 100 });
+    expect(result.seeds).toEqual({ first: '1', done: 100, requested: 100 });
     expect(result.operations).toBeGreaterThan(1000);
     expect(result.files.minimal).toBeUndefined();
   });

@@ -171,7 +171,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
     'check',
     'two questions',
     check('behind', '--object', 'register', '--expect', 'linearizable', '--expect', 'monotonic-reads'),
-    ['"answers":[{'],
+    ['"results":[{'],
   ],
 ])('%s: %s', (part, _, args, shown) => {
   const output = printed(...args);

@@ -116,8 +116,8 @@ test('minutes per year are loss times frequency, fault by fault, even where faul
   )!;
   // Half of the operations for 12 s, five times a year; all are late for 6 s, every other year.
   expect(faults).toMatchObject([
-    { perYear: 5, each_s: expect.closeTo(6, 1), unanswered_minutes: expect.closeTo(0.5, 2) },
-    { perYear: 0.5, each_s: expect.closeTo(6, 1), unanswered_minutes: 0 },
+    { perYear: 5, each_s: expect.closeTo(6, 1), failed_minutes: expect.closeTo(0.5, 2) },
+    { perYear: 0.5, each_s: expect.closeTo(6, 1), failed_minutes: 0 },
   ]);
   expect(total).toMatchObject({ minutes: expect.closeTo(0.55, 2), atLeast: false });
 });

@@ -304,10 +304,10 @@ sweep:
     ]);
     const findings = result.points.map(({ informational }) => informational.map(({ finding }) => finding));
     expect(findings).toEqual([
-      ['violated', 'holds'],
-      ['violated', 'holds'],
-      ['holds', 'holds'],
-      ['holds', 'holds'],
+      ['fail', 'pass'],
+      ['fail', 'pass'],
+      ['pass', 'pass'],
+      ['pass', 'pass'],
     ]);
     const csv = readFileSync(join(DIR, result.files.informational!), 'utf8').split('\n');
     expect(csv[0]).toBe('mode,condition,claim,finding,seed,against,runs,judged,observed');

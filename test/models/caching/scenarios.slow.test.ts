@@ -18,7 +18,7 @@ test('a cold restart is not recovered from, and the figures over time show it', 
     { duration: '20s', judge: '["recovers(users) within 2s"]' },
     { runs: 1 },
   );
-  expect(point.informational[0]!.finding).toBe('violated');
+  expect(point.informational[0]!.finding).toBe('fail');
   const { windows, store, storeServers } = cacheData.in(point)!;
   const stateAt = (time: number) => {
     const { hits, reads, atStore, answered } = windows.find(({ time_s }) => time_s === time)!;

@@ -24,7 +24,7 @@ test('variants that do not answer are counted apart from the latencies of the ot
   const p99 = { metric: 'latency', of: 'riders', unit: 'ms', quantile: 0.99 };
   const said = (silent: readonly number[]) => {
     const points = days.map((_, i) => {
-      const missing = silent.includes(i) ? ({ missing: 'not answered' } as const) : {};
+      const missing = silent.includes(i) ? ({ missing: 'failed' } as const) : {};
       return point([i], [row({ ...p99, ...missing }, silent.includes(i) ? null : 200 + i, 0, 1)], ['1']);
     });
     return titleOf(latencyByVariant.spec(sweepOf('Days', '', [words('day', 'day', days)], points)));

@@ -91,7 +91,7 @@ keepsContract({
     ['two designs', pooling()],
     ['a grid with cells that are missing', grid()],
     ['what was judged', guaranteesSweep()],
-    ['a claim that always holds', evaluatedSweep(['one'], ['always'], ['linearizable(app)'], () => 'holds')],
+    ['a claim that always holds', evaluatedSweep(['one'], ['always'], ['linearizable(app)'], () => 'pass')],
     ['sixty designs, twelve conditions, nine claims', manyEvaluated()],
     ['one point', hockeyStick({ loads: [50] })],
     ['points that are all too few', hockeyStick({ upTo: () => 0 })],
@@ -168,7 +168,7 @@ function manyEvaluated(): SweepResult {
     'u-v-w',
   ].map((name) => (/</.test(name) ? name : `${name}(app)`));
   return evaluatedSweep(designs, conditions, expectations, (d, c, i) =>
-    (d + c + i) % 3 === 0 ? 'violated' : 'holds',
+    (d + c + i) % 3 === 0 ? 'fail' : 'pass',
   );
 }
 
@@ -178,12 +178,12 @@ test('guarantees: the title counts the variants for which all of them hold, and 
   const said = texts(spec);
   expect(said.filter((text) => text === 'seed 3').length).toBe(2 * 3); // colour and word of each
   expect(said).toEqual(
-    expect.arrayContaining(['condition: healthy', 'condition: partition', 'holds', '?', '–']),
+    expect.arrayContaining(['condition: healthy', 'condition: partition', 'pass', '?', '–']),
   );
   expect(subtitleOf(spec)).toContain('RYW: read-your-writes');
   expect(guarantees.howToRead(guaranteesSweep())).toContain('no proof');
   // Control: with a violation more, one variant less.
-  const none = evaluatedSweep(['a'], ['b'], ['linearizable(app)'], () => 'violated');
+  const none = evaluatedSweep(['a'], ['b'], ['linearizable(app)'], () => 'fail');
   expect(titleOf(guarantees.spec(none))).toBe('linearizable holds for 0 of 1 variant');
 });
 

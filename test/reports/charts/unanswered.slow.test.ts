@@ -33,7 +33,7 @@ function drawn<Data>(chart: Chart<Data>, data: Data) {
 }
 
 /** Nobody was answered within the second from 2 s on, and so nobody from p90 on. */
-function outage(missing: 'timeout' | 'not answered', latency_ms: number): ReportData {
+function outage(missing: 'timeout' | 'failed', latency_ms: number): ReportData {
   const run = smallRun();
   const open = { latency_ms, missing, ciLow_ms: null, ciHigh_ms: null };
   return {
@@ -52,7 +52,7 @@ function overloaded(result: SweepResult, isOver: (at: readonly number[]) => bool
   const refused = (row: Row): Row =>
     row.quantile === undefined || row.quantile === 0.5 || row.operation !== 'all'
       ? row
-      : { ...row, value: null, ciLow: null, ciHigh: null, missing: 'not answered', at_least_ms: 40 };
+      : { ...row, value: null, ciLow: null, ciHigh: null, missing: 'failed', at_least_ms: 40 };
   return {
     ...result,
     points: result.points.map((point) =>
@@ -73,10 +73,10 @@ describe('of a run', () => {
   });
 
   test('a refusal at once stands as high as the highest figure, not at the bottom', () => {
-    const { arrows, subtitle } = drawn(latencyOverTime, outage('not answered', 0));
+    const { arrows, subtitle } = drawn(latencyOverTime, outage('failed', 0));
     for (const { latency_ms } of arrows) expect(latency_ms).toBeGreaterThan(0);
-    expect(subtitle).toContain('not answered');
-    expect(raised([{ latency_ms: 7 }, { latency_ms: 0, missing: 'not answered' }])[1]!.latency_ms).toBe(7);
+    expect(subtitle).toContain('failed');
+    expect(raised([{ latency_ms: 7 }, { latency_ms: 0, missing: 'failed' }])[1]!.latency_ms).toBe(7);
     expect(raised([{ latency_ms: 7 }, { latency_ms: 5, missing: 'timeout' }])[1]!.latency_ms).toBe(5);
   });
 
@@ -149,7 +149,7 @@ test('sizing: a value that refuses has an arrow above the bound', () => {
   const found = sizing();
   const steps = found.steps.map((step) =>
     step.verdict === 'fail'
-      ? { ...step, value: null, ciLow: null, ciHigh: null, missing: 'not answered' as const, at_least_ms: 3 }
+      ? { ...step, value: null, ciLow: null, ciHigh: null, missing: 'failed' as const, at_least_ms: 3 }
       : step,
   );
   const { arrows } = drawn(sizingChart, { ...found, steps });

@@ -111,7 +111,7 @@ export function tooFewCompared(): ComparisonResult {
 /** The second design refuses so many that it has no p99. */
 export function refusingCompared(): ComparisonResult {
   const all = comparison();
-  const refused = { b: null, b_missing: 'not answered', b_at_least_ms: 30, difference: null } as const;
+  const refused = { b: null, b_missing: 'failed', b_at_least_ms: 30, difference: null } as const;
   const none = { ciLow: null, ciHigh: null, pairs: [], verdict: 'higher' } as const;
   const rows = all.rows.map((row) => (row.quantile === 0.99 ? { ...row, ...refused, ...none } : row));
   return { ...all, rows };

@@ -27,7 +27,7 @@ export function cleanHunt(parts: Partial<HuntResult> = {}): HuntResult {
     shard: null,
     verdict: 'pass',
     reasons: [],
-    seeds: { first: '1', done: 1000, asked: 1000 },
+    seeds: { first: '1', done: 1000, requested: 1000 },
     digest: '5b1e7c90d2f4a638',
     expectations: [
       { expectation: 'invariant(db)', checked: 18_203_441 },
@@ -146,7 +146,7 @@ export function partialHunt(): HuntResult {
     shard: { index: 2, of: 4 },
     verdict: 'inconclusive',
     reasons: [`not judged: ${why} (seeds 6, 10)`],
-    seeds: { first: '1', done: 203, asked: 1000 },
+    seeds: { first: '1', done: 203, requested: 1000 },
     inconclusive: [
       { seed: '6', why },
       { seed: '10', why },
@@ -168,7 +168,7 @@ export function staleHunt(): HuntResult {
   return cleanHunt({
     verdict: 'fail',
     reasons: [`scenarios/regressions/stale-read.yaml: ${reasons[0]}`],
-    seeds: { first: '1', done: 0, asked: null },
+    seeds: { first: '1', done: 0, requested: null },
     regressions: [{ file: 'scenarios/regressions/stale-read.yaml', verdict: 'fail', reasons }],
     ...{ expectations: [], conditions: [], faults: [], operations: 0, events: 0, digest: '0'.repeat(16) },
     rerun: 'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --for 60s',

@@ -34,7 +34,7 @@ export function evaluatedSweep(
 
 function evaluatedAs(text: string, finding: Finding): InformationalResult {
   const runs = { text, finding, observed: 'in 1 of 5 runs', checked: finding === 'not checked' ? 0 : 100 };
-  if (finding !== 'violated') return { ...runs, seeds: [] };
+  if (finding !== 'fail') return { ...runs, seeds: [] };
   return { ...runs, seeds: ['3'], replay: "foretell run x.yaml --seed 3 --runs 1 --set 'mode=a b'" };
 }
 
@@ -45,7 +45,7 @@ export const guaranteesSweep = (): SweepResult =>
     ['healthy', 'partition'],
     ['linearizable(app)', 'read-your-writes(app)', 'converges(db) within 2s'],
     (design, condition, expectation) => {
-      if (design === 1 && expectation < 2) return expectation === 0 || condition === 1 ? 'violated' : 'holds';
-      return design === 2 && expectation === 2 ? (condition === 0 ? 'not checked' : 'unknown') : 'holds';
+      if (design === 1 && expectation < 2) return expectation === 0 || condition === 1 ? 'fail' : 'pass';
+      return design === 2 && expectation === 2 ? (condition === 0 ? 'not checked' : 'inconclusive') : 'pass';
     },
   );

@@ -44,7 +44,7 @@ test('green is said of what was run, and what says less than it seems to is a wa
   expect(text).toContain('1,000 seeds, 213,452 operations, no failure');
   expect(text).toContain('- never reached: db: a torn entry is found after a crash');
   expect(text).toContain('- faults that never hit a node: disk');
-  const short = cleanHunt({ seeds: { first: '1', done: 12, asked: 1000 } });
+  const short = cleanHunt({ seeds: { first: '1', done: 12, requested: 1000 } });
   expect(huntSummary(short, plain)).toContain('only 12 of 1,000 seeds were run');
 });
 

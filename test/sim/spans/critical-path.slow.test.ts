@@ -99,7 +99,7 @@ test('a crash loses the work in progress and refuses the rest; a pause holds req
     { error: 'connection refused', count: 2 },
     { error: 'crashed', count: 1 },
   ]);
-  expect(hopsOf(crashed, 'unanswered')['no answer a → b']).toBeCloseTo(59 / 3);
+  expect(hopsOf(crashed, 'failed')['no answer a → b']).toBeCloseTo(59 / 3);
   expect(crashed.traces.find(({ roles }) => roles.includes('first failed'))!.start_s).toBe(1);
   const paused = followed(nodes, {}, { faults: [{ at: '990ms', for: '32ms', pause: 'b' }] });
   expect(hopsOf(paused, 'slowest')).toMatchObject({ 'pause or delay of b': 20, 'work at b': 50 });

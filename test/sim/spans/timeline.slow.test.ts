@@ -51,7 +51,7 @@ test('a retry storm outlasts its fault; without retries the system comes back', 
     'full',
     'failing',
     'retries',
-    'unanswered',
+    'failed',
     'not recovered',
   ]);
   expect(kinds(followed(SERVER, LOAD, rest)).at(-1)).toBe('recovered');
@@ -63,7 +63,7 @@ test('clients that leave during their own peak do not count as still affected', 
     crowd: users({ ...LOAD, arrivals: 'poisson(150/s)', from: '5s', until: '7s' }),
   };
   const seen = followed(SERVER, {}, { duration: '20s', clients });
-  expect(seen.timeline).toContainEqual(expect.objectContaining({ kind: 'unanswered', at: 'crowd' }));
+  expect(seen.timeline).toContainEqual(expect.objectContaining({ kind: 'failed', at: 'crowd' }));
   expect(kinds(seen).at(-1)).toBe('recovered');
 });
 

@@ -41,7 +41,7 @@ export function check(file: string, given: CheckOptions): number {
   });
   const verdict = worst(outputs.map((output) => output.verdict));
   const [only, ...others] = outputs.map(({ json }) => json);
-  const json = others.length === 0 ? only : { history: file, verdict, answers: [only, ...others] };
+  const json = others.length === 0 ? only : { history: file, verdict, results: [only, ...others] };
   const text = outputs.map((output) => output.text).join('\n');
   process.stdout.write(options.json ? `${JSON.stringify(json)}\n` : text);
   return exitOf([verdict]);

@@ -88,7 +88,7 @@ export function clientSymptoms({ client, operations }: ClientRecord, detector: D
   return [...operations.values()].flatMap(({ operation, failing, degraded, latency }) => {
     const who = `operations of ${operations.size > 1 ? `${client}.${operation}` : client}`;
     return [
-      ...told('unanswered', client, detector.frequent(failing), (episode) =>
+      ...told('failed', client, detector.frequent(failing), (episode) =>
         share(failing, episode, `the ${who} fail`),
       ),
       ...told('degraded', client, detector.frequent(degraded), (episode) =>
