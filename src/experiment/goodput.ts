@@ -10,11 +10,11 @@ import type { Expectation } from '../scenario/expectations/index.js';
 export interface Goodput {
   offered: number;
   succeeded: number;
-  /** Answered, and not late. */
+  /** Succeeded within the latency bound. */
   good: number;
 }
 
-/** By the time window in which operations should have started. */
+/** Goodput for each time window. An operation belongs to the window of its intended start. */
 export function goodputOf(metrics: Metrics, expect: readonly Expectation[]): readonly Goodput[] {
   const all = Array.from({ length: windowCount(metrics) }, () => ({ offered: 0, succeeded: 0, good: 0 }));
   for (const [client, operations] of metrics.clients)

@@ -62,7 +62,7 @@ describe('verdict', () => {
   });
 
   test('a fault that touched nothing in any run is invalid, naming fault and seeds', () => {
-    const idle = { ...good('2'), faults: [fault(0, { unit: 'nothing found to hit' })] };
+    const idle = { ...good('2'), faults: [fault(0, { unit: 'matching nodes' })] };
     const result = aggregated(scenario(), [good('1'), idle]).result();
     expect(result.verdict).toBe('fail');
     expect(result.reasons).toEqual(['fault "crash db/1 at 400ms for 200ms" touched nothing (seed 2)']);
@@ -110,7 +110,7 @@ describe('verdict', () => {
     expect(observed(once)).toMatchObject({ verdict: 'pass', observed: '19 checks in 2 runs', checked: 19 });
     const named = aggregated(scenario([invariantOf('leader completeness')]), never).result();
     expect(named).toMatchObject({ verdict: 'fail', expectations: [{ checked: 0, seeds: ['1', '2'] }] });
-    expect(named.reasons[0]).toContain('judged nothing: db.leader completeness was never checked');
+    expect(named.reasons[0]).toContain('nothing was checked: db.leader completeness was never checked');
   });
 
   test('no runs are our own bug', () => {
@@ -147,7 +147,7 @@ describe('expectations over runs', () => {
   test('a history with no operation in one run fails, though others had some', () => {
     const result = aggregated(scenario([linearizable]), [record('1', many(10)), record('2', [])]).result();
     expect(result.expectations[0]).toMatchObject({ verdict: 'fail', seeds: ['2'] });
-    expect(result.reasons[0]).toContain('judged nothing: app did no operation');
+    expect(result.reasons[0]).toContain('nothing was checked: app performed no operations');
   });
 
   test('a bound is judged on merged metrics: runs too small alone suffice together', () => {

@@ -120,7 +120,7 @@ describe('progress', () => {
     const [evaluation] = evaluations(scenario);
     expect(evaluation).toMatchObject({ verdict: 'fail' });
     expect(evaluation!.reason).toMatch(
-      /^nobody was answered ok for .* s, .* The last fault, crash db\/1 .* ended at 2 s/,
+      /^no operation succeeded for .* s, .* The last fault, crash db\/1 .* ended at 2 s/,
     );
     expect(runCase(scenario, models).failures).toMatchObject([
       { signature: expectations[0], at: evaluation!.at },
@@ -203,7 +203,7 @@ describe('convergence', () => {
     const removed = raft({ expect: expectations, faults, until: '4s' });
     for (const seed of ['1', '2', '3'])
       expect(evaluations(removed, seed)).toMatchObject([{ verdict: 'pass', checked: 2 }]);
-    const spare = raft({ expect: expectations, params: 'members: 2', until: '4s' });
+    const spare = raft({ expect: expectations, params: 'initialMembers: 2', until: '4s' });
     expect(evaluations(spare)).toMatchObject([{ verdict: 'pass', checked: 2 }]);
   });
 

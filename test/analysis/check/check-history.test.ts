@@ -241,7 +241,7 @@ describe('reads that were answered null', () => {
       summary: { unknownReads: 1 },
     });
     if (checked.kind === 'checked')
-      expect(checked.summary.notes.join()).toContain('1 read was answered null');
+      expect(checked.summary.notes.join()).toContain('1 read was skipped for returning null');
   });
 });
 
@@ -306,13 +306,13 @@ describe('what comes with a verdict', () => {
       return checked.kind === 'checked' ? checked.result.failure! : undefined;
     };
     const idle = beside(':read :value nil')!;
-    expect(idle.explanation).toMatch(
-      /Nothing else was open at that time but reads that were never answered\.$/,
-    );
+    expect(idle.explanation).toMatch(/The only concurrent operations were reads that never completed\.$/);
     expect(idle.window.map(({ f }) => f)).toEqual(['write', 'write', 'read']);
     // A write that was never answered could have made a difference.
     const open = beside(':write :value 6')!;
-    expect(open.explanation).toMatch(/Open beside it: "write 6" of process 2 .*; none of them helps\.$/);
+    expect(open.explanation).toMatch(
+      /Concurrent operations: "write 6" of process 2 .*; none of them helps\.$/,
+    );
     expect(open.window).toHaveLength(4);
   });
 

@@ -122,7 +122,7 @@ describe('bounds', () => {
   ] as const)('judging nothing is a failure: %s', (_, run, parts) => {
     const answer = evaluated(bound('', { kind: 'max' }, '<', 1e12, parts), run);
     expect(answer).toMatchObject({ verdict: 'fail', checked: 0 });
-    expect(answer.reason).toMatch(/^judged nothing: /);
+    expect(answer.reason).toMatch(/^nothing was checked: /);
   });
 
   test('mean and maximum are exact', () => {
@@ -220,7 +220,7 @@ describe('linearizable', () => {
     expect(evaluated(linearizable, run, blind).verdict).toBe('fail');
     expect(evaluated(linearizable, record('1', []))).toMatchObject({
       verdict: 'fail',
-      reason: 'judged nothing: app did no operation',
+      reason: 'nothing was checked: app performed no operations',
     });
   });
 });
@@ -260,7 +260,7 @@ describe('invariants', () => {
     const run = record('1', many(1), { rules });
     expect(evaluated(invariantOf('leader completeness'), run)).toMatchObject({
       verdict: 'fail',
-      reason: 'judged nothing: db.leader completeness was never checked',
+      reason: 'nothing was checked: db.leader completeness was never checked',
     });
     expect(evaluated(invariantOf('no such'), run).verdict).toBe('fail');
   });

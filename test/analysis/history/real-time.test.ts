@@ -19,7 +19,7 @@ it('logs of several clients one after another are put in the order of their time
   const { order, notes } = ordered([1, 'invoke', 500], [1, 'ok', 600], [0, 'invoke', 100], [0, 'ok', 500]);
   // What happened at the same time may have happened in any order.
   expect(order).toEqual(['0 invoke 0', '1 invoke 1', '1 ok 0', '3 ok 1']);
-  expect(notes).toContain('lines are not in the order of their times');
+  expect(notes).toContain('lines are not in time order');
 });
 
 it('a log with the newest line first is read from its end', () => {
@@ -34,7 +34,7 @@ it('a log with the newest line first is read from its end', () => {
 it('indices come before times, and times that contradict them are told', () => {
   const { order, notes } = ordered([0, 'ok', 9, 1], [0, 'invoke', 1, 0], [1, 'invoke', 2, 2]);
   expect(order).toEqual(['0 invoke 0', '1 ok 0', '2 invoke 1']);
-  expect(notes).toMatch(/order of their indices.*times fall by up to 7.00 ns/);
+  expect(notes).toMatch(/index order.*times decrease by up to 7.00 ns/);
 });
 
 it('without all times the lines count, and without any nothing is to be said', () => {

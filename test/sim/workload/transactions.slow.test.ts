@@ -127,7 +127,7 @@ test.each(['null', '[["r",1,null]]', '[["r",1,null],["append",1,[1]]]', '[["r",1
       'serializable(app), shows(app.G0)',
     );
     for (const each of evaluations)
-      expect(each).toMatchObject({ verdict: 'fail', observed: 'a malformed answer' });
+      expect(each).toMatchObject({ verdict: 'fail', observed: 'a malformed response' });
   },
 );
 

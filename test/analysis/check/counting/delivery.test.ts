@@ -130,7 +130,7 @@ test.skipIf(!existsSync(RABBIT))(
 
 test.each([
   [false, 'failed at'],
-  ['never', 'never answered'],
+  ['never', 'never responded'],
 ])('acknowledged: %s is explained', (acknowledged, words) => {
   expect(
     check('at-least-once', [put(1), take(1, { acknowledged }), drain()]).failures[0]!.explanation,
