@@ -108,7 +108,7 @@ describe.each(files)('%s', (file) => {
       isAsWritten && few <= parsed.scenario.runs ? asWritten() : pointOf(file, at, { runs: few });
     expect({ verdict, reasons }).toEqual(
       OVERLOADED.includes(file) && settings === ends[1]
-        ? { verdict: 'fail', reasons: [expect.stringContaining('grows without end')] }
+        ? { verdict: 'fail', reasons: [expect.stringContaining('grows without bound')] }
         : { verdict: 'pass', reasons: [] },
     );
   });

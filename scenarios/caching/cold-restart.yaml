@@ -16,7 +16,7 @@ nodes:
   cache:
     model: caching/cache
     count: 2
-    params: { store: db }
+    params: { upstream: db }
     calls: { db: { timeout: 250ms } }
   db: { model: service, params: { threads: 8, operations: [ compute lognormal(p50=25ms, p99=50ms) ] } }
 network: { latency: 0.25ms }
@@ -38,5 +38,5 @@ sweep:
   design:
     no protection: {}
     limit fetches at the cache: { nodes.cache.calls.db.limit: 'pool(8, queue=20)' }
-    short queue at the database: { nodes.db.params.queue: 30 }
+    short queue at the database: { nodes.db.params.queueLimit: 30 }
     warm up from a replica: { nodes.cache.params.replicas: 2, nodes.cache.params.warmFor: 1min }

@@ -8,9 +8,9 @@ name: Two tiers of proxies under random faults
 question: Is a read ever more stale than max-age?
 duration: 8s
 nodes:
-  edge: { model: caching/http-proxy, count: 2, params: { origin: shield, timeout: 400ms } }
-  shield: { model: caching/http-proxy, params: { origin: origin, timeout: 300ms } }
-  origin: { model: caching/http-origin, params: { backend: db, headers: [ max-age=1 ] } }
+  edge: { model: caching/http-proxy, count: 2, params: { upstream: shield, timeout: 400ms } }
+  shield: { model: caching/http-proxy, params: { upstream: origin, timeout: 300ms } }
+  origin: { model: caching/http-origin, params: { upstream: db, headers: [ max-age=1 ] } }
   db: { model: consensus/raft }
 clients:
   app: { count: 3, target: edge, balance: random, arrivals: poisson(20/s), operations: { read: 80%, write: 20% }, keys: uniform(2) }

@@ -11,7 +11,7 @@ duration: 50s
 nodes:
   door:
     model: traffic/gateway
-    params: { servers: shop, algorithm: leaky-bucket, limit: 85, period: 1s, burst: 3000, timeout: 2s }
+    params: { upstream: shop, algorithm: leaky-bucket, limit: 85, period: 1s, burst: 3000, timeout: 2s }
   shop: { model: service, params: { threads: 4, operations: [ compute exponential(40ms) ] } }
 network: { latency: 5ms }
 clients:

@@ -13,7 +13,7 @@ runs: 3
 nodes:
   lb:
     model: traffic/load-balancer
-    params: { servers: api, slowStart: 40s }
+    params: { upstream: api, slowStart: 40s }
   api:
     model: service
     count: 4
@@ -35,5 +35,5 @@ sweep:
     over 40 s: {}
     over 20 s: { nodes.lb.params.slowStart: 20s }
     over 10 s: { nodes.lb.params.slowStart: 10s }
-    at once: { nodes.lb.params.slowStart: 0s }
-    at once, least connections: { nodes.lb.params.slowStart: 0s, nodes.lb.params.balance: least-connections }
+    at once: { nodes.lb.params.slowStart: none }
+    at once, least connections: { nodes.lb.params.slowStart: none, nodes.lb.params.balance: least-connections }

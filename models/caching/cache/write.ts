@@ -25,7 +25,7 @@ const UNCONFIRMED: CallResult = {
   error: unknownOutcome('the invalidation was not confirmed'),
 };
 
-/** Its queue leaves out writes that only wait for `flushAfter`. */
+/** The queue of this resource excludes writes that are only waiting for `flushAfter`. */
 const BUFFER = { name: 'write-behind buffer' };
 
 const UNFLUSHED: CallResult = { ok: false, status: 'failed', error: 'a write of the key is not flushed yet' };
@@ -47,7 +47,7 @@ export function* write(state: State, spec: RequestSpec, request: Request, ctx: C
 /** A transaction goes around the cache, and then invalidates each key that it writes. */
 function* transact(state: State, request: RequestSpec, ctx: Ctx): Process<CallResult> {
   if (keysOf(request).some((key) => state.unflushed?.has(nameOf(key)))) return UNFLUSHED;
-  let outcome = yield* ctx.call(ctx.params.store, request);
+  let outcome = yield* ctx.call(ctx.params.upstream, request);
   if (ctx.params.invalidation === 'ttl' || !(outcome.ok || outcome.status === 'unknown')) return outcome;
   for (const key of keysOf({ ...request, value: microOpsOf(request).filter(isWrite) }))
     if (!(yield* invalidate(state, key, { name: nameOf(key) }, false, ctx)).ok) outcome = UNCONFIRMED;
@@ -75,12 +75,13 @@ export function* flush(state: State, name: Json, ctx: Ctx): Process {
 }
 
 function* writeToStore(state: State, request: RequestSpec, ctx: Ctx): Process<CallResult> {
-  const { store, writes, leases, invalidation, reads } = ctx.params;
+  const { upstream: store, writePolicy: writes, leases, invalidation, cachedOperations: reads } = ctx.params;
   const { key = null, value = null } = request;
   const result = yield* ctx.call(store, request);
   if (!result.ok && result.status !== 'unknown') return result;
   const caches = writes !== 'around' && result.ok && !result.degraded;
-  // Answers to concurrent writes may arrive in another order than the store's. Only a read tells which was last.
+  // Responses to concurrent writes may arrive in a different order than the store applied them. Only a read shows
+  // which was last.
   const readsBack = caches && (leases || invalidation === 'versioned-keys' || !isSet(request, ctx));
   const change = caches && !readsBack ? { name: nameOf(key), value } : { name: nameOf(key) };
   if (invalidation !== 'ttl') {
@@ -92,7 +93,10 @@ function* writeToStore(state: State, request: RequestSpec, ctx: Ctx): Process<Ca
   return result;
 }
 
-/** Makes a change known to the holders of the key. `atOnce`: this node needs no event. */
+/**
+ * Propagates a change to the nodes that hold the key. With `atOnce`, this node applies it without waiting for an
+ * event.
+ */
 export function* invalidate(
   state: State,
   key: Json,

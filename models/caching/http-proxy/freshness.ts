@@ -12,22 +12,22 @@ export const ignores = ({ programDefaults }: State, name: string, ctx: Ctx): boo
 export const obeyed = (state: State, { http }: Response, ctx: Ctx): HttpHeaders =>
   Object.fromEntries(Object.entries(http.headers).filter(([name]) => !ignores(state, name, ctx)));
 
-/** Whether the response is for one client only. RFC 9111 §7.3 allows to share a cookie, but few proxies do. */
+/** Whether the response is for one client only. RFC 9111 §7.3 allows sharing a cookie, but few proxies do. */
 export const isPersonal = (headers: HttpHeaders): boolean =>
   (headers.private ?? headers['no-store'] ?? headers['set-cookie']) === true;
 
-/** The copy to store of a response that has just arrived; `undefined` if it is uncacheable. */
+/** Returns the copy to store for a response that has just arrived, or `undefined` if it is uncacheable. */
 export function copyOf(state: State, response: Response, beganAt: Duration, ctx: Ctx): Copy | undefined {
   const headers = obeyed(state, response, ctx);
   const { like } = ctx.params;
   const { status } = response.http;
   const lifetime = headers['no-cache'] ? 0 : lifetimeOf(state, status, headers, ctx);
-  const { grace, ifError, ifDown } = staleTimesOf(headers, ctx);
+  const { staleWhileRevalidate, ifError, ifDown } = staleTimesOf(headers, ctx);
   const { countsFetch, expires, statuses } = state.programDefaults;
   const keepsExpired =
     like === SQUID
       ? statuses!.includes(status)
-      : like === 'none' && headers['max-age'] === 0 && grace + ifError + ifDown > 0;
+      : like === 'none' && headers['max-age'] === 0 && staleWhileRevalidate + ifError + ifDown > 0;
   if (isPersonal(headers) || (lifetime === 0 && !keepsExpired)) return undefined;
   const now = ctx.monotonicClock();
   const age = seconds(headers.age, 0) + (countsFetch && status < 500 ? now - beganAt : 0);
@@ -40,14 +40,19 @@ export function copyOf(state: State, response: Response, beganAt: Duration, ctx:
     took: now - beganAt,
     bornAt,
     freshUntil,
-    graceUntil: freshUntil + grace,
+    graceUntil: freshUntil + staleWhileRevalidate,
     ifErrorUntil: freshUntil + ifError,
     ifDownUntil: freshUntil + ifDown,
   };
 }
 
-/** A copy, or a mark, with the given times from now. */
-export function copyFor(response: Response | undefined, ttl: Duration, grace: Duration, ctx: Ctx): Copy {
+/** Creates a copy or an uncacheable marker. The given times are relative to now. */
+export function copyFor(
+  response: Response | undefined,
+  ttl: Duration,
+  staleWhileRevalidate: Duration,
+  ctx: Ctx,
+): Copy {
   const now = ctx.monotonicClock();
   return {
     response,
@@ -55,7 +60,7 @@ export function copyFor(response: Response | undefined, ttl: Duration, grace: Du
     took: 0,
     bornAt: now,
     freshUntil: now + ttl,
-    graceUntil: now + ttl + grace,
+    graceUntil: now + ttl + staleWhileRevalidate,
     ifErrorUntil: now,
     ifDownUntil: now,
   };
@@ -71,22 +76,27 @@ function lifetimeOf({ programDefaults }: State, status: number, headers: HttpHea
   return seconds(unchanged && unchanged * programDefaults.heuristic, defaultTtl);
 }
 
-/** A header takes the place of the parameter. In Squid the shorter counts; in nginx the longer, but never for a 5xx. */
+/** A header overrides the parameter. Squid uses the shorter of the two; nginx uses the longer, but never for a 5xx. */
 function staleTimesOf(headers: HttpHeaders, { params }: Ctx) {
-  const { like, grace, staleIfError, staleIfDown } = params;
+  const { like, staleWhileRevalidate, staleIfError, staleIfDown } = params;
   const { 'stale-while-revalidate': whileRevalidate, 'stale-if-error': ifError } = headers;
-  if (headers['must-revalidate'] || headers['no-cache']) return { grace: 0, ifError: 0, ifDown: 0 };
+  if (headers['must-revalidate'] || headers['no-cache'])
+    return { staleWhileRevalidate: 0, ifError: 0, ifDown: 0 };
   const limit = seconds(ifError, Infinity);
   if (like === SQUID)
-    return { grace, ifError: Math.min(staleIfError, limit), ifDown: Math.min(staleIfDown, limit) };
+    return {
+      staleWhileRevalidate,
+      ifError: Math.min(staleIfError, limit),
+      ifDown: Math.min(staleIfDown, limit),
+    };
   if (like === NGINX)
     return {
-      grace: Math.max(grace, seconds(whileRevalidate, 0)),
+      staleWhileRevalidate: Math.max(staleWhileRevalidate, seconds(whileRevalidate, 0)),
       ifError: staleIfError,
       ifDown: Math.max(staleIfDown, seconds(ifError ?? whileRevalidate, 0)),
     };
   return {
-    grace: seconds(whileRevalidate, grace),
+    staleWhileRevalidate: seconds(whileRevalidate, staleWhileRevalidate),
     ifError: seconds(ifError, staleIfError),
     ifDown: seconds(ifError, staleIfDown),
   };

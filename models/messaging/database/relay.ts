@@ -42,15 +42,15 @@ export function savePosition(state: State, ctx: Ctx): void {
 }
 
 function* publishBatch(state: State, ctx: Ctx): Process {
-  const { to, batch, retryDelay, outbox, pollEvery } = ctx.params;
+  const { upstream, maxBatch, retryDelay, outbox, pollEvery } = ctx.params;
   const began = ctx.monotonicClock() - (outbox === 'poll' ? pollEvery : 0);
-  let rows = state.outbox.slice(0, batch);
+  let rows = state.outbox.slice(0, maxBatch);
   const { length } = rows;
   while (rows.length > 0) {
     const wave = withDistinctKeys(rows);
     const calls = wave.map(({ id, key, change }) => {
       const meta = delivering({ id, redelivered: change.version <= state.attempted });
-      return { to, request: { f: 'publish', key, value: change, meta } };
+      return { to: upstream, request: { f: 'publish', key, value: change, meta } };
     });
     state.attempted = Math.max(state.attempted, wave.at(-1)!.change.version);
     const results = yield* ctx.callAll(calls);
@@ -62,10 +62,10 @@ function* publishBatch(state: State, ctx: Ctx): Process {
   const meter = ctx.meter(OUTBOX);
   meter.completed(length);
   meter.queued(state.outbox.length);
-  meter.held(((ctx.monotonicClock() - began) * length) / batch, 0);
+  meter.held(((ctx.monotonicClock() - began) * length) / maxBatch, 0);
 }
 
-/** The first rows, up to a repeated key: two messages of one key could overtake each other. */
+/** Returns the rows up to the first repeated key, because two messages with the same key could overtake each other. */
 function withDistinctKeys(rows: readonly Row[]): readonly Row[] {
   const keys = new Set<Json>();
   const repeat = rows.findIndex(({ key }, i) => keys.add(keyInData(key)).size === i);

@@ -1,7 +1,7 @@
 /**
  * Binds clients to servers, by connection or by cookie.
  *
- * A client has one connection, which carries all its requests, as with HTTP/2 through a balancer of TCP.
+ * A client has one connection, which carries all its requests, as with HTTP/2 through a TCP balancer.
  */
 import { MICROSECOND, type NodeId, type Request } from '../../../src/model/index.js';
 import { isDisabled } from './nginx-failures.js';
@@ -10,7 +10,7 @@ import type { Binding, Ctx, Server, State } from './types.js';
 
 /** The server that the request's client is bound to, if the binding still holds. */
 export function boundServer(state: State, { from }: Request, ctx: Ctx): Server | undefined {
-  const { per, keepAliveRequests } = ctx.params;
+  const { balancePer: per, keepAliveRequests } = ctx.params;
   const binding = per === 'request' ? undefined : state.bindings.get(from);
   if (binding?.server === undefined) return undefined;
   const isUsedUp = per === 'connection' && binding.requests >= keepAliveRequests;
@@ -22,7 +22,7 @@ export function boundServer(state: State, { from }: Request, ctx: Ctx): Server |
 }
 
 export function bind(state: State, client: NodeId, server: Server, ctx: Ctx): void {
-  const { per, keepAliveTimeout } = ctx.params;
+  const { balancePer: per, keepAliveTimeout } = ctx.params;
   const before = state.bindings.get(client);
   if (before?.server === server) return;
   unbind(state, before, ctx);
@@ -33,7 +33,7 @@ export function bind(state: State, client: NodeId, server: Server, ctx: Ctx): vo
     ctx.after(keepAliveTimeout, { kind: 'idle', client });
 }
 
-/** A broken connection to the server closes that of the client. */
+/** A broken connection to the server also closes the client's connection. */
 export function disconnect(state: State, client: NodeId, server: Server, ctx: Ctx): void {
   const binding = state.bindings.get(client);
   if (binding?.server === server) unbind(state, binding, ctx);
@@ -42,7 +42,7 @@ export function disconnect(state: State, client: NodeId, server: Server, ctx: Ct
 export function closeIfIdle(state: State, client: NodeId, ctx: Ctx): void {
   const binding = state.bindings.get(client)!;
   const left = binding.usedAt + ctx.params.keepAliveTimeout - ctx.monotonicClock();
-  // A drifting clock rounds, so that the timer may come a little early.
+  // Rounding on a drifting clock can make the timer fire slightly early.
   if (left > MICROSECOND) ctx.after(left, { kind: 'idle', client });
   else {
     unbind(state, binding, ctx);
@@ -52,6 +52,6 @@ export function closeIfIdle(state: State, client: NodeId, ctx: Ctx): void {
 
 function unbind(state: State, binding: Binding | undefined, ctx: Ctx): void {
   if (binding?.server === undefined) return;
-  if (ctx.params.per === 'connection') addLoad(state, binding.server, -1);
+  if (ctx.params.balancePer === 'connection') addLoad(state, binding.server, -1);
   binding.server = undefined;
 }

@@ -34,7 +34,7 @@ function drawLevel(levels: readonly Level[], ctx: Ctx): number {
 
 /** Whether a request waits for the server that was picked, even if another one is free. */
 export const waitsForOne = (params: Params): boolean =>
-  params.queue === 'per-server' || (params.queue === 'common' && isHash(params));
+  params.queueScope === 'per-server' || (params.queueScope === 'common' && isHash(params));
 
 function untried({ servers, picker }: Level, { request, tried }: Job, ctx: Ctx): Choice {
   const eligible = (server: Server) =>
@@ -44,7 +44,7 @@ function untried({ servers, picker }: Level, { request, tried }: Job, ctx: Ctx):
     request,
   );
   if (server === undefined)
-    return ctx.params.queue === 'common' && servers.some(eligible) ? 'any' : undefined;
+    return ctx.params.queueScope === 'common' && servers.some(eligible) ? 'any' : undefined;
   notePick(server, ctx);
   return server;
 }
@@ -52,7 +52,7 @@ function untried({ servers, picker }: Level, { request, tried }: Job, ctx: Ctx):
 /** HAProxy avoids only the server that failed last, and only if there is another one. */
 function likeHaproxy({ queue }: State, { picker }: Level, { request, tried }: Job, { params }: Ctx): Choice {
   const { balance } = params;
-  // These algorithms take a queue as proof that all servers are full, even if a backup is idle.
+  // These algorithms treat a non-empty queue as proof that all servers are full, even if a backup is idle.
   if (
     queue.length > 0 &&
     (balance === 'round-robin' || balance === 'static-round-robin' || balance === 'first')

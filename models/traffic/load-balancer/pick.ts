@@ -1,4 +1,4 @@
-/** Which algorithm a value of `balance` means, in general and in each program. */
+/** Maps each value of `balance` to an algorithm, by default and for each real program. */
 import {
   leastConnections,
   type NodeId,
@@ -36,7 +36,7 @@ export function createPicker(servers: readonly Server[], ctx: Ctx): RequestPicke
       return { pick: (allowed) => servers.find(allowed) };
     case 'least-connections':
       return like === NGINX ? nginxLeastConnections(servers) : leastConnections(servers);
-    case 'least-time':
+    case 'peak-ewma':
       return peakEwma(servers, decay, () => ctx.monotonicClock());
     case 'random':
     case 'power-of-d':

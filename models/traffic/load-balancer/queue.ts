@@ -17,7 +17,7 @@ export function enqueue(state: State, job: Job, server: Server | undefined, ctx:
   const { like, queueLimit, queueTimeout, connectTimeout } = ctx.params;
   const { queue } = server ?? state;
   const { request } = job;
-  if (ctx.params.queue === 'none') {
+  if (ctx.params.queueScope === 'none') {
     reject(job, 'the server is full', ctx);
     return false;
   }
@@ -36,7 +36,8 @@ export function enqueue(state: State, job: Job, server: Server | undefined, ctx:
   addWaiting(state, 1);
   state.places.set(number, place);
   if (server !== undefined) addRequests(state, server, 1, ctx);
-  const timeout = like === HAPROXY && queueTimeout === Infinity ? connectTimeout : queueTimeout;
+  const limit = queueTimeout();
+  const timeout = like === HAPROXY && limit === Infinity ? connectTimeout : limit;
   const patience = Math.min(timeout, ctx.timeLeft(request));
   if (patience < Infinity) ctx.after(patience, { kind: 'queue-timeout', place: number });
   return true;
@@ -63,7 +64,7 @@ export function fillSlots(state: State, server: Server, ctx: Ctx): void {
   }
 }
 
-/** Balances the requests of a queue anew. */
+/** Selects new servers for the requests in a queue. */
 export function redistribute(state: State, queue: Queue, ctx: Ctx): void {
   while (queue.length > 0) resume(state, headOf([queue], ctx)!, ctx);
 }
@@ -75,7 +76,7 @@ export function expire(state: State, number: number, ctx: Ctx): void {
   drop(state, place, ctx);
 }
 
-/** Lets the job go on; false if its client has cancelled it. */
+/** Resumes the job. Returns false if its client has cancelled it. */
 function resume(state: State, place: Place, ctx: Ctx): boolean {
   const isWanted = vacate(state, place, 'finished', ctx);
   if (isWanted) ctx.after(0, { kind: 'dequeued', request: place.job.request, place: place.number });

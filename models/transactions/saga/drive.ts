@@ -8,7 +8,7 @@ import { actorOf, DONE, isUndoable, mayBeRefused, next, type Result, type Saga }
 import type { Ctx, Entry, State } from './types.js';
 
 const LOG = 'sagas';
-/** Sessions of clients are below this number. */
+/** The session numbers of clients are below this number. */
 const SESSIONS_FROM = 2 ** 52;
 
 export function save(state: State, ctx: Ctx, saga: Saga): void {
@@ -42,7 +42,7 @@ export function* drive(state: State, { saga }: { readonly saga: Saga }, ctx: Ctx
 
 function* perform(state: State, saga: Saga, ctx: Ctx): Process<Result> {
   const to = actorOf(saga);
-  const giveUpAt = isUndoable(saga) ? ctx.monotonicClock() + ctx.params.patience : Infinity;
+  const giveUpAt = isUndoable(saga) ? ctx.monotonicClock() + ctx.params.stepDeadline : Infinity;
   for (;;) {
     const result = yield* ctx.relay(requestFor(state, saga, ctx), to);
     if (result.ok && !result.degraded)

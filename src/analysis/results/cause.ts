@@ -5,8 +5,12 @@ export const cause = record(
   'A minimal set of faults without which the same seed no longer shows the symptom. Absent if there are no faults or no symptom.',
   {
     seed: text('Seed of the run.'),
-    symptom: text('The failed expectation or violated invariant. If there is none, an event from the timeline.'),
-    faults: texts('The faults that cause the symptom, in plan order. Empty if the symptom also occurs without faults.'),
+    symptom: text(
+      'The failed expectation or violated invariant. If there is none, an event from the timeline.',
+    ),
+    faults: texts(
+      'The faults that cause the symptom, in plan order. Empty if the symptom also occurs without faults.',
+    ),
     alternatives: texts(
       'If a single fault is the cause, the other faults whose removal would also remove the symptom.',
     ),

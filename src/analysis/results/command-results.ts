@@ -13,7 +13,9 @@ export const theoryResult = record('Output of foretell theory.', {
   rows: list('The predicted metrics, in the same format as simulated metrics, with runs set to 0.', row),
 });
 
-const id = z.union([z.string(), z.number()]).describe('The name of a node, or its number if only a node count was specified.');
+const id = z
+  .union([z.string(), z.number()])
+  .describe('The name of a node, or its number if only a node count was specified.');
 const ids = z.array(id);
 const tooLong = 'null if the list is too long.';
 
@@ -39,9 +41,7 @@ const node = record('A node.', {
 
 const spread = {
   balance: balance.describe('Keys of each node relative to its fair share.'),
-  space: balance
-    .nullable()
-    .describe('The balance of the hash space, or null if it is not known exactly.'),
+  space: balance.nullable().describe('The balance of the hash space, or null if it is not known exactly.'),
   nodes: z.array(node).nullable().describe(tooLong),
   owners: ids.nullable().describe(`Owner of each key, in the order of the keys; ${tooLong}`),
   replicas: z

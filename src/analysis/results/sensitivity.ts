@@ -11,7 +11,9 @@ const end = record('The result with one number changed.', {
   to: text('The new value with its unit, such as 96ms.'),
   settings: texts('The change as path=value, for use with --set.'),
   ...answer.shape,
-  shown: flag('Whether the result changes by more than random variation or the precision of the search can explain.'),
+  shown: flag(
+    'Whether the result changes by more than random variation or the precision of the search can explain.',
+  ),
 });
 
 const guess = record('A number in the scenario file.', {
@@ -20,13 +22,18 @@ const guess = record('A number in the scenario file.', {
   ends: list('The results for the lower and the higher value. A value that is not allowed is omitted.', end),
 });
 
-export const sensitivity = record('The result of --sensitivity, which varies one number at a time with the same seeds.', {
-  statistic: text('The metric or size that is reported, such as p99(users) or api count.'),
-  unit: text('Its unit: ms, 1/s, ratio, count, …'),
-  base: answer.nullable().describe('The result with unchanged numbers, or null if the command was interrupted.'),
-  guesses: list('All numbers that were varied, the most important first.', guess),
-  notes: texts('Warnings, such as numbers that were not varied.'),
-});
+export const sensitivity = record(
+  'The result of --sensitivity, which varies one number at a time with the same seeds.',
+  {
+    statistic: text('The metric or size that is reported, such as p99(users) or api count.'),
+    unit: text('Its unit: ms, 1/s, ratio, count, …'),
+    base: answer
+      .nullable()
+      .describe('The result with unchanged numbers, or null if the command was interrupted.'),
+    guesses: list('All numbers that were varied, the most important first.', guess),
+    notes: texts('Warnings, such as numbers that were not varied.'),
+  },
+);
 
 export type Sensitivity = TypeOf<typeof sensitivity>;
 export type Answer = TypeOf<typeof answer>;

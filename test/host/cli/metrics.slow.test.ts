@@ -200,7 +200,7 @@ test('size: the answer names an expectation that has no verdict', () => {
     queue(45, 'lag(worker) < 500ms', 'recovers(users) within 1s', 'p50(users) > 1s'),
     ...WORKERS,
   );
-  expect(said).toContain('Not evaluated: p50(users) > 1s: it describes the design');
+  expect(said).toContain('Not evaluated: p50(users) > 1s: a better design would violate');
   expect(said).toContain('Not evaluated: recovers(users) within 1s: no fault');
 });
 
@@ -300,8 +300,8 @@ test('a witness stands under its own expectation', () => {
   );
   const shown = (title: string) =>
     sections.find((each) => each.startsWith(title))!.includes('No order of these');
-  expect(shown('What went wrong: p50(users)')).toBe(false);
-  expect(shown('What was violated: read-your-writes(users)')).toBe(true);
+  expect(shown('Failure: p50(users)')).toBe(false);
+  expect(shown('Observed violation: read-your-writes(users)')).toBe(true);
 });
 
 test('size: a few values without a miss do not prove a hit ratio', () => {
@@ -309,7 +309,7 @@ test('size: a few values without a miss do not prove a hit ratio', () => {
 duration: 2s
 warmUp: 1s
 nodes:
-  cache: { model: caching/cache, params: { store: db } }
+  cache: { model: caching/cache, params: { upstream: db } }
   db: { model: service }
 clients:
   users: { target: cache, arrivals: constant(50/s), keys: uniform(1), operations: { read: 100% } }

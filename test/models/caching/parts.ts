@@ -8,7 +8,7 @@ export const parts: Parts = [
     build(site, next) {
       // A request holds no thread while it waits for the store.
       const { each, work } = sized(site);
-      const params = { store: next.group, threads: each, service: time(work) };
+      const params = { upstream: next.group, threads: each, service: time(work) };
       return {
         nodes: { [site.name]: { model: 'caching/cache', params, calls: patient(next.group) } },
         latency: work + next.latency,

@@ -140,7 +140,7 @@ test.each<[string, Settings, string]>([
   [FILE, { expect: '[ at-least-once(orders) unles dropped ]' }, 'did you mean unless'],
   [FILE, { expect: '[ lag(billing) > 5s ]' }, '< or <='],
   [FILE, { [`${QUEUE}.consumers`]: 'orders' }, 'other than the queue'],
-  ['services/charged-hunt.yaml', { expect: '[ in-order(shop) ]' }, 'no group has the model of a broker'],
+  ['services/charged-hunt.yaml', { expect: '[ in-order(shop) ]' }, 'no group uses a broker model'],
   ['messaging/outbox.yaml', { 'nodes.shop.params.operations': '[ publish db ]' }, 'use call db'],
   ['messaging/outbox.yaml', { 'nodes.db.count': '3' }, 'at most 1'],
 ])('%s with %j is refused: %s', (file, settings, problem) => {
@@ -211,7 +211,7 @@ test.each<[string, string, RegExp, Settings]>([
     'outbox',
     STORED,
     /^pass.* \d{3} more still held/,
-    { ...FEW, 'nodes.db.params.outbox': 'poll', 'nodes.db.params.batch': '2' },
+    { ...FEW, 'nodes.db.params.outbox': 'poll', 'nodes.db.params.maxBatch': '2' },
   ],
   [
     'outbox',
@@ -219,9 +219,9 @@ test.each<[string, string, RegExp, Settings]>([
     /^fail.*ledger\.write.*crash (db|orders)/,
     { ...FEW, 'nodes.ledger.params.inbox': 'false' },
   ],
-  ['read-model', 'read-your-writes(users)', /^fail/, behind('answer')],
+  ['read-model', 'read-your-writes(users)', /^fail/, behind('read-stale')],
   ['read-model', 'read-your-writes(users)', /^pass/, behind('wait')],
-  ['read-model', 'read-your-writes(users)', /^pass/, behind('ask-database')],
+  ['read-model', 'read-your-writes(users)', /^pass/, behind('read-database')],
   ['million-subscribers', 'lag(senders) < 19s from posts', /^fail: longest lag 2[01]\./, {}],
   [
     'million-subscribers',
@@ -261,7 +261,7 @@ test('a queue without priorities expires the dead letters of a priority queue on
     ...SMALL,
     ...parking('ttl: 200ms'),
     [`${QUEUE}.priorities`]: '[ urgent, bulk ]',
-    [`${QUEUE}.maxLength`]: '0',
+    [`${QUEUE}.queueLimit`]: '0',
     [`${QUEUE}.overflow`]: 'drop-new',
     'clients.shop.operations': '{ urgent: 50%, bulk: 50% }',
     ...FOR_GOOD,

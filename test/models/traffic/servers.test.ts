@@ -13,11 +13,11 @@ nodes:
 clients: { users: { target: lb, arrivals: constant(1/s) } }`);
 
 test('each weight needs a server or a backup', () => {
-  expect(() => balanced('servers: api, weights: [1, 2, 3, 4]')).toThrow('servers and backups, which are 3');
-  expect(() => balanced('servers: api, backup: spare, weights: [1, 2, 3, 4]')).not.toThrow();
+  expect(() => balanced('upstream: api, weights: [1, 2, 3, 4]')).toThrow('at most 3 weights');
+  expect(() => balanced('upstream: api, backup: spare, weights: [1, 2, 3, 4]')).not.toThrow();
 });
 
-test.each(['servers: [api, lb]', 'servers: api, backup: lb', 'servers: api, local: lb'])(
+test.each(['upstream: [api, lb]', 'upstream: api, backup: lb', 'upstream: api, local: lb'])(
   '%s is rejected',
   (params) => {
     expect(() => balanced(params)).toThrow('other than the balancer itself');
@@ -29,6 +29,6 @@ test('the chart that shows servers in rotation does not speak of leaders', () =>
 });
 
 test('shrinking keeps a server for each weight', () => {
-  const steps = [...fewerNodes(balanced('servers: api, weights: [1, 2]'), models)].map(({ what }) => what);
+  const steps = [...fewerNodes(balanced('upstream: api, weights: [1, 2]'), models)].map(({ what }) => what);
   expect(steps.filter((what) => what.startsWith('api'))).toEqual(['api: 2 nodes, not 3']);
 });

@@ -13,14 +13,14 @@ test('figures of models: each that differs has a panel, with theory beside it, a
   );
   expect((spec.vconcat as unknown[]).length).toBe(2);
   expect(subtitleOf(spec)).toContain('Dashed: theory');
-  expect(subtitleOf(spec)).toContain('Not drawn: 1 more figure');
-  expect(measuresByValue.howToRead(result)).toContain('to the right, points grows');
+  expect(subtitleOf(spec)).toContain('Not shown: 1 more metric');
+  expect(measuresByValue.howToRead(result)).toContain('The x axis shows points');
 });
 
 test('figures of models that differ in words alone have a line each', () => {
   const result = placement({ points: [100] });
   const spec = measuresByValue.spec(result);
-  expect(subtitleOf(spec)).toContain('Upright strokes: theory');
+  expect(subtitleOf(spec)).toContain('Vertical strokes: theory');
   expect(titleOf(spec)).toBe(
     'Standard error of the loads: 1 % with algorithm jump and 10 % with algorithm ring',
   );
@@ -48,7 +48,7 @@ test('a figure that only variants have which are not drawn has no panel', () => 
   const result = placement({ algorithms, points: [100] });
   const points = result.points.map((each) => {
     const isLast = each.at[0] === 30;
-    return { ...each, rows: each.rows.filter(({ metric }) => isLast || !metric.startsWith('fullest')) };
+    return { ...each, rows: each.rows.filter(({ metric }) => isLast || !metric.includes('fullest')) };
   });
   const drawn = JSON.stringify(measuresByValue.spec({ ...result, points }));
   expect(drawn).toContain('tandard error');
@@ -61,5 +61,7 @@ test('a maximum takes the place of its mean', () => {
     ...point,
     rows: point.rows.flatMap((row) => [row, { ...row, quantile: 1, value: 3 * row.value! }]),
   }));
-  expect(titleOf(measuresByValue.spec({ ...result, points }))).toContain('loads, at most: 3 % with');
+  expect(titleOf(measuresByValue.spec({ ...result, points }))).toContain(
+    'Maximum standard error of the loads: 3 % with',
+  );
 });

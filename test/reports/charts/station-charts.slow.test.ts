@@ -39,7 +39,7 @@ describe('at the edges', () => {
 describe('latency distribution', () => {
   test('says what half wait and what the unlucky wait', () => {
     expect(titleOf(latencyDistribution.spec(stationRun()))).toMatch(
-      /^Latency: half is answered within 34\.\d ms, 1 in 100 takes longer than 2\d\d ms, 1 in 1,000 longer than 3\d\d ms$/,
+      /^Latency: half succeed within 34\.\d ms, 1 in 100 takes longer than 2\d\d ms, 1 in 1,000 longer than 3\d\d ms$/,
     );
   });
 
@@ -117,12 +117,12 @@ describe('stations over time', () => {
 
   test('of many stations those where most waited are drawn', () => {
     const spec = stationsOverTime.spec(manyStations());
-    expect(subtitleOf(spec)).toContain('Not drawn: 53 more stations, where fewer waited.');
+    expect(subtitleOf(spec)).toContain('Not shown: 53 more resources with shorter queues.');
     expect(JSON.stringify(spec)).toContain('ng-name-2 threads');
   });
 
   test('a queue that never was is said to be none', () => {
-    expect(titleOf(stationsOverTime.spec(idleStations()))).toBe('No customer waited at any station');
+    expect(titleOf(stationsOverTime.spec(idleStations()))).toBe('No request waited in any queue');
   });
 
   test('a line breaks where a window is missing', () => {

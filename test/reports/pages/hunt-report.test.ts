@@ -23,28 +23,28 @@ test('verdict and failures first, each with its story and the way to its own rep
   ]);
   const order = places(said(report), [
     'Does a 3-node Raft store stay linearizable under faults drawn at random?',
-    '**FAIL** 1,000 seeds, 213,452 operations, 2 different failures, 1 past failure back, 1 run not judged.',
+    '**FAIL** 1,000 seeds, 213,452 operations, 2 different failures, 1 past failure recurred, 1 run inconclusive.',
     '> - never reached: db: a torn entry is found after a crash',
     '## Failure 1: invariant(db): leader-completeness',
     'At 0.32 s db/3 had role leader and term 2.',
-    'In 12 of 1,000 runs, first with seed 17.',
-    '4 faults and 212 operations became 1 fault and 9 operations, in 183 runs.',
+    'Failed in 12 of 1,000 runs, first with seed 17.',
+    'Shrunk from 4 faults and 212 operations to 1 fault and 9 operations in 183 runs.',
     '| duration | 10 s | 1.2 s |',
     '| crash leader(db) at 200ms for 120ms |',
     'foretell replay out/raft-hunt/hunt-seed-1/minimal.yaml',
-    '[Its own report, with charts](./failure-1/report.html)',
-    '[Its scenario file](./minimal.yaml)',
+    '[Report of this failure, with charts](./failure-1/report.html)',
+    '[Scenario file of this failure](./minimal.yaml)',
     '## Failure 2: linearizable(app)',
     '## Past failures',
     '## Inconclusive runs',
     '| linearizable(app): ran out of budget | 1 | 41 |',
-    '## What was covered',
+    '## Coverage',
     '3 of 5 conditions were reached in 1,000 runs.',
     '*Warning: faults that never hit a node: disk (only ctx.disk can fail; ctx.persist cannot).*',
     '| db: a torn entry is found after a crash (required) | **never** |',
     '| db: a leader is elected during partition | 451 runs |',
     '| disk | 280 | 1.70 s | **0 of 140 runs** |',
-    '## What was judged',
+    '## Expectations checked',
     '| linearizable(app) | 213,452 |',
     '## Reproduce',
     'foretell hunt scenarios/consensus/raft-hunt.yaml --seed 1 --runs 1000 --all --require',
@@ -70,14 +70,14 @@ test('a hunt that found nothing says what it ran, and what it never saw', async 
 
 test('a part says which, and runs without a verdict are listed', async () => {
   const text = said(await renderHunt(partialHunt()));
-  expect(text).toContain('**INCONCLUSIVE** part 2 of 4: 203 of 250 seeds');
+  expect(text).toContain('**INCONCLUSIVE** shard 2 of 4: 203 of 250 seeds');
   expect(text).toContain('| stopped: 2,000,000 events before the end | 2 | 6, 10 |');
 });
 
 test('a hunt without a run has no chart, and says so', async () => {
   const report = await renderHunt(staleHunt());
   expect([...report.files.keys()].filter((path) => path.startsWith('charts/'))).toEqual([]);
-  expect(said(report)).toContain('What was reached under which faults: not drawn');
+  expect(said(report)).toContain('Condition coverage by fault type: omitted');
 });
 
 test('of very many failures, conditions and seeds the first are told, the rest is counted', async () => {

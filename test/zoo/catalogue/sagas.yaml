@@ -10,7 +10,7 @@ mutants:
   - name: "a repeated step of a saga takes effect again"
     source: 'Helland, "Idempotence is not a medical condition", ACM Queue 10(4), 2012'
     file: models/transactions/participants/actions.ts
-    find: ">= ctx.params.keysKept"
+    find: ">= ctx.params.idempotencyKeyTtl"
     replace: ">= 0"
     scenario: scenarios/transactions/saga-hunt.yaml
     foundBy: [every-saga-ends(orders), money-is-kept(ledger)]

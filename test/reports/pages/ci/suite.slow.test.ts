@@ -26,7 +26,7 @@ describe('a hunt', () => {
     expect(checks.map((check) => [check.name, verdictOf(check)])).toEqual([
       ['invariant(db)', 'fail'],
       ['linearizable(app)', 'fail'],
-      ['every run is judged', 'inconclusive'],
+      ['every run has a verdict', 'inconclusive'],
       ['past failure: scenarios/regressions/old-term.yaml', 'pass'],
       ['past failure: scenarios/regressions/lost-vote.yaml', 'fail'],
       ['reached: db: a torn entry is found after a crash', 'fail'],
@@ -55,7 +55,7 @@ describe('a hunt', () => {
     );
     expect(problem!.timeline.slice(2)).toEqual([
       '12 of 1,000 runs, first with seed 17 (17, 93, 94, 230, 231, 402, 403, 588, 712, 713, 801, 977)',
-      '4 faults and 212 operations became 1 fault and 9 operations, in 183 runs:',
+      'shrunk from 4 faults and 212 operations to 1 fault and 9 operations in 183 runs:',
       '- crash leader(db) at 200ms for 120ms',
     ]);
   });
@@ -78,7 +78,7 @@ describe('a hunt', () => {
       'linearizable(app)',
     ]);
     expect(failed(suiteOfHunt(staleHunt()))).toEqual([
-      'every run is judged',
+      'every run has a verdict',
       'past failure: scenarios/regressions/stale-read.yaml',
     ]);
   });
@@ -92,7 +92,7 @@ describe('a hunt', () => {
   test('runs without a verdict are named, cause by cause', () => {
     const problems = suiteOfHunt(partialHunt()).checks.flatMap((check) => check.problems);
     expect(problems.map(({ message }) => message)).toEqual([
-      '2 runs not judged: stopped: 2,000,000 events before the end (seed 6, 10)',
+      '2 runs inconclusive: stopped: 2,000,000 events before the end (seed 6, 10)',
     ]);
   });
 
@@ -113,7 +113,7 @@ describe('a run', () => {
     expect(suite.checks.map(({ name }) => name)).toEqual([
       ...result.expectations.map(({ text }) => text),
       ...result.faults.map(({ text }) => `fault: ${text}`),
-      'no rule is broken, no run is lost',
+      'all runs finish without other errors',
     ]);
     expect(failed(suite)).toContain('linearizable(app)');
     expect(suite.checks[0]!.problems[0]!.replay).toMatch(/^foretell run /);
@@ -135,7 +135,7 @@ describe('a run', () => {
     expect(idle.length).toBeGreaterThan(0);
     expect(failed(suite)).toEqual([
       ...idle.map(({ text }) => `fault: ${text}`),
-      'no rule is broken, no run is lost',
+      'all runs finish without other errors',
     ]);
     expect(suite.checks.at(-1)!.problems[0]!.message).toBe(reasons[0]);
   });

@@ -136,7 +136,10 @@ function whyLeft(item: Item, pairing: Pairing, history: readonly Operation[]): C
   if (later === undefined)
     return { window: [], because: [`${none}, and none is known to have removed it later.`] };
   const invoked: Word[] = [' was invoked only ', { invocationOf: later }, '.'];
-  return { window: [later], because: [`${none}, and `, { nameOf: later }, ', which dequeued it,', ...invoked] };
+  return {
+    window: [later],
+    because: [`${none}, and `, { nameOf: later }, ', which dequeued it,', ...invoked],
+  };
 }
 
 function neverEmpty(dequeue: Operation, held: readonly Item[], pairing: Pairing): Contradiction {
