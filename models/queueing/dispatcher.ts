@@ -71,7 +71,7 @@ export const dispatcher = defineModel({
 });
 
 function balanceOf(policy: string, of: number): Policy['balance'] {
-  if (policy === 'power-of-d') return { kind: 'choices', of };
-  if (policy === 'least-outstanding') return { kind: 'fewest-requests' };
+  if (policy === 'power-of-d') return { kind: 'power-of-d', of };
+  if (policy === 'least-outstanding') return { kind: 'least-connections' };
   return { kind: policy === 'random' ? 'random' : 'round-robin' };
 }

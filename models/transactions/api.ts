@@ -25,5 +25,5 @@ export type SagaEvent =
 
 export const sagaEvents = defineChannel<SagaEvent>('transactions/saga');
 
-/** A model's part in sagas. `every-saga-ends` applies to a coordinator, `money-is-kept` to a ledger, `never-oversold` to a stock. */
+/** A model's part in sagas. `every-saga-ends` applies to a coordinator, `money-conserved` to a ledger, `never-oversold` to a stock. */
 export const sagaRole = defineTrait<'coordinator' | 'ledger' | 'stock'>('transactions/saga-role');

@@ -21,7 +21,7 @@ clients:
       commit; -- T1
 expect:
   - read-uncommitted(app)
-judge:
+observe:
   - prevented(app)
   - never-shows(app.G-single-item)
 sweep:

@@ -22,7 +22,7 @@ clients:
       select * from test; -- Shows 1 => 12, 2 => 21
 expect:
   - read-uncommitted(app)
-judge:
+observe:
   - prevented(app)
   - never-shows(app.G0)
 sweep:

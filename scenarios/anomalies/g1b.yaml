@@ -20,7 +20,7 @@ clients:
       commit; -- T2
 expect:
   - read-uncommitted(app)
-judge:
+observe:
   - prevented(app)
   - never-shows(app.G1b)
 sweep:

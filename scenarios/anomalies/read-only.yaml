@@ -23,7 +23,7 @@ clients:
       commit; -- T1
 expect:
   - read-uncommitted(app)
-judge:
+observe:
   - prevented(app)
   - never-shows(app.G2-item)
 sweep:

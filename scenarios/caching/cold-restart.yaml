@@ -30,13 +30,13 @@ clients:
     timeout: 500ms
 faults:
   - { at: 16s, for: 1ms, crash: cache/1 }
-judge:
+observe:
   - availability(users) > 90%
   - recovers(users) within 10s
 report: [ cache-over-time, cache-by-variant ]
 sweep:
   design:
     no protection: {}
-    limit fetches at the cache: { nodes.cache.calls.db.limit: 'pool(8, queue=20)' }
+    limit fetches at the cache: { nodes.cache.calls.db.limit: 'pool(8, queueLimit=20)' }
     short queue at the database: { nodes.db.params.queue: 30 }
     warm up from a replica: { nodes.cache.params.replicas: 2, nodes.cache.params.warmFor: 1min }

@@ -18,7 +18,7 @@ clients:
   orders: { target: db, from: 2s, arrivals: poisson(300/s), operations: { write: 100% } }
 expect:
   - availability(users) > 99%
-judge:
+observe:
   - p99(orders) < 100ms
 report: [ cache-over-time, cache-by-variant, stampedes ]
 sweep:

@@ -22,7 +22,7 @@ clients:
     arrivals: poisson(200/s)
     operations: { read: 99%, write: 1% }
     keys: uniform(5)
-judge:
+observe:
   - staleness(users) < 200ms
   - read-your-writes(users)
   - mean(cache.hit) > 80%

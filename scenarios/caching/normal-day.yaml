@@ -26,7 +26,7 @@ clients:
     operations: { read: 100% }
     keys: zipf(5000, 1)
     timeout: 500ms
-judge:
+observe:
   - p99(users) < 100ms
   - availability(users) > 99.9%
 report: [ cache-by-variant, cache-over-time, sizing ]

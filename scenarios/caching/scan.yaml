@@ -18,7 +18,7 @@ network: { latency: 0.25ms }
 clients:
   users: { target: cache, arrivals: poisson(400/s), operations: { read: 100% }, keys: 'zipf(1000, 0.5)' }
   export: { target: cache, arrivals: poisson(4000/s), operations: { read: 100% }, keys: scan(10000), from: 20s, until: 21s }
-judge:
+observe:
   - p90(users) < 5ms
 report: [ cache-by-variant, cache-over-time ]
 sweep:

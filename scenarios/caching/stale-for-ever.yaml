@@ -28,7 +28,7 @@ clients:
   readers: { target: web, from: 2.4s, arrivals: constant(20/s), operations: { read: 100% }, keys: uniform(1) }
 faults:
   - { at: 2s, for: 300ms, hold-next: cache, message: fill }
-judge:
+observe:
   - staleness(readers) <= 0 versions
   - staleness(readers) < 3s
 sweep:

@@ -18,7 +18,7 @@ clients:
   users: { target: cache, arrivals: poisson(300/s), operations: { read: 100% }, keys: uniform(1) }
 expect:
   - availability(users) > 99%
-judge:
+observe:
   - p99(users) < 10ms
 report: [ stampedes ]
 sweep:

@@ -21,5 +21,5 @@ clients:
     timeout: 1min
 expect:
   - recovers(users) within 7min
-judge:
+observe:
   - recovers(users) within 1min

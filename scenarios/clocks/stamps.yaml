@@ -37,7 +37,7 @@ sweep:
     100 ms: { nodes.node.clock.offset: 'uniform(0ms, 100ms)', nodes.node.params.uncertainty: 100ms }
 expect:
   - availability(app) > 99%
-judge:
+observe:
   - invariant(node.clock-condition)
   - invariant(node.concurrency)
   - invariant(node.near-clocks)

@@ -37,14 +37,14 @@ faults:
   - { at: 1.5s, for: 500ms, crash: random(db), disk: tear }
   - { at: 2.2s, for: 100ms, crash: others(leader(db)), disk: lose }
   # A leader transfers its leadership, but does not learn of the new leader.
-  - { at: 2.5s, ask: leader(db), f: transfer }
+  - { at: 2.5s, request: leader(db), f: transfer }
   - { at: 2.504s, for: 250ms, partition: 'split(leader(db), others(leader(db)))' }
   - { at: 3s, for: 1s, partition: halves(db) }
   - { at: 3.8s, for: 300ms, crash: leader(db), disk: lose }
   # Membership changes overlap, nodes cannot reach each other, and all nodes lose
   # power.
-  - { at: 4.5s, ask: leader(db), f: change-membership, nodes: [db/1, db/2, db/3, db/4, db/6] }
-  - { at: 4.512s, ask: leader(db), f: change-membership, nodes: [db/1, db/2, db/3, db/6] }
+  - { at: 4.5s, request: leader(db), f: change-membership, nodes: [db/1, db/2, db/3, db/4, db/6] }
+  - { at: 4.512s, request: leader(db), f: change-membership, nodes: [db/1, db/2, db/3, db/6] }
   - { at: 5s, for: 800ms, partition: ring(db) }
   - { at: 5.3s, for: 400ms, crash: db, disk: lose }
   - { at: 7.5s, for: 800ms, partition: 'bridge([db, app])' }
@@ -52,24 +52,24 @@ faults:
   - { at: 8s, for: 4s, clock: random(db), jump: 1s, drift: 0.5% }
   - { at: 9.2s, for: 800ms, disk: '[leader(db), random(db)]', sync: 'uniform(0ms, 30ms)' }
   - { at: 9.5s, for: 300ms, crash: majority(db), disk: tear }
-  - { at: 10.5s, ask: leader(db), f: change-membership, nodes: db }
+  - { at: 10.5s, request: leader(db), f: change-membership, nodes: db }
   # The leader receives messages, but its own are lost: its new log entries must be removed later.
   - { at: 11s, for: 1s, partition: 'one-way(leader(db), db)' }
-  - { at: 11.02s, ask: leader(db), f: change-membership, nodes: [db/1, db/2, db/3, db/4, db/5] }
+  - { at: 11.02s, request: leader(db), f: change-membership, nodes: [db/1, db/2, db/3, db/4, db/5] }
   - { at: 12.5s, for: 1s, partition: 'one-way(db, leader(db))' }
   - { at: 13s, for: 1s, hold: 'isolate(random(db, 2))' }
   - { at: 14.4s, for: 1.2s, delay: db, by: 'uniform(0ms, 80ms)' }
   - { at: 14.5s, for: 300ms, crash: '[leader(db), random(db)]', disk: lose }
   - { at: 15.5s, for: 1s, partition: 'isolate(random(db, 2))' }
   - { at: 16.5s, for: 1s, degrade: 'random(db, 2)', loss: 20%, duplicate: 20% }
-  - { at: 17s, ask: leader(db), f: change-membership, nodes: [db/2, db/4, db/5] }
+  - { at: 17s, request: leader(db), f: change-membership, nodes: [db/2, db/4, db/5] }
   - { at: 17.003s, for: 300ms, crash: '[leader(db), random(db)]', disk: tear }
   - { at: 18s, for: 700ms, partition: isolate(leader(db)) }
   # The leader is cut off from the others but not from its clients; after its replacement all nodes restart.
   - { at: 19.5s, for: 350ms, partition: 'split(leader(db), others(leader(db)))' }
   - { at: 19.72s, for: 200ms, crash: db, disk: lose }
   - { at: 19.9s, for: 900ms, partition: 'isolate(random([db/2, db/4, db/5]))' }
-  - { at: 20.5s, ask: leader(db), f: change-membership, nodes: db }
+  - { at: 20.5s, request: leader(db), f: change-membership, nodes: db }
   # Clients have stopped. One server cannot reach the leader; it must not disturb the others, even those that
   # have just restarted.
   - { at: 21.8s, for: 1s, partition: 'split(leader(db), random(others(leader(db))))' }

@@ -31,5 +31,5 @@ expect:
   - invariant(db)
 hunt:
   faults: 3..12
-  kinds: [partition, hold, crash, pause, disk, ask]
+  kinds: [partition, hold, crash, pause, disk, request]
   network: as-is

@@ -25,8 +25,8 @@ clients:
     attempts: unlimited
     deadline: 500ms
 faults:
-  - { at: 400ms, every: 400ms, until: 1.9s, ask: leader(db), f: change-membership, nodes: 'random(db, 2)' }
-  - { at: 406ms, every: 400ms, until: 1.9s, ask: leader(db), f: transfer }
+  - { at: 400ms, every: 400ms, until: 1.9s, request: leader(db), f: change-membership, nodes: 'random(db, 2)' }
+  - { at: 406ms, every: 400ms, until: 1.9s, request: leader(db), f: transfer }
 expect:
   - linearizable(app)
   - invariant(db)

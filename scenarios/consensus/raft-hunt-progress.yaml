@@ -31,6 +31,6 @@ expect:
 hunt:
   faults: 3..10
   # No permanently slow links: elections need timely messages.
-  kinds: [partition, hold, crash, restart, pause, ask]
+  kinds: [partition, hold, crash, restart, pause, request]
   network: as-is
   progress: 2s

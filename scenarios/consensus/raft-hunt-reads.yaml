@@ -38,6 +38,6 @@ expect:
   - invariant(db)
 hunt:
   faults: 0..6
-  kinds: [partition, hold, crash, pause, clock, ask]
+  kinds: [partition, hold, crash, pause, clock, request]
   vary:
     nodes.db.params.reads: [lease, read-index]

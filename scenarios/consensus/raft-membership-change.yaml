@@ -34,12 +34,12 @@ clients:
     deadline: 1s
     balance: random
 faults:
-  - { at: 5s, ask: leader(db), f: change-membership, nodes: db }
-  - { at: 10s, ask: leader(db), f: change-membership, nodes: [db/4, db/5, db/6] }
-  - { at: 15s, ask: leader(db), f: transfer }
-  - { at: 20s, ask: leader(db), f: change-membership, nodes: [db/1, db/2, db/3, db/4, db/5] }
+  - { at: 5s, request: leader(db), f: change-membership, nodes: db }
+  - { at: 10s, request: leader(db), f: change-membership, nodes: [db/4, db/5, db/6] }
+  - { at: 15s, request: leader(db), f: transfer }
+  - { at: 20s, request: leader(db), f: change-membership, nodes: [db/1, db/2, db/3, db/4, db/5] }
   - { at: 20.003s, for: 3s, partition: 'split(leader(db), others(leader(db)))' }
-  - { at: 30s, ask: leader(db), f: change-membership, nodes: [db/1, db/2, db/3] }
+  - { at: 30s, request: leader(db), f: change-membership, nodes: [db/1, db/2, db/3] }
   - { at: 30.003s, for: 1s, crash: leader(db) }
 expect:
   - linearizable(app)

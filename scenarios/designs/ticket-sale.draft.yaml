@@ -14,12 +14,12 @@ nodes:
         buy:
           - compute 2ms
           - call seats.cas
-          - if no: [ answer no ]
+          - if no: [ respond no ]
           - call payments.charge
           - if failed: [ call seats.write, fail ]
     calls:
       seats: { timeout: 200ms, attempts: 3, balance: by-key }
-      payments: { timeout: 2s, attempts: 2, limit: "pool(100, queue=500, patience=5s)" }
+      payments: { timeout: 2s, attempts: 2, limit: "pool(100, queueLimit=500, queueTimeout=5s)" }
   seats: { model: partitioning/sharded-store, count: 6 }
   payments: { model: service, count: 2, params: { operations: { charge: [ "wait lognormal(p50=150ms, p99=1s)" ] } } }
 clients:

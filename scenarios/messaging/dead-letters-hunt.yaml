@@ -30,7 +30,7 @@ nodes:
     params:
       operations:
         - wait exponential(50ms)
-        - by chance: { 10%: [answer no], 20%: [fail] }
+        - by chance: { 10%: [respond no], 20%: [fail] }
 network:
   latency: lognormal(p50=1ms, p99=8ms)
 clients:

@@ -28,7 +28,7 @@ faults:
 expect:
   - at-least-once(jobs)
   - lag(jobs) < 10s
-judge:
+observe:
   - no-duplicates(workers)
 sweep:
   broker:

@@ -16,7 +16,7 @@ nodes:
     disk: { sync: 5ms }
   billing:
     model: service
-    params: { operations: [ call ledger.write, if no: [ answer ok ], compute 1ms ] }
+    params: { operations: [ call ledger.write, if no: [ respond ok ], compute 1ms ] }
     calls: { ledger: { timeout: 60ms, attempts: 2 } }
   ledger: { model: messaging/database, params: { inbox: true }, disk: { sync: 2ms } }
 network: { latency: lognormal(p50=1ms, p99=5ms), duplicate: 1% }

@@ -20,7 +20,7 @@ nodes:
   billing:
     model: service
     count: 2
-    params: { operations: [ compute 5ms, call ledger.write, if no: [ answer ok ] ] }
+    params: { operations: [ compute 5ms, call ledger.write, if no: [ respond ok ] ] }
   ledger: { model: messaging/database, params: { inbox: true }, disk: { sync: 1ms } }
 network: { latency: lognormal(p50=1ms, p99=5ms) }
 clients:
@@ -33,7 +33,7 @@ expect:
   - at-least-once(billing) from db within 2s
   - no-duplicates(billing)
   - lag(billing) < 1s from db outside faults
-judge:
+observe:
   - at-most-once(billing)
 sweep:
   nodes.db.params.outbox: [ cdc, poll ]

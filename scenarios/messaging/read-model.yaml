@@ -25,7 +25,7 @@ clients:
 expect:
   - at-least-once(view) from db
   - lag(view) < 500ms from db
-judge:
+observe:
   - read-your-writes(users)
   - monotonic-reads(users)
   - linearizable(users)

@@ -25,7 +25,7 @@ clients:
     arrivals: profile(0s 120/s, 10s 120/s, 10s 400/s, 25s 400/s, 25s 120/s)
     operations: { read: 100% }
     timeout: 500ms
-judge:
+observe:
   - availability(users) > 60%
   - recovers(users) within 5s
 report: [ throughput-by-variant ]

@@ -44,13 +44,13 @@ clients:
     deadline: 1s
     balance: by-key
 faults:
-  - { at: 6s, ask: coordinator(store), f: change-membership, nodes: 'others(store/1)' }
+  - { at: 6s, request: coordinator(store), f: change-membership, nodes: 'others(store/1)' }
 expect:
   - linearizable(app)
   - invariant(store)
   - availability(app) > 99%
   - p99(app) < 200ms
-judge:
+observe:
   - mean(store.moved) < 25%
   - max(store.change) < 3s
 sweep:

@@ -39,8 +39,8 @@ clients:
     deadline: 500ms
     balance: random
 faults:
-  - { at: 300ms, ask: coordinator(db), f: change-membership, nodes: [db/4, db/5] }
-  - { at: 700ms, every: 300ms, until: 2.5s, ask: coordinator(db), f: change-membership, nodes: 'random(db, 3)' }
+  - { at: 300ms, request: coordinator(db), f: change-membership, nodes: [db/4, db/5] }
+  - { at: 700ms, every: 300ms, until: 2.5s, request: coordinator(db), f: change-membership, nodes: 'random(db, 3)' }
 expect:
   - linearizable(app)
   - invariant(db)

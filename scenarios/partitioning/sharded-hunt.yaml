@@ -39,16 +39,16 @@ clients:
     until: 3.6s
     balance: random
 faults:
-  - { at: 300ms, ask: coordinator(db), f: change-membership, nodes: [db/4, db/5] }
+  - { at: 300ms, request: coordinator(db), f: change-membership, nodes: [db/4, db/5] }
   - { at: 330ms, for: 150ms, crash: giving(db) }
-  - { at: 700ms, every: 300ms, until: 2.5s, ask: coordinator(db), f: change-membership, nodes: 'random(db, 3)' }
+  - { at: 700ms, every: 300ms, until: 2.5s, request: coordinator(db), f: change-membership, nodes: 'random(db, 3)' }
   - { at: 2.2s, crash: 'random(others(coordinator(db)))' }
 expect:
   - linearizable(app)
   - invariant(db)
 hunt:
   faults: 3..10
-  kinds: [partition, hold, crash, restart, pause, degrade, disk, ask]
+  kinds: [partition, hold, crash, restart, pause, degrade, disk, request]
   vary:
     nodes.db.params.replicas: [1, 2, 3]
     nodes.db.params.partitioner: [ring, modulo]

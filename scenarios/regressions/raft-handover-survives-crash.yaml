@@ -47,8 +47,8 @@ clients:
     deadline: 230ms
     maxOperations: 69
 faults:
-  - { at: 2663ms, ask: leader(db), f: change-membership, value: null, nodes: others(db/2) }
-  - { at: 2670ms, ask: leader(db), f: transfer, value: null }
+  - { at: 2663ms, request: leader(db), f: change-membership, value: null, nodes: others(db/2) }
+  - { at: 2670ms, request: leader(db), f: transfer, value: null }
   - { at: 2810ms, for: 110ms, crash: db }
 expect:
   - invariant(db)

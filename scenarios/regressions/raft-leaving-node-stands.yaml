@@ -42,9 +42,9 @@ clients:
     timeout: 160ms
     maxOperations: 180
 faults:
-  - { at: 1674ms, ask: leader(db), f: change-membership, value: null, nodes: others(db/1) }
-  - { at: 1741ms, ask: leader(db), f: transfer, value: null }
-  - { at: 1743ms, ask: leader(db), f: change-membership, value: null, nodes: [ db/1, db/3 ] }
+  - { at: 1674ms, request: leader(db), f: change-membership, value: null, nodes: others(db/1) }
+  - { at: 1741ms, request: leader(db), f: transfer, value: null }
+  - { at: 1743ms, request: leader(db), f: change-membership, value: null, nodes: [ db/1, db/3 ] }
 expect:
   - progress(app) within 2s
 

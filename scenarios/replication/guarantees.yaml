@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # Five nodes 5 ms apart, and four clients next to them that call any node, with half reads and half writes of five keys.
-# Only availability is required; the conditions under `judge` are reported.
+# Only availability is required; the conditions under `observe` are reported.
 #
 #     foretell sweep scenarios/replication/guarantees.yaml
 #
@@ -55,7 +55,7 @@ clients:
     until: 8s
 expect:
   - availability(app) > 50%
-judge:
+observe:
   - linearizable(app)
   - sequential(app)
   - causal(app)

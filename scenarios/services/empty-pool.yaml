@@ -18,7 +18,7 @@ nodes:
     count: 2
     params: { cores: 4, operations: [ compute 2ms, call db ] }
     calls:
-      db: { limit: "pool(5, patience=500ms)" }
+      db: { limit: "pool(5, queueTimeout=500ms)" }
   db: { model: service, params: { cores: 16, operations: [ compute exponential(5ms) ] } }
 network:
   latency: 0.5ms
@@ -33,7 +33,7 @@ expect:
   - p99(users) < 100ms
 sweep:
   change:
-    twice the pool: { nodes.api.calls.db.limit: "pool(10, patience=500ms)" }
+    twice the pool: { nodes.api.calls.db.limit: "pool(10, queueTimeout=500ms)" }
     none: {}
     twice the cores: { nodes.db.params.cores: 32 }
     database nearby: { network.links: [] }

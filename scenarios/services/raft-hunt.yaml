@@ -36,5 +36,5 @@ expect:
   - invariant(db)
 hunt:
   # No disk faults: Raft's own hunts have them, and a full disk prevents votes for longer than this run.
-  kinds: [partition, hold, crash, restart, pause, slow, delay, degrade, clock, ask]
+  kinds: [partition, hold, crash, restart, pause, slow, delay, degrade, clock, request]
   vary: { clients.app.attempts: [1, unlimited], nodes.api.calls.db.attempts: [1, 4] }

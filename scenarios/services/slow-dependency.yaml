@@ -36,4 +36,4 @@ sweep:
     timeout: { nodes.site.calls.reviews.timeout: 300ms }
     none: {}
     timeout and breaker: { nodes.site.calls.reviews.timeout: 300ms, nodes.site.calls.reviews.breaker: 'failures(5, open=3s)' }
-    bulkhead: { nodes.site.calls.reviews.limit: 'pool(10, queue=0)' }
+    bulkhead: { nodes.site.calls.reviews.limit: 'pool(10, queueLimit=0)' }

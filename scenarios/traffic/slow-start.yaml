@@ -22,9 +22,9 @@ network: { latency: 0.5ms }
 clients:
   users: { target: lb, arrivals: poisson(150/s), operations: { read: 100% }, timeout: 10s }
 faults:
-  - { at: 8s, ask: lb, f: disable-server, nodes: api/1 }
+  - { at: 8s, request: lb, f: disable-server, nodes: api/1 }
   - { at: 10s, for: 4s, crash: api/1 }
-  - { at: 15s, ask: lb, f: enable-server, nodes: api/1 }
+  - { at: 15s, request: lb, f: enable-server, nodes: api/1 }
   - { at: 15s, for: 10s, slow: api/1, by: 4 }
   - { at: 25s, for: 10s, slow: api/1, by: 2 }
 expect:

@@ -28,8 +28,8 @@ clients:
     backoff: full-jitter(2ms)
 expect:
   - availability(app) > 99%
-judge:
-  - money-is-kept(db)
+observe:
+  - money-conserved(db)
 sweep:
   nodes.db.params.isolation: [read-uncommitted, read-committed, repeatable-read, snapshot-isolation, serializable-snapshot, two-phase-locking, optimistic]
   case:

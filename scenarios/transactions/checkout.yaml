@@ -44,6 +44,6 @@ sweep:
     orders crashes: {}
 expect:
   - every-saga-ends(orders)
-  - money-is-kept(payment)
-judge:
+  - money-conserved(payment)
+observe:
   - availability(visitors) > 99%

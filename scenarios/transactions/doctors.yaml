@@ -26,7 +26,7 @@ clients:
       select * from on_call where value = 1; -- Shows nothing
 expect:
   - read-committed(app)
-judge:
+observe:
   - prevented(app)
   - never-shows(app.write-skew)
 sweep:

@@ -20,5 +20,5 @@ sweep:
   nodes.orders.params.otherAmount: [replay, reject]
 expect:
   - every-saga-ends(orders)
-judge:
-  - money-is-kept(ledger)
+observe:
+  - money-conserved(ledger)

@@ -22,5 +22,5 @@ clients:
   shoppers: { target: orders, arrivals: poisson(10/s), until: 1s, operations: { checkout: 100% }, keys: uniform(2) }
 expect:
   - every-saga-ends(orders)
-  - money-is-kept(ledger)
+  - money-conserved(ledger)
   - never-oversold(stock)

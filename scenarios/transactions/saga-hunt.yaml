@@ -32,7 +32,7 @@ clients:
     attempts: 3
 expect:
   - every-saga-ends(orders)
-  - money-is-kept(ledger)
+  - money-conserved(ledger)
   - never-oversold(stock)
 hunt:
   vary:

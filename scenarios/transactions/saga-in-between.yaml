@@ -19,7 +19,7 @@ sweep:
   nodes.stock.params.compensation: [restore, commutative]
   nodes.stock.params.semanticLock: [false, true]
 expect:
-  - money-is-kept(ledger)
-judge:
+  - money-conserved(ledger)
+observe:
   - never-oversold(stock)
   - availability(visitors) > 99%

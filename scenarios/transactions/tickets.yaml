@@ -37,5 +37,5 @@ sweep:
     no protection: { clients.buyers.transactions.buy: reserve(50) }
 expect:
   - availability(buyers) > 99%
-judge:
+observe:
   - never-oversold(tickets)

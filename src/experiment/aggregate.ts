@@ -131,7 +131,7 @@ export function createAggregate(
       reasons: reasons.map(({ text }) => text),
       digest: combineDigests(runs.map(({ digest }) => digest)),
       expectations,
-      informational: scenario.judge.map((expectation, i) => {
+      informational: scenario.observe.map((expectation, i) => {
         const perRun = runs.map(
           ({ seed, informational }): Heard => ({ seed, evaluation: informational[i]! }),
         );
@@ -168,7 +168,7 @@ export function createAggregate(
       invariant(evaluations.length === scenario.expect.length, 'every expectation is judged in every run');
       if (runs.length === 0) {
         statistics = metricsOf(scenario, [...run.metrics.stations.values()]);
-        const bounds = [...scenario.expect, ...scenario.judge].filter((each) => each.kind === 'bound');
+        const bounds = [...scenario.expect, ...scenario.observe].filter((each) => each.kind === 'bound');
         const all = [...statistics.map(({ what }) => what), ...bounds];
         tails = createTails(all.filter(({ metric }) => metric.kind === 'quantile'));
         shares = createShares(all);

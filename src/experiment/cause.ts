@@ -155,7 +155,7 @@ function evaluationsOf({ scenario, models, options }: Setup, record: RunRecord):
   const disturbance = disturbanceOf(scenario, record, models, options);
   const known: Evaluation[] = [];
   return (i) => {
-    const alone = { ...scenario, expect: [scenario.expect[i]!], judge: [] };
+    const alone = { ...scenario, expect: [scenario.expect[i]!], observe: [] };
     known[i] ??= summarise(alone, record, linearizableObject, disturbance).evaluations[0]!;
     return known[i];
   };

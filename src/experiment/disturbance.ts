@@ -66,7 +66,7 @@ function calmed(scenario: Scenario): Scenario {
   // A system that lacks a node all the time can recover from a peak only to what it is without that node.
   const hasPeak = scenario.clients.some((group) => lastOfPeak(group, scenario).over > 0);
   const faults = hasPeak && scenario.faults.every(isPermanent) ? scenario.faults : [];
-  return { ...scenario, clients, faults, expect: [], judge: [] };
+  return { ...scenario, clients, faults, expect: [], observe: [] };
 }
 
 /** Keeps a ramp up to the last rate that ends in the warm-up or before all faults: a cold cache may not survive without it. */

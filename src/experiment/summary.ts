@@ -57,7 +57,7 @@ export function summarise(
     expectations.map((expectation) =>
       evaluate(expectation, { scenario, record, metrics, linearizable, disturbance }),
     );
-  const [evaluations, informational] = [all(scenario.expect), all(scenario.judge)];
+  const [evaluations, informational] = [all(scenario.expect), all(scenario.observe)];
   const outages = outagesOf(record, scenario).map((own) => {
     const { client, operation } = own;
     return { client, operation, longest: longestOutage(own) };

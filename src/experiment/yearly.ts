@@ -33,7 +33,7 @@ export async function lossPerYear(
   const { duration, warmUp } = scenario;
   const runWith = async (rare?: Fault): Promise<Runs> => {
     const faults = scenario.faults.filter((fault) => fault === rare || fault.every === undefined);
-    const alone = { ...point, scenario: { ...scenario, faults, expect: [], judge: [] } };
+    const alone = { ...point, scenario: { ...scenario, faults, expect: [], observe: [] } };
     const runs = [];
     for await (const { metrics } of summariesOf(alone, seeds, runner))
       runs.push(goodputOf(metrics, scenario.expect));

@@ -21,6 +21,18 @@ const measures = (model: string, names: Readonly<Record<string, string>>): Renam
 
 export const RENAMES: readonly Rename[] = [
   // Keys and keywords of scenario files
+  { kind: 'key', from: 'judge', to: 'observe' },
+  { kind: 'key', from: 'words', to: 'plugins' },
+  { kind: 'step', from: 'answer', to: 'respond' },
+  { kind: 'fault', from: 'ask', to: 'request' },
+  { kind: 'expectation', from: 'money-is-kept', to: 'money-conserved' },
+  { kind: 'keyword', field: 'fallback', from: 'ask', to: 'call' },
+  { kind: 'keyword', field: 'balance', from: 'fewest-requests', to: 'least-connections' },
+  { kind: 'keyword', field: 'balance', from: 'choices', to: 'power-of-d' },
+  { kind: 'keyword', field: 'balance', from: 'latency', to: 'peak-ewma' },
+  { kind: 'keyword', field: 'partition', from: 'majority', to: 'minority' },
+  { kind: 'argument', field: 'limit', keyword: 'pool', from: 'queue', to: 'queueLimit' },
+  { kind: 'argument', field: 'limit', keyword: 'pool', from: 'patience', to: 'queueTimeout' },
 
   // Consensus, replication and clocks
   ...params('consensus/raft', { members: 'initialMembers' }),
@@ -75,7 +87,7 @@ export const RENAMES: readonly Rename[] = [
     each: 'workersPerTenant',
     settled: 'measureFrom',
   }),
-  ...measures('partitioning/tenants', { affected: 'affected' }),
+  ...measures('partitioning/tenants', { touched: 'affected' }),
   ...params('partitioning/secondary-index', { shards: 'upstream' }),
 
   // Queueing and examples

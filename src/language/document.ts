@@ -46,6 +46,8 @@ export type Node =
 export interface Entry {
   readonly key: string;
   readonly keyOffset: number;
+  /** If a setting or a sweep has changed the value: the offset of the value that it put in. */
+  readonly setAt?: number;
   readonly value: Node;
 }
 

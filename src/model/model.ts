@@ -159,7 +159,7 @@ export interface Assumptions {
   readonly goneMax?: number;
 }
 
-/** A request that an administrator may send at any time, as in `{ ask: leader(db), f: transfer }`. */
+/** A request that an administrator may send at any time, as in `{ request: leader(db), f: transfer }`. */
 export interface AdminRequest {
   readonly f: string;
   /** Which node is asked: a selector of the model such as `leader`; default any member. */

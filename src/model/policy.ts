@@ -181,9 +181,9 @@ export type Limit =
       readonly kind: 'pool';
       readonly size: number;
       /** Maximum number of waiting calls. */
-      readonly queue: number;
+      readonly queueLimit: number;
       /** How long they wait; then the attempt fails without having been sent. */
-      readonly patience: Duration;
+      readonly queueTimeout: Duration;
     };
 
 /** A limit on concurrent calls that follows their latency and failures. `keep` and `smoothing` are 0..1. */
@@ -205,7 +205,7 @@ export type Balance =
         | 'pick-first'
         | 'random'
         | 'round-robin'
-        | 'fewest-requests'
+        | 'least-connections'
         | 'hash'
         | 'by-key';
     }
@@ -214,9 +214,9 @@ export type Balance =
   /** Weighted round robin; a connection error costs `penalty`, and a new connection returns it. */
   | { readonly kind: 'penalties'; readonly weight: number; readonly penalty: number; readonly idle: Duration }
   /** The node with the fewest outstanding requests of `of` random ones. */
-  | { readonly kind: 'choices'; readonly of: number }
+  | { readonly kind: 'power-of-d'; readonly of: number }
   /** The node with the lowest moving average of latency times its outstanding requests. */
-  | { readonly kind: 'latency'; readonly decay: Duration };
+  | { readonly kind: 'peak-ewma'; readonly decay: Duration };
 
 interface Ejection {
   /** Time between checks. */
@@ -241,7 +241,7 @@ export type Eject =
 export type Fallback =
   | { readonly kind: 'none' }
   | { readonly kind: 'value'; readonly value: Json }
-  | { readonly kind: 'ask'; readonly group: string };
+  | { readonly kind: 'call'; readonly group: string };
 
 /** One node, or several from which the policy's `balance` chooses: a parameter of kind `nodes`. */
 export type Callee = NodeId | readonly NodeId[];

@@ -1,7 +1,10 @@
 /** Changes the text of a scenario file. Text that is not valid YAML stays as it is. */
 import { stringify } from 'yaml';
 import { type Node, readDocument } from '../language/document.js';
+import type { Rename } from './rename.js';
 import { applySettings, type Setting } from './settings.js';
+import type { Models } from './source.js';
+import { upgrade } from './upgrade.js';
 
 /** The file with any settings applied, without its comments and its section `sweep`; unchanged if there are none. */
 export function rewritten(text: string, settings: readonly Setting[]): string {
@@ -10,6 +13,14 @@ export function rewritten(text: string, settings: readonly Setting[]): string {
   const { root } = applySettings(read.root, settings, text.length);
   const { sweep: _, ...rest } = dataOf(root) as Record<string, unknown>;
   return stringify(rest, { lineWidth: 0 });
+}
+
+/** The file with current names, without its comments; unchanged if it uses no former name. */
+export function upgraded(text: string, renames: readonly Rename[], models: Models): string {
+  const read = readDocument(text);
+  if (!read.ok) return text;
+  const { root, used } = upgrade(read.root, renames, models);
+  return used.length === 0 ? text : stringify(dataOf(root), { lineWidth: 0 });
 }
 
 function dataOf(node: Node): unknown {

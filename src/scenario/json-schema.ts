@@ -58,12 +58,6 @@ export function scenarioJsonSchema(
       items: { type: 'string', pattern: MODEL_FILE },
       examples: [['./my-family.js']],
     },
-    words: {
-      type: 'array',
-      description: 'The former name of plugins.',
-      deprecated: true,
-      items: { type: 'string', pattern: MODEL_FILE },
-    },
     nodes: named('Node groups by name.', '#/$defs/nodeGroup', 1),
     network: { $ref: '#/$defs/network', description: 'Properties of all links, and links that differ.' },
     clients: named('Client groups by name.', '#/$defs/clientGroup', 0),
@@ -73,7 +67,7 @@ export function scenarioJsonSchema(
       description: 'What must hold; a run in which one does not hold fails.',
       items: expressionRef('expectation'),
     },
-    judge: {
+    observe: {
       type: 'array',
       description:
         'Conditions that are checked and reported, but do not make a run fail: holds, violated, unknown, or not asked.',

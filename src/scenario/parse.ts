@@ -30,8 +30,10 @@ import { variedPaths } from './read/no-effect.js';
 import { readClients, readNodes, sketchGroups } from './read/nodes.js';
 import { type Check, readSweep, type SweptPath } from './read/sweep.js';
 import { reportUnsent } from './read/unsent.js';
+import type { Rename, Warning } from './rename.js';
 import type { Family, Hunting, Scenario } from './scenario.js';
 import { applySettings, type Placed, put, type Setting, textIn } from './settings.js';
+import { currentPath, type FormerName, upgrade } from './upgrade.js';
 
 export interface ParseOptions {
   /** Name of the file for messages, and the default name of the scenario. */
@@ -42,6 +44,8 @@ export interface ParseOptions {
   readonly readFile: ReadFile;
   /** The built-in families, and those that the scenario lists under `plugins`. */
   readonly families: readonly Family[];
+  /** Former names to accept; none if omitted. */
+  readonly renames?: readonly Rename[];
   /** Valid names for `report:`; any if omitted. */
   readonly charts?: readonly string[];
   /** Applied to the document before it is read. The file's own section `sweep` is then ignored. */
@@ -58,6 +62,8 @@ export type ParseResult =
       readonly sweep: readonly SweptPath[];
       /** The file's section `hunt`, with defaults. */
       readonly hunt: Hunting;
+      /** Uses of former names, sorted by position. */
+      readonly warnings: readonly Warning[];
     }
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
@@ -83,23 +89,33 @@ export function parseScenario(
   }
   const { root, problems, placed } = applySettings(document.root, settings, text.length);
   if (problems.length > 0) return { ok: false, problems: located(text, placed, file, problems) };
-  const found: PathProblem[] = [];
+  const current = upgrade(root, options.renames ?? [], options.models);
+  const found = [...current.problems];
+  const varied = variedPaths(document.root, settings).concat(variedPaths(root, []), options.varied ?? []);
   const context = {
     ...createParseContext(outside, found),
     fields,
-    varied: variedPaths(document.root, settings).concat(variedPaths(root, []), options.varied ?? []),
+    varied: varied.map((path) => currentPathIn(root, path, options)),
+    used: [...current.used],
   };
-  const scenario = readScenario(context, root, options);
+  const scenario = readScenario(context, current.root, options);
   const sound = scenario !== undefined && found.length === 0;
   // The sweep is checked only in a valid file, because otherwise every value would have the same problems.
   const sweep = sound && settings.length === 0 ? sweepOf(context, root, options) : [];
-  const hunt = sound ? huntOf(context, root, scenario, options) : undefined;
-  if (sound && hunt !== undefined && found.length === 0) return { ok: true, scenario, sweep, hunt };
-  return { ok: false, problems: located(text, placed, file, found) };
+  const hunt = sound ? huntOf(context, root, current.root, scenario, options) : undefined;
+  if (!sound || hunt === undefined || found.length > 0)
+    return { ok: false, problems: located(text, placed, file, found) };
+  return { ok: true, scenario, sweep, hunt, warnings: warningsOf(text, placed, file, context.used) };
 }
 
+/** Also collects the former names that the values of `sweep` and `hunt.vary` use. */
+type FileContext = ScenarioContext & { readonly used: FormerName[] };
+
+const currentPathIn = (root: Node, path: string, { renames = [], models }: ParseOptions): string =>
+  currentPath(path, renames, (group) => models.get(textIn(root, `nodes.${group}.model`) ?? ''));
+
 /** Reads the section `sweep`; each value is checked by parsing the file with it. */
-function sweepOf(context: ScenarioContext, root: Node, options: ParseOptions): readonly SweptPath[] {
+function sweepOf(context: FileContext, root: Node, options: ParseOptions): readonly SweptPath[] {
   const check: Check = (path, value, offset) =>
     readWith(context, root, { path, value, offset }, options).problems;
   return readSweep(context, sectionOf(root, 'sweep'), check);
@@ -108,7 +124,13 @@ function sweepOf(context: ScenarioContext, root: Node, options: ParseOptions): r
 /**
  * Reads the section `hunt`. With settings, its varied values are not checked, because the settings may replace them.
  */
-function huntOf(context: ScenarioContext, root: Node, scenario: Scenario, options: ParseOptions): Hunting {
+function huntOf(
+  context: FileContext,
+  root: Node,
+  current: Node,
+  scenario: Scenario,
+  options: ParseOptions,
+): Hunting {
   const { models, settings = [] } = options;
   const variants: Scenario[] = [];
   const check: Check = (path, value, offset) => {
@@ -116,9 +138,9 @@ function huntOf(context: ScenarioContext, root: Node, scenario: Scenario, option
     if (read.scenario !== undefined) variants.push(read.scenario);
     return read.problems;
   };
-  const textAt = (path: string) => textIn(root, path);
+  const textAt = (path: string) => textIn(root, path) ?? textIn(current, currentPathIn(root, path, options));
   const around = { scenario, variants, models, textAt, check: settings.length === 0 ? check : undefined };
-  return readHunt(context, sectionOf(root, 'hunt'), around);
+  return readHunt(context, sectionOf(current, 'hunt'), around);
 }
 
 const sectionOf = (root: Node, name: string): Node | undefined =>
@@ -131,23 +153,28 @@ interface Put {
 }
 
 /** Parses the file with another value at a path. */
-function readWith(context: ScenarioContext, root: Node, { path, value, offset }: Put, options: ParseOptions) {
+function readWith(context: FileContext, root: Node, { path, value, offset }: Put, options: ParseOptions) {
   const set = put(root, path, value, offset);
   if (Array.isArray(set)) return { scenario: undefined, problems: set };
-  const problems: PathProblem[] = [];
-  const scenario = readScenario({ ...context, ...createParseContext(context, problems) }, set, options);
+  const current = upgrade(set, options.renames ?? [], options.models);
+  context.used.push(...current.used);
+  const problems = [...current.problems];
+  const scenario = readScenario(
+    { ...context, ...createParseContext(context, problems) },
+    current.root,
+    options,
+  );
   return { scenario, problems };
 }
 
 const SECTIONS = {
   plugins: z.unknown().optional(),
-  words: z.unknown().optional(),
   nodes: z.unknown().optional(),
   network: z.unknown().optional(),
   clients: z.unknown().optional(),
   faults: z.unknown().optional(),
   expect: z.unknown().optional(),
-  judge: z.unknown().optional(),
+  observe: z.unknown().optional(),
   report: z.unknown().optional(),
   sweep: z.unknown().optional(),
   hunt: z.unknown().optional(),
@@ -173,26 +200,25 @@ function readScenario(context: ScenarioContext, root: Node, options: ParseOption
   if (nodes.length + clients.length === sketch.groups.size)
     reportUnsent(context, root, { nodes, clients, faults }, options.models);
   const expect = readExpectations(context, node('expect'), sketch.groups, nodes);
-  const judge = readExpectations(context, node('judge'), sketch.groups, nodes, 'judge');
+  const observe = readExpectations(context, node('observe'), sketch.groups, nodes, 'observe');
   const report = readReport(context, node('report'), options.charts);
   const { question, runs, maxEvents } = values;
   if (duration === undefined || warmUp === undefined || network === undefined) return undefined;
   if (question === undefined || runs === undefined || maxEvents === undefined) return undefined;
   const name = values.name ?? nameFrom(options.file);
-  // `words` is the former name of `plugins`.
-  const plugins = (['words', 'plugins'] as const).flatMap((key) => readPlugins(context, node(key), key));
+  const plugins = readPlugins(context, node('plugins'));
   const head = { name, question, duration, warmUp: warmUp.at, warmUpBy: warmUp.by, seed, runs };
   const parts = { plugins, families: options.families };
-  return { ...parts, ...head, nodes, network, clients, faults, expect, judge, report, maxEvents };
+  return { ...parts, ...head, nodes, network, clients, faults, expect, observe, report, maxEvents };
 }
 
 /** Paths of modules that each export a family or a word; errors in them are reported when they are loaded. */
-function readPlugins(context: ScenarioContext, node: Node | undefined, key: string): readonly string[] {
-  return itemsOf(context, node, key, '[ ./my-family.js ]').flatMap((item, index) => {
+function readPlugins(context: ScenarioContext, node: Node | undefined): readonly string[] {
+  return itemsOf(context, node, 'plugins', '[ ./my-family.js ]').flatMap((item, index) => {
     const path = plain(item);
     if (typeof path === 'string' && /^\.\.?\//.test(path)) return [path];
     const expected = 'a file that exports a family or a word, such as ./my-family.js';
-    context.report(item, join(key, index), { expected, received: received(item), hint: undefined });
+    context.report(item, join('plugins', index), { expected, received: received(item), hint: undefined });
     return [];
   });
 }
@@ -245,22 +271,42 @@ function located(
   file: string,
   found: readonly PathProblem[],
 ): readonly Problem[] {
-  const starts = lineStarts(text);
-  const last = lineAt(starts, text.length);
+  const positionAt = positionsIn(text, placed, file);
+  const set = placed.map((each) => each.text).join(' ');
   const problems = found.map(({ offset, path, expected, received: got, hint }): Problem => {
-    const common = { path, expected, received: got, hint };
-    const index = placed.findLastIndex((setting) => setting.offset <= offset);
-    const setting = placed[index];
-    if (setting !== undefined) {
-      const column = offset - setting.offset + 1;
-      return { file, setting: setting.text, line: last + 1 + index, column, ...common };
-    }
-    const line = lineAt(starts, Math.min(Math.max(0, offset), text.length));
-    const column = offset - (starts[line - 1] ?? 0) + 1;
-    const set = placed.map((each) => each.text).join(' ');
-    return { file, line, column, ...common, hint: hint ?? (set === '' ? undefined : `read with ${set}`) };
+    const position = positionAt(offset);
+    const withSettings = set === '' || position.setting !== undefined ? undefined : `read with ${set}`;
+    return { ...position, path, expected, received: got, hint: hint ?? withSettings };
   });
   return problems.sort(byPosition).slice(0, MOST_PROBLEMS);
+}
+
+function warningsOf(
+  text: string,
+  placed: readonly Placed[],
+  file: string,
+  used: readonly FormerName[],
+): readonly Warning[] {
+  if (used.length === 0) return [];
+  const positionAt = positionsIn(text, placed, file);
+  const distinct = new Map(used.map((each) => [`${each.offset} ${each.from}`, each]));
+  return [...distinct.values()]
+    .sort((a, b) => a.offset - b.offset)
+    .map(({ offset, from, to }) => ({ ...positionAt(offset), from, to }));
+}
+
+/** Converts offsets to positions in the file or in a setting. */
+function positionsIn(text: string, placed: readonly Placed[], file: string) {
+  const starts = lineStarts(text);
+  const last = lineAt(starts, text.length);
+  return (offset: number): Pick<Problem, 'file' | 'setting' | 'line' | 'column'> => {
+    const index = placed.findLastIndex((setting) => setting.offset <= offset);
+    const setting = placed[index];
+    if (setting !== undefined)
+      return { file, setting: setting.text, line: last + 1 + index, column: offset - setting.offset + 1 };
+    const line = lineAt(starts, Math.min(Math.max(0, offset), text.length));
+    return { file, line, column: offset - (starts[line - 1] ?? 0) + 1 };
+  };
 }
 
 function lineStarts(text: string): readonly number[] {

@@ -63,7 +63,7 @@ export function calleesOf(
   // The loop also visits the groups that it adds.
   for (const callee of callees) {
     const fallback = calls[callee]?.fallback;
-    if (fallback?.kind === 'ask') callees.add(fallback.group);
+    if (fallback?.kind === 'call') callees.add(fallback.group);
   }
   return callees;
 }

@@ -60,7 +60,7 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     ),
     faults: unlessEmpty(scenario.faults.map(faultTree)),
     expect: unlessEmpty(scenario.expect.map(({ text }) => text)),
-    judge: unlessEmpty(scenario.judge.map(({ text }) => text)),
+    observe: unlessEmpty(scenario.observe.map(({ text }) => text)),
     report: unlessEmpty(scenario.report),
   };
   return toYaml(tree);

@@ -1,4 +1,5 @@
 /** A former name that is still accepted, with its current name. The table is in `host/renames.ts`. */
+import type { Problem } from '../language/problem.js';
 
 export type Rename = { readonly from: string; readonly to: string } & (
   | {
@@ -12,6 +13,24 @@ export type Rename = { readonly from: string; readonly to: string } & (
     }
   | { readonly kind: 'value'; readonly models: readonly string[]; readonly param: string }
   | { readonly kind: 'measure'; readonly models: readonly string[] }
+  /** A top-level key of a scenario file. */
+  | { readonly kind: 'key' }
+  | { readonly kind: 'step' }
+  | { readonly kind: 'fault' }
+  | { readonly kind: 'expectation' }
+  /** The keyword at the start of a field's value, such as `least-connections` in `balance`. */
+  | { readonly kind: 'keyword'; readonly field: string }
+  /** A named argument of such a keyword. */
+  | { readonly kind: 'argument'; readonly field: string; readonly keyword: string }
   /** An option of these commands, such as `--seeds`. */
   | { readonly kind: 'option'; readonly commands: readonly string[] }
 );
+
+/** A use of a former name in a scenario file or in a setting. */
+export interface Warning extends Pick<Problem, 'file' | 'setting' | 'line' | 'column'> {
+  readonly from: string;
+  readonly to: string;
+}
+
+export const formatWarning = ({ file, setting, line, column, from, to }: Warning): string =>
+  `${setting ?? `${file}:${line}:${column}`}: warning: "${from}" is deprecated; use "${to}".`;

@@ -47,7 +47,7 @@ export interface Scenario {
   readonly faults: readonly Fault[];
   readonly expect: readonly Expectation[];
   /** Claims that are judged and reported, but not required. */
-  readonly judge: readonly Expectation[];
+  readonly observe: readonly Expectation[];
   /** Names of the charts to draw; all applicable ones if empty. */
   readonly report: readonly string[];
   /** Maximum number of events; a run with more ends as `unknown`. */

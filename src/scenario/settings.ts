@@ -212,7 +212,12 @@ function putAt(node: Node, steps: readonly Step[], path: string, value: Node): N
   const set = putAt(inner, rest, here, value);
   if (Array.isArray(set)) return set;
   const old = entries[index];
-  const entry: Entry = { key: step.key, keyOffset: old?.keyOffset ?? step.offset, value: set };
+  const entry: Entry = {
+    key: step.key,
+    keyOffset: old?.keyOffset ?? step.offset,
+    value: set,
+    setAt: value.offset,
+  };
   const kept = old === undefined ? [...entries, entry] : entries.with(index, entry);
   return { kind: 'map', entries: kept, offset: node.offset };
 }

@@ -2,6 +2,7 @@
 import { UsageError } from '../kernel/thrown.js';
 import type { AnyModel } from '../model/index.js';
 import type { SweptPath } from './read/sweep.js';
+import type { Rename } from './rename.js';
 import type { Family, Hunting, Scenario } from './scenario.js';
 import type { Setting } from './settings.js';
 
@@ -34,6 +35,8 @@ export interface LoadedScenario {
 /** A scenario file that can be loaded repeatedly with different settings. */
 export interface ScenarioFile {
   readonly file: string;
+  /** The former names that the file and its settings may use. */
+  readonly renames: readonly Rename[];
   /** Throws a `UsageError` with all problems of the file and the settings. */
   load(settings?: readonly Setting[]): Promise<LoadedScenario>;
   /** Like `load`, but synchronous; needs no models that were not loaded before. */

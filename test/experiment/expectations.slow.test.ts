@@ -199,7 +199,7 @@ describe('convergence', () => {
   );
 
   test('a server that was removed, and is told no more, holds no copy; nor does a spare one', () => {
-    const faults = ['at: 1s, ask: leader(db), f: change-membership, nodes: [db/1, db/2]'];
+    const faults = ['at: 1s, request: leader(db), f: change-membership, nodes: [db/1, db/2]'];
     const removed = raft({ expect: expectations, faults, until: '4s' });
     for (const seed of ['1', '2', '3'])
       expect(evaluations(removed, seed)).toMatchObject([{ verdict: 'pass', checked: 2 }]);

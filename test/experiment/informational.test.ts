@@ -22,7 +22,7 @@ const wrongAt7: LinearizabilityCheck = (operations) => {
   };
 };
 
-const evaluating = (...evaluate: Expectation[]) => scenario([], { judge: evaluate });
+const evaluating = (...evaluate: Expectation[]) => scenario([], { observe: evaluate });
 const runs = (...took: number[]) =>
   took.map((ms, i) =>
     record(

@@ -68,7 +68,7 @@ describe('a retry storm', () => {
   test('is found by hunts as well, and told where it is only judged', () => {
     const [failure] = runCase(storm(), models).failures;
     expect(failure).toMatchObject({ signature: EXPECTATION });
-    expect(evaluated({ expectations: `judge: ['${EXPECTATION}']` }).verdict).toBe('fail');
+    expect(evaluated({ expectations: `observe: ['${EXPECTATION}']` }).verdict).toBe('fail');
   });
 
   test('can show in every case that a hunt draws: faults end early enough', () => {

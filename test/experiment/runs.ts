@@ -56,7 +56,7 @@ export const scenario = (expect: readonly Expectation[] = [], parts: Partial<Sce
   clients: [clientGroup('app')],
   faults: [],
   expect,
-  judge: [],
+  observe: [],
   report: [],
   maxEvents: 1e9,
   ...parts,

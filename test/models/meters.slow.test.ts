@@ -42,7 +42,7 @@ describe('call policies', () => {
     }));
 
   test('a full pool has a queue and rejects the rest', () => {
-    const pool = calling('pool(2, queue=20)')['front connections to db']!;
+    const pool = calling('pool(2, queueLimit=20)')['front connections to db']!;
     expectNear(pool, {
       offered: 100,
       completed: 2 / 0.045,

@@ -21,7 +21,7 @@ const families = [...builtinFamilies, defineFamily({ name: 'own', keywords: [ris
 
 const TEXT = `name: words of its own
 duration: 5s
-words: [./rising.js, ./quiet.js, ./deaf.js]
+plugins: [./rising.js, ./quiet.js, ./deaf.js]
 nodes:
   db: { model: consensus/raft, count: 3 }
 network: { latency: 1ms + rising(3ms) }

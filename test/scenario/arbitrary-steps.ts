@@ -29,7 +29,7 @@ export const stepsOf = (
       all: fc.array(tie('one'), { maxLength: 3 }),
       one: fc.oneof(
         { depthSize: 'small', withCrossShrink: true },
-        of('answer'),
+        of('respond'),
         of('fail', { share }),
         of('compute', { time: distribution }),
         of('wait', { time: distribution }),

@@ -149,7 +149,9 @@ const action: fc.Arbitrary<FaultAction> = fc.oneof(
     .map(([nodes, sync, full, corrupt]): FaultAction => ({ kind: 'disk', nodes, sync, full, corrupt })),
   fc
     .tuple(selector, fc.string({ minLength: 1 }), fc.jsonValue(), fc.option(selector, { nil: undefined }))
-    .map(([node, f, value, nodes]): FaultAction => ({ kind: 'ask', node, f, value: value as never, nodes })),
+    .map(
+      ([node, f, value, nodes]): FaultAction => ({ kind: 'request', node, f, value: value as never, nodes }),
+    ),
 );
 
 const rate = fc.oneof(fc.integer({ min: 1, max: 1e6 }), fc.double({ min: 1e-3, max: 1e6, noNaN: true }));
@@ -218,7 +220,7 @@ const balancer = `nodes:
 
 export const base = parsed(example);
 const [plainBalancer] = parsed(balancer).nodes;
-const instants = new Set(['restart', 'ask']);
+const instants = new Set(['restart', 'request']);
 
 const positive = ns.filter((n) => n > 0);
 const count = fc.integer({ min: 1, max: 1e6 });
@@ -306,20 +308,20 @@ const policy: fc.Arbitrary<Policy> = fc.record(
     ),
     limit: fc.oneof(
       none,
-      fc.record({ kind: fc.constant('pool'), size: count, queue: few, patience: positive }),
+      fc.record({ kind: fc.constant('pool'), size: count, queueLimit: few, queueTimeout: positive }),
     ),
     balance: fc.oneof(
       fc.record({
-        kind: fc.constantFrom('sticky', 'pinned', 'random', 'round-robin', 'fewest-requests', 'hash'),
+        kind: fc.constantFrom('sticky', 'pinned', 'random', 'round-robin', 'least-connections', 'hash'),
       }),
       fc.record({ kind: fc.constant('weighted'), weights: fc.array(count, { minLength: 1, maxLength: 4 }) }),
-      fc.record({ kind: fc.constant('choices'), of: few }),
-      fc.record({ kind: fc.constant('latency'), decay: positive }),
+      fc.record({ kind: fc.constant('power-of-d'), of: few }),
+      fc.record({ kind: fc.constant('peak-ewma'), decay: positive }),
     ),
     fallback: fc.oneof(
       none,
       fc.record({ kind: fc.constant('value'), value: fc.constantFrom(null, 3, true, 'old news') }),
-      fc.constant({ kind: 'ask', group: 'db' }),
+      fc.constant({ kind: 'call', group: 'db' }),
     ),
     idempotencyKeys: fc.boolean(),
   },

@@ -121,8 +121,8 @@ test('with settings the section is read, too, and its values are left to whoever
 });
 
 test('targets and kinds come in the order of the file and of the vocabulary', () => {
-  const { hunt } = read('hunt: { targets: [lb, db], kinds: [ask, hold] }');
-  expect(hunt).toMatchObject({ targets: ['db', 'lb'], kinds: ['hold', 'ask'] });
+  const { hunt } = read('hunt: { targets: [lb, db], kinds: [request, hold] }');
+  expect(hunt).toMatchObject({ targets: ['db', 'lb'], kinds: ['hold', 'request'] });
 });
 
 test('a run takes no notice of it', () => {

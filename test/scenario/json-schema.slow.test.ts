@@ -196,7 +196,7 @@ test('parameters that are sections, lists or unlimited: the schema says what the
     [{ next: ['lb'] }, false],
     [{ next: { lb: 'often' } }, false],
     [{ urgency: ['gold medal'] }, false],
-    [{ operations: { read: ['call lb.other', { 'if failed': ['answer no'] }], other: 'wait 2ms' } }, true],
+    [{ operations: { read: ['call lb.other', { 'if failed': ['respond no'] }], other: 'wait 2ms' } }, true],
     [{ operations: ['compute 1ms'] }, true],
     [{ operations: 5 }, false],
   ] as const) {

@@ -40,7 +40,7 @@ test.each([
   ['hedge', 'hedge: after(200ms), deadline: 100ms', 'hedge: after(2s), deadline: 3s'],
   ['hedge', 'hedge: after(2s)', 'hedge: after(2s, onFailure=true)'],
   ['retry', 'retry: safe', 'retry: safe, attempts: 2'],
-  ['limit', 'limit: pool(5, queue=0, patience=1s)', 'limit: pool(5, queue=1, patience=1s)'],
+  ['limit', 'limit: pool(5, queueLimit=0, queueTimeout=1s)', 'limit: pool(5, queueLimit=1, queueTimeout=1s)'],
   ['pushback', 'pushback: exactly', 'pushback: ignore'],
   ['eject', 'eject: share(50%)', 'eject: share(50%, members=3)'],
   ['eject', 'eject: share(100%, members=3)', 'eject: share(99%, members=3)'],

@@ -124,7 +124,7 @@ test('the example of the design', () => {
         during: 'always',
       },
     ],
-    judge: [{ kind: 'read-your-writes', text: 'read-your-writes(app)', client: 'app' }],
+    observe: [{ kind: 'read-your-writes', text: 'read-your-writes(app)', client: 'app' }],
     report: ['latency-over-time', 'latency-percentiles', 'operations', 'leadership'],
   });
 });
@@ -200,7 +200,7 @@ test('each kind of fault', () => {
     '{ at: 1s, for: 9s, clock: db/1, drift: -200ppm }',
     '{ at: 1s, disk: db/1, sync: 50ms, corrupt: 1% }',
     '{ at: 1s, disk: db/1, full: true }',
-    '{ at: 1s, ask: leader(db), f: transfer, value: { to: 3 }, nodes: db/3 }',
+    '{ at: 1s, request: leader(db), f: transfer, value: { to: 3 }, nodes: db/3 }',
   ];
   const { faults: plan } = parsed(`${db}faults:\n${faults.map((fault) => `  - ${fault}\n`).join('')}`);
   expect(plan.map(({ text }) => text)).toEqual([
@@ -256,7 +256,7 @@ test('names that JavaScript knows are ordinary names here', () => {
   }
   expect(read(`__proto__: { x: 1 }\n${db}`).ok).toBe(false);
   expect(
-    parsed(`${db}faults: [ { at: 1s, ask: db/1, f: x, value: { __proto__: 1 } } ]`).faults[0]?.action,
+    parsed(`${db}faults: [ { at: 1s, request: db/1, f: x, value: { __proto__: 1 } } ]`).faults[0]?.action,
   ).toMatchObject({
     value: JSON.parse('{ "__proto__": 1 }'),
   });

@@ -50,7 +50,7 @@ test('the problem is at the name, and lists the callees', () => {
 });
 
 test('a fallback is a call, if its own policy applies', () => {
-  const calls = 'api: { fallback: ask(db) }, db: { attempts: 2 }';
+  const calls = 'api: { fallback: call(db) }, db: { attempts: 2 }';
   expect(pathsOf(system('service', CALL, calls))).toEqual([]);
   expect(pathsOf(system('service', '', calls))).toEqual(['nodes.it.calls.api', 'nodes.it.calls.db']);
 });
@@ -72,7 +72,7 @@ test('a model that does not declare its callees may call any group', () => {
 
 test.each([
   ['operations: { read: [call api] }', 'api: { attempts: 2 }', 'params.operations.read', '[wait 1ms]'],
-  [CALL, 'api: { fallback: ask(db) }, db: { attempts: 2 }', 'calls.api.fallback', 'none'],
+  [CALL, 'api: { fallback: call(db) }, db: { attempts: 2 }', 'calls.api.fallback', 'none'],
   [CALL, 'api: { hedge: after(100ms) }', 'calls.api.timeout', '100ms'],
 ])(
   'with { %s } and { %s }, an experiment may change %s, and the printed file parses',

@@ -63,7 +63,7 @@ export const scenario = (parts: Partial<Scenario>): Scenario => ({
   clients: [],
   faults: [],
   expect: [],
-  judge: [],
+  observe: [],
   report: [],
   maxEvents: 1e9,
   ...parts,

@@ -1,8 +1,8 @@
 /**
- * Commands that the fault `ask` sends, for an administrator or on behalf of consumers:
+ * Commands that the fault `request` sends, for an administrator or on behalf of consumers:
  *
- *     { at: 10s, ask: orders, f: cancel-consumer, nodes: workers/1 }
- *     { at: 20s, ask: orders, f: fetch-messages, value: { workers/1: 10 } }
+ *     { at: 10s, request: orders, f: cancel-consumer, nodes: workers/1 }
+ *     { at: 20s, request: orders, f: fetch-messages, value: { workers/1: 10 } }
  */
 import type { Request } from '../../../src/model/index.js';
 import type { Command } from './machine/commands.js';

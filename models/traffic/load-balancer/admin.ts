@@ -1,8 +1,8 @@
 /**
- * Commands of an administrator, sent by the fault `ask`:
+ * Commands of an administrator, sent by the fault `request`:
  *
- *     { at: 10s, ask: lb, f: drain-server, nodes: api/1 }
- *     { at: 20s, ask: lb, f: set-weight, value: { api/1: 5, api/2: 50% } }
+ *     { at: 10s, request: lb, f: drain-server, nodes: api/1 }
+ *     { at: 20s, request: lb, f: set-weight, value: { api/1: 5, api/2: 50% } }
  */
 import type { Json, Request } from '../../../src/model/index.js';
 import { presumeHealthy } from './checks.js';

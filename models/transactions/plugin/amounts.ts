@@ -1,4 +1,4 @@
-/** `money-is-kept` and `never-oversold`: of a participant of sagas, or of a store whose clients send transactions. */
+/** `money-conserved` and `never-oversold`: of a participant of sagas, or of a store whose clients send transactions. */
 
 import type { ExpectationData, ExpectationKeyword } from '../../../src/plugin.js';
 import { ok, transactionsAt, unseenWrites, wholeGroup } from '../../../src/plugin.js';
@@ -8,7 +8,7 @@ import { evaluatePayments, evaluateSales } from './check-sagas.js';
 import { sagasOf } from './sagas.js';
 
 export interface AmountExpectation extends ExpectationData {
-  readonly kind: 'money-is-kept' | 'never-oversold';
+  readonly kind: 'money-conserved' | 'never-oversold';
   readonly group: string;
 }
 
@@ -58,7 +58,7 @@ const expectation = (
 
 export const AMOUNT_EXPECTATIONS = [
   expectation(
-    'money-is-kept',
+    'money-conserved',
     'No money appears or disappears: every audit finds the same total; a completed saga has paid its amount, and a compensated one nothing.',
     { needed: 'audit', writer: 'transfer', role: 'ledger' },
     evaluateMoney,

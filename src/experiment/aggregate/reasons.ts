@@ -36,7 +36,7 @@ export interface Outcome {
 }
 
 export function outcomeOf(
-  { expect, judge: evaluate, warmUpBy }: Pick<Scenario, 'expect' | 'judge' | 'warmUpBy'>,
+  { expect, observe: evaluate, warmUpBy }: Pick<Scenario, 'expect' | 'observe' | 'warmUpBy'>,
   pooled: readonly Pooled[],
   runs: readonly RunFacts[],
   lost: readonly LostRun[],

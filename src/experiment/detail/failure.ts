@@ -82,7 +82,7 @@ export function failureOf(
 export function evidenceOf(scenario: Scenario, record: RunRecord, options: FailureOptions) {
   const failure = failureOf(scenario, record, options);
   const evaluations = [...options.evaluations, ...options.informational];
-  const witnessed = [...scenario.expect, ...scenario.judge]
+  const witnessed = [...scenario.expect, ...scenario.observe]
     .map(({ text }, i) => ({ text, evaluation: evaluations[i]! }))
     .filter(({ evaluation }) => hasWitness(evaluation));
   const own = witnessed.find(({ text }) => text === failure?.expectation);
@@ -104,7 +104,7 @@ const hasWitness = ({ verdict, window, steps }: Evaluation): boolean =>
 
 /** Explains a violated claim that was judged but not demanded. */
 function ofEvaluated(
-  { judge: evaluate }: Scenario,
+  { observe: evaluate }: Scenario,
   record: RunRecord,
   { informational, replay }: FailureOptions,
 ): Failure | undefined {

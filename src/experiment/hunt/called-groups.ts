@@ -7,7 +7,7 @@ import { groupsCalled } from '../../sim/steps/parts.js';
 export const groupsCalledBy = ({ params, calls }: NodeGroup): readonly string[] => [
   ...new Set([
     ...Object.values(params).flatMap(groupsNamed),
-    ...Object.values(calls).flatMap(({ fallback }) => (fallback?.kind === 'ask' ? [fallback.group] : [])),
+    ...Object.values(calls).flatMap(({ fallback }) => (fallback?.kind === 'call' ? [fallback.group] : [])),
   ]),
 ];
 

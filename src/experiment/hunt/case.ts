@@ -134,7 +134,7 @@ function brokenExpectation(record: RunRecord, expectation: Expectation, evaluati
 
 /** Duration of a fault within the run; for a clock jump, its size. */
 function lengthOf({ at, duration = Infinity, action }: Fault, end: Instant): Duration {
-  if (action.kind === 'restart' || action.kind === 'ask') return 0;
+  if (action.kind === 'restart' || action.kind === 'request') return 0;
   if (action.kind === 'clock' && action.drift === 0) return Math.abs(action.jump);
   return Math.max(0, Math.min(duration, end - at));
 }

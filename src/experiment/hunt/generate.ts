@@ -85,7 +85,7 @@ const groundOf = cached(
     const base = longer ? longerRun(variant, longest, probeResults) : variant;
     return {
       // A hunt looks only for violations.
-      base: { ...base, expect: [...base.expect, ...promisesOf(base, hunting)], judge: [] },
+      base: { ...base, expect: [...base.expect, ...promisesOf(base, hunting)], observe: [] },
       observed: probeResults && clusterOf(base, models, hunting, probeResults.groups),
       assumed: clusterOf(base, models, hunting),
     };

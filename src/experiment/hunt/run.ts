@@ -151,7 +151,7 @@ async function casesOf(
     variants,
     { ...said, vary },
     models,
-    readableOf(source, vary, settings, scenario.families),
+    readableOf(source, vary, settings, scenario.families, models),
   );
 }
 

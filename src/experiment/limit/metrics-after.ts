@@ -76,7 +76,7 @@ async function evaluatedAfter(
   runner: Runner,
 ): Promise<readonly ExpectationResult[] | undefined> {
   const clients = point.scenario.clients.map((group) => ({ ...group, history: false }));
-  const scenario = { ...point.scenario, clients, warmUp: (TO + windows) * step, expect, judge: [] };
+  const scenario = { ...point.scenario, clients, warmUp: (TO + windows) * step, expect, observe: [] };
   const aggregate = createAggregate(scenario, runner.version, NO_THEORY, ANY_LENGTH);
   let runs = 0;
   for await (const summary of summariesOf({ ...point, scenario }, seeds, runner)) {

@@ -81,7 +81,7 @@ export function withPeak(
   const silent = usual.clients.filter((group) => !clients.some(({ name }) => name === group.name));
   return {
     ...usual,
-    ...{ duration, warmUp: 0, warmUpBy: { kind: 'time' }, expect: [], judge: evaluate },
+    ...{ duration, warmUp: 0, warmUpBy: { kind: 'time' }, expect: [], observe: evaluate },
     clients: [...clients, ...silent.map((group) => ({ ...group, until: 0 }))],
     faults: usual.faults.filter(isPermanent),
   };

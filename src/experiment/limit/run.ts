@@ -93,7 +93,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
  */
 function underLoad(
   { source, fixed }: LimitRequest,
-  { clients, expect, judge: evaluate }: Scenario,
+  { clients, expect, observe: evaluate }: Scenario,
 ): readonly Setting[] {
   const stated = new Set(source.values(fixed).map(({ path }) => path));
   const unlimited = clients.map(({ name }) => ({ path: `clients.${name}.maxInFlight`, value: '1000000' }));
@@ -102,7 +102,7 @@ function underLoad(
   // An invariant under `judge` may be violated; without that entry, it may not.
   const tolerated = evaluate.filter(({ kind }) => kind === 'invariant').map(({ text }) => text);
   return [
-    { path: 'judge', value: JSON.stringify(tolerated) },
+    { path: 'observe', value: JSON.stringify(tolerated) },
     ...(needsHistory ? [] : clients.map(({ name }) => ({ path: `clients.${name}.history`, value: 'false' }))),
     ...unlimited.filter(({ path }) => !stated.has(path)),
   ];

@@ -25,7 +25,7 @@ export interface Needs {
   readonly stations: ReadonlySet<string>;
 }
 
-export const needsOf = ({ expect, judge: evaluate, clients, nodes, report, families }: Scenario): Needs =>
+export const needsOf = ({ expect, observe: evaluate, clients, nodes, report, families }: Scenario): Needs =>
   derived(expect, evaluate, clients, nodes, report, families);
 
 const derived = cached(

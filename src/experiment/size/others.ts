@@ -41,7 +41,7 @@ interface Strictness {
 
 type Run = Pick<RunSummary, 'seed' | 'evaluations' | 'measures' | 'violations'>;
 
-export function createOthers({ expect, judge: evaluate }: Scenario, strictness: Strictness): Others {
+export function createOthers({ expect, observe: evaluate }: Scenario, strictness: Strictness): Others {
   const runs: Run[] = [];
   const bounded = expect.filter((each) => each.kind !== 'bound' && isBounded(each));
   const expectations = expect.filter((each) => !isBounded(each));
@@ -81,7 +81,7 @@ export function createOthers({ expect, judge: evaluate }: Scenario, strictness: 
         stopped: undefined,
         faults: [],
       }));
-      const { reasons } = outcomeOf({ expect, judge: evaluate, warmUpBy: { kind: 'time' } }, [], facts, []);
+      const { reasons } = outcomeOf({ expect, observe: evaluate, warmUpBy: { kind: 'time' } }, [], facts, []);
       return reasons[0]?.text ?? expectationsThatAre('fail')[0];
     },
     unevaluated: () => expectationsThatAre('inconclusive'),

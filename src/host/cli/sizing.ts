@@ -7,6 +7,7 @@ import type { ParamSpec } from '../../model/params.js';
 import { isBounded } from '../../scenario/expectations/bounded.js';
 import type { Setting } from '../../scenario/settings.js';
 import { accepts, type LoadedScenario, type ScenarioFile } from '../../scenario/source.js';
+import { currentPath } from '../../scenario/upgrade.js';
 import { type Current, parseVary } from '../../scenario/vary.js';
 import { UsageError } from './exit.js';
 import { formatInOption, settingsOf } from './settings.js';
@@ -66,9 +67,16 @@ function faultOf(text: string): string {
 
 /** The number that `--vary` names. Throws {@link UsageError}. */
 export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Setting[]): Axis {
-  const read = parseVary(vary, (path) => {
-    const known = whatStandsAt(source.loadAgain(fixed), path);
-    const set = [...fixed, ...source.values(fixed)].findLast((setting) => setting.path === path)?.value;
+  const read = parseVary(vary, (written) => {
+    const loaded = source.loadAgain(fixed);
+    const modelOf = (group: string) =>
+      loaded.models.get(loaded.scenario.nodes.find(({ name }) => name === group)?.model ?? '');
+    const current = (each: string) => currentPath(each, source.renames, modelOf);
+    const path = current(written);
+    const known = whatStandsAt(loaded, path);
+    const set = [...fixed, ...source.values(fixed)].findLast(
+      (setting) => current(setting.path) === path,
+    )?.value;
     return { ...known, text: set ?? source.valueAt(path) ?? known.text };
   });
   if (!read.ok) throw new UsageError(formatInOption('--vary', vary, read.problem));

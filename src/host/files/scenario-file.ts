@@ -10,14 +10,18 @@ import { readDocument } from '../../language/document.js';
 import { excerptOf } from '../../language/keys/trace.js';
 import { formatProblems } from '../../scenario/format-problems.js';
 import { parseScenario, prepare } from '../../scenario/parse.js';
+import type { Warning } from '../../scenario/rename.js';
 import type { Family } from '../../scenario/scenario.js';
 import { type Setting, textAt, valuesIn } from '../../scenario/settings.js';
 import type { LoadedScenario, ModelFiles, ModuleFile, ScenarioFile } from '../../scenario/source.js';
+import { currentPath } from '../../scenario/upgrade.js';
+import { RENAMES } from '../renames.js';
 import type { Decompressors } from './decompress.js';
 import { problemOfFamily } from './family-problems.js';
 import { type LoadedModels, loadModels } from './model-files.js';
 import { readText } from './read-write.js';
 import { readKeys } from './trace-file.js';
+import { printWarning } from './warnings.js';
 
 /** The parser's limit, checked before a large file is read. */
 const MAX_SCENARIO_BYTES = 2 ** 20;
@@ -25,8 +29,8 @@ const MAX_SCENARIO_BYTES = 2 ** 20;
 /** Limit for data files of a scenario, such as arrival traces. */
 const MAX_DATA_BYTES = 64 * 2 ** 20;
 
-/** Opens a scenario file. Throws {@link UsageError} if it cannot be read. */
-export function openScenario(file: string): ScenarioFile {
+/** Opens a scenario file. Throws {@link UsageError} if it cannot be read. Each load passes its warnings to `warn`. */
+export function openScenario(file: string, warn: (warning: Warning) => void = printWarning): ScenarioFile {
   const text = readText(file, MAX_SCENARIO_BYTES);
   const data = new Map<string, string | undefined>();
   const own = new Map<string, string>();
@@ -40,7 +44,7 @@ export function openScenario(file: string): ScenarioFile {
   };
   const modelFilesOf = (settings: readonly Setting[]): ModelFiles => {
     const texts = [text, ...settings.map(({ path, value }) => `${path.split('.').at(-1)}: ${value}`)];
-    const replaced = settings.findLast(({ path }) => path === 'plugins');
+    const replaced = settings.findLast(({ path }) => currentPath(path, RENAMES) === 'plugins');
     const plugins = replaced === undefined ? written : pluginsOf(file, `plugins: ${replaced.value}`);
     return { own: modulesIn(modelPaths(texts.join('\n')), dirname(file)), plugins };
   };
@@ -54,18 +58,28 @@ export function openScenario(file: string): ScenarioFile {
     modelFiles: ModelFiles,
     settings: readonly Setting[],
   ): LoadedScenario => {
-    const options = { file, models, families, readFile, charts: chartNames(families), settings };
+    const options = {
+      file,
+      models,
+      families,
+      readFile,
+      renames: RENAMES,
+      charts: chartNames(families),
+      settings,
+    };
     if (!prepared.has(families)) {
       checkPlugins(families, modelFiles.plugins);
       prepared.set(families, prepare(text, options));
     }
     const parsed = parseScenario(text, options, prepared.get(families));
     if (!parsed.ok) throw new UsageError(formatProblems(parsed.problems, text));
-    const { scenario, sweep, hunt } = parsed;
+    const { scenario, sweep, hunt, warnings } = parsed;
+    for (const warning of warnings) warn(warning);
     return { scenario, models, modelFiles, sweep, hunting: hunt };
   };
   return {
     file,
+    renames: RENAMES,
     async load(settings = []) {
       if ([text, ...settings.map(({ value }) => value)].some((each) => /\btrace\s*\(/.test(each)))
         decompressors ??= await (await import('./decompress.js')).loadDecompressors();
@@ -135,14 +149,14 @@ function checkPlugins(families: readonly Family[], plugins: readonly ModuleFile[
   }
 }
 
-/** Finds paths in the section `plugins`, and in `words`, its former name. */
+/** Finds paths listed under `plugins`. */
 function pluginPaths(text: string): readonly string[] {
-  if (!/plugins|words/.test(text)) return [];
+  if (!/\.\//.test(text)) return [];
   const read = readDocument(text);
   const root = read.ok && read.root.kind === 'map' ? read.root.entries : [];
   return root
     .flatMap(({ key, value }) =>
-      (key === 'plugins' || key === 'words') && value.kind === 'list' ? value.items : [],
+      currentPath(key, RENAMES) === 'plugins' && value.kind === 'list' ? value.items : [],
     )
     .flatMap((item) => (item.kind === 'scalar' ? [item.text] : []));
 }

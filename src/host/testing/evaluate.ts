@@ -63,7 +63,7 @@ export function evaluateRuns(runs: readonly Run[], expectation: Expectation): Ev
   const evaluations = runs.map((run) => {
     const { scenario, record } = withNeeds(expectation, run);
     const summary = summarise(
-      { ...scenario, expect: [expectation], judge: [] },
+      { ...scenario, expect: [expectation], observe: [] },
       record,
       linearizableObject,
       disturbanceOf(scenario, record, run.models, {}),

@@ -1,7 +1,7 @@
 /**
  * Shapes of partitions: which nodes cannot reach each other.
  *
- *     split(X, Y), isolate(X), halves(X), majority(X), ring(X), bridge(X), one-way(from, to)
+ *     split(X, Y), isolate(X), halves(X), minority(X), ring(X), bridge(X), one-way(from, to)
  */
 import { all, andThen, bind } from '../arguments.js';
 import { type Expression, fail, ok, parseExpression, show } from '../expression.js';
@@ -37,11 +37,10 @@ export const PARTITIONS: readonly Keyword[] = [
   },
   { name: 'halves', example: 'halves(db)', about: 'One half from the other, chosen at random.' },
   {
-    name: 'majority',
-    example: 'majority(db)',
+    name: 'minority',
+    example: 'minority(db)',
     about: 'A minority, chosen at random, from all other nodes.',
   },
-  { name: 'minority', example: 'minority(db)', about: 'The same as majority.' },
   { name: 'ring', example: 'ring(db)', about: 'Each node reaches only two neighbours.' },
   {
     name: 'bridge',
@@ -86,7 +85,7 @@ function partitionOf(expression: Expression): Read<Partition> {
   );
 }
 
-/** `majority(db)` isolates a random minority from the majority. */
+/** `minority(db)` isolates a random minority from the majority. */
 function shapeOf(name: string, ends: readonly Selector[]): Partition {
   const [first = { kind: 'all' }, second = { kind: 'all' }] = ends;
   switch (name) {
@@ -94,7 +93,6 @@ function shapeOf(name: string, ends: readonly Selector[]): Partition {
       return { kind: 'split', left: first, right: second };
     case 'one-way':
       return { kind: 'one-way', from: first, to: second };
-    case 'majority':
     case 'minority':
       return { kind: 'isolate', of: { kind: 'minority', of: first } };
     case 'halves':

@@ -53,7 +53,7 @@ export function readCalls(
     reportUnused(context, section, at, usage, [`nodes.${key}.count`]);
     calls[key] = withProgram(policyOf(section.values));
     const { fallback } = section.values;
-    const isMistyped = fallback?.kind === 'ask' && !known.includes(fallback.group);
+    const isMistyped = fallback?.kind === 'call' && !known.includes(fallback.group);
     if (isMistyped || (section.node('fallback') && fallback === undefined)) isSound = false;
   }
   // After an error in a parameter or a fallback, the callees are unknown.
@@ -122,7 +122,7 @@ export function checkPolicy(
       hint: 'leave out attempts; hedge: after(100ms, most=2) sends up to three requests',
     });
   const known = namesOf(groups, 'nodes');
-  if (fallback?.kind === 'ask' && !known.includes(fallback.group))
+  if (fallback?.kind === 'call' && !known.includes(fallback.group))
     context.report(node('fallback')!, join(path, 'fallback'), {
       expected: `a node group: ${oneOf(known)}`,
       received: fallback.group,

@@ -18,7 +18,7 @@ export function readExpectations(
   node: Node | undefined,
   groups: Groups,
   nodes: readonly NodeGroup[],
-  section: 'expect' | 'judge' = 'expect',
+  section: 'expect' | 'observe' = 'expect',
 ): readonly Expectation[] {
   const resources = new Map(
     nodes.flatMap(({ name, params }) => {

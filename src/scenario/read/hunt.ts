@@ -131,7 +131,7 @@ function checkProgress(read: Reading, progress: Duration): void {
 function endOf({ at, duration, action }: Fault): Instant {
   if (duration !== undefined) return at + 2 * duration;
   const { kind } = action;
-  const instant = kind === 'ask' || kind === 'restart' || (kind === 'clock' && action.drift === 0);
+  const instant = kind === 'request' || kind === 'restart' || (kind === 'clock' && action.drift === 0);
   return instant ? at : Infinity;
 }
 

@@ -25,7 +25,7 @@ import { moved } from '../settings.js';
 import { MOST_VALUES, parseValues } from '../sweep-values.js';
 
 /** Names of sections, which need no further explanation in labels. */
-const SECTIONS: readonly string[] = ['nodes', 'network', 'clients', 'faults', 'expect', 'judge', 'report'];
+const SECTIONS: readonly string[] = ['nodes', 'network', 'clients', 'faults', 'expect', 'observe', 'report'];
 
 /** A path, or the word for alternatives, and its values or names in the notation of settings. */
 export interface SweptPath {

@@ -31,7 +31,7 @@ export function unsentOperations({ nodes, clients, faults }: Parts, models: Mode
     ...nodes.flatMap(({ model, params }) =>
       paramsOf(model).length > 0 ? [] : Object.values(params).flatMap(namesIn),
     ),
-    ...faults.flatMap(({ action }) => (action.kind === 'ask' ? action.f : [])),
+    ...faults.flatMap(({ action }) => (action.kind === 'request' ? action.f : [])),
   ]);
   return named.filter(({ f }) => !sent.has(f) && !IMPLIED.includes(f)).map((each) => ({ ...each, sent }));
 }

@@ -68,22 +68,22 @@ export const BALANCES: readonly Variant[] = [
     },
   },
   {
-    name: 'fewest-requests',
+    name: 'least-connections',
     about: 'The member with the fewest pending requests of this caller.',
-    example: 'fewest-requests',
+    example: 'least-connections',
     arguments: {},
   },
   {
-    name: 'choices',
+    name: 'power-of-d',
     about: 'Of this many random members, the one with the fewest pending requests of this caller.',
-    example: 'choices(2)',
+    example: 'power-of-d(2)',
     arguments: { of: { is: 'count', byDefault: '2', positive: true, max: 10_000 } },
   },
   {
-    name: 'latency',
+    name: 'peak-ewma',
     about:
       'The member with the lowest product of latency, as a moving average over decay, and pending requests.',
-    example: 'latency(decay=10s)',
+    example: 'peak-ewma(decay=10s)',
     arguments: { decay: { is: 'duration', byDefault: '10s', positive: true } },
   },
   { name: 'hash', about: 'The same member for the same key.', example: 'hash', arguments: {} },
@@ -157,14 +157,14 @@ export function createBalancer(data: Balance, port: BalancePort): Balancer {
       const picker = smoothWeighted(serversOf(members, data.weights));
       return { pick: () => picker.pick(always)!.id };
     }
-    case 'fewest-requests': {
+    case 'least-connections': {
       // Ties go to the first in this order, so callers start with different members.
       const start = place % members.length;
       return byLoad([...members.slice(start), ...members.slice(0, start)], leastConnections);
     }
-    case 'choices':
+    case 'power-of-d':
       return byLoad(members, (all) => powerOfChoices(all, Math.min(data.of, all.length), 'first', uniform));
-    case 'latency':
+    case 'peak-ewma':
       return byLoad(members, (all) => peakEwma(all, data.decay, port.now));
     case 'hash':
       return { pick: ({ key }) => members[placeOf(key) % members.length]!, next };

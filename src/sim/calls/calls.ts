@@ -167,7 +167,7 @@ export class Calls implements Engine {
     if (place === 'waits') this.ledger.paused.add(operation);
     add(operation, attempt);
     if (place !== 'waits') this.send(attempt);
-    else if (policy.limit.kind === 'pool') this.waitForPool(attempt, policy.limit.patience);
+    else if (policy.limit.kind === 'pool') this.waitForPool(attempt, policy.limit.queueTimeout);
     return undefined;
   }
 

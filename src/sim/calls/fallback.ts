@@ -13,9 +13,9 @@ export const FALLBACKS: readonly Variant[] = [
     arguments: { value: { is: 'json' } },
   },
   {
-    name: 'ask',
+    name: 'call',
     about: 'Another node group gets the request.',
-    example: 'ask(replicas)',
+    example: 'call(replicas)',
     arguments: { group: { is: 'name' } },
   },
 ];

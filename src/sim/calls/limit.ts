@@ -10,16 +10,19 @@ export const LIMITS: readonly Variant[] = [
   {
     name: 'pool',
     about:
-      'This many concurrent calls; others wait for one to end, at most queue of them and for at most patience, and then fail without being sent.',
-    example: 'pool(20, queue=100, patience=1s)',
+      'This many concurrent calls; others wait for one to end, at most queueLimit of them and for at most queueTimeout, and then fail without being sent.',
+    example: 'pool(20, queueLimit=100, queueTimeout=1s)',
     arguments: {
       size: { is: 'count', positive: true },
-      queue: { is: 'count', byDefault: 'unlimited', unlimited: true },
-      patience: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
+      queueLimit: { is: 'count', byDefault: 'unlimited', unlimited: true },
+      queueTimeout: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
     },
-    check: ({ queue, patience }: { readonly queue: number; readonly patience: number }) =>
-      queue === 0 && patience < Infinity
-        ? { expected: 'patience only with a queue', hint: 'with queue=0 no call waits; remove patience' }
+    check: ({ queueLimit, queueTimeout }: { readonly queueLimit: number; readonly queueTimeout: number }) =>
+      queueLimit === 0 && queueTimeout < Infinity
+        ? {
+            expected: 'queueTimeout only with a queue',
+            hint: 'with queueLimit=0 no call waits; remove queueTimeout',
+          }
         : undefined,
   },
   ...ADAPTIVE_LIMITS,
@@ -52,7 +55,7 @@ export function createPool<W extends object>(
 ): Pool<W> | undefined {
   if (data.kind === 'none') return undefined;
   if (data.kind !== 'pool') return adaptivePool(data, uniform, port);
-  const { size, queue } = data;
+  const { size, queueLimit } = data;
   const meter = port.meter({ name: `connections to ${port.group}`, capacity: size });
   const waiting = new Set<W>();
   let taken = 0;
@@ -64,7 +67,7 @@ export function createPool<W extends object>(
         meter.inUse(++taken);
         return 'in';
       }
-      if (waiting.size >= queue) {
+      if (waiting.size >= queueLimit) {
         meter.rejected();
         return 'refused';
       }

@@ -22,7 +22,7 @@ const MAX_ATTEMPTS = 50;
 
 /** A request of a fault plan. */
 export interface AdminRequest extends Action {
-  readonly kind: 'ask';
+  readonly kind: 'request';
   readonly node: Selector;
   readonly f: string;
   readonly value: Json;

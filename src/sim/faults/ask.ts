@@ -13,11 +13,11 @@ import { generateMembers, generateNode, groupOf, nodeOf } from './generate/nodes
 import { shrinkSelectors, weightOfSelector } from './shrink/selectors.js';
 
 export const ask: FaultKeyword<AdminRequest> = {
-  name: 'ask',
+  name: 'request',
   about: 'An administrator sends a node a request, such as a change of membership.',
-  example: 'ask: leader(db), f: transfer',
+  example: 'request: leader(db), f: transfer',
   fields: () => ({
-    ask: selector('The node that gets the request.'),
+    request: selector('The node that gets the request.'),
     f: field({
       is: 'text',
       expected: 'the name of a request',
@@ -26,10 +26,10 @@ export const ask: FaultKeyword<AdminRequest> = {
     value: z.unknown().optional().meta({ description: 'The value in the request.' }),
     nodes: selector('Nodes whose ids are sent in the request.').optional(),
   }),
-  read({ ask: node, f, value = null, nodes }) {
+  read({ request: node, f, value = null, nodes }) {
     if (node === undefined || f === undefined) return undefined;
     return {
-      kind: 'ask',
+      kind: 'request',
       node: node as Selector,
       f: f as string,
       value: value as Json,
@@ -37,7 +37,7 @@ export const ask: FaultKeyword<AdminRequest> = {
     };
   },
   print: ({ node, f, value, nodes }) => ({
-    ask: printNodes(node),
+    request: printNodes(node),
     f,
     value: value === null ? undefined : value,
     nodes: nodes && printNodes(nodes),
@@ -57,7 +57,7 @@ export const ask: FaultKeyword<AdminRequest> = {
     const node: Selector =
       of === undefined ? drawAnyone(choose, group) : { kind: 'role', role: of, group: group.name };
     const nodes = nodesMin === undefined ? undefined : drawMemberSet(choose, group, nodesMin);
-    return { kind: 'ask', node, f, value: null, nodes };
+    return { kind: 'request', node, f, value: null, nodes };
   },
   *shrink(action, scope) {
     // The nodes are the argument of the request, and not every set of them makes sense.

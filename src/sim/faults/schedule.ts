@@ -103,7 +103,8 @@ function alikeBefore(faults: readonly Fault[], i: number): number {
 
 function nameOf({ at, action }: Fault): string {
   const digest = createDigest();
-  digest.text(JSON.stringify([at, action]));
+  // The name selects a random stream, so it keeps the original kind of `request`; otherwise results would change.
+  digest.text(JSON.stringify([at, action.kind === 'request' ? { ...action, kind: 'ask' } : action]));
   return digest.hex();
 }
 

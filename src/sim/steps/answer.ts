@@ -1,24 +1,24 @@
-/** `answer`: ends the operation early, with a negative answer or with success. */
+/** `respond`: ends the operation early, with a negative answer or with success. */
 import { fail, ok } from '../../language/expression.js';
 import type { StepKeyword } from './step.js';
 
 interface Answer {
-  readonly kind: 'answer';
-  /** Absent for `answer no`. */
+  readonly kind: 'respond';
+  /** Absent for `respond no`. */
   readonly ok?: true;
 }
 
 export const answer: StepKeyword<Answer> = {
-  name: 'answer',
+  name: 'respond',
   about:
-    'Ends the operation with a negative answer, such as sold out or not permitted. It counts as answered, and no earlier step may have changed anything. With answer ok, it ends with success: a consumer acknowledges its message.',
-  example: 'answer no',
+    'Ends the operation with a negative answer, such as sold out or not permitted. It counts as answered, and no earlier step may have changed anything. With respond ok, it ends with success: a consumer acknowledges its message.',
+  example: 'respond no',
   inside: false,
   read: ({ text }) =>
     text((args) =>
       args === 'no' || args === 'ok'
-        ? ok<Answer>({ kind: 'answer', ...(args === 'ok' && { ok: true }) })
-        : fail({ offset: 0 }, 'answer no or answer ok', args || 'nothing'),
+        ? ok<Answer>({ kind: 'respond', ...(args === 'ok' && { ok: true }) })
+        : fail({ offset: 0 }, 'respond no or respond ok', args || 'nothing'),
     ),
   mayEnd: () => true,
   print: (step) => ({ args: step.ok ? 'ok' : 'no' }),

@@ -47,7 +47,7 @@ export const ifFailed = keyword(
 export const ifNo = keyword(
   'if no',
   'These steps if the last call got a negative answer: sold out, locked by another client, changed meanwhile. Without this step, the operation ends with that answer.',
-  'if no: [ answer no ]',
+  'if no: [ respond no ]',
   (last) => !last.ok && last.status === 'no',
 );
 

@@ -186,7 +186,7 @@ describe('circumstances', () => {
     expect(told(crash)).toMatch(
       /^2 unsynced writes of db\/1 were lost in its crash at 0.05 s\. The last fault/,
     );
-    const ask = fault(1, { kind: 'ask', text: 'ask db/1 (remove)', from: 0, to: 0, doneAt: 70 * MS });
+    const ask = fault(1, { kind: 'request', text: 'ask db/1 (remove)', from: 0, to: 0, doneAt: 70 * MS });
     expect(told(ask)).toContain('"ask db/1 (remove)" had been carried out at 0.07 s.');
     expect(told({ ...ask, doneAt: 700 * MS })).not.toContain('carried out');
   });

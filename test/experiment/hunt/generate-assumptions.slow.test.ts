@@ -168,7 +168,8 @@ function lingering(
   const { record } = simulate(scenario, known, { seed: scenario.seed });
   const faults = record.faults.filter(({ from, to, affected, kind }, i) => {
     const { action } = scenario.faults[i]!;
-    const instant = kind === 'ask' || kind === 'restart' || (action.kind === 'clock' && action.drift === 0);
+    const instant =
+      kind === 'request' || kind === 'restart' || (action.kind === 'clock' && action.drift === 0);
     return !instant && to > HEALED && (affected > 0 || from < to);
   });
   return { faults, nodes: new Set(faults.flatMap(({ nodes }) => nodes)) };
@@ -189,7 +190,7 @@ describe('two phases', () => {
 
   test('nobody is asked to change members while some are gone for good', () => {
     for (const [i, { faults }] of plans.entries())
-      if (left[i]!.nodes.size > 0) expect(faults.some(({ action }) => action.kind === 'ask')).toBe(false);
+      if (left[i]!.nodes.size > 0) expect(faults.some(({ action }) => action.kind === 'request')).toBe(false);
   });
 
   test('clients ask until the end', () => {

@@ -171,7 +171,7 @@ export function selectorsOf({ action }: Fault): readonly Selector[] {
     if (shape.kind === 'split') of.push(shape.left, shape.right);
     else if (shape.kind === 'one-way') of.push(shape.from, shape.to);
     else of.push(shape.of);
-  } else if (action.kind === 'ask') of.push(action.node, action.nodes);
+  } else if (action.kind === 'request') of.push(action.node, action.nodes);
   else if (action.kind !== 'own') of.push(action.nodes);
   return of.flatMap((one) => (one === undefined ? [] : inside(one)));
 }

@@ -137,7 +137,7 @@ describe('of everything there is some', () => {
   test.each([
     ['crash', 'disk', [undefined, 'lose', 'tear']],
     ['disk', 'full', [false, true]],
-    ['ask', 'f', ['change-membership', 'compact', 'transfer']],
+    ['request', 'f', ['change-membership', 'compact', 'transfer']],
   ])('%s: every %s', (kind, key, expected) => {
     const values = actions.filter((action) => action.kind === kind).map((action) => (action as never)[key]);
     expect(new Set<unknown>(values)).toEqual(new Set<unknown>(expected));

@@ -37,7 +37,7 @@ const PLAN: readonly Fault[] = [
   fault(6500, 500, { kind: 'degrade', nodes: random(3), link: { loss: 0.3, duplicate: 0.1 } }),
   fault(7000, undefined, { kind: 'restart', nodes: db }),
   fault(7200, 900, { kind: 'disk', nodes: db, sync: undefined, full: true, corrupt: 0.2 }),
-  fault(8100, undefined, { kind: 'ask', node: random(1), f: 'transfer', value: null, nodes: undefined }),
+  fault(8100, undefined, { kind: 'request', node: random(1), f: 'transfer', value: null, nodes: undefined }),
   fault(8888, 111, { kind: 'pause', nodes: node(4) }),
 ];
 
@@ -119,9 +119,11 @@ test('what is kept is kept: the longest of two pauses, all five nodes, forty ope
 
 test('not monotone: an even number of faults, two of which must stay', () => {
   const fails = ({ faults }: Scenario) =>
-    faults.length % 2 === 0 && faults.some(crashOfTwo) && faults.some(({ action }) => action.kind === 'ask');
+    faults.length % 2 === 0 &&
+    faults.some(crashOfTwo) &&
+    faults.some(({ action }) => action.kind === 'request');
   const { scenario: smallest } = shrink(START, fails);
-  expect(smallest.faults.map(({ action }) => action.kind).sort()).toEqual(['ask', 'crash']);
+  expect(smallest.faults.map(({ action }) => action.kind).sort()).toEqual(['crash', 'request']);
   const many = { ...START, faults: PLAN.slice(0, 7) };
   const odd = shrink(many, ({ faults }) => faults.length % 2 === 1);
   expect(odd.scenario.faults).toHaveLength(1);

@@ -133,7 +133,7 @@ test('a run that is lost or stopped early leaves it undecided, and says so', () 
  * cases at 5 % are at most 34 with 99.9 % (binomial). The control looks as often and splits nothing.
  */
 test('looking several times errs no more often than was asked', () => {
-  const streams = createStreams('judge');
+  const streams = createStreams('observe');
   let [meets, fails, naive] = [0, 0, 0];
   for (let i = 0; i < 400; i++) {
     const uniform = streams.named(`case ${i}`);

@@ -66,7 +66,7 @@ export function parsed({
       ...(writes && { writer: { ...clients('write', writes), ...writer } }),
     },
     faults,
-    judge: ['staleness(reader) <= 0 versions'],
+    observe: ['staleness(reader) <= 0 versions'],
   };
   return parseScenario(JSON.stringify(file), {
     file: 'rig.yaml',

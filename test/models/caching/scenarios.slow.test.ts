@@ -15,7 +15,7 @@ const informational = (file: string, settings: Settings) =>
 test('a cold restart is not recovered from, and the figures over time show it', () => {
   const point = pointOf(
     'caching/cold-restart.yaml',
-    { duration: '20s', judge: '["recovers(users) within 2s"]' },
+    { duration: '20s', observe: '["recovers(users) within 2s"]' },
     { runs: 1 },
   );
   expect(point.informational[0]!.finding).toBe('violated');

@@ -85,7 +85,7 @@ export const crash = (
 ): Fault => fault(at, duration, { kind: 'crash', nodes, disk });
 
 export const ask = (at: number, f: string, nodes: Selector | undefined): Fault =>
-  fault(at, undefined, { kind: 'ask', node: leaderOf, f, value: null, nodes });
+  fault(at, undefined, { kind: 'request', node: leaderOf, f, value: null, nodes });
 
 export const lossy = {
   // A few messages come seconds late, from terms long past.

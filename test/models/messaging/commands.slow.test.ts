@@ -56,7 +56,9 @@ test('drop-next with a wrong name lists the right ones', () => {
 
 test('a violation lists the events of its message, and check finds it in the written history', () => {
   const faults = [{ at: '2s', for: '800ms', pause: 'b' }];
-  expect(run({ visibilityTimeout: '500ms', prefetch: 50 }, { faults, judge: ['no-duplicates(b)'] })).toMatch(
+  expect(
+    run({ visibilityTimeout: '500ms', prefetch: 50 }, { faults, observe: ['no-duplicates(b)'] }),
+  ).toMatch(
     /What was violated.*Fault: pause b.*a\/1 delivers .* redelivers .*End of fault.* acknowledges .* acknowledges /,
   );
   const check = (...args: string[]) => said('check', 'out/q/latest/messages/a.jsonl', '--checker', ...args);

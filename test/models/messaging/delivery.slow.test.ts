@@ -44,13 +44,13 @@ const parking = (params = '') => ({
   nodes: `{
     orders: { model: messaging/queue, params: { consumers: billing, deadLetters: parked } },
     parked: { model: messaging/queue, params: { ${params} } },
-    billing: { model: service, params: { operations: [ by chance: { 5%: [ answer no ] } ] } } }`,
+    billing: { model: service, params: { operations: [ by chance: { 5%: [ respond no ] } ] } } }`,
 });
 const CYCLE = parking('ttl: 200ms, deadLetters: orders');
 
 /** `verdict: reason` of one claim. Without clauses, the run's written history must get the same verdict. */
 function told(file: string, expectation: string, settings: Settings): string {
-  const scenario = scenarioOf(file, { ...settings, expect: JSON.stringify([expectation]), judge: '[]' });
+  const scenario = scenarioOf(file, { ...settings, expect: JSON.stringify([expectation]), observe: '[]' });
   const {
     verdict,
     reason,
@@ -81,7 +81,7 @@ test.each<[string, RegExp, Settings]>([
   ['at-least-once(orders)', /^fail.* lost.*never answered.*crash billing at 1s/, { ...AUTO, ...OUTAGE }],
   ['at-least-once(orders)', /^fail.*orders\/1 dropped it/, EXPIRING],
   ['at-least-once(orders) unless dropped', /^pass.*more dropped/, EXPIRING],
-  ['at-least-once(orders)', /^pass.*rejected/, { [STEPS]: '[ answer no ]' }],
+  ['at-least-once(orders)', /^pass.*rejected/, { [STEPS]: '[ respond no ]' }],
   [
     'at-least-once(orders)',
     /^inconclusive.*orders\/1 is down/,

@@ -59,7 +59,7 @@ describe('lag and the measures of a queue', () => {
   test('count a rejected message as never done, but as delivered', () => {
     const expectations =
       'lag(worker) < 1s, lag(worker) < 1s unless dropped, max(jobs.done) < 1s, max(jobs.wait) < 1s';
-    expect(evaluated(queue('', expectations, 'answer no')).verdicts).toEqual([
+    expect(evaluated(queue('', expectations, 'respond no')).verdicts).toEqual([
       'fail',
       'pass',
       'fail',

@@ -133,7 +133,7 @@ describe('a newcomer that is gone for good in the middle of its copies', { timeo
     [`${P}.members`]: '8',
     [`${P}.moveRate`]: '100KiB/s',
     faults:
-      "[{ at: 1s, ask: coordinator(store), f: change-membership, nodes: 'others(store/1)' }, { at: 1200ms, crash: store/10 }]",
+      "[{ at: 1s, request: coordinator(store), f: change-membership, nodes: 'others(store/1)' }, { at: 1200ms, crash: store/10 }]",
   };
   const unanswered = (using?: Models) =>
     Array.from({ length: 10 }, (_, i) => {

@@ -16,7 +16,7 @@ const SMALL = {
   [`${P}.replicas`]: '2',
   [`${P}.goneAfter`]: '300ms',
   faults:
-    "[{ at: 1s, for: 1s, partition: 'split(store/1, store/3)' }, { at: 3s, ask: coordinator(store), f: change-membership, nodes: 'others(store/1)' }]",
+    "[{ at: 1s, for: 1s, partition: 'split(store/1, store/3)' }, { at: 3s, request: coordinator(store), f: change-membership, nodes: 'others(store/1)' }]",
 };
 
 const BROKEN: readonly (readonly [rule: string, how: string, models: Models])[] = [

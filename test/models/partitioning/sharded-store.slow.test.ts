@@ -97,7 +97,7 @@ describe('a node that joins', { timeout: TIMEOUT }, () => {
 });
 
 test('nodes that leave hand over everything first', { timeout: TIMEOUT }, () => {
-  const faults = '[{ at: 2s, ask: coordinator(store), f: change-membership, nodes: [store/3, store/4] }]';
+  const faults = '[{ at: 2s, request: coordinator(store), f: change-membership, nodes: [store/3, store/4] }]';
   const record = runOf({ ...JOIN, faults });
   expect(record.violations).toEqual([]);
   const late = record.clients[0]!.operations.filter(({ invokedAt }) => invokedAt > 7 * S);
@@ -105,7 +105,7 @@ test('nodes that leave hand over everything first', { timeout: TIMEOUT }, () => 
 });
 
 test('the coordinator alone cannot hold keys, and who asks for it is told', () => {
-  const faults = '[{ at: 200ms, ask: coordinator(store), f: change-membership, nodes: [store/1] }]';
+  const faults = '[{ at: 200ms, request: coordinator(store), f: change-membership, nodes: [store/1] }]';
   const record = runOf({ ...NOTHING, faults });
   expect(record.faults.map(({ affected }) => affected)).toEqual([0]);
   expect(record.violations).toEqual([]);

@@ -21,7 +21,7 @@ export const JOIN: Settings = {
   'clients.app.keys': 'uniform(300)',
   'clients.app.balance': 'random',
   [`${P}.routing`]: 'forward',
-  faults: "[{ at: 2s, ask: coordinator(store), f: change-membership, nodes: 'others(store/1)' }]",
+  faults: "[{ at: 2s, request: coordinator(store), f: change-membership, nodes: 'others(store/1)' }]",
 };
 
 export const runOf = (settings: Settings, seed = '1', using: Models = models): RunRecord =>

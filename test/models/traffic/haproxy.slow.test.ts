@@ -308,7 +308,7 @@ describe('health', () => {
 
   test.each([
     [command(1, 'drain', 1), 'abcbcaaaa'],
-    ['at: 1s, ask: lb, f: set-weight, value: { s/1: 0 }', 'abcbcaaaa'],
+    ['at: 1s, request: lb, f: set-weight, value: { s/1: 0 }', 'abcbcaaaa'],
     [command(1, 'disable', 1), 'abcbcbbbb'],
   ])('new clients and one with a cookie, %s', (fault, order) => {
     const others = [1, 2, 3, 4].map((client) => ({ at: 1 + client, client }));
@@ -322,7 +322,7 @@ describe('health', () => {
     [10, 0.09],
     [1, 0.01],
   ])('a weight of %i percent', (percent, share) => {
-    const faults = [`at: 0s, ask: lb, f: set-weight, value: { s/1: ${percent}% }`];
+    const faults = [`at: 0s, request: lb, f: set-weight, value: { s/1: ${percent}% }`];
     expect(haproxy('weights: [100, 100]', every(0.01, 330), { ...TWO, faults }).share('a')).toBeCloseTo(
       share,
       2,

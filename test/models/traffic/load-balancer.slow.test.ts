@@ -66,7 +66,7 @@ describe('picking', () => {
     for (const like of ['none', 'nginx@1.22', 'haproxy@2.6']) {
       const faults = [
         command(0, 'drain', 1),
-        'at: 1s, ask: lb, f: disable-server, nodes: s',
+        'at: 1s, request: lb, f: disable-server, nodes: s',
         command(3, 'enable', 1),
       ];
       expect(
@@ -315,7 +315,7 @@ describe('scenario files', () => {
 
   test('a command for a node that is no server says so', () => {
     expect(() =>
-      balance('', atOnce(1), { faults: ['at: 0s, ask: lb, f: drain-server, nodes: spare'] }),
+      balance('', atOnce(1), { faults: ['at: 0s, request: lb, f: drain-server, nodes: spare'] }),
     ).toThrow(/spare.* is not a server/);
   });
 });

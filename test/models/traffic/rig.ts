@@ -154,7 +154,7 @@ export function expectShare(share: number, probability: number, draws: number): 
 }
 
 export const command = (at: number, verb: string, server: number): string =>
-  `at: ${at}s, ask: lb, f: ${verb}-server, nodes: s/${server}`;
+  `at: ${at}s, request: lb, f: ${verb}-server, nodes: s/${server}`;
 
 /**
  * Plays a script, one step every 10 ms, and returns the paths of its requests. `r`: a request; `h`: one that its server
@@ -171,7 +171,7 @@ export function play(params: string, weights: readonly number[], script: string)
     else if (step === 'h')
       requests.push({ at, until: (steps.indexOf(`f${requests.length}`) + 1) / 100 || Infinity });
     else if (step[1] === '=')
-      faults.push(`at: ${at}s, ask: lb, f: set-weight, value: { s/${server}: ${step.slice(2)} }`);
+      faults.push(`at: ${at}s, request: lb, f: set-weight, value: { s/${server}: ${step.slice(2)} }`);
     else if (/^[+-]/.test(step)) faults.push(command(at, step[0] === '+' ? 'enable' : 'disable', server));
     else if (/^[xo]/.test(step))
       faults.push(`at: ${at}s, ${step[0] === 'x' ? 'crash' : 'restart'}: s/${server}`);

@@ -38,6 +38,6 @@ test.each(rows)('%s keeps a doctor on call if it prevents write skew', (level, c
 test('a phantom breaks serializability and snapshot isolation, but not Adya’s repeatable read', () => {
   const expectations =
     '[repeatable-read(app), never-shows(app.G2-item), snapshot-isolation(app), serializable(app)]';
-  const { verdicts } = evaluated(textOf('anomalies/pmp.yaml'), { expect: expectations, judge: '[]' });
+  const { verdicts } = evaluated(textOf('anomalies/pmp.yaml'), { expect: expectations, observe: '[]' });
   expect(verdicts).toEqual(['pass', 'pass', 'fail', 'fail']);
 });

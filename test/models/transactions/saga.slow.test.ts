@@ -15,7 +15,7 @@ nodes:
   ship: { model: transactions/task }
 clients:
   app: { target: orders, arrivals: closed(think=0s), maxOperations: 1, operations: { buy: 100% }, keys: uniform(1), timeout: 8s }
-expect: [every-saga-ends(orders), money-is-kept(ledger)]`;
+expect: [every-saga-ends(orders), money-conserved(ledger)]`;
 
 function shop(settings: Settings) {
   const run = evaluated(SHOP, settings);
@@ -123,9 +123,9 @@ test.each([
 });
 
 test.each([
-  ['idempotency-keys', { 'nodes.ledger.params.keysKept': '500ms' }, 'money-is-kept(ledger)', 'fail'],
-  ['idempotency-keys', { 'nodes.orders.params.otherAmount': 'replay' }, 'money-is-kept(ledger)', 'fail'],
-  ['idempotency-keys', {}, 'money-is-kept(ledger)', 'pass'],
+  ['idempotency-keys', { 'nodes.ledger.params.keysKept': '500ms' }, 'money-conserved(ledger)', 'fail'],
+  ['idempotency-keys', { 'nodes.orders.params.otherAmount': 'replay' }, 'money-conserved(ledger)', 'fail'],
+  ['idempotency-keys', {}, 'money-conserved(ledger)', 'pass'],
   ['saga-in-between', {}, 'mean(stock.unfinished) > 10%', 'pass'],
   ['saga-in-between', { 'nodes.stock.params.compensation': 'restore' }, 'never-oversold(stock)', 'fail'],
   [

@@ -97,7 +97,11 @@ test('an explanation names transactions as the script does', () => {
 
 test('the result names the statement that prevented an anomaly', () => {
   const settings = { 'nodes.db.params.isolation': 'snapshot-isolation' };
-  const scenario = scenarioOf('anomalies/p4.yaml', { ...settings, expect: '[prevented(app)]', judge: '[]' });
+  const scenario = scenarioOf('anomalies/p4.yaml', {
+    ...settings,
+    expect: '[prevented(app)]',
+    observe: '[]',
+  });
   const aggregate = createAggregate(scenario, 'test');
   aggregate.add(runOne(scenario, models, '1').summary);
   expect(aggregate.result().expectations[0]!.observed).toMatch(/update .* T2.*ERROR/);

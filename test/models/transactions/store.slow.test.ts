@@ -109,7 +109,7 @@ test.each([
   const { verdicts } = evaluated(textOf('transactions/bank.yaml'), {
     ...{ duration: '3s', 'clients.app.until': '2s', 'clients.auditor.from': from },
     ...{ 'nodes.db.params.isolation': level, 'clients.app.transactions.pay': `transfer(by=${by})` },
-    ...{ expect: '[money-is-kept(db)]', judge: '[]' },
+    ...{ expect: '[money-conserved(db)]', observe: '[]' },
   });
   expect(verdicts).toEqual([verdict]);
 });

@@ -40,7 +40,7 @@ test('the observer sees an adaptive limit at its present size', () => {
     'clients.users.arrivals': 'poisson(800/s)',
     duration: '4s',
     warmUp: '1s',
-    judge: '[]',
+    observe: '[]',
   });
   const { edges, timeline } = simulateAndFollow(scenario, models, { seed: '1' }, 'system').system!;
   const { pool } = edges.find(({ to }) => to === 'api')!;

@@ -9,8 +9,8 @@ const ASK = { f: 'read' } as RequestSpec;
 const balancer = (balance: Balance, place = 0, now = () => 0) =>
   createBalancer(balance, { members: [4, 5, 6], place, now, uniform: () => 0, router: () => ({}) as Router });
 
-test('fewest-requests: callers start with different members, and a repeated pick takes another idle one', () => {
-  const calls = balancer({ kind: 'fewest-requests' }, 1);
+test('least-connections: callers start with different members, and a repeated pick takes another idle one', () => {
+  const calls = balancer({ kind: 'least-connections' }, 1);
   expect([calls.pick(ASK), calls.pick(ASK), calls.pick(ASK)]).toEqual([5, 6, 4]);
   calls.sent!(4);
   expect([calls.pick(ASK), calls.pick(ASK), calls.pick(ASK)]).toEqual([5, 6, 5]);
@@ -18,7 +18,7 @@ test('fewest-requests: callers start with different members, and a repeated pick
 
 test('latency: a member that was slow once is tried again when its average has decayed', () => {
   let now = 0;
-  const calls = balancer({ kind: 'latency', decay: SECOND }, 0, () => now);
+  const calls = balancer({ kind: 'peak-ewma', decay: SECOND }, 0, () => now);
   const picks = Array.from({ length: 40 }, (_, i) => {
     const member = calls.pick(ASK);
     calls.sent!(member);

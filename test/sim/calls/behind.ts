@@ -96,9 +96,9 @@ const backoff: fc.Arbitrary<Policy['backoff']> = fc.oneof(
   }),
 );
 const balance: fc.Arbitrary<Balance> = fc.oneof(
-  simple('sticky', 'pinned', 'in-order', 'random', 'round-robin', 'fewest-requests', 'hash'),
+  simple('sticky', 'pinned', 'in-order', 'random', 'round-robin', 'least-connections', 'hash'),
   fc.constant<Balance>({ kind: 'weighted', weights: [3, 1, 1] }),
-  fc.constant<Balance>({ kind: 'choices', of: 2 }),
+  fc.constant<Balance>({ kind: 'power-of-d', of: 2 }),
   fc.record({ kind: fc.constant('latency' as const), decay: time(10, 1000) }),
 );
 const breaker: fc.Arbitrary<Policy['breaker']> = fc.record({

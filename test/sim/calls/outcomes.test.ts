@@ -195,7 +195,7 @@ describe('substitutes', () => {
   test('may come from somebody else', () => {
     const db = server((request, ctx) => ctx.fail(request, 'broken'));
     const spare = server((request, ctx) => ctx.ok(request, 'old'));
-    const text = system('fallback: ask(spare)').replace('  db:', '  spare: { model: spare }\n  db:');
+    const text = system('fallback: call(spare)').replace('  db:', '  spare: { model: spare }\n  db:');
     const { operations } = run(text, { pass: passing, db, spare });
     expect(operations[0]).toMatchObject({ degraded: true });
     expect(spare.got.length).toBe(operations.length);
@@ -209,11 +209,11 @@ describe('substitutes', () => {
 duration: 2s
 network: { latency: 0s }
 nodes:
-  api: { model: pass, params: { next: db }, calls: { db: { ${service} }, spare: { fallback: ask(db) } } }
+  api: { model: pass, params: { next: db }, calls: { db: { ${service} }, spare: { fallback: call(db) } } }
   db: { model: db }
   spare: { model: spare }
 clients: { app: { target: ${target}, arrivals: constant(10/s), operations: { write: 100% }, ${client} } }`;
-      const all = `fallback: ask(spare), ${policy}`;
+      const all = `fallback: call(spare), ${policy}`;
       return [text('db', all, ''), text('api', 'timeout: 5s', all)].map(
         (each) => run(each, models).operations[0]!,
       );

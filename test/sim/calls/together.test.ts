@@ -44,7 +44,7 @@ describe('hedges', () => {
 test('a pool lets so many at once, and whoever waits too long has never left', () => {
   const slow = server((request, ctx) => ctx.after(100 * MS, { kind: 'answer', request }));
   const burst = 'arrivals: "constant(1/s, batch=10)"';
-  const { operations } = run(system('limit: "pool(2, queue=6, patience=250ms)"', 1, burst), {
+  const { operations } = run(system('limit: "pool(2, queueLimit=6, queueTimeout=250ms)"', 1, burst), {
     pass: passing,
     db: slow,
   });
@@ -60,7 +60,7 @@ test('a pool lets so many at once, and whoever waits too long has never left', (
 });
 
 test('who never got a connection says nothing of the callee', () => {
-  const policy = 'limit: "pool(1, patience=50ms)", breaker: "failures(1, open=1s)"';
+  const policy = 'limit: "pool(1, queueTimeout=50ms)", breaker: "failures(1, open=1s)"';
   const { operations } = run(system(policy, 1, 'arrivals: "constant(2/s, batch=3)"'), {
     pass: passing,
     db: uneven(),
@@ -71,10 +71,13 @@ test('who never got a connection says nothing of the callee', () => {
 });
 
 test('the loser of a hedge gives its connection back', () => {
-  const { operations } = run(system('balance: in-order, hedge: after(20ms), limit: "pool(2, queue=0)"'), {
-    pass: passing,
-    db: uneven(),
-  });
+  const { operations } = run(
+    system('balance: in-order, hedge: after(20ms), limit: "pool(2, queueLimit=0)"'),
+    {
+      pass: passing,
+      db: uneven(),
+    },
+  );
   expect(new Set(operations.map(({ outcome }) => outcome))).toEqual(new Set(['ok']));
 });
 
@@ -92,7 +95,7 @@ clients: { app: { target: db, operations: { read: 100% }, arrivals: constant(10/
 
 test('a node that is delayed asks nobody else when the time is over', () => {
   const silent = server(() => undefined);
-  const policy = 'deadline: 20ms, hedge: after(15ms), limit: "pool(2, patience=15ms)"';
+  const policy = 'deadline: 20ms, hedge: after(15ms), limit: "pool(2, queueTimeout=15ms)"';
   const delayed = `${system(policy, 2, 'arrivals: constant(100/s)')}
 faults: [ { at: 1s, for: 3s, delay: api, by: 10ms } ]`;
   const { operations } = run(delayed, { pass: passing, db: silent });

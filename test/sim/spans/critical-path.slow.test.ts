@@ -17,7 +17,7 @@ test('of parallel calls only the slowest counts, and of a race only the winner',
 });
 
 test('timeouts are charged to the callee, then come backoff and fallback', () => {
-  const a = calling({ timeout: '10ms', attempts: 2, backoff: 'constant(5ms)', fallback: 'ask(c)' });
+  const a = calling({ timeout: '10ms', attempts: 2, backoff: 'constant(5ms)', fallback: 'call(c)' });
   const seen = followed({ a, b: service(['wait 50ms']), c: service(['wait 4ms']) });
   expect(hopsOf(seen)).toEqual({
     ...USERS,

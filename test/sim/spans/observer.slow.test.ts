@@ -17,8 +17,8 @@ const policy = {
   hedge: 'after(10ms)',
   cancel: 'on-start',
   breaker: 'failures(8, open=100ms)',
-  limit: 'pool(3, queue=3, patience=20ms)',
-  fallback: 'ask(c)',
+  limit: 'pool(3, queueLimit=3, queueTimeout=20ms)',
+  fallback: 'call(c)',
 };
 const chaos = scenarioWith(
   {

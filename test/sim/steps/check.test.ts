@@ -36,7 +36,7 @@ describe('calls in a circle', () => {
     '[ by chance: { 50%: [ call a ] } ]',
     '[ by chance: { 40%: [ call a ], 60%: [ wait 1ms ] } ]',
     '[ call b.pay, if failed: [ call a ] ]',
-    '[ by chance: { 10%: answer no }, call a ]',
+    '[ by chance: { 10%: respond no }, call a ]',
     '[ fail 50%, call a ]',
   ])('%s may end', (steps) => {
     expect(problemsOf(steps)).toEqual([]);

@@ -177,9 +177,9 @@ describe('if', () => {
   });
 
   test('may end the operation with an answer of its own', () => {
-    expect(last('none', 'if missing: answer no, call db.a')).toBe('fail');
-    expect(last('fine', 'if missing: answer no, call db.a')).toBe('a');
-    const { record } = serve('[ answer no ]');
+    expect(last('none', 'if missing: respond no, call db.a')).toBe('fail');
+    expect(last('fine', 'if missing: respond no, call db.a')).toBe('a');
+    const { record } = serve('[ respond no ]');
     expect(record.clients[0]!.operations[0]).toMatchObject({ outcome: 'fail', error: 'no' });
   });
 });

@@ -105,9 +105,9 @@ test.each([
 });
 
 test.each([
-  ['read-committed', 't: transfer, a: audit', 'money-is-kept', /a total of/],
-  ['snapshot-isolation', 't: transfer, u: transfer(by=add), a: audit', 'money-is-kept', /^pass/],
-  ['two-phase-locking', 'a: audit', 'money-is-kept', /judged nothing/],
+  ['read-committed', 't: transfer, a: audit', 'money-conserved', /a total of/],
+  ['snapshot-isolation', 't: transfer, u: transfer(by=add), a: audit', 'money-conserved', /^pass/],
+  ['two-phase-locking', 'a: audit', 'money-conserved', /judged nothing/],
   ['read-committed', 't: reserve(20)', 'never-oversold', /has a stock of 20/],
   ['read-committed', 't: reserve(20, by=add)', 'never-oversold', /^pass 100 /],
   ['read-committed', 't: reserve(20, by=for-update)', 'never-oversold', /^pass 100 /],
@@ -166,8 +166,8 @@ test.each([
   ['t: exactly(read(1))', '', 'as in r(1)'],
   ['t: list-append, u: transfer', '', 'both use the keys of db'],
   ['t: transfer', 'serializable(app)', 't is on numbers'],
-  ['t: transfer', 'money-is-kept(db)', 'with audit among'],
-  ['t: increment, a: audit', 'money-is-kept(db)', 't writes too'],
+  ['t: transfer', 'money-conserved(db)', 'with audit among'],
+  ['t: increment, a: audit', 'money-conserved(db)', 't writes too'],
   ['t: registers', 'linearizable(app)', 'write strict-serializable(app)'],
   ['t: registers', 'shows(app.lost-updates)', 'did you mean lost-update?'],
 ])('%s %s is refused: %s', (transactions, expectation, message) => {

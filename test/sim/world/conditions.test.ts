@@ -42,7 +42,7 @@ const ACTIONS: Readonly<Record<Exclude<FaultAction['kind'], 'own'> | 'respond', 
   degrade: { kind: 'degrade', nodes: one, link: { loss: 0.5 } },
   clock: { kind: 'clock', nodes: one, jump: S, drift: 0.1 },
   disk: { kind: 'disk', nodes: one, sync: undefined, full: true, corrupt: 0 },
-  ask: { kind: 'ask', node: one, f: 'x', value: null, nodes: undefined },
+  request: { kind: 'request', node: one, f: 'x', value: null, nodes: undefined },
 };
 const { crash, restart, pause, partition } = ACTIONS;
 const jump: FaultAction = { kind: 'clock', nodes: one, jump: S, drift: 0 };
@@ -78,7 +78,7 @@ describe('a fault is active', () => {
     expect(active).toEqual([[], [kindOf(action)], []]);
   });
 
-  test.each(lasting.filter(({ kind }) => kind !== 'ask'))('$kind: to the end of the run', (action) => {
+  test.each(lasting.filter(({ kind }) => kind !== 'request'))('$kind: to the end of the run', (action) => {
     expect(activeAt([fault(action, S)], [0.5, 1.5, 9.5])).toEqual([[], [kindOf(action)], [kindOf(action)]]);
   });
 

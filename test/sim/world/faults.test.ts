@@ -98,7 +98,7 @@ const EVERY_KIND: readonly [FaultAction, string, number | 'some'][] = [
     10,
   ],
   [{ kind: 'disk', nodes: one, sync: undefined, full: true, corrupt: 0 }, 'syncs slowed or refused', 10],
-  [{ kind: 'ask', node: one, f: 'transfer', value: null, nodes: all }, 'requests carried out', 1],
+  [{ kind: 'request', node: one, f: 'transfer', value: null, nodes: all }, 'requests carried out', 1],
 ];
 
 describe('each kind', () => {
@@ -127,7 +127,7 @@ describe('each kind', () => {
     expect(to({ kind: 'pause', nodes: one })).toBe(END);
     expect(to({ kind: 'clock', nodes: one, jump: S, drift: 0 })).toBe(S);
     expect(to({ kind: 'clock', nodes: one, jump: 0, drift: 0.1 })).toBe(END);
-    expect(to({ kind: 'ask', node: one, f: 'x', value: null, nodes: undefined })).toBe(S);
+    expect(to({ kind: 'request', node: one, f: 'x', value: null, nodes: undefined })).toBe(S);
   });
 
   test('what it changes is undone when it ends', () => {
@@ -153,7 +153,7 @@ describe('a fault that finds nobody', () => {
       { kind: 'partition', shape: { kind: 'isolate', of: leader } },
       { kind: 'clock', nodes: ofGroup('app'), jump: S, drift: 0 },
       { kind: 'disk', nodes: ofGroup('app'), sync: constant(1), full: false, corrupt: 0 },
-      { kind: 'ask', node: leader, f: 'x', value: null, nodes: undefined },
+      { kind: 'request', node: leader, f: 'x', value: null, nodes: undefined },
     ] satisfies FaultAction[]) {
       const [record] = town([fault(action, S, S)]).run();
       expect(record).toMatchObject({ affected: 0, unit: 'nothing found to hit', nodes: [], from: S, to: S });
@@ -312,7 +312,7 @@ describe('draws', () => {
 });
 
 describe('the administrator', () => {
-  const ask = fault({ kind: 'ask', node: one, f: 'change', value: null, nodes: ofGroup('db') }, S);
+  const ask = fault({ kind: 'request', node: one, f: 'change', value: null, nodes: ofGroup('db') }, S);
 
   test('asks with the nodes it was given, once if that does it', () => {
     const { requests, run } = town([ask]);

@@ -6,28 +6,28 @@ mutants:
     find: "return known.status === 'void' ? { result: DONE }"
     replace: "return known.amount < 0 ? { result: DONE }"
     scenario: scenarios/transactions/saga-hunt.yaml
-    foundBy: [every-saga-ends(orders), money-is-kept(ledger), never-oversold(stock)]
+    foundBy: [every-saga-ends(orders), money-conserved(ledger), never-oversold(stock)]
   - name: "a repeated step of a saga takes effect again"
     source: 'Helland, "Idempotence is not a medical condition", ACM Queue 10(4), 2012'
     file: models/transactions/participants/actions.ts
     find: ">= ctx.params.keysKept"
     replace: ">= 0"
     scenario: scenarios/transactions/saga-hunt.yaml
-    foundBy: [every-saga-ends(orders), money-is-kept(ledger)]
+    foundBy: [every-saga-ends(orders), money-conserved(ledger)]
   - name: "a step that arrives after its compensation takes effect"
     source: 'Apache Seata, TCC mode: empty rollback and suspension'
     file: models/transactions/participants/actions.ts
     find: "return { result: DONE, change: { step: fresh } };"
     replace: "return { result: DONE };"
     scenario: scenarios/transactions/saga-hunt.yaml
-    foundBy: [every-saga-ends(orders), money-is-kept(ledger)]
+    foundBy: [every-saga-ends(orders), money-conserved(ledger)]
   - name: "a step without an answer is not compensated"
     source: 'Garcia-Molina and Salem, "Sagas", SIGMOD 1987'
     file: models/transactions/saga/flow.ts
     find: "result.kind === 'silent' ? step : step - 1"
     replace: "step - 1"
     scenario: scenarios/transactions/saga-hunt.yaml
-    foundBy: [every-saga-ends(orders), money-is-kept(ledger)]
+    foundBy: [every-saga-ends(orders), money-conserved(ledger)]
   - name: "the orchestrator gives up on a step that cannot be undone"
     source: 'Richardson, "Microservices Patterns", 2018, §4.3'
     file: models/transactions/saga/drive.ts
@@ -55,7 +55,7 @@ mutants:
     find: "whenDurable(state.journal, ctx, { kind: 'saved', saga })"
     replace: "ctx.after(0, { kind: 'saved', saga })"
     scenario: scenarios/transactions/saga-hunt.yaml
-    foundBy: [every-saga-ends(orders), money-is-kept(ledger), never-oversold(stock)]
+    foundBy: [every-saga-ends(orders), money-conserved(ledger), never-oversold(stock)]
   - name: "a participant forgets its outbox in a crash"
     source: 'Richardson, "Microservices Patterns", 2018, §3.3.7'
     file: models/transactions/participants/storage.ts
@@ -76,4 +76,4 @@ mutants:
     find: "known.amount !== amount || "
     replace: ""
     scenario: scenarios/transactions/saga-hunt.yaml
-    foundBy: [money-is-kept(ledger)]
+    foundBy: [money-conserved(ledger)]

@@ -45,9 +45,9 @@ export function rerouted(group: NodeGroup, other: (name: string) => string | und
 
 function withFallback<P extends Partial<Policy>>(policy: P, other: (name: string) => string | undefined): P {
   const { fallback } = policy;
-  if (fallback?.kind !== 'ask') return policy;
+  if (fallback?.kind !== 'call') return policy;
   const group = other(fallback.group);
-  return { ...policy, fallback: group === undefined ? { kind: 'none' } : { kind: 'ask', group } };
+  return { ...policy, fallback: group === undefined ? { kind: 'none' } : { kind: 'call', group } };
 }
 
 /** The scenario with faults and links of some groups redirected to another group. */

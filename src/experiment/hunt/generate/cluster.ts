@@ -140,7 +140,7 @@ function goneMaxOf(
   assumed: Assumptions,
 ): number {
   const stuck = clients.some(({ target, balance }) => target === name && balance.kind === 'pinned');
-  const changes = faults.some(({ action }) => action.kind === 'ask');
+  const changes = faults.some(({ action }) => action.kind === 'request');
   // With failed members, progress may take longer.
   const recovers = expect.some(({ kind }) => kind === 'recovers');
   const { goneMax = count } = assumed;

@@ -4,7 +4,9 @@
  */
 
 import { type Choose, oneOf, spread } from '../../../kernel/choose.js';
+import { upgraded } from '../../../scenario/edit.js';
 import { parseScenario } from '../../../scenario/parse.js';
+import type { Rename } from '../../../scenario/rename.js';
 import type { Family, Hunting, Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
 import type { ScenarioFile } from '../../../scenario/source.js';
@@ -18,6 +20,8 @@ export interface Readable {
   readonly texts: readonly (readonly [path: string, text: string])[];
   readonly settings: readonly Setting[];
   readonly families: readonly Family[];
+  /** Former names that the settings and the varied values may use. */
+  readonly renames: readonly Rename[];
 }
 
 /** Maximum number of attempts to draw a valid combination. */
@@ -25,20 +29,26 @@ const TRIES = 20;
 
 /** The data for parsing the file again; `undefined` if it has no ranges. */
 export function readableOf(
-  source: Pick<ScenarioFile, 'file' | 'sources'>,
+  source: Pick<ScenarioFile, 'file' | 'sources' | 'renames'>,
   vary: Hunting['vary'],
   settings: readonly Setting[],
   families: readonly Family[],
+  models: Models,
 ): Readable | undefined {
   if (vary.every(({ range }) => range === undefined)) return undefined;
-  return { file: source.file, texts: source.sources(), settings, families };
+  // A rename that converts its value has a function, which cannot be sent to a thread. So the file is upgraded here.
+  const texts = source
+    .sources()
+    .map(([path, text], i) => [path, i === 0 ? upgraded(text, source.renames, models) : text] as const);
+  const renames = source.renames.filter((rename) => !('convert' in rename));
+  return { file: source.file, texts, settings, families, renames };
 }
 
 /** `undefined` if no valid combination was found. */
 export function generateVariant(
   choose: (purpose: string) => Choose,
   vary: Hunting['vary'],
-  { file, texts, settings, families }: Readable,
+  { file, texts, settings, families, renames }: Readable,
   models: Models,
 ): Scenario | undefined {
   const [[, text] = ['', '']] = texts;
@@ -48,7 +58,14 @@ export function generateVariant(
     const drawn = choices.map(({ path, values, range, choose: by }): Setting => {
       return { path, value: range === undefined ? oneOf(by, values) : textOf(range, drawNumber(by, range)) };
     });
-    const read = parseScenario(text, { file, models, families, readFile, settings: [...settings, ...drawn] });
+    const read = parseScenario(text, {
+      file,
+      models,
+      families,
+      renames,
+      readFile,
+      settings: [...settings, ...drawn],
+    });
     if (read.ok) return read.scenario;
   }
   return undefined;

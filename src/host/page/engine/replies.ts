@@ -18,6 +18,7 @@ import { modelsOf } from '../../../scenario/family.js';
 import { parseScenario } from '../../../scenario/parse.js';
 import type { Scenario } from '../../../scenario/scenario.js';
 import type { Setting } from '../../../scenario/settings.js';
+import { RENAMES } from '../../renames.js';
 import type { Reply, Request } from '../messages.js';
 import { metricsOf } from './metrics.js';
 
@@ -57,7 +58,7 @@ export function* replies(request: PendingRequest): Replies {
 
 /** The scenario up to the time of its first events, without expectations. */
 function startOf(scenario: Scenario): Scenario {
-  const plain: Scenario = { ...scenario, warmUp: 0, warmUpBy: { kind: 'time' }, expect: [], judge: [] };
+  const plain: Scenario = { ...scenario, warmUp: 0, warmUpBy: { kind: 'time' }, expect: [], observe: [] };
   const { endedAt } = simulate({ ...plain, maxEvents: GLIMPSE_EVENTS }, MODELS, { seed: plain.seed }).record;
   const duration = Math.min(Math.max(1e6, endedAt), scenario.duration);
   return { ...plain, duration, faults: plain.faults.filter(({ at }) => at < duration) };
@@ -128,6 +129,7 @@ function parse({ file, text, data, varied }: PendingRequest, settings: readonly 
     models: MODELS,
     readFile: (path) => files.get(path),
     families: builtinFamilies,
+    renames: RENAMES,
     charts: chartNames(builtinFamilies),
     settings,
     varied,

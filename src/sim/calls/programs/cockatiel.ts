@@ -25,7 +25,7 @@ export const cockatiel: Program = {
       { kind: 'failures', ...breaker },
       { kind: 'share', min: 'auto', window: 'sampled', ...breaker },
     ],
-    limit: [{ kind: 'pool', queue: 0 }],
+    limit: [{ kind: 'pool', queueLimit: 0 }],
   },
   options: {
     'retry without options': 'attempts: unlimited',
@@ -39,6 +39,6 @@ export const cockatiel: Program = {
     'halfOpenSampling: calls 4, threshold 0.25': 'breaker: failures(3, probes=4, tolerate=25%)',
     'wrap(breaker, timeout)': 'timeout: 1s, breaker: failures(3)',
     'wrap(timeout, breaker)': 'timeout: 1s, breaker: failures(3, timeouts=false)',
-    'bulkhead(10, 5)': 'limit: pool(10, queue=5)',
+    'bulkhead(10, 5)': 'limit: pool(10, queueLimit=5)',
   },
 };

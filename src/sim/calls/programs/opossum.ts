@@ -29,7 +29,7 @@ export const opossum: Program = {
       window: 'rolling',
     },
   },
-  features: { limit: [{ kind: 'pool', queue: 0 }] },
+  features: { limit: [{ kind: 'pool', queueLimit: 0 }] },
   options: {
     'timeout: false': 'timeout: unlimited',
     'errorThresholdPercentage: 25, volumeThreshold: 20': 'breaker: share(25%, min=20)',

@@ -92,10 +92,10 @@ test('a fetch outlives the deadline and the cancellation of its client', () => {
 });
 
 test.each([
-  ['ask: cdn, f: purge', 2],
-  ['ask: cdn, f: purge, value: 0', 2],
-  ['ask: cdn, f: purge, value: 7', 0],
-  ['ask: cdn/2, f: purge-node', 1],
+  ['request: cdn, f: purge', 2],
+  ['request: cdn, f: purge, value: 0', 2],
+  ['request: cdn, f: purge, value: 7', 0],
+  ['request: cdn/2, f: purge-node', 1],
   ['crash: cdn, for: 1s', 2],
 ])('%s empties %i caches', (fault, emptied) => {
   expect(misses({ headers: 'max-age=60', fault })).toBe(2 + emptied);

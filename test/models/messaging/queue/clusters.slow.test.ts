@@ -113,7 +113,7 @@ describe('NATS stream', () => {
   });
 
   test('a leader that was cut off has unconfirmed messages in the place of confirmed ones when it leads again', () => {
-    const faults = [...cut(1, 12), { at: '50s', ask: 'q/1', f: 'take-lead' }];
+    const faults = [...cut(1, 12), { at: '50s', request: 'q/1', f: 'take-lead' }];
     const { lost, phantoms } = cluster({ like, faults, consumers: {} });
     expect(lost.length).toBeGreaterThan(0);
     expect(phantoms).toBe(lost.length);

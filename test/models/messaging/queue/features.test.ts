@@ -65,7 +65,7 @@ test('random dispatch is even, and not in turn', () => {
 });
 
 test('a single active consumer that cancels blocks the next one until its channel closes (RabbitMQ 3.10.8)', () => {
-  const ask = (at: string, f: string) => ({ at, ask: 'q', f, nodes: 'x' });
+  const ask = (at: string, f: string) => ({ at, request: 'q', f, nodes: 'x' });
   const { order, times } = experiment({
     params: { dispatch: 'single-active' },
     publish: burst(20),

@@ -8,7 +8,7 @@ describe('nats-jetstream', () => {
   const on = (given: Experiment) => experiment({ like: 'nats-jetstream', consumers: { x: hold }, ...given });
   const fetch = (at: string, count: number) => ({
     at,
-    ask: 'q',
+    request: 'q',
     f: 'fetch-messages',
     value: { 'x/1': count },
   });
@@ -42,7 +42,7 @@ describe('nats-jetstream', () => {
       params: { deduplicate: '2s', deduplicateBy: 'key' },
       publish: [{ at: 1, count: 20, every: 0.3, keys: 'uniform(1)' }],
       consumers: { x: { from: 2 } },
-      faults: [{ at: '1.1s', ask: 'q', f: 'purge-queue' }],
+      faults: [{ at: '1.1s', request: 'q', f: 'purge-queue' }],
       lasts: 7,
     });
     expect([order('confirmed'), times()]).toEqual(['1..20', [3.1, 5.2]]);

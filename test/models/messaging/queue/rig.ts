@@ -10,7 +10,7 @@ const STEPS = {
   hold: ['wait 10h'],
   fail: ['fail'],
   'fail-once': [{ 'if first delivery': ['fail'] }],
-  reject: ['answer no'],
+  reject: ['respond no'],
   crash: ['crash for 100ms'],
 };
 

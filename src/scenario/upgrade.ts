@@ -1,0 +1,204 @@
+/**
+ * Replaces former names in a scenario's document by the current ones.
+ *
+ * It runs after settings and sweep values have been put into the document, so they may use former names too.
+ */
+import type { Entry, Node } from '../language/document.js';
+import { join, type PathProblem, quoted } from '../language/section.js';
+import type { AnyModel } from '../model/model.js';
+import type { ParamsSpec } from '../model/params.js';
+import type { Rename } from './rename.js';
+import { textIn } from './settings.js';
+
+/** A use of a former name, at an offset of the document. */
+export interface FormerName {
+  readonly offset: number;
+  readonly from: string;
+  readonly to: string;
+}
+
+export interface Upgraded {
+  readonly root: Node;
+  readonly used: readonly FormerName[];
+  /** Keys that the file has under both names. */
+  readonly problems: readonly PathProblem[];
+}
+
+interface Pass {
+  readonly renames: readonly Rename[];
+  readonly used: FormerName[];
+  readonly problems: PathProblem[];
+}
+
+type Of<K extends Rename['kind']> = Extract<Rename, { kind: K }>;
+type KeyRename = Pick<Of<'param'>, 'from' | 'to' | 'convert'>;
+
+export function upgrade(
+  root: Node,
+  renames: readonly Rename[],
+  models: ReadonlyMap<string, AnyModel>,
+): Upgraded {
+  const pass: Pass = { renames, used: [], problems: [] };
+  const modelOf = (group: string) => models.get(textIn(root, `nodes.${group}.model`) ?? '');
+  const groups = entriesIn(entriesIn(root).find(({ key }) => key === 'nodes')?.value).map(({ key }) => key);
+  const upgraded = mapValues(renameKeys(pass, root, '', ofKind(renames, 'key')), (value, key) => {
+    if (key === 'nodes' || key === 'clients')
+      return mapValues(value, (group, name) =>
+        upgradeGroup(pass, group, join(key, name), key === 'nodes' ? modelOf(name) : undefined),
+      );
+    if (key === 'faults') return upgradeFaults(pass, value);
+    if (key === 'hunt')
+      return mapValues(value, (each, name) => (name === 'kinds' ? upgradeFaultNames(pass, each) : each));
+    if (key !== 'expect' && key !== 'observe') return value;
+    let list = value;
+    for (const rename of ofKind(renames, 'expectation')) list = replace(pass, list, rename, '(?<![\\w.-])');
+    for (const group of groups)
+      for (const rename of measureRenames(renames, modelOf(group)))
+        list = replace(pass, list, rename, `(?<=(?<![\\w-])${escaped(group)}(?:/\\d+)?\\.)`);
+    return list;
+  });
+  return { root: upgraded, used: pass.used, problems: pass.problems };
+}
+
+/** The path of a setting, such as `nodes.api.params.queueLimit`, with current names. */
+export function currentPath(
+  path: string,
+  renames: readonly Rename[],
+  modelOf: (group: string) => AnyModel | undefined = () => undefined,
+): string {
+  const keys = path.split('.');
+  const renamed = (at: number, known: readonly KeyRename[]) =>
+    keys.map((key, i) => (i === at ? (known.find(({ from }) => from === key)?.to ?? key) : key)).join('.');
+  if (keys[0] === 'nodes' && keys[2] === 'params')
+    return renamed(3, paramRenames(renames, modelOf(keys[1]!)));
+  return keys[0] === 'faults' ? renamed(2, ofKind(renames, 'fault')) : renamed(0, ofKind(renames, 'key'));
+}
+
+function upgradeGroup(pass: Pass, group: Node, path: string, model: AnyModel | undefined): Node {
+  return mapValues(group, (value, key) => {
+    if (key !== 'params') return upgradeKeywords(pass, value, key);
+    return model === undefined ? value : upgradeParams(pass, value, join(path, key), model);
+  });
+}
+
+function upgradeParams(pass: Pass, params: Node, path: string, model: AnyModel): Node {
+  const specs: ParamsSpec = model.params;
+  return mapValues(renameKeys(pass, params, path, paramRenames(pass.renames, model)), (given, name) => {
+    const spec = Object.hasOwn(specs, name) ? specs[name] : undefined;
+    let value = given;
+    if (spec?.kind === 'steps')
+      for (const rename of ofKind(pass.renames, 'step')) value = replace(pass, value, rename, '^', '(?= )');
+    if (spec?.kind === 'choice')
+      for (const rename of ofKind(pass.renames, 'value'))
+        if (rename.models.includes(model.name) && rename.param === name && spec.options.includes(rename.to))
+          value = replace(pass, value, rename, '^', '$');
+    if (spec?.none === Infinity && !('unlimited' in spec && spec.unlimited))
+      value = replace(pass, value, { from: 'unlimited', to: 'none' }, '^', '$');
+    return value;
+  });
+}
+
+/** Upgrades the keywords and argument names in the value of the field `key`, and in the fields below it. */
+function upgradeKeywords(pass: Pass, node: Node, key: string): Node {
+  if (node.kind !== 'scalar') return mapValues(node, (value, inner) => upgradeKeywords(pass, value, inner));
+  let value: Node = node;
+  for (const rename of pass.renames) {
+    if (rename.kind === 'keyword' && rename.field === key)
+      value = replace(pass, value, rename, '^', '(?=\\s*(?:\\(|$))');
+    if (rename.kind === 'argument' && rename.field === key && node.text.startsWith(rename.keyword))
+      value = replace(pass, value, rename, '(?<=[(,]\\s*)', '(?=\\s*=)');
+  }
+  return value;
+}
+
+function upgradeFaults(pass: Pass, faults: Node): Node {
+  if (faults.kind !== 'list') return faults;
+  const known = ofKind(pass.renames, 'fault');
+  const items = faults.items.map((fault, i) =>
+    upgradeKeywords(pass, renameKeys(pass, fault, join('faults', i), known), ''),
+  );
+  return { ...faults, items };
+}
+
+const upgradeFaultNames = (pass: Pass, names: Node): Node =>
+  ofKind(pass.renames, 'fault').reduce((node, rename) => replace(pass, node, rename, '^', '$'), names);
+
+/** If a key is present under both names, the one that was set last wins. If neither was set, that is a problem. */
+function renameKeys(pass: Pass, node: Node, path: string, known: readonly KeyRename[]): Node {
+  if (node.kind !== 'map' || known.length === 0) return node;
+  const byName = new Map<string, { readonly entry: Entry; readonly rename: KeyRename | undefined }>();
+  for (const written of node.entries) {
+    const rename = known.find(({ from }) => from === written.key);
+    if (rename !== undefined) pass.used.push({ offset: written.keyOffset, from: rename.from, to: rename.to });
+    const entry = rename === undefined ? written : renamedEntry(written, rename, node);
+    const other = byName.get(entry.key);
+    const areCombined = rename?.convert !== undefined && other?.rename?.convert !== undefined;
+    if (other !== undefined && !areCombined && entry.setAt === undefined && other.entry.setAt === undefined) {
+      const { from, to } = (rename ?? other.rename)!;
+      pass.problems.push({
+        offset: entry.keyOffset,
+        path: join(path, written.key),
+        expected: `only ${quoted(to)}`,
+        received: `both ${quoted(to)} and its former name ${quoted(from)}`,
+        hint: `remove ${from}`,
+      });
+    }
+    if ((entry.setAt ?? -1) >= (other?.entry.setAt ?? -1)) byName.set(entry.key, { entry, rename });
+  }
+  return { ...node, entries: [...byName.values()].map(({ entry }) => entry) };
+}
+
+function renamedEntry(entry: Entry, { to, convert }: KeyRename, siblings: Node): Entry {
+  if (convert === undefined) return { ...entry, key: to };
+  const text = convert((param) => textIn(siblings, param));
+  const value: Node = { kind: 'scalar', value: text, text, offset: entry.value.offset, exact: false };
+  return { ...entry, key: to, value };
+}
+
+/** Replaces a name in every text below the node. `before` and `after` are patterns that consume no characters. */
+function replace(
+  pass: Pass,
+  node: Node,
+  rename: Pick<Rename, 'from' | 'to'>,
+  before: string,
+  after = '(?![\\w-])',
+): Node {
+  const inner = (each: Node) => replace(pass, each, rename, before, after);
+  if (node.kind === 'list') return { ...node, items: node.items.map(inner) };
+  if (node.kind === 'map') return mapValues(node, inner);
+  const { from, to } = rename;
+  if (!node.text.includes(from)) return node;
+  const text = node.text.replace(new RegExp(`${before}${escaped(from)}${after}`, 'g'), (_, at: number) => {
+    pass.used.push({ offset: node.offset + (node.exact ? at : 0), from, to });
+    return to;
+  });
+  return text === node.text ? node : { ...node, value: text, text, exact: false };
+}
+
+/** A rename applies only to a model that has the current name and not the former one. */
+const appliesTo = (
+  rename: Of<'param' | 'measure'>,
+  model: AnyModel | undefined,
+  names: object = {},
+): boolean =>
+  rename.models.includes(model?.name ?? '') &&
+  Object.hasOwn(names, rename.to) &&
+  !Object.hasOwn(names, rename.from);
+
+const paramRenames = (renames: readonly Rename[], model: AnyModel | undefined) =>
+  ofKind(renames, 'param').filter((rename) => appliesTo(rename, model, model?.params));
+
+const measureRenames = (renames: readonly Rename[], model: AnyModel | undefined) =>
+  ofKind(renames, 'measure').filter((rename) => appliesTo(rename, model, model?.measures));
+
+const ofKind = <K extends Rename['kind']>(renames: readonly Rename[], kind: K): readonly Of<K>[] =>
+  renames.filter((rename): rename is Of<K> => rename.kind === kind);
+
+const entriesIn = (node: Node | undefined): readonly Entry[] => (node?.kind === 'map' ? node.entries : []);
+
+const mapValues = (node: Node, change: (value: Node, key: string) => Node): Node =>
+  node.kind === 'map'
+    ? { ...node, entries: node.entries.map((entry) => ({ ...entry, value: change(entry.value, entry.key) })) }
+    : node;
+
+const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
