@@ -2,8 +2,8 @@
  * Convergence: within a time after the last write and the last fault, all replicas are equal and stay equal.
  *
  * Ignores members that are down, paused, partitioned or affected by a fault until the end of the run, and those without
- * a copy. A late request can take effect long after its client gave up, so the time counts both from the client's
- * answer or timeout and from the arrival of the last write.
+ * a replica. A late request can take effect long after its client gave up, so the time limit starts at whichever is
+ * later: the client's response or timeout, or the arrival of the last write.
  */
 
 import { firstFew } from '../../kernel/text.js';
@@ -28,26 +28,26 @@ export function evaluateConvergence(
 ): Evaluation {
   const { record } = evidence;
   const contents = record.contents.find((each) => each.group === group);
-  if (contents === undefined) return nothingChecked(`nobody looked at what ${group} holds`);
+  if (contents === undefined) return nothingChecked(`the contents of ${group} were not recorded`);
   const { at, after } = settled(group, evidence);
   if (at + within > record.endedAt) {
     const left = formatDuration(Math.max(0, record.endedAt - at));
     return nothingChecked(
-      `the run ends ${left} after ${after}, and ${formatDuration(within)} are allowed; a longer duration, or ` +
-        `clients that stop asking (until) and faults that end sooner would leave time to see`,
+      `the run ends ${left} after ${after}, but convergence may take ${formatDuration(within)}; increase the duration, ` +
+        'stop the clients earlier (until), or end the faults earlier',
     );
   }
   const members = contents.members.filter((each) => counts(each, record));
   if (members.length < 2 || 2 * members.length <= contents.members.filter(holds).length)
     return nothingChecked(
-      `only ${formatCount(members.length, 'member')} of ${group} could talk to each other at the end`,
+      `only ${formatCount(members.length, 'member')} of ${group} could reach each other at the end`,
     );
   const looks = looksFrom(at + within, contents, members, record.endedAt);
   const apart = looks.find((look) => differing(members, look).length > 0);
   const compared = formatCount(members.length, 'member');
   if (apart === undefined) {
     const value = equalSince(members) - at;
-    const observed = `${compared} equal ${value <= 0 ? 'at once' : `within ${formatDuration(value)}`}`;
+    const observed = `${compared} equal ${value <= 0 ? 'immediately' : `within ${formatDuration(value)}`}`;
     return evaluation('pass', observed, members.length, { value: Math.max(0, value) });
   }
   const reason = explain(members, apart, { at, after, within });
@@ -62,7 +62,7 @@ function counts(member: Member, { faults, endedAt }: ConvergenceEvidence['record
   return member.out === undefined && !hit && holds(member);
 }
 
-/** Faults of links instead of nodes. */
+/** Faults that affect links rather than nodes. */
 const BETWEEN: readonly string[] = ['partition', 'hold'];
 
 const holds = ({ last, out }: Member): boolean =>
@@ -113,7 +113,7 @@ function differing(members: readonly Member[], at: Instant): readonly Member[] {
 
 const countOf = <T>(items: readonly T[], item: T): number => items.filter((each) => each === item).length;
 
-/** When the contents became equal for good, as far as the samples show. */
+/** The time from which the contents stayed equal, as far as the samples show. */
 const equalSince = (members: readonly Member[]): Instant =>
   Math.max(...members.map(({ series }) => series.at(-1)?.at ?? 0));
 
@@ -129,11 +129,11 @@ function explain(
   const who = firstFew(names, 3);
   const since = one.series.findLast((each) => each.at <= apart)!;
   const now =
-    isStill(one, apart) && isStill(other, apart) ? ` ${difference(one, other)}` : ' They changed after that.';
+    isStill(one, apart) && isStill(other, apart) ? ` ${difference(one, other)}` : ' Their contents changed later.';
   return (
-    `at ${formatInstant(apart)}, ${formatDuration(apart - at)} after ${after} (${formatInstant(at)}), ${who} did not hold ` +
-    `what ${other.node}${others.length > 1 ? ` and ${formatCount(others.length - 1, 'other')}` : ''} held; ` +
-    `${formatDuration(within)} are allowed. ${one.node} had not been seen to change since ${formatInstant(since.at)}.${now}`
+    `at ${formatInstant(apart)}, ${formatDuration(apart - at)} after ${after} (${formatInstant(at)}), ${who} still differed ` +
+    `from ${other.node}${others.length > 1 ? ` and ${formatCount(others.length - 1, 'other')}` : ''}; ` +
+    `the limit is ${formatDuration(within)}. No change of ${one.node} was observed after ${formatInstant(since.at)}.${now}`
   );
 }
 
@@ -143,7 +143,7 @@ const isStill = ({ series }: Member, at: Instant): boolean => series.at(-1)!.at 
 function difference(one: Member, other: Member): string {
   const [path, a, b] = firstDifference(one.last, other.last, '');
   const where = path === '' ? '' : ` at ${path.replace(/^\./, '')}`;
-  return `${one.node} holds ${shown(a)}${where}, where ${other.node} holds ${shown(b)}.`;
+  return `${one.node} has ${shown(a)}${where}, but ${other.node} has ${shown(b)}.`;
 }
 
 const shown = (value: Json | undefined): string => (value === undefined ? 'nothing' : showJson(value));
@@ -154,7 +154,7 @@ function firstDifference(a: Value, b: Value, path: string): readonly [path: stri
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null || isList(a) !== isList(b))
     return [path, a, b];
   const [left, right] = [a, b] as readonly { readonly [name: string]: Json }[];
-  // Shows pairs of key and value completely.
+  // A key-value pair is shown as a whole.
   const pair = isList(a) && a.length === 2 && typeof a[0] !== 'object';
   const name = Object.keys({ ...left, ...right }).find((key) => !same(left![key], right![key]));
   if (name === undefined || pair) return [path, a, b];

@@ -1,9 +1,9 @@
 /**
- * Judges claims about the histories of one run: linearizability, consistency, session guarantees, staleness, and
+ * Checks expectations about the histories of one run: linearizability, consistency, session guarantees, staleness, and
  * counted objects.
  *
- * All claims consider every operation on the objects that a client group uses. The linearizability checker is an
- * argument; if a checker crashes, the result is `unknown`.
+ * All expectations consider every operation on the objects that a client group uses. The linearizability checker is an
+ * argument; if a checker crashes, the result is `inconclusive`.
  */
 
 import { filtered, mapped, pushTo } from '../../kernel/collect.js';
@@ -50,7 +50,7 @@ export function evaluateLinearizable(
   );
 }
 
-/** Judges the sessions of this group; operations of others on its objects count as part of the history. */
+/** Checks the sessions of this group; operations of others on its objects count as part of the history. */
 export function evaluateSessions(
   guarantee: GuaranteeName,
   client: string,
@@ -63,7 +63,7 @@ export function evaluateSessions(
   );
 }
 
-/** Judges the operations of this group; those of others on its objects count as part of the history. */
+/** Checks the operations of this group; those of others on its objects count as part of the history. */
 export function evaluateConsistency(
   name: ConsistencyName,
   client: string,
@@ -75,7 +75,7 @@ export function evaluateConsistency(
   });
 }
 
-/** Judges the reads of this group. */
+/** Checks the reads of this group. */
 export function evaluateStaleness(
   bound: StalenessBound,
   client: string,
@@ -102,7 +102,7 @@ function evaluateSome(client: string, evidence: HistoryEvidence, evaluate: Check
   });
 }
 
-/** Judges all elements, amounts or ids of the objects that this group uses. */
+/** Checks all elements, amounts or ids of the objects that this group uses. */
 export function evaluateCounting(
   checker: ExpectedCountingChecker,
   client: string,
@@ -128,7 +128,7 @@ function withPlaces(
 
 const operationOf = ({ operation }: Owned): Operation => operation;
 
-/** Marks the group's reads that began after everything else had been answered as final reads. */
+/** Marks as final the group's reads that began after all other operations had completed. */
 function withFinal(history: readonly Owned[], client: string): readonly Operation[] {
   const changes = history.filter(({ operation: { f, end } }) => f !== 'read' && Number.isFinite(end));
   const settled = changes.reduce((latest, { operation: { end } }) => Math.max(latest, end), -1);
@@ -149,11 +149,11 @@ function orderOf(evidence: HistoryEvidence, target: string): KnownOrder | undefi
   return (key) => byKey.get(jsonKey(key ?? null));
 }
 
-/** Their needs are recorded only together with an order of versions. */
+/** The explainers whose `needs` were recorded, which happens only together with an order of versions. */
 const explainers = ({ scenario, record }: HistoryEvidence) =>
   record.orders.length === 0 ? [] : explainersOf(scenario);
 
-/** Names each node's incarnation, because a node need not have what it lost in a crash. */
+/** Names the incarnation of the node that served an operation, because a node may lose data in a crash. */
 function incarnations(faults: RunRecord['faults']): (operation: Operation) => string | undefined {
   const crashes = new Map<string, number[]>();
   for (const { kind, from, nodes } of faults) {
@@ -183,16 +183,16 @@ function evaluateHistory(
 ): Evaluation {
   const group = scenario.clients.find(({ name }) => name === client);
   const own = record.clients.find(({ name }) => name === client);
-  if (group === undefined || own === undefined) return nothingChecked(`there are no clients ${client}`);
-  if (own.operations.length === 0) return nothingChecked(`${client} did no operation`);
+  if (group === undefined || own === undefined) return nothingChecked(`there is no client group ${client}`);
+  if (own.operations.length === 0) return nothingChecked(`${client} performed no operations`);
   const history = sharedHistory(group, { scenario, record });
   try {
     const outcome = check(group, history);
     if (outcome.checked === 0 && outcome.verdict === 'pass')
-      return nothingChecked(outcome.explanation || `no operation of ${client} could be judged`);
-    // Without answers, any order explains the history.
+      return nothingChecked(outcome.explanation || `no operation of ${client} could be checked`);
+    // If no operation succeeded, any order explains the history.
     if (outcome.verdict === 'pass' && !history.some(({ operation }) => operation.outcome === 'ok'))
-      return nothingChecked(`no operation of ${client} was answered ok`);
+      return nothingChecked(`no operation of ${client} succeeded`);
     const window = outcome.window.map((id): OperationRef => {
       const { client: owner, operation } = history[id]!;
       return { client: owner, id: operation.id };
@@ -208,7 +208,7 @@ function evaluateHistory(
             history.map(({ operation }) => operation),
             {
               object: group.object,
-              // Only the claim `staleness` has a figure.
+              // Only the expectation `staleness` has a value.
               isReported: outcome.value !== undefined,
               faults: record.faults,
               order: orderOf({ scenario, record }, group.target),

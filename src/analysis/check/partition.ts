@@ -8,7 +8,7 @@ import { jsonKey } from './objects/value.js';
 import type { Search } from './search/search.js';
 
 export interface PartitionOptions {
-  /** Whether to judge by key; default if operations have keys. */
+  /** Whether to check by key; default if operations have keys. */
   readonly partition?: boolean;
   /** Meaning of failed operations: they had no effect (the default), or they give information about the state. */
   readonly failed?: FailedMeaning;

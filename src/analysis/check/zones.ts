@@ -1,12 +1,13 @@
 /**
- * Judges registers without a search where no value is written twice (P. Gibbons and E. Korach, "Testing shared memories",
+ * Checks registers without a search if no value is written twice (P. Gibbons and E. Korach, "Testing shared memories",
  * 1997).
  *
- * A write, the reads of its value, the compare-and-set that replaces it, the reads of what that one leaves and so on are a
- * chain: no other write can come between them. Its zone lies between its first completion and its last invocation. If the
- * completion is earlier, the register holds values of the chain for all of that time; if not, the whole chain can take effect at
- * any one moment in between. So there is an order if no two zones of the first kind overlap, and none of the second kind lies
- * within one of the first. O(n log n).
+ * A chain consists of a write, the reads of its value, the compare-and-set that replaces that value, the reads of the
+ * new value, and so on. No other write can take effect inside a chain. The zone of a chain lies between its first
+ * completion and its last invocation. If the completion comes first (a forward zone), the register contains values of
+ * the chain throughout the zone. Otherwise (a backward zone), the whole chain can take effect at any instant in the
+ * zone. A valid order exists if no two forward zones overlap and no backward zone lies inside a forward zone. O(n log
+ * n).
  */
 import { countHolding } from '../../kernel/collect.js';
 import type { Operation } from '../history/history.js';
@@ -22,17 +23,17 @@ interface Zone {
 interface Value {
   readonly key: Key;
   readonly written: Pick<Operation, 'start' | 'end'>;
-  /** What a compare-and-set found when it wrote this value. */
+  /** The expected value of the compare-and-set that wrote this value. */
   readonly expected: Key | undefined;
   readonly reads: Zone;
   isNeeded: boolean;
-  /** What a compare-and-set put in its place. */
+  /** The value with which a compare-and-set replaced this one. */
   next: Value | undefined;
 }
 
 const BEFORE_ALL = { start: -Infinity, end: -Infinity };
 
-/** Whether some order explains the operations for certain. If not, there may still be one, which takes a search. */
+/** Whether a valid order certainly exists. If false, one may still exist, and a search is needed. */
 export function fitsInZones(spec: Specification, initial: State, operations: readonly Operation[]): boolean {
   const values = writtenOnce(spec, initial, operations);
   if (values === undefined || !addNeeds(values, spec, operations) || !link(values)) return false;
@@ -40,7 +41,7 @@ export function fitsInZones(spec: Specification, initial: State, operations: rea
   return zones !== undefined && areApart(zones);
 }
 
-/** `undefined` if a value is written twice, or an operation does not say what it leaves. */
+/** Returns `undefined` if a value is written twice, or if the resulting value of an operation is unknown. */
 function writtenOnce(
   spec: Specification,
   initial: State,
@@ -63,7 +64,10 @@ function newValue(key: Key, written: Value['written'], expected: Key | undefined
   return { key, written, expected, reads, isNeeded: false, next: undefined };
 }
 
-/** Returns whether all that was needed had been written. What never completed needs nothing unless somebody saw its effect. */
+/**
+ * Returns whether every required value was written. An incomplete operation requires nothing unless its effect was
+ * seen.
+ */
 function addNeeds(
   values: ReadonlyMap<Key, Value>,
   spec: Specification,
@@ -74,7 +78,7 @@ function addNeeds(
     const needed = spec.needs!(operation);
     const isRead = spec.leaves!(operation) === undefined;
     if (needed === undefined) {
-      // A refused compare-and-set: it needs any value but one.
+      // A failed compare-and-set is legal for every value except one.
       if (isRead) return false;
       continue;
     }
@@ -88,7 +92,7 @@ function addNeeds(
   return true;
 }
 
-/** With the values that compare-and-sets had to find on the way to it. */
+/** Marks a value as needed, together with the earlier values of its compare-and-set chain. */
 function markNeeded(values: ReadonlyMap<Key, Value>, needed: Value): void {
   for (let value: Value | undefined = needed; value?.isNeeded === false; ) {
     value.isNeeded = true;
@@ -96,12 +100,12 @@ function markNeeded(values: ReadonlyMap<Key, Value>, needed: Value): void {
   }
 }
 
-/** Makes chains. Returns whether each value was replaced once at most. */
+/** Links values into chains. Returns whether each value was replaced at most once. */
 function link(values: Map<Key, Value>): boolean {
   for (const value of values.values()) {
     if (value.expected === undefined) continue;
     if (value.written.end === Infinity && !value.isNeeded) {
-      // It never ended, and nobody saw its value: it may as well not have happened.
+      // The write never completed and its value was never seen, so it can be treated as not having happened.
       values.delete(value.key);
       continue;
     }
@@ -112,7 +116,7 @@ function link(values: Map<Key, Value>): boolean {
   return true;
 }
 
-/** `undefined` where a chain contradicts real time, or has no beginning. */
+/** Returns `undefined` if a chain contradicts real time or has no initial write. */
 function zonesOf(values: ReadonlyMap<Key, Value>): readonly Zone[] | undefined {
   const zones: Zone[] = [];
   let chained = 0;
@@ -121,7 +125,7 @@ function zonesOf(values: ReadonlyMap<Key, Value>): readonly Zone[] | undefined {
     const zone = { firstEnd: Infinity, lastStart: -Infinity };
     for (let value: Value | undefined = first; value !== undefined; value = value.next) {
       const { written, reads } = value;
-      // What completed before the values in front of it had been written or read.
+      // An operation completed before the earlier values of its chain were written or read.
       if (written.end < zone.lastStart || reads.firstEnd < Math.max(zone.lastStart, written.start))
         return undefined;
       zone.firstEnd = Math.min(zone.firstEnd, written.end, reads.firstEnd);

@@ -1,4 +1,4 @@
-/** Names of the counting checkers, as in Jepsen; `check/tallies/` defines them. */
+/** Names of the counting checkers, as in Jepsen; `check/counting/` defines them. */
 
 /** `check/delivery/` defines these. */
 const DELIVERY_NAMES = [
@@ -35,7 +35,7 @@ export type CountingCheckerName = (typeof COUNTING_CHECKER_NAMES)[number];
 
 const OF_BROKERS = ['enqueue', 'dequeue', 'drain', 'dead-letter', 'drop', 'remaining'];
 
-/** The operations that each checker judges. */
+/** The operations that each checker checks. */
 export const COUNTING_FUNCTIONS: { readonly [name in CountingCheckerName]: readonly string[] } = {
   queue: ['enqueue', 'dequeue', 'drain'],
   'total-queue': ['enqueue', 'dequeue', 'drain'],

@@ -17,7 +17,7 @@ const IN_A_STRING = ['UnexpectedEndOfString', 'InvalidUnicode', 'InvalidEscapeCh
 /** The first syntax error in a text that should be one JSON value; `undefined` if it is valid. */
 export function findJsonFault(text: string): JsonFault | undefined {
   const closers: string[] = [];
-  // The parser's codes do not say what is expected in place of an unknown word, so this follows the grammar.
+  // The parser's error codes do not name the expected token, so this code tracks the grammar itself.
   let expected = VALUE;
   let fault: JsonFault | undefined;
   const stop = (offset: number, what: string): never => {

@@ -1,12 +1,12 @@
 /**
  * Tests whether one run has a larger share of hits than another, beyond chance.
  *
- * Hits come in bursts (while a queue is full, say), so a share varies more than for independent events. That is
- * measured in the reference run.
+ * Hits come in bursts, for example while a queue is full, so a share varies more than it would for independent events.
+ * The extra variance is measured in the reference run.
  *
  * Source: the difference between two binomial shares of few events, Agresti & Caffo, "Simple and effective confidence
  * intervals for proportions and differences", The American Statistician 54 (2000): z²/4 hits and as many misses are added
- * to either.
+ * to each sample.
  */
 import { groupsOf } from './batches.js';
 
@@ -28,7 +28,7 @@ export function hasMore(hits: Hits, normal: Hits): boolean {
 
 const countOf = (hits: Hits): number => hits.reduce((sum, hit) => sum + (hit ? 1 : 0), 0);
 
-/** How many times as much the number of hits varies from piece to piece as that of independent events; at least 1. */
+/** The variance of the hits per batch, relative to that of independent events; at least 1. */
 function burstsOf(hits: Hits): number {
   const share = countOf(hits) / hits.length;
   const pieces = groupsOf(hits);

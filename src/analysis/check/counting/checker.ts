@@ -14,12 +14,12 @@ export type CountingMap = { readonly [name: string]: Json };
 
 export interface CountingResult {
   readonly verdict: Verdict;
-  /** Why the verdict is `unknown`. */
+  /** Why the verdict is `inconclusive`. */
   readonly reason?: string;
-  /** Number of operations judged. */
+  /** Number of operations checked. */
   readonly checked: number;
   readonly map: CountingMap;
-  /** At most {@link FAILURES_MAX}; the map counts all. */
+  /** At most {@link FAILURES_MAX} examples. The map contains the full counts. */
   readonly failures: readonly Explanation[];
 }
 
@@ -41,15 +41,15 @@ export interface CountingOptions {
 }
 
 export interface CountingChecker {
-  /** Operations that make judging impossible, with reasons. */
+  /** Operations that the checker cannot handle, each with the reason. */
   readonly refuses?: { readonly [f: string]: string };
-  /** Advice for a history that has none of its operations. */
+  /** The hint shown if a history contains none of the checker's operations. */
   readonly hint?: string;
-  /** Whether it takes the operations of all keys at once. */
+  /** Whether the checker processes all keys together instead of one at a time. */
   readonly knowsKeys?: true;
-  /** What the values of an operation should be, if they are invalid. */
+  /** Describes the expected form of an operation's values; `undefined` if they are well-formed. */
   malformed?(operation: Operation): string | undefined;
-  /** Judges one object. Operations are sorted by invocation, and include failed ones. */
+  /** Checks one object. Operations are sorted by invocation, and include failed ones. */
   check(operations: readonly Operation[], options: CountingOptions): CountingResult;
 }
 
@@ -72,7 +72,7 @@ export const explainSome = <T>(
   explain: (item: T) => Explanation,
 ): readonly Explanation[] => list.slice(0, FAILURES_MAX).map(explain);
 
-/** Combines equal explanations into the first case, with the number of others. */
+/** Groups items with the same problem, and explains the first of each group with a count of the rest. */
 export function reportOnce<T>(
   list: readonly T[],
   complaint: (item: T) => string | number,
@@ -86,7 +86,7 @@ export function reportOnce<T>(
   }
   return explainSome([...counts.values()], ({ first, count }) => {
     const { explanation, window } = explain(first);
-    const more = count === 1 ? '' : `. The same shows in ${count - 1} more ${count === 2 ? 'case' : 'cases'}`;
+    const more = count === 1 ? '' : `. The same violation occurs in ${count - 1} more ${count === 2 ? 'case' : 'cases'}`;
     return { explanation: `${explanation}${more}`, window };
   });
 }

@@ -10,7 +10,7 @@ import { createValueCodes, isList, jsonKey, showJson } from './value.js';
 
 const FUNCTIONS = ['enqueue', 'dequeue'];
 
-/** A FIFO queue, initially empty by default. With unique values it is judged without a search (see `queue/`). */
+/** A FIFO queue, initially empty by default. With unique values it is checked without a search (see `queue/`). */
 export function queue(): Specification<string> {
   const codes = createValueCodes();
   return {

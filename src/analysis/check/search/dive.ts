@@ -22,11 +22,11 @@ export interface Dive {
   entries(): number;
   /** The furthest events that could not be explained; after `found`, the end. */
   deepest(): DeadEnds;
-  /** Drops what lies before an event: all ways that begin there, so that not even `exhausted` is certain any more. */
+  /** Discards the search state before an event. This drops alternatives, so `exhausted` is no longer a proof. */
   forget(before: number): void;
-  /** Brings the tables of the space back to where it began. */
+  /** Restores the tables of the search space to their state at the start of the dive. */
   leave(): void;
-  /** The event at which it began, and the states there. */
+  /** The event at which the dive began, and the states at that event. */
   readonly since: number;
   readonly begins: readonly State[];
 }
@@ -39,8 +39,8 @@ interface Node {
 const DEAD_ENDS_MAX = 16;
 
 /**
- * Begins at event `since` with the configurations just before it; the tables of `space` must be there. `record`: whether orders
- * are written down.
+ * Starts at event `since` from the configurations just before it. The tables of `space` must be positioned at that
+ * event. `record`: whether to record the orders.
  */
 export function createDive(
   space: Space,

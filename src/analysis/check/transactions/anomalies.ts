@@ -69,7 +69,7 @@ const FORBIDS: Partial<Record<IsolationLevel, readonly string[]>> = {
   'strong-serializable': ['G2-realtime', 'PL-SS-cycle-exists'],
 };
 
-/** They mean that nothing could be judged, and violate no level. */
+/** These types mean that the check is inconclusive. They violate no level. */
 export const UNKNOWNS: ReadonlySet<string> = new Set([
   'empty-transaction-graph',
   'cycle-search-timeout',

@@ -7,14 +7,14 @@
 import { invariant } from '../../../kernel/invariant.js';
 import { exp, log } from '../../../kernel/math.js';
 
-/** N replicas, of which a read asks `r` and a write reaches `w`. */
+/** N replicas, of which a read contacts `r` and a write reaches `w`. */
 export interface Quorum {
   readonly replicas: number;
   readonly r: number;
   readonly w: number;
 }
 
-/** Probability that a read asks none of the replicas that a write reached: C(N-W, R) / C(N, R) (equation 1). */
+/** Probability that a read contacts none of the replicas that a write reached: C(N-W, R) / C(N, R) (equation 1). */
 export function missProbability({ replicas: n, r, w }: Quorum): number {
   invariant(r >= 1 && r <= n && w >= 1 && w <= n, `1 <= r, w <= N: r ${r}, w ${w}, N ${n}`);
   let misses = 1;

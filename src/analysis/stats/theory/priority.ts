@@ -47,7 +47,7 @@ export function priorities({ classes, servers, preemptive }: PriorityQueue): Ste
     source: preemptive
       ? 'Kleinrock, Queueing Systems vol. 2 (1976), §3.5'
       : 'Cobham, Operations Research 2 (1954); Kleinrock, Queueing Systems vol. 2 (1976), eq. 3.31',
-    assumes: `Poisson arrivals by class, the least number first, FIFO within a class${preemptive ? '; wait is all time not in service' : ''}`,
+    assumes: `Poisson arrivals by class, the lowest priority number first, FIFO within a class${preemptive ? '; wait is all time not in service' : ''}`,
     predictions: [
       ...byName.flatMap(({ given, mean, wait }) =>
         ofStation({ arrivals: given.rate, service: mean, servers, wait }, undefined, given.name),
@@ -103,7 +103,7 @@ function alikeExponential(classes: readonly PriorityClass[]): boolean {
   );
 }
 
-/** Loads of the lines before each, and with it. */
+/** For each priority, the total load of the higher priorities, without and with its own load. */
 function cumulative(lines: readonly Line[]): readonly { readonly before: number; readonly upTo: number }[] {
   let sum = 0;
   return lines.map(({ load }) => {
@@ -130,8 +130,9 @@ function cobham(lines: readonly Line[], servers: number): readonly Wait[] {
 }
 
 /**
- * A class sees only those before it. One server: T(k) = S / (1 - sigma(k-1)) + residual(k) / ((1 - sigma(k-1))
- * (1 - sigma(k))). Several: all classes up to k are an M/M/c of their own, from which those before are taken.
+ * A class is affected only by higher priorities. With one server, T(k) = S / (1 - sigma(k-1)) + residual(k) / ((1 -
+ * sigma(k-1)) (1 - sigma(k))). With several, the classes up to k form an M/M/c, from which the higher classes are
+ * subtracted.
  */
 function preemptiveWaits(lines: readonly Line[], servers: number): readonly Wait[] {
   const loads = cumulative(lines);

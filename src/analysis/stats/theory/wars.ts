@@ -51,7 +51,7 @@ export interface WarsResult {
   readonly trials: number;
   /** P(a read that begins `t` after the commit sees the write): the share of trials. */
   consistentAt(t: number): Drawn;
-  /** The least t with `consistentAt(t) >= probability`: t-visibility; 0 if reads see it at once. */
+  /** The least t with `consistentAt(t) >= probability`: t-visibility; 0 if reads see it immediately. */
   visibility(probability: number): Drawn;
   /** Quantiles of read and write latency. */
   readLatency(probability: number): Drawn;
