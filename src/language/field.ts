@@ -7,6 +7,7 @@
  */
 import * as z from 'zod';
 import { type ArgumentSpec, countRange, type ValueOf } from './argument-spec.js';
+import { LARGE_NUMBER } from './large-number.js';
 import type { QuantityProblem, ReadKind } from './quantity.js';
 import { expectedOf, readValue } from './read-value.js';
 
@@ -53,8 +54,9 @@ function scalarOf(spec: ArgumentSpec): Schema<string | number | boolean> {
   if (is === 'flag') return z.boolean(error);
   if (is === 'name' || is === 'text') return z.string(error);
   if (is !== 'count' && is !== 'number') return z.union([z.string(), z.number()], error);
-  const number = z.number(error);
-  return unlimited ? z.union([number.meta(rangeKeywords(spec)), z.literal('unlimited')], error) : number;
+  const number = z.number(error).meta(rangeKeywords(spec));
+  const large = z.string(error).regex(new RegExp(LARGE_NUMBER), error);
+  return z.union(unlimited ? [number, large, z.literal('unlimited')] : [number, large], error);
 }
 
 function rangeKeywords(spec: ArgumentSpec) {
@@ -66,7 +68,7 @@ function rangeKeywords(spec: ArgumentSpec) {
 /** What editors check or suggest. */
 function keywordsOf(spec: ArgumentSpec): object {
   const { is, options, examples, unlimited } = spec;
-  if (is === 'count' || is === 'number') return unlimited ? {} : rangeKeywords(spec);
+  if (is === 'count' || is === 'number') return {};
   if (examples !== undefined) return { samples: [...examples] };
   if (options !== undefined) return { enum: [...options] };
   if (typeof is === 'function' || !Object.hasOwn(UNIT_PATTERN, is)) return {};

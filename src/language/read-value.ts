@@ -2,6 +2,7 @@
 import type { Json } from '../kernel/json.js';
 import { type ArgumentSpec, countRange, isInRange, type ValueOf } from './argument-spec.js';
 import { type Expression, fail, ok, show } from './expression.js';
+import { expandSuffix } from './large-number.js';
 import { all, type Read } from './problem.js';
 import { expectedQuantity, parseQuantity, type ReadKind } from './quantity.js';
 import { didYouMean, oneOf } from './suggest.js';
@@ -34,8 +35,10 @@ function read(given: Expression, spec: ArgumentSpec, place: Place): Read<unknown
   if (typeof is === 'function') return is(text);
   switch (is) {
     case 'count':
-    case 'number':
-      return NUMBER.test(text) && isInRange(Number(text), spec) ? ok(Number(text)) : wrong();
+    case 'number': {
+      const digits = String(expandSuffix(text));
+      return NUMBER.test(digits) && isInRange(Number(digits), spec) ? ok(Number(digits)) : wrong();
+    }
     case 'counts':
       return all(itemsOf(given), (item) => read(item, { ...spec, is: 'count', positive: true }, place));
     case 'flag':

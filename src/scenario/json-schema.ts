@@ -23,6 +23,7 @@ import { comparisonResult, sizingResult, sweepResult } from '../analysis/results
 import { system } from '../analysis/results/system.js';
 import type { Json } from '../kernel/json.js';
 import { quantityPattern } from '../language/field.js';
+import { LARGE_NUMBER } from '../language/large-number.js';
 import { type KeywordKind, NOTHING_OUTSIDE, type OwnKeywords } from '../language/outside.js';
 import type { Fields } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
@@ -320,6 +321,11 @@ function paramsSchema(model: AnyModel): Schema {
   };
 }
 
+const countSchema = (minimum: number, maximum: number): Schema => ({
+  type: ['integer', 'string'],
+  ...{ minimum, maximum, pattern: LARGE_NUMBER },
+});
+
 function paramSchema(spec: ParamSpec): Schema {
   const common: Schema = { description: spec.doc, default: spec.default };
   const keywords = [
@@ -343,7 +349,7 @@ function paramSchema(spec: ParamSpec): Schema {
       return { ...common, anyOf: [distribution, { ...namedValues, ...byOperation }] };
     }
     case 'count': {
-      return orKeyword({ type: 'integer', minimum: spec.min ?? 0, maximum: spec.max ?? COUNT_MAX });
+      return orKeyword(countSchema(spec.min ?? 0, spec.max ?? COUNT_MAX));
     }
     case 'flag':
       return { ...common, type: 'boolean' };
@@ -364,7 +370,7 @@ function paramSchema(spec: ParamSpec): Schema {
         anyOf: [{ type: 'string' }, { type: 'array', items: { type: 'string' } }],
       };
     case 'counts': {
-      const one = { type: 'integer', minimum: 0 };
+      const one = countSchema(0, COUNT_MAX);
       return { description: spec.doc, anyOf: [one, { type: 'array', items: one }] };
     }
     case 'durations': {

@@ -11,6 +11,7 @@
  */
 import { pow } from '../kernel/math.js';
 import { fail, ok } from '../language/expression.js';
+import { expandSuffix } from '../language/large-number.js';
 import type { Read } from '../language/problem.js';
 import { parseQuantity, type QuantityKind } from '../language/quantity.js';
 
@@ -71,7 +72,8 @@ function expand(part: string, offset: number): Read<readonly string[]> {
     if (dots === null) return ok([part]);
     return fail({ offset: offset + dots.index }, 'a range with both ends and steps, as in 1..16:4', part);
   }
-  const [range, from = '', fromUnit = '', to = '', toUnit = '', stepsText, log] = match;
+  const [range, , , , , stepsText, log] = match;
+  const [from, fromUnit, to, toUnit] = endsOf(match);
   const at = { offset: offset + match.index };
   const [before, after] = [part.slice(0, match.index), part.slice(match.index + range.length)];
   if (RANGE.test(after))
@@ -97,6 +99,13 @@ function expand(part: string, offset: number): Read<readonly string[]> {
     return readable(exact, geometric ? Math.abs(exact) : Math.abs(high - low) / (count - 1), whole);
   });
   return ok(numbers.map((number) => `${before}${written(number)}${unit}${after}`));
+}
+
+/** The digits and units of both ends of a matched range. The suffixes of `1k..10M` become digits. */
+export function endsOf(match: RegExpExecArray): readonly [string, string, string, string] {
+  const [, from = '', fromUnit = '', to = '', toUnit = ''] = match;
+  if (!/^[kM]?$/.test(fromUnit) || !/^[kM]?$/.test(toUnit)) return [from, fromUnit, to, toUnit];
+  return [String(expandSuffix(from + fromUnit)), '', String(expandSuffix(to + toUnit)), ''];
 }
 
 /** The number of `unit` in one `other`; `undefined` if they measure different quantities. */

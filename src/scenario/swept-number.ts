@@ -5,6 +5,7 @@
  *     uniform(1ms, 2ms), uniform(1ms, 3s) 2, 3000 in ms
  *     sticky, random                      words: no number
  */
+import { expandSuffix } from '../language/large-number.js';
 import { parseQuantity, type QuantityKind } from '../language/quantity.js';
 
 export type SweptUnit = 'count' | 'ms' | '1/s' | 'ratio' | 'bytes' | 'bytes/s';
@@ -49,7 +50,7 @@ export function sweptNumbers(values: readonly string[]): SweptNumbers {
 
 /** The numbers in one unit, if all are of one kind; zeros need no unit. */
 function inOneUnit(texts: readonly string[]): SweptNumbers | undefined {
-  const plain = texts.map(Number);
+  const plain = texts.map((text) => Number(expandSuffix(text)));
   if (plain.every((number) => Number.isFinite(number))) {
     const shares = plain.some((number) => !Number.isInteger(number)) && plain.every((n) => n >= 0 && n <= 1);
     return { unit: shares ? 'ratio' : 'count', numbers: plain };

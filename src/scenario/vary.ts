@@ -8,9 +8,10 @@
  *     nodes.db.params.delay=uniform(1ms, 2ms..20ms)     the second one of two
  */
 import { fail, ok } from '../language/expression.js';
+import { expandSuffix } from '../language/large-number.js';
 import type { Read } from '../language/problem.js';
 import { parseQuantity, type QuantityKind } from '../language/quantity.js';
-import { FROM, NUMBER, ratioOf, written } from './sweep-values.js';
+import { endsOf, FROM, NUMBER, ratioOf, written } from './sweep-values.js';
 
 /** Plain data. */
 export interface Varied {
@@ -61,7 +62,8 @@ export function parseVary(text: string, current: (path: string) => Current): Rea
   const match = RANGE.exec(given);
   const at = { offset: equals + 1 + (match?.index ?? 0) };
   if (match === null) return fail(at, 'a range such as 1..20 or 100/s..2000/s', given.trim());
-  const [range, low = '', lowUnit = '', high = '', highUnit = ''] = match;
+  const [range] = match;
+  const [low, lowUnit, high, highUnit] = endsOf(match);
   const after = given.slice(match.index + range.length);
   if (after.trimStart().startsWith(':')) return fail(at, 'a range without steps', given.trim());
   const unit = lowUnit === '' ? highUnit : lowUnit;
@@ -116,7 +118,7 @@ function around(path: string, { text: present, min = 1, max = Infinity }: Curren
   }
   const [before, after] = place;
   const number = present.slice(before.length, present.length - after.length);
-  const [, digits = '', unit = ''] = new RegExp(NUMBER).exec(number) ?? [];
+  const [, digits = '', unit = ''] = new RegExp(NUMBER).exec(String(expandSuffix(number))) ?? [];
   const value = Number(digits);
   const whole = unit === '' && Number.isInteger(value);
   if (!whole && value <= 0) return fail(at, `a range, ${example}`, present, 'there is nothing around zero');

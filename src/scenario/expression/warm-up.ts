@@ -1,5 +1,6 @@
 /** Parses the end of the warm-up: `5s`, `1000 operations`, `mser-5`. */
 import type { Instant } from '../../kernel/time.js';
+import { expandSuffix } from '../../language/large-number.js';
 import type { Read } from '../../language/problem.js';
 import { parseQuantity } from '../../language/quantity.js';
 import { didYouMean } from '../../language/suggest.js';
@@ -17,11 +18,12 @@ export function parseWarmUp(text: string): Read<WarmUp> {
   const trimmed = text.trim();
   if (trimmed.toLowerCase() === 'mser-5')
     return { ok: true, value: { at: 0, by: { kind: 'mser-5', found: 'not yet' } } };
-  const words = /^(\d{1,15}) operations?$/.exec(trimmed);
-  if (words !== null)
+  const words = /^(\d{1,15}|[\d.]{1,9}[kM]) operations?$/.exec(trimmed);
+  const count = Number(expandSuffix(words?.[1]));
+  if (Number.isSafeInteger(count))
     return {
       ok: true,
-      value: { at: 0, by: { kind: 'operations', count: Number(words[1]), found: 'not yet' } },
+      value: { at: 0, by: { kind: 'operations', count, found: 'not yet' } },
     };
   const read = parseQuantity('duration', trimmed);
   if (read.ok) return { ok: true, value: { at: read.value, by: { kind: 'time' } } };

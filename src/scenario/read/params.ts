@@ -4,6 +4,7 @@ import { invariant } from '../../kernel/invariant.js';
 import { type Distribution, parseDistribution, quantile } from '../../language/distributions/index.js';
 import type { Node } from '../../language/document.js';
 import type { IssueParams } from '../../language/field.js';
+import { expandSuffix } from '../../language/large-number.js';
 import type { Outside } from '../../language/outside.js';
 import { NOTHING_OUTSIDE } from '../../language/outside.js';
 import { expectedQuantity, parseQuantity } from '../../language/quantity.js';
@@ -199,13 +200,14 @@ function singleOf(spec: ValueSpec, given: unknown, outside: Outside, groups: Gro
     }
     case 'count': {
       const { min = 0, max = COUNT_MAX } = spec;
+      const count = expandSuffix(given);
       const range =
-        max === COUNT_MAX && !(Number(given) > max) ? `of at least ${min}` : `from ${min} to ${max}`;
-      const fits = Number.isSafeInteger(given) && Number(given) >= min && Number(given) <= max;
-      return fits ? { ok: true, value: Number(given) } : wrong(`a whole number ${range}`);
+        max === COUNT_MAX && !(Number(count) > max) ? `of at least ${min}` : `from ${min} to ${max}`;
+      const fits = Number.isSafeInteger(count) && Number(count) >= min && Number(count) <= max;
+      return fits ? { ok: true, value: Number(count) } : wrong(`a whole number ${range}`);
     }
     case 'counts': {
-      const counts = given === '' ? [] : [given].flat();
+      const counts = given === '' ? [] : [given].flat().map(expandSuffix);
       if (counts.some((each) => Number(each) > COUNT_MAX))
         return wrong(`whole numbers of at most ${COUNT_MAX}`);
       const fits = counts.every((each) => Number.isSafeInteger(each) && Number(each) >= 0);

@@ -3,7 +3,9 @@ import type { ValidationResult } from '../../../analysis/results/command-results
 import { variations } from '../../../experiment/hunt/run.js';
 import { planSweep } from '../../../experiment/sweep/plan.js';
 import type { Problem } from '../../../language/problem.js';
+import type { Warning } from '../../../scenario/rename.js';
 import { openScenario, ScenarioError } from '../../files/scenario-file.js';
+import { printWarning } from '../../files/warnings.js';
 import { EXIT } from '../exit.js';
 import { mistakeOf } from '../user-errors.js';
 
@@ -14,7 +16,7 @@ export async function validate(
 ): Promise<number> {
   let code: number = EXIT.pass;
   for (const file of files) {
-    const { problems, warnings, message } = await inspect(file);
+    const { problems, warnings, message } = await inspect(file, json);
     const ok = problems.length === 0;
     if (!ok) code = EXIT.usage;
     const result: ValidationResult = {
@@ -31,10 +33,24 @@ export async function validate(
 }
 
 /** Loads the file with its models, and the variants that `sweep` and `hunt` would load before their first run. */
-async function inspect(file: string) {
-  const warnings: readonly Problem[] = [];
+async function inspect(file: string, json = false) {
+  const warnings: Problem[] = [];
+  const warn = (warning: Warning) => {
+    const { from, to, ...position } = warning;
+    // Settings come from the file's own `sweep` and `hunt`, whose warnings have a position in the file too.
+    const isKnown = warnings.some(({ line, column }) => line === position.line && column === position.column);
+    if (isKnown || position.setting !== undefined) return;
+    warnings.push({
+      ...position,
+      path: '',
+      expected: to,
+      received: from,
+      hint: `"${from}" is deprecated; use "${to}"`,
+    });
+    if (!json) printWarning(warning);
+  };
   try {
-    const source = openScenario(file);
+    const source = openScenario(file, warn);
     const loaded = await source.load();
     if (loaded.sweep.length > 0) await planSweep(source, [], {});
     for (const settings of variations(loaded.hunting.vary, [])) await source.load(settings);
