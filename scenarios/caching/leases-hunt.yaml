@@ -8,7 +8,7 @@ nodes:
   cache:
     model: caching/cache
     count: 3
-    params: { store: db, leases: true, replicas: 2, ttl: 200ms, lockTimeout: 100ms }
+    params: { upstream: db, leases: true, replicas: 2, ttl: 200ms, lockTimeout: 100ms }
     calls: { db: { timeout: 150ms, attempts: 2, balance: sticky }, cache: { timeout: 100ms } }
   db: { model: consensus/raft, count: 3 }
 network:
@@ -35,6 +35,6 @@ hunt:
   kinds: [partition, hold, hold-next, drop-next, crash, restart, pause, slow, fail, delay, degrade, clock]
   vary:
     nodes.cache.params.stampede: [none, lock, single-flight, xfetch]
-    nodes.cache.params.writes: [around, through]
+    nodes.cache.params.writePolicy: [around, through]
     nodes.cache.params.replicas: [1, 2]
     nodes.cache.params.refreshAhead: [0s, 180ms]

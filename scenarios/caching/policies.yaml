@@ -12,7 +12,7 @@ question: Which eviction policy has the highest hit ratio with steady popularity
 duration: 10s
 warmUp: 3s
 nodes:
-  cache: { model: caching/cache, params: { store: db, policy: lru, capacity: 100 } }
+  cache: { model: caching/cache, params: { upstream: db, eviction: lru, capacity: 100 } }
   db: { model: service, params: { threads: 100, operations: [ wait 0.1ms ] } }
 network: { latency: 0ms }
 clients:
@@ -23,5 +23,5 @@ sweep:
     steady popularity: {}
     shifting popularity: { clients.users.keys: 'shifting(500, 0.9, every=1000)' }
     a loop: { clients.users.keys: scan(500) }
-  nodes.cache.params.policy: [ lru, lfu, arc, lirs, sieve, s3-fifo ]
+  nodes.cache.params.eviction: [ lru, lfu, arc, lirs, sieve, s3-fifo ]
   nodes.cache.params.capacity: [ 50, 100, 200, 400 ]

@@ -11,7 +11,7 @@ duration: 12s
 warmUp: 1s
 runs: 5
 nodes:
-  cache: { model: caching/cache, params: { store: db, ttl: 3s } }
+  cache: { model: caching/cache, params: { upstream: db, ttl: 3s } }
   db: { model: service, params: { threads: 8, operations: [ compute lognormal(p50=100ms, p99=130ms) ] } }
 network: { latency: 0.25ms }
 clients:

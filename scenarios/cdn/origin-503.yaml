@@ -12,7 +12,7 @@ question: The origin returns 503 from 20 s to 40 s. Does stale-if-error keep the
 duration: 60s
 warmUp: 5s
 nodes:
-  cdn: { model: caching/http-proxy, params: { like: varnish, origin: origin } }
+  cdn: { model: caching/http-proxy, params: { like: varnish, upstream: origin } }
   origin:
     model: caching/http-origin
     params: { headers: [ max-age=5, stale-if-error=600 ], service: 'lognormal(p50=80ms, p99=300ms)' }
@@ -29,5 +29,5 @@ sweep:
     RFC 5861: { nodes.cdn.params.like: none }
     Varnish: {}
     nginx: { nodes.cdn.params.like: nginx }
-    Varnish that abandons a 5xx: { nodes.cdn.params.errorsReplace: false, nodes.cdn.params.grace: 10min }
+    Varnish that abandons a 5xx: { nodes.cdn.params.errorsReplace: false, nodes.cdn.params.staleWhileRevalidate: 10min }
     nginx with use_stale http_503: { nodes.cdn.params.like: nginx, nodes.cdn.params.staleIfError: unlimited }

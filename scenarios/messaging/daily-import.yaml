@@ -11,7 +11,7 @@ duration: 60s
 nodes:
   jobs:
     model: messaging/queue
-    params: { consumers: workers, prefetch: 1, priorities: [mail, import], measured: [mail] }
+    params: { consumers: workers, prefetch: 1, priorities: [mail, import], measuredOperations: [mail] }
   bulk: { model: messaging/queue, params: { consumers: workers, prefetch: 1 } }
   workers: { model: service, count: 4, params: { threads: 1, operations: [compute exponential(30ms)] } }
 network: { latency: 0.5ms }

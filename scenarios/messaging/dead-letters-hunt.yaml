@@ -12,10 +12,10 @@ nodes:
       deadLetters: parked
       nodeTimeout: 500ms
       ttl: 300ms
-      maxLength: 3
+      queueLimit: 3
       maxDeliveries: 2
       retryDelay: 20ms
-      delay: { report: 50ms, other: 0s }
+      deliveryDelay: { report: 50ms, other: 0s }
       priorities: [mail, report]
       visibilityTimeout: 150ms
       checkEvery: 200ms
@@ -47,5 +47,5 @@ hunt:
     nodes.jobs.params.connectTo: [leader, any]
     nodes.jobs.params.overflow: [drop-head, drop-new, reject-publish, reject-publish-dlx, block]
     nodes.jobs.params.onTimeout: [redeliver, disconnect, stall]
-    nodes.jobs.params.lengthOf: [ready, all]
+    nodes.jobs.params.queueLimitCounts: [ready, all]
     nodes.jobs.params.ordering: [none, key]

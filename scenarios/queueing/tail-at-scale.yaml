@@ -13,7 +13,7 @@ question: How slow is a request that waits for the slowest of up to 2,000 server
 duration: 22s
 runs: 5
 nodes:
-  root: { model: queueing/fork-join, params: { leaves: leaf, fanOut: 100, hedgeAfter: 20ms } }
+  root: { model: queueing/fork-join, params: { upstream: leaf, fanOut: 100, hedgeAfter: 20ms } }
   leaf:
     model: queueing/station
     count: 2000
@@ -23,7 +23,7 @@ network:
 clients:
   users: { target: root, arrivals: poisson(20/s), until: 20s, operations: { request: 100% }, timeout: 10s, history: false }
 sweep:
-  nodes.root.params.hedgeAfter: [ unlimited, 20ms ]
+  nodes.root.params.hedgeAfter: [ none, 20ms ]
   nodes.root.params.fanOut: [ 1, 10, 50, 100, 200, 500, 1000, 2000 ]
 expect:
   - availability(users) >= 100%

@@ -58,6 +58,8 @@ export const RENAMES: readonly Rename[] = [
     apart: 'divergent-reads',
     differ: 'divergent-keys',
   }),
+  ...values('replication/leaderless', 'antiEntropy', { unlimited: 'none' }),
+  ...values('replication/multi-leader', 'antiEntropy', { unlimited: 'none' }),
   ...measures('clocks/stamps', { off: 'offset' }),
 
   // Partitioning
@@ -84,6 +86,7 @@ export const RENAMES: readonly Rename[] = [
   }),
   ...params('partitioning/tablets', { servers: 'upstream' }),
   ...values('partitioning/tablets', 'keyedBy', { asked: 'request' }),
+  ...values('partitioning/tablets', 'splitAbove', { unlimited: 'none' }),
   ...params('partitioning/tenants', {
     workers: 'upstream',
     isolation: 'sharding',
@@ -99,6 +102,7 @@ export const RENAMES: readonly Rename[] = [
   ...params('queueing/dispatcher', { servers: 'upstream', policy: 'balance' }),
   ...values('queueing/dispatcher', 'balance', { 'least-outstanding': 'least-connections' }),
   ...params('queueing/fork-join', { leaves: 'upstream', need: 'quorum' }),
+  ...values('queueing/fork-join', 'hedgeAfter', { unlimited: 'none' }),
   ...params('examples/station', { answer: 'reply' }),
 
   // Services and traffic
@@ -147,6 +151,15 @@ export const RENAMES: readonly Rename[] = [
     delay: 'deliveryDelay',
     measured: 'measuredOperations',
   }),
+
+  // `none` turns a feature off
+  ...['service', 'caching/service', 'queueing/station'].flatMap((model) => [
+    ...values(model, 'lifoAfter', { unlimited: 'none' }),
+    ...values(model, 'codelTarget', { unlimited: 'none' }),
+  ]),
+  ...values('traffic/load-balancer', 'checkTimeout', { unlimited: 'none' }),
+  ...values('messaging/queue', 'renewEvery', { unlimited: 'none' }),
+  ...values('messaging/queue', 'electionAfterCrash', { unlimited: 'none' }),
 
   // Pauses before retries
 

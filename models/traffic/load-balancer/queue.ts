@@ -17,7 +17,7 @@ export function enqueue(state: State, job: Job, server: Server | undefined, ctx:
   const { like, queueLimit, queueTimeout, connectTimeout } = ctx.params;
   const { queue } = server ?? state;
   const { request } = job;
-  if (ctx.params.queue === 'none') {
+  if (ctx.params.queueScope === 'none') {
     reject(job, 'the server is full', ctx);
     return false;
   }
@@ -36,7 +36,8 @@ export function enqueue(state: State, job: Job, server: Server | undefined, ctx:
   addWaiting(state, 1);
   state.places.set(number, place);
   if (server !== undefined) addRequests(state, server, 1, ctx);
-  const timeout = like === HAPROXY && queueTimeout === Infinity ? connectTimeout : queueTimeout;
+  const limit = queueTimeout();
+  const timeout = like === HAPROXY && limit === Infinity ? connectTimeout : limit;
   const patience = Math.min(timeout, ctx.timeLeft(request));
   if (patience < Infinity) ctx.after(patience, { kind: 'queue-timeout', place: number });
   return true;

@@ -10,7 +10,7 @@ export const LIMITS: readonly Variant[] = [
   {
     name: 'pool',
     about:
-      'A pool that allows this many concurrent calls. Further calls wait in a queueLimit, which is limited by `queueLimit` and `queueTimeout`. A call that exceeds either limit fails without being sent.',
+      'A pool that allows this many concurrent calls. Further calls wait in a queue, which is limited by `queueLimit` and `queueTimeout`. A call that exceeds either limit fails without being sent.',
     example: 'pool(20, queueLimit=100, queueTimeout=1s)',
     arguments: {
       size: { is: 'count', positive: true },

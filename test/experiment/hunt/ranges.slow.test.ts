@@ -53,8 +53,8 @@ test('whole numbers stay whole, and both ends are drawn', () => {
 
 test('a range from zero has zero in it', () => {
   const values = valuesOf(
-    'nodes.shop.params.queue: 0..3',
-    ({ nodes: [group] }) => group!.params.queue as number,
+    'nodes.shop.params.queueLimit: 0..3',
+    ({ nodes: [group] }) => group!.params.queueLimit as number,
   );
   expect([...new Set(values)].toSorted()).toEqual([0, 1, 2, 3]);
 });

@@ -93,9 +93,9 @@ test('a node restarts cold, unless it warms up from a replica; a replica serves 
 });
 
 test.each([
-  [{ place: 'aside', params: { writes: 'behind' } }, 'around, or a store beside it'],
-  [{ params: { store: 'cache' } }, 'than the cache itself'],
-  [{ db: { model: 'messaging/queue' }, params: { writes: 'behind' } }, 'the store is a queue'],
+  [{ place: 'aside', params: { writePolicy: 'behind' } }, 'around, unless upstream is set'],
+  [{ params: { upstream: 'cache' } }, 'than the cache itself'],
+  [{ db: { model: 'messaging/queue' }, params: { writePolicy: 'behind' } }, 'upstream is a queue'],
   [
     { db: { model: 'messaging/queue' }, params: { invalidation: 'versioned-keys' } },
     'each version for a message',

@@ -21,7 +21,7 @@ function send(
     {
       init(_: unknown, ctx: Ctx) {
         for (const [n, at] of times.entries())
-          if (ctx.members[params.includes('per:') ? n % 2 : 0] === ctx.self)
+          if (ctx.members[params.includes('limitPer:') ? n % 2 : 0] === ctx.self)
             ctx.after((at + 1) * MS, { kind: 'send', n });
       },
     },
@@ -30,7 +30,7 @@ function send(
     `
 duration: 20s
 nodes:
-  gateway: { model: traffic/gateway, count: ${count}, params: { servers: api, ${params} } }
+  gateway: { model: traffic/gateway, count: ${count}, params: { upstream: api, ${params} } }
   counters: { model: traffic/limiter-store, count: 2, params: { service: 1ms } }
   api: { model: api }
   user: { model: user, count: 2, calls: { gateway: { timeout: 9s, ${policy} } } }
@@ -48,7 +48,7 @@ const passed = (seen: readonly string[]) => marks(seen).replaceAll('!', '').leng
 const NGINX = 'like: nginx@1.22, limit: 10';
 
 test('nginx with burst=5 nodelay: 6 of 20 at once, then every second one at 20/s', () => {
-  const seen = send(`${NGINX}, burst: 5, delay: unlimited`, [...every(0, 20), ...every(50, 40, 50)]);
+  const seen = send(`${NGINX}, burst: 5, undelayedBurst: unlimited`, [...every(0, 20), ...every(50, 40, 50)]);
   expect(marks(seen)).toBe('.'.repeat(6) + '!'.repeat(14) + '!.'.repeat(20));
   expect(new Set(seen)).toEqual(new Set(['0', '0!']));
 });
@@ -59,7 +59,7 @@ test('nginx without burst refuses a request that is early', () => {
 });
 
 test('nginx holds the burst beyond delay', () => {
-  expect(send(`${NGINX}, burst: 10, delay: 3`, every(0, 16)).join(' ')).toBe(
+  expect(send(`${NGINX}, burst: 10, undelayedBurst: 3`, every(0, 16)).join(' ')).toBe(
     '0 0 0 0 100 200 300 400 500 600 700 0! 0! 0! 0! 0!',
   );
   expect(send(`${NGINX}, burst: 5`, every(0, 10)).join(' ')).toBe('0 100 200 300 400 500 0! 0! 0! 0!');
@@ -74,8 +74,8 @@ test('HAProxy locks a fast client out, unless it denies before it tracks', () =>
 test.each(Object.entries({ all: 1, tenant: 1, operation: 1, client: 2, key: 3, 'tenant-and-key': 3 }))(
   'one request per %s',
   (per, count) => {
-    expect(passed(send(`limit: 1, per: ${per}`, every(5, 12)))).toBe(count);
-    expect(passed(send(`limit: 1, per: ${per}, store: counters`, every(5, 12), { count: 4 }))).toBe(count);
+    expect(passed(send(`limit: 1, limitPer: ${per}`, every(5, 12)))).toBe(count);
+    expect(passed(send(`limit: 1, limitPer: ${per}, limiterStore: counters`, every(5, 12), { count: 4 }))).toBe(count);
   },
 );
 
@@ -93,7 +93,7 @@ test.each([
   ['closed', 'pause: counters', '50! 50!'],
   ['local', 'pause: counters', '50 50!'],
 ])('a store that fails %s with %s', (mode, fault, seen) =>
-  expect(send(`limit: 1, store: counters, onStoreFailure: ${mode}`, [0, 100], { fault }).join(' ')).toBe(
+  expect(send(`limit: 1, limiterStore: counters, onStoreFailure: ${mode}`, [0, 100], { fault }).join(' ')).toBe(
     seen,
   ),
 );
@@ -105,12 +105,12 @@ test.each([
   ['exact', 'ignore', '20!'],
 ])('Retry-After: %s, with pushback: %s', (how, pushback, seen) => {
   const policy = `attempts: 2, backoff: constant(20ms), pushback: ${pushback}`;
-  expect(send(`limit: 4, burst: 1, retryAfter: ${how}`, [0, 0], { policy })[1]).toBe(seen);
+  expect(send(`limit: 4, burst: 1, retryAfterHeader: ${how}`, [0, 0], { policy })[1]).toBe(seen);
 });
 
 test.each([
   ['algorithm: fixed-window, burst: 3', /has no burst/],
-  ['delay: 3', /holds no request/],
+  ['undelayedBurst: 3', /does not delay requests/],
   ['onStoreFailure: closed', /a store beside it/],
-  ['store: api', /has the operation throttle/],
+  ['limiterStore: api', /has the operation throttle/],
 ])('%s is an error', (params, error) => expect(() => send(params, [0])).toThrow(error));

@@ -4,7 +4,7 @@ import { numbers, point, row, seedsUpTo, sweepOf, words } from './fixture-sweeps
 
 export function policies(): SweepResult {
   const parameters = [
-    words('nodes.cache.params.policy', 'policy', ['lru', 'sieve']),
+    words('nodes.cache.params.eviction', 'policy', ['lru', 'sieve']),
     numbers('nodes.cache.params.capacity', 'capacity', 'count', [100, 200]),
   ];
   const hit = {

@@ -56,7 +56,7 @@ test.each([2, 1.5])('client-side throttling sends %d times what is accepted, and
     `
 duration: 40s
 nodes:
-  gateway: { model: traffic/gateway, params: { servers: api, limit: 50, burst: 10 } }
+  gateway: { model: traffic/gateway, params: { upstream: api, limit: 50, burst: 10 } }
   api: { model: api }
 clients:
   users: { target: gateway, arrivals: 'profile(0s 300/s, 25s 300/s, 25s 10/s)', pace: 'throttle(${k}, 2s)' }`,

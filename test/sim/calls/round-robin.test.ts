@@ -31,7 +31,7 @@ test('the pause that a server asks for gets through a load balancer', () => {
     `
 duration: 3s
 network: { latency: 0ms }
-nodes: { lb: { model: traffic/load-balancer, params: { servers: api } }, api: { model: api } }
+nodes: { lb: { model: traffic/load-balancer, params: { upstream: api } }, api: { model: api } }
 clients: { users: { target: lb, arrivals: constant(10/s), maxOperations: 1, attempts: 2, pushback: exactly } }`,
     { api },
   );

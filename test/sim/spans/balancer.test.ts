@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { edgeTo, followed, hopsOf, service } from './followed.js';
 
 const balanced = (params: object, count = 1) => ({
-  a: { model: 'traffic/load-balancer', params: { servers: 'b', ...params } },
+  a: { model: 'traffic/load-balancer', params: { upstream: 'b', ...params } },
   b: service(['wait 200ms'], { count }),
 });
 const PATIENT = { timeout: '10s' };

@@ -72,7 +72,9 @@ function overtaken({ message, ack }: Done, by: Done, setting: Setting): Violatio
     const first = message.deliveries[0]!;
     const confirmed = firstOk(message.publishes)!.answered!;
     const overlap =
-      ack.sent.position < by.latest ? 'Both were processed concurrently' : 'The broker sent them in that order';
+      ack.sent.position < by.latest
+        ? 'Both were processed concurrently'
+        : 'The broker sent them in that order';
     const cause =
       first === ack
         ? overlap

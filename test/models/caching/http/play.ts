@@ -15,7 +15,7 @@ const counted = (texts: readonly string[]) =>
 function scenarioOf(tiers: string, responses: string, requests: string): string {
   const proxies = tiers.split(' > ').map((params, i, all) => {
     const origin = i === all.length - 1 ? 'origin' : `tier${i + 1}`;
-    return `tier${i}: { model: caching/http-proxy, params: { origin: ${origin}, ${params} } }`;
+    return `tier${i}: { model: caching/http-proxy, params: { upstream: ${origin}, ${params} } }`;
   });
   const faults = stepsOf(responses).map(([at, status, service, ...headers]) => {
     const how = status === 'close' ? 'close: true' : `status: ${status}, headers: [${headers}]`;
