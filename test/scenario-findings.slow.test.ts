@@ -68,7 +68,7 @@ const FINDINGS: readonly Finding[] = [
     says: 'batch jobs starve where people hardly notice',
     at: { 'clients.batch.arrivals': 'poisson(80/s)' },
     expect: ['p50(batch) > 5s', 'mean(server.wait.person) < 16ms', 'utilisation(server) > 99%'],
-    overload: 'the backlog of server grows without end: 110/s are offered, and 100/s are completed',
+    overload: 'the backlog of server grows without bound: 110/s are offered, and 100/s are completed',
   },
   {
     file: 'queueing/priority.yaml',

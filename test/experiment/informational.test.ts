@@ -65,7 +65,12 @@ describe('over all runs', () => {
     );
     expect(verdict).toBe('pass');
     expect(informational).toMatchObject([
-      { finding: 'not checked', checked: 0, seeds: [], observed: 'judged nothing: app did no operation' },
+      {
+        finding: 'not checked',
+        checked: 0,
+        seeds: [],
+        observed: 'nothing was checked: app performed no operations',
+      },
       { finding: 'not checked', checked: 0, seeds: [] },
     ]);
   });
@@ -130,7 +135,7 @@ describe('over all runs', () => {
 test('the run that is shown is one that violates it', () => {
   expect(aggregated(evaluating(linearizable), runs(1, 2, 7), wrongAt7).runToShow()).toEqual({
     seed: '3',
-    why: 'the first that violates what was judged',
+    why: 'the first that violates an observed expectation',
   });
 });
 

@@ -89,7 +89,7 @@ test('with several bounds, figures are those of the one that decides', async () 
   expect([answer?.number, nextCheaper?.number, unit, limit]).toEqual([7, 6, 'ratio', 0.2]);
   expect(nextCheaper).toMatchObject({ value: 0.5, verdict: 'fail' });
   expect(nextCheaper!.observed).toMatch(
-    /errors\(app\) < 20%: 50.0 % .*; mean\(app\) < 10ms: 5.0. ms, of 50.0 % answered/,
+    /errors\(app\) < 20%: 50.0 % .*; mean\(app\) < 10ms: 5.0. ms \(50.0 % succeeded\)/,
   );
 });
 
@@ -102,13 +102,15 @@ test('none that meets, and none that could be told', async () => {
 
 test('a response that is not monotone is told', async () => {
   const { notes } = await size({ took: (n) => ((n > 4 && n < 9) || n > 40 ? 5 : 20) }, { goal: 'smallest' });
-  expect(notes).toEqual([expect.stringMatching(/^8 servers passes though \d+ servers fails: more does not/)]);
+  expect(notes).toEqual([
+    expect.stringMatching(/^8 servers passes although \d+ servers fails, so the result is not/),
+  ]);
 });
 
 test('a size that answers too few is none, however fast it answers them', async () => {
   const { answer, nextCheaper } = await size({ took: () => 5, failing: (n) => (n < 20 ? 0.25 : 0) });
   expect([answer?.number, nextCheaper?.observed]).toEqual([
     20,
-    expect.stringMatching(/^5.0. ms, of 75.0 % answered$/),
+    expect.stringMatching(/^5.0. ms \(75.0 % succeeded\)$/),
   ]);
 });

@@ -68,7 +68,7 @@ describe('a backlog', () => {
 
   test.each([
     ['turned away', 'service: exponential(1ms), queueLimit: 20', 'poisson(1500/s)'],
-    ['out of patience', 'service: exponential(1ms), queueTimeout: exponential(20ms)', 'poisson(1500/s)'],
+    ['queue timeout', 'service: exponential(1ms), queueTimeout: exponential(20ms)', 'poisson(1500/s)'],
     ['a closed loop', 'service: exponential(1ms)', 'closed(think=exponential(1ms))'],
   ])('does not grow where customers are %s', (_, station, arrivals) => {
     for (const stated of [true, false])
@@ -105,7 +105,9 @@ describe('a backlog', () => {
   test('that grows leaves no times, and is told with its size', () => {
     const result = resultOf(parsed(queueText({ ...SHORT, arrivals: 'poisson(1500/s)' })), 2);
     expect(result.steadiness).toMatchObject({ kind: 'growing' });
-    expect(result.steadiness.text).toMatch(/^The backlog of server grows without end, from [\d,]+ to [\d,]+/);
+    expect(result.steadiness.text).toMatch(
+      /^The backlog of server grows without bound, from [\d,]+ to [\d,]+/,
+    );
     expect(rowIn(result.rows, 'sojourn', 'server')).toMatchObject({ value: null, missing: 'growing' });
   });
 });
@@ -148,8 +150,8 @@ describe('a scenario that changes by design', () => {
   const change = (clients: string) => changeOf(parsed(queueText({ clients })))?.why;
   test('is told by what changes', () => {
     expect(change('')).toBeUndefined();
-    expect(change(', from: 10s')).toBe('users begin later');
-    expect(change(', until: 10s')).toBe('users stop earlier');
+    expect(change(', from: 10s')).toBe('the clients users start late');
+    expect(change(', until: 10s')).toBe('the clients users stop early');
   });
 
   test('tells all the same of a backlog that grows at its end, and not of one that a fault left', () => {
@@ -172,7 +174,7 @@ describe('a scenario that changes by design', () => {
       1,
     );
     expect(result.steadiness.text).toBe(
-      'Figures are about this run, not about a steady state: users stop earlier.',
+      'The metrics describe this run, not a steady state, because the clients users stop early.',
     );
     expect(rowIn(result.rows, 'latency', 'users', { quantile: 0.5 })).toMatchObject({ ciLow: null });
     expect(rowIn(result.rows, 'latency', 'users', { quantile: 0.5 })!.value).not.toBeNull();

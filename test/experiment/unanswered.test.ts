@@ -17,7 +17,7 @@ ${more}`),
 
 describe('clients that never get an answer', () => {
   const hasty = 'timeout: 50ms';
-  const reason = 'app never got an answer: all 499 operations timed out after 50.0 ms';
+  const reason = 'no operation of app succeeded: all 499 operations timed out after 50.0 ms';
 
   test('fail a run that expects nothing', () => {
     expect(reported(hasty).result).toMatchObject({ verdict: 'fail', reasons: [reason] });
@@ -34,7 +34,9 @@ describe('clients that never get an answer', () => {
 
   test('are told what they were told', () => {
     const { result } = reported('timeout: 1s', 'faults: [ { at: 0s, fail: shop } ]');
-    expect(result.reasons).toEqual(['app never got an answer: all 499 operations failed (internal error)']);
+    expect(result.reasons).toEqual([
+      'no operation of app succeeded: all 499 operations failed (internal error)',
+    ]);
   });
 });
 
@@ -62,7 +64,7 @@ test('lines that a terminal has no room for are where they can be found', () => 
       { ...data, result: { ...data.result, expectations, files } },
       { width: 80, color: false },
     );
-    return /and .* more lines, in (.*)/.exec(text)?.[1];
+    return /and .* more rows, in (.*)/.exec(text)?.[1];
   };
   expect(shown({ result: 'out/result.json' })).toBe('result.json');
   expect(shown({ result: 'out/result.json', report: 'out/report.html' })).toBe('the report');

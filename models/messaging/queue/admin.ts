@@ -29,7 +29,7 @@ function commandsOf({ consumers }: State, { f, value }: Request, ctx: Ctx): read
   if (f === 'take-lead') return [{ kind: 'tick' }];
   if (f === 'purge-queue') return [{ kind: 'purge' }];
   if (f === 'fetch-messages') {
-    const usage = `${f} needs numbers by consumer of this queue, such as value: { workers/1: 10 }`;
+    const usage = `${f} needs a number for each consumer, such as value: { workers/1: 10 }`;
     if (typeof value !== 'object' || value === null) throw new Error(usage);
     return Object.entries(value).map(([name, credit]) => {
       const consumer = [...consumers.keys()].find((node) => ctx.name(node) === name);

@@ -11,6 +11,7 @@ import { createDigest } from '../../kernel/digest.js';
 import { onFirstUse, type Stream } from '../../kernel/random.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { keywordOf } from '../../language/keyword.js';
+import { withoutKeywords } from '../../language/outside.js';
 import type { World } from '../world/world.js';
 import type { Active } from './action.js';
 import { type Administrator, createAdministrator } from './administrator.js';
@@ -101,10 +102,12 @@ function alikeBefore(faults: readonly Fault[], i: number): number {
   return fault.alikeBefore ?? faults.slice(0, i).filter(isAlike).length;
 }
 
+/** Leaves out the definition of a plugin's fault, so that rewording its description does not change any run. */
 function nameOf({ at, action }: Fault): string {
   const digest = createDigest();
   // The name selects a random stream, so it keeps the original kind of `request`; otherwise results would change.
-  digest.text(JSON.stringify([at, action.kind === 'request' ? { ...action, kind: 'ask' } : action]));
+  const named = action.kind === 'request' ? { ...action, kind: 'ask' } : action;
+  digest.text(JSON.stringify([at, withoutKeywords(named)]));
   return digest.hex();
 }
 

@@ -44,7 +44,7 @@ describe('a stale read', () => {
     );
     expect(found!.staleBy).toBe(56 * MS);
     expect(explainStaleRead(found!)).toBe(
-      'app#3 read 471 from key "x": it asked at 0.067 s, 56.0 ms after app#1 had been told that 502 was written.',
+      'app#3 read 471 from key "x". The read began at 0.067 s, 56.0 ms after app#1 had completed a write of 502.',
     );
   });
 
@@ -67,7 +67,7 @@ describe('a stale read', () => {
       { f: 'read', at: 31, output: 1 },
     );
     expect(explainStaleRead(found!)).toBe(
-      'app#3 read 1 from key "x": it asked at 0.031 s, 10.0 ms after app#2 had read 2.',
+      'app#3 read 1 from key "x". The read began at 0.031 s, 10.0 ms after app#2 had read 2.',
     );
   });
 
@@ -145,17 +145,17 @@ describe('circumstances', () => {
     expect(circumstances({ series, faults: [cut] }, 350 * MS, 'db/1')).toBe(
       'At 0.35 s db/1 had role leader and term 1. ' +
         'db/1 was leader (since 0.1 s), db/2 was leader (since 0.3 s). ' +
-        'Active then: partition isolate(leader(db)) at 200ms for 200ms (hit db/1).',
+        'Active faults: partition isolate(leader(db)) at 200ms for 200ms (hit db/1).',
     );
   });
 
   test('of an instant before, between and after', () => {
     const told = (at: number) => circumstances({ series, faults: [cut] }, at * MS, 'db/1');
     expect(told(50)).toBe(
-      'At 0.05 s db/1 had role follower. Nobody took itself to be in charge then. No fault had struck yet.',
+      'At 0.05 s db/1 had role follower. No node considered itself leader at that time. No fault had been injected yet.',
     );
     expect(told(500)).toContain(
-      'No fault was active then; the last one, partition isolate(leader(db)) at 200ms for 200ms (hit db/1), had ended at 0.4 s.',
+      'No fault was active at that time. The last fault, partition isolate(leader(db)) at 200ms for 200ms (hit db/1), had ended at 0.4 s.',
     );
   });
 
@@ -172,11 +172,13 @@ describe('circumstances', () => {
     const told = (...faults: ReturnType<typeof fault>[]) =>
       circumstances({ series: [], faults }, 500 * MS, 'db/1');
     expect(told(set(-3000 * MS, 100))).toBe(
-      'The clock of db/2 was still 3.00 s behind. The last fault, clock db/2 at 100ms (hit db/2), had struck at 0.1 s.',
+      'The clock of db/2 was still 3.00 s behind. The last fault, clock db/2 at 100ms (hit db/2), was injected at 0.1 s.',
     );
     // Drift goes on; a clock that was set right again is right.
     expect(told(set(0, 100, 0.5))).toContain('The clock of db/2 was still 200 ms ahead.');
-    expect(told(set(-3000 * MS, 100), set(0, 200))).toMatch(/^No fault was active then; the last one, clock/);
+    expect(told(set(-3000 * MS, 100), set(0, 200))).toMatch(
+      /^No fault was active at that time. The last fault, clock/,
+    );
     const crash = fault(1, {
       kind: 'crash',
       from: 50 * MS,
@@ -195,7 +197,7 @@ describe('circumstances', () => {
     const later = fault(0, { from: 8000 * MS, to: 8000 * MS, nodes: [], notReached: true });
     const nobody = fault(0, { from: 300 * MS, to: 300 * MS, nodes: [] });
     expect(circumstances({ series: [], faults: [later, nobody] }, 300 * MS, 'db/1')).toBe(
-      'No fault had struck yet.',
+      'No fault had been injected yet.',
     );
   });
 

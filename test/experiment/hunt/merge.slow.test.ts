@@ -198,7 +198,7 @@ describe('what does not belong together is refused', () => {
     ['a whole hunt', [one, hunted(example)], /a part of a hunt, received a whole hunt/, 1],
     ['another version', [one, { ...two, version: '9' }, three], /foretell 0.1.0, received foretell 9/, 1],
     ['another scenario', [one, two, { ...three, source: 'abd' }], /\(abc\), received .*\(abd\)/, 2],
-    ['parts of another number', [one, partsOf(example, 4)[1]!], /in all 3, received parts in all 4/, 1],
+    ['parts of another number', [one, partsOf(example, 4)[1]!], /shard count 3, received shard count 4/, 1],
     [
       'other seeds',
       [one, { ...two, seeds: { ...two.seeds, first: '2' } }],
@@ -211,12 +211,12 @@ describe('what does not belong together is refused', () => {
       /12, received number of seeds 11/,
       1,
     ],
-    ['a part twice', [one, two, one, three], /each part once, received part 1\/3 again/, 2],
-    ['a part that is missing', [three, one], /all 3 parts, received no part 2/, undefined],
+    ['a part twice', [one, two, one, three], /each shard once, received shard 1\/3 twice/, 2],
+    ['a part that is missing', [three, one], /all 3 shards, received no shard 2/, undefined],
     [
       'seeds of another part',
       [{ ...one, failures: two.failures }, two, { ...three, inconclusive: [{ seed: '2', why: 'x' }] }],
-      /seeds of part 3\/3, received seed 2/,
+      /seeds of shard 3\/3, received seed 2/,
       2,
     ],
     [

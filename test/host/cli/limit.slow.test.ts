@@ -49,7 +49,7 @@ test('M/M/1 holds mu - ln(10) / t with p90 < t, and drains an overload as the fl
   expect(within_s).toBeLessThan(2 * (drain + (to_s - from_s) / 6));
   const { files } = await renderLimit(found);
   expect(files.get('charts/limit.svg')).toMatch(/Resources at the limit.*recovers within/s);
-  expect(files.get('report.md')).toContain('What gives first');
+  expect(files.get('report.md')).toContain('## Bottleneck');
 });
 
 test('two servers without a queue refuse 20 % at one erlang (Erlang B), found from a load above it', () => {
@@ -113,8 +113,8 @@ expect: [ p50(users) < 60ms, throughput(users) > 19/s ]
     ['connections to db', 170],
     ['threads', 400],
   ]);
-  expect(said).toMatch(/First to give: db cores .* Next: api connections to db/);
-  expect(said).toContain('Not evaluated: throughput(users) > 19/s: it describes the load in the file');
+  expect(said).toMatch(/Bottleneck: db cores .* Next: api connections to db/);
+  expect(said).toContain('Not evaluated: throughput(users) > 19/s: it depends on the load');
 });
 
 const THREE = station('service: 10ms', 'arrivals: poisson(30/s), balance: random, attempts: 2', '20s', 3);

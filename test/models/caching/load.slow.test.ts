@@ -98,11 +98,11 @@ test.each([
   [{ db: { model: 'messaging/queue' }, params: { writePolicy: 'behind' } }, 'upstream is a queue'],
   [
     { db: { model: 'messaging/queue' }, params: { invalidation: 'versioned-keys' } },
-    'each version for a message',
+    'each version as a message',
   ],
   [{ params: { eventLoss: '1%' } }, 'invalidation: event, without which'],
   [{ params: { stampede: 'xfetch' } }, 'before an entry expires'],
-  [{ params: { replicas: 2, warmFor: '1s', leases: true } }, '0s with leases'],
+  [{ params: { replicas: 2, warmFor: '1s', leases: true } }, 'because with leases'],
 ] as const)('%j is refused', (parts, problem) => {
   expect(JSON.stringify(parsed(parts))).toContain(problem);
 });

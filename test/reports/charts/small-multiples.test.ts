@@ -50,9 +50,9 @@ test('of many, those that the axis does not change are marks below the curves', 
   const panels = panelsOf(placement({ algorithms: MANY }));
   expect(panels.map(headingOf)).toEqual([
     'Standard error of the loads',
-    'Standard error of the loads, whatever the points',
-    'Fullest member over the mean',
-    'Fullest member over the mean, whatever the points',
+    'Standard error of the loads, independent of points',
+    'Keys of the fullest member / mean',
+    'Keys of the fullest member / mean, independent of points',
   ]);
   const named = (panel: Panel) => MANY.filter((name) => JSON.stringify(panel).includes(`"${name}"`));
   expect(named(panels[0]!)).toEqual(['ring']);
@@ -67,15 +67,15 @@ test('a figure that differs by less than its intervals is not drawn, unless ther
       points: result.points.map((each, i) => ({
         ...each,
         rows: each.rows.map((row) =>
-          row.metric === 'fullest member over the mean'
+          row.metric === 'keys of the fullest member / mean'
             ? { ...row, value: 1 + i / 100, ciLow: 1 + i / 100 - width, ciHigh: 1 + i / 100 + width }
             : row,
         ),
       })),
     };
   };
-  expect(subtitleOf(measuresByValue.spec(noise(0.5)))).toContain('Not drawn: 2 more figures');
-  expect(subtitleOf(measuresByValue.spec(noise(0.001)))).toContain('Not drawn: 1 more figure.');
+  expect(subtitleOf(measuresByValue.spec(noise(0.5)))).toContain('Not shown: 2 more metrics');
+  expect(subtitleOf(measuresByValue.spec(noise(0.001)))).toContain('Not shown: 1 more metric.');
 });
 
 test('who has nothing to show of a figure has no line in its panel', () => {
@@ -84,7 +84,7 @@ test('who has nothing to show of a figure has no line in its panel', () => {
     ...result,
     points: result.points.map((each) => ({
       ...each,
-      rows: each.rows.filter(({ metric }) => metric !== 'fullest member over the mean' || each.at[0] !== 1),
+      rows: each.rows.filter(({ metric }) => metric !== 'keys of the fullest member / mean' || each.at[0] !== 1),
     })),
   };
   const lines = panelsOf(without).map((panel) =>

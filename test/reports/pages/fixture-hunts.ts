@@ -83,7 +83,7 @@ const LOST: FailureGroup = {
       'leader-completeness broken on db/3: it leads term 2 without entry 1 of term 1, which db/1 committed at 0.212 s',
     context:
       'At 0.32 s db/3 had role leader and term 2. db/3 was leader (since 0.32 s). ' +
-      'No fault was active then; the last one, crash leader(db) at 200ms for 120ms (hit db/1), had ended at 0.32 s.',
+      'No fault was active at that time. The last fault, crash leader(db) at 200ms for 120ms (hit db/1), had ended at 0.32 s.',
     before: { faults: 4, operations: 212, clients: 5, nodes: 5, duration_s: 10 },
     after: { faults: 1, operations: 9, clients: 1, nodes: 3, duration_s: 1.2 },
     tried: 183,
@@ -114,7 +114,7 @@ export function failingHunt(parts: Partial<HuntResult> = {}): HuntResult {
       'linearizable(app): seed 93',
       'scenarios/regressions/lost-vote.yaml: invariant(db): no two leaders broken on db/2 at 3.1 s (seed 4)',
       'never reached: db: a torn entry is found after a crash',
-      'not judged: linearizable(app): ran out of budget (seed 41)',
+      'inconclusive: linearizable(app): ran out of budget (seed 41)',
     ],
     failures: [LOST, STALE],
     regressions: [
@@ -145,7 +145,7 @@ export function partialHunt(): HuntResult {
   return cleanHunt({
     shard: { index: 2, of: 4 },
     verdict: 'inconclusive',
-    reasons: [`not judged: ${why} (seeds 6, 10)`],
+    reasons: [`inconclusive: ${why} (seeds 6, 10)`],
     seeds: { first: '1', done: 203, asked: 1000 },
     inconclusive: [
       { seed: '6', why },

@@ -23,7 +23,7 @@ writeFileSync(
 test('run shows the system with its report, or with --spans', () => {
   expect(foretell('run', 'two.yaml').stdout).toMatch(/First to saturate or fail.*servers of b/);
   expect(read('out/two/latest/report.md')).toContain('(charts/system-graph.svg)');
-  expect(read('out/two/latest/report.html')).toContain('>gave first, at');
+  expect(read('out/two/latest/report.html')).toContain('>failed first, at');
   const [plain, spans] = [json('run', '--no-report'), json('run', '--no-report', '--spans')];
   expect([plain.system, plain.digest]).toEqual([undefined, spans.digest]);
   expect(JSON.parse(read(spans.files.otlp)).resourceSpans).toHaveLength(3);
@@ -31,7 +31,7 @@ test('run shows the system with its report, or with --spans', () => {
 });
 
 test('the timeline tells when health checks take a server out and bring it back', () => {
-  const params = { servers: 'b', check: 'connect', checkInterval: '100ms' };
+  const params = { upstream: 'b', check: 'connect', checkInterval: '100ms' };
   const group = { a: { model: 'traffic/load-balancer', params }, b: service(['wait 1ms'], { count: 2 }) };
   const faults = [{ at: '1s', for: '1s', crash: 'b/1' }];
   const file = { duration: '3s', nodes: group, clients: { users: users() }, faults, report: ['throughput'] };

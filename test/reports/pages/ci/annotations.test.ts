@@ -40,8 +40,8 @@ test('errors for what failed or could not be judged, at the file and line; warni
   expect(all.map(({ kind, title, file, line }) => [kind, title, file, line])).toEqual([
     ['error', 'invariant(db): leader-completeness', 'scenarios/consensus/raft-hunt.yaml', undefined],
     ['error', 'linearizable(app)', 'scenarios/consensus/raft-hunt.yaml', '2'],
-    ['error', 'every run is judged', 'scenarios/consensus/raft-hunt.yaml', undefined],
-    ['error', 'a past failure is back', 'scenarios/regressions/lost-vote.yaml', undefined],
+    ['error', 'every run has a verdict', 'scenarios/consensus/raft-hunt.yaml', undefined],
+    ['error', 'a past failure has recurred', 'scenarios/regressions/lost-vote.yaml', undefined],
     ['error', 'db: a torn entry is found after a crash', 'scenarios/consensus/raft-hunt.yaml', undefined],
     ['warning', 'Raft, whatever goes wrong', 'scenarios/consensus/raft-hunt.yaml', undefined],
     ['warning', 'Raft, whatever goes wrong', 'scenarios/consensus/raft-hunt.yaml', undefined],
