@@ -13,9 +13,9 @@ export const FALLBACKS: readonly Variant[] = [
     arguments: { value: { is: 'json' } },
   },
   {
-    name: 'ask',
+    name: 'call',
     about: 'Sends the request to another node group.',
-    example: 'ask(replicas)',
+    example: 'call(replicas)',
     arguments: { group: { is: 'name' } },
   },
 ];
