@@ -39,7 +39,7 @@ const overload = record('A load spike and the recovery from it. Metrics cover al
   from_s: number('Start of the peak.'),
   to_s: number('End of the peak.'),
   runs: count('Number of runs.'),
-  answered: numberOrNull('Share of the operations during the peak that succeeded.'),
+  succeeded: numberOrNull('Share of the operations during the peak that succeeded.'),
   p99: record('The p99 latency of the operations during the peak.', {
     value: numberOrNull('In ms.'),
     ...circumstances,

@@ -94,7 +94,7 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
  */
 function underLoad(
   { source, fixed }: LimitRequest,
-  { clients, expect, judge: evaluate }: Scenario,
+  { clients, expect, observe: evaluate }: Scenario,
 ): readonly Setting[] {
   const stated = new Set(source.values(fixed).map(({ path }) => path));
   const unlimited = clients.map(({ name }) => ({ path: `clients.${name}.maxInFlight`, value: '1000000' }));
@@ -103,7 +103,7 @@ function underLoad(
   // Keep invariants listed under `observe`, because without that entry a violation would fail the run.
   const tolerated = evaluate.filter(({ kind }) => kind === 'invariant').map(({ text }) => text);
   return [
-    { path: 'judge', value: JSON.stringify(tolerated) },
+    { path: 'observe', value: JSON.stringify(tolerated) },
     ...(needsHistory ? [] : clients.map(({ name }) => ({ path: `clients.${name}.history`, value: 'false' }))),
     ...unlimited.filter(({ path }) => !stated.has(path)),
   ];

@@ -105,7 +105,9 @@ function alikeBefore(faults: readonly Fault[], i: number): number {
 /** Leaves out the definition of a plugin's fault, so that rewording its description does not change any run. */
 function nameOf({ at, action }: Fault): string {
   const digest = createDigest();
-  digest.text(JSON.stringify([at, withoutKeywords(action)]));
+  // The name selects a random stream, so it keeps the original kind of `request`; otherwise results would change.
+  const named = action.kind === 'request' ? { ...action, kind: 'ask' } : action;
+  digest.text(JSON.stringify([at, withoutKeywords(named)]));
   return digest.hex();
 }
 

@@ -77,7 +77,7 @@ describe('toBeLinearizable', () => {
     for (const run of [idle, stopped])
       for (const it of [expect(run), expect(run).not])
         expect(narrow(messageOf(() => it.toBeLinearizable()))).toMatch(
-          /^linearizable\(app\) could not be checked\n\n.*(did no operation|stopped before its end)/s,
+          /^linearizable\(app\) could not be checked\n\n.*(performed no operations|stopped before its end)/s,
         );
   });
 });

@@ -173,7 +173,7 @@ describe('failures', () => {
     const rest = ['enqueue 1 1-2', 'enqueue 2 3-4', 'enqueue 3 5-6', 'dequeue 3 7-8'];
     expect(explain(one, one.replace('0', '0.5'), ...rest)).toBeUndefined();
     expect(explain(one, ...rest)).toMatchInlineSnapshot(
-      `"2 values were confirmed and never seen again (dequeues that were never answered can have taken 1 of them), acknowledged between event 2 and event 4. The first is of "enqueue 1" of process 1 (event 1); 3, which was enqueued after it, came out by "dequeue 3" of process 4 (event 7) at event 8."`,
+      `"2 values were confirmed and never seen again (dequeues that were never answered can have taken 1 of them), acknowledged between event 2 and event 4. The first comes from "enqueue 1" of process 1 (event 1); 3, which was enqueued after it, came out by "dequeue 3" of process 4 (event 7) at event 8."`,
     );
     expect(
       explain('enqueue 1 0-1', 'dequeue null 2-9', 'enqueue 2 3-4', 'dequeue 2 5-6'),

@@ -92,7 +92,10 @@ describe('text', () => {
     ['{:process 0, :type :ok, :f :txn, :value 3}', /event 0: expected a list of \[f, key, value\].*found 3/],
     ['{:process 0, :type :ok, :f :txn, :value [[:w :x 1]]}', /--object rw-register/],
     ['{:process 0, :type :ok, :f :txn, :value [[:r]]}', /a list of three/],
-    ['{:process 0, :type :ok, :f :txn, :value [[:r :x 3]]}', /a list, or null, found 3/],
+    [
+      '{:process 0, :type :ok, :f :txn, :value [[:r :x 3]]}',
+      /a list or null as the result of a read, found 3/,
+    ],
     ['{:process 0, :type :ok, :f :txn, :value [[:append :x nil]]}', /a value for append/],
     ['{:process 0, :type :ok, :f :txn, :value [[', /line 1/],
   ])('%s is refused', (text, says) => {
