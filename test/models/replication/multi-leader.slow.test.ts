@@ -98,7 +98,7 @@ describe('counters', () => {
 
 test('clocks that differ lose as much as a partition, and stamps that follow what was seen do not', () => {
   const run = runScenario(loadScenario(scenarioFile('multi-leader-partition')));
-  const lost = (group: string) => meanOf(run, group, 'lost writes');
+  const lost = (group: string) => meanOf(run, group, 'lost');
   expect(lost('in-step')).toBeGreaterThan(0.05);
   expect(lost('in-step')).toBeLessThan(0.12);
   expect(lost('behind-100ms')).toBeGreaterThan(lost('in-step'));
@@ -108,7 +108,7 @@ test('clocks that differ lose as much as a partition, and stamps that follow wha
 
 test('a ring heals around its far side, a star has none, all-to-all does not notice', () => {
   const run = runScenario(loadScenario(scenarioFile('multi-leader-topologies')));
-  const mean = (group: string) => meanOf(run, group, 'time to reach a majority of members') / 1e6;
+  const mean = (group: string) => meanOf(run, group, 'time-to-reach-most') / 1e6;
   expect(mean('all-to-all')).toBeLessThan(25);
   expect(mean('ring-comparing')).toBeLessThan(mean('ring') / 2);
   expect(mean('star')).toBeGreaterThan(1000);
