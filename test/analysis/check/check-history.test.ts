@@ -284,7 +284,7 @@ describe('what comes with a verdict', () => {
     );
     const checked = checkHistory(text, { model: 'register' });
     expect(checked.kind === 'checked' && checked.result.failure?.explanation).toMatchInlineSnapshot(
-      `"No order of the operations explains "read 4" of process 3 (event 4) which completed at 12.103 s. Every order that explains all that completed before leaves the register as 5. In the longest of them it would last have been legal after "write 4" of process 0 (event 0), until "write 5" of process 1 (event 2), which completed at 2.25 s, before this one was even invoked (at 12 s). Nothing else was going on at that time."`,
+      `"No order of the operations explains "read 4" of process 3 (event 4) which completed at 12.103 s. Every valid order of the earlier operations leaves the register as 5. In the longest valid order, the operation was last possible after "write 4" of process 0 (event 0), until "write 5" of process 1 (event 2), which completed at 2.25 s, before this operation was invoked (at 12 s). No other operation was in progress at that time."`,
     );
     expect(checked.kind === 'checked' && checked.result.failure?.window.map(({ id }) => id)).toEqual([
       0, 1, 2,
@@ -311,7 +311,7 @@ describe('what comes with a verdict', () => {
     // A write that was never answered could have made a difference.
     const open = beside(':write :value 6')!;
     expect(open.explanation).toMatch(
-      /Concurrent operations: "write 6" of process 2 .*; none of them helps\.$/,
+      /Concurrent operations: "write 6" of process 2 .*\. None of them explains the result\.$/,
     );
     expect(open.window).toHaveLength(4);
   });

@@ -80,7 +80,7 @@ describe('all members hold the same', () => {
   test('and go on doing so', () => {
     const apart = [...same({ 0: 'a' }).slice(1), member(1, { 0: 'a', 700: 'b', 720: 'a' })];
     expect(evaluated(apart)).toMatchObject({ verdict: 'fail', at: 700 * MS });
-    expect(evaluated(apart).reason).toMatch(/^at 0\.7 s, 700 ms after the start .* db\/1 did not hold/);
+    expect(evaluated(apart).reason).toMatch(/^at 0\.7 s, 700 ms after the start .* db\/1 still differed/);
   });
 });
 
@@ -121,8 +121,7 @@ test('too short a rest of the run is nothing to judge', () => {
     verdict: 'fail',
     checked: 0,
     reason:
-      'nothing was checked: the run ends 49.0 ms after the last write, and 100 ms are allowed; a longer duration, or ' +
-      'clients that stop asking (until) and faults that end sooner would leave time to see',
+      'nothing was checked: the run ends 49.0 ms after the last write, but convergence may take 100 ms; increase the duration, stop the clients earlier (until), or end the faults earlier',
   });
   expect(evaluated(same({ 0: 'a' }), {}, [{ f: 'write', at: 100, open: true }]).checked).toBe(0);
 });
@@ -142,7 +141,6 @@ test('the explanation shows the first difference', () => {
     ]),
   ];
   expect(evaluated(apart, {}, [write(200)]).reason).toBe(
-    'at 0.31 s, 109 ms after the last write (0.201 s), db/3 did not hold what db/1 and 1 other held; 100 ms are ' +
-      'allowed. db/3 had not been seen to change since 0 s. db/3 holds ["y",3] at [1], where db/1 holds ["y",2].',
+    'at 0.31 s, 109 ms after the last write (0.201 s), db/3 still differed from db/1 and 1 other; the limit is 100 ms. No change of db/3 was observed after 0 s. db/3 has ["y",3] at [1], but db/1 has ["y",2].',
   );
 });

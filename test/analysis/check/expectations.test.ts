@@ -256,7 +256,7 @@ describe('invariants', () => {
     expect(evaluated(invariantOf('election safety'), run).verdict).toBe('pass');
   });
 
-  test('that judged nothing fail, with that reason', () => {
+  test('that nothing was checked fail, with that reason', () => {
     const run = record('1', many(1), { rules });
     expect(evaluated(invariantOf('leader completeness'), run)).toMatchObject({
       verdict: 'fail',

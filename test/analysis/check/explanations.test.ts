@@ -46,7 +46,7 @@ describe('a write that failed and was seen', () => {
       'a register',
       'register',
       done(1, 'read', null, 5),
-      /"write 5" .* had been reported as failed at 1 s\. So it did/,
+      /"write 5" .* had been reported as failed at 1 s\. The operation therefore took effect/,
     ],
     ['a set', 'set', done(1, 'read', null, [5]), /"add 5" .* had been reported as failed/],
     ['a queue', 'queue', done(1, 'dequeue', null, 5), /"enqueue 5" .* had been reported as failed/],

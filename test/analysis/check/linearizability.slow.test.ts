@@ -250,7 +250,7 @@ describe('verdicts', () => {
     expect(checkLinearizable(again, register()).verdict).toBe('fail');
   });
 
-  it('nothing at all is valid, and judged nothing', () => {
+  it('nothing at all is valid, and nothing was checked', () => {
     expect(checkLinearizable([], register())).toMatchObject({ verdict: 'pass', checked: 0, partitions: [] });
   });
 

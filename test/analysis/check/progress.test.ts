@@ -64,7 +64,7 @@ describe('without faults', () => {
     expect(evaluated(asking(0, 50))).toMatchObject({
       verdict: 'fail',
       checked: 0,
-      reason: 'nothing was checked: app asked for 41.0 ms, and 100 ms are allowed',
+      reason: 'nothing was checked: app sent requests for only 41.0 ms, but the allowed wait is 100 ms',
     });
   });
 });
@@ -76,9 +76,7 @@ describe('after faults', () => {
     const slow = evaluated(asking(0, 1000, [100, 700]), faults);
     expect(slow).toMatchObject({ verdict: 'fail', value: 201 * MS, at: 600 * MS });
     expect(slow.reason).toBe(
-      'no operation succeeded for 201 ms, from 0.5 s to 0.701 s, though app asked db for 25 operations meanwhile ' +
-        '(24 never answered). The last fault, cut at 200 ms, had ended at 0.5 s; from then on somebody was to be ' +
-        'answered every 100 ms.',
+      'no operation succeeded for 201 ms, from 0.5 s to 0.701 s, although app sent 25 operations to db in that time (24 got no response). The last fault, cut at 200 ms, had ended at 0.5 s. An operation was expected to succeed at least every 100 ms.',
     );
   });
 
@@ -105,7 +103,7 @@ describe('after faults', () => {
   test('too little asked after them is nothing', () => {
     expect(evaluated(asking(0, 1000), [cut(100, 950)])).toMatchObject({ verdict: 'fail', checked: 0 });
     expect(evaluated(asking(0, 500), [cut(100, 450)]).reason).toMatch(
-      /^nothing was checked: app asked for .* \(0\.45 s\)/,
+      /^nothing was checked: app sent requests for only .* \(0\.45 s\)/,
     );
   });
 });

@@ -209,7 +209,7 @@ describe('explanations', () => {
     );
     expect(told(MR, 'B w x 1', 'C c x 1 2', 'A r x 2', 'A r x 1')!.explanation).toBe(
       '"read 1" of process A (event 6) on key "x", completed at event 7, goes back in time: its session had seen 2 ' +
-        'before ("read 2" of process A (event 4) on key "x", completed at event 5), and 1 is older than that. "cas 1 -> 2" of process C (event 2) on key "x" put 2 in the place of 1.',
+        'before ("read 2" of process A (event 4) on key "x", completed at event 5), and 1 is older. "cas 1 -> 2" of process C (event 2) on key "x" replaced 1 with 2.',
     );
     expect(told(MW, 'A w x 1', 'A w y 2', 'B r y 2', 'B r x -')!.explanation).toBe(
       '"read 2" of process B (event 4) on key "y", completed at event 5, shows a write, and "read null" of process B ' +
@@ -219,7 +219,7 @@ describe('explanations', () => {
     );
     expect(told(WFR, 'A a x 1', 'B r x [1]', 'B a x 2', 'C r x [2,1]')!.explanation).toBe(
       '"append 2" of process B (event 4) on key "x" took effect before what its session had seen: it had been told ' +
-        'of 1 on key "x", yet 2 is older than that. "read [2,1]" of process C (event 6) on key "x", answered at ' +
+        'of 1 on key "x", yet 2 is older. "read [2,1]" of process C (event 6) on key "x", answered at ' +
         'event 7, shows 2 before 1.',
     );
     expect(told(MW, 'A a x 1', 'A a x 2', 'B r x [2]', 'C r x [1,2]')!.explanation).toBe(

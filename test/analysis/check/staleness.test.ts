@@ -69,8 +69,7 @@ describe('staleness', () => {
       failure: {
         explanation:
           '"read 1" of process B (event 6) on key "x", completed by n2 at 0.007 s, is stale by 3.00 ms (2 versions): ' +
-          '"write 2" of process A (event 2) on key "x", answered at 0.003 s, had been acknowledged before it was ' +
-          'asked for, and comes after what it shows.',
+          '"write 2" of process A (event 2) on key "x", completed at 0.003 s, had been acknowledged before the read began, and is newer than the value that the read returned.',
       },
     });
   });

@@ -230,7 +230,7 @@ describe('JSON lines', () => {
     expect(problems.map(describeProblem)).toMatchInlineSnapshot(`
       [
         "line 2, column 37: expected a name in double quotes, found } (one JSON object per event)",
-        "line 3: expected process to be a number or a name, found null (without it a completion finds no invocation)",
+        "line 3: expected process to be a number or a name, found null (the process is needed to match a completion with its invocation)",
         "line 3: expected f to be the name of an operation, found 7 (such as read, write or cas)",
         "line 4, column 1: expected an object such as {"type":"invoke","f":"read",…}, found [1] (one JSON object per event)",
         "line 5, column 2: expected a name in double quotes, found :type :ok} (this looks like EDN: is the format right?)",

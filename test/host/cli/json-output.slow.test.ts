@@ -104,7 +104,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
     'comparison',
     'a comparison with one that refuses',
     ['compare', 'calm.yaml', 'crowded.yaml', ...run],
-    ['"b_missing":"not answered"', 'b_at_least_ms', '"b_answered":0.'],
+    ['"b_missing":"not answered"', 'b_at_least_ms', '"b_succeeded":0.'],
   ],
   [
     'sizing',

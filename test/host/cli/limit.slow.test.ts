@@ -62,7 +62,7 @@ test('two servers without a queue refuse 20 % at one erlang (Erlang B), found fr
   expectJustBelow(found.answer?.number, 100, 0.06);
   expect(found.needs).toMatchObject({ load: 150, group: 'api', count: 2 });
   // At two erlangs, 40 % are refused.
-  expect(found.overloads[1]!.answered).toBeCloseTo(0.6, 1);
+  expect(found.overloads[1]!.succeeded).toBeCloseTo(0.6, 1);
 });
 
 test('a closed loop holds (R + Z) / S clients', () => {

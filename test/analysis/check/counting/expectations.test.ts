@@ -64,7 +64,7 @@ const CASES: readonly [ExpectedCountingChecker, readonly Step[], Step, string][]
       ['dequeue', null, 1],
     ],
     ['dequeue', null, 8],
-    'took 8 out',
+    'dequeued 8',
   ],
   [
     'unique-ids',
@@ -73,7 +73,7 @@ const CASES: readonly [ExpectedCountingChecker, readonly Step[], Step, string][]
       ['generate', null, 'b'],
     ],
     ['generate', null, 'a'],
-    'handed out',
+    'issued to both',
   ],
 ];
 
@@ -121,6 +121,6 @@ describe('claims on what is counted', () => {
       { app: [...changes.slice(2), ...doing([['add', 1, 1]], 20)] },
       'app',
     );
-    expect(early.reason).toContain('judged nothing');
+    expect(early.reason).toContain('nothing was checked');
   });
 });

@@ -147,24 +147,24 @@ describe('failures', () => {
 
   it('of each kind are told', () => {
     expect(explain('dequeue 1 0-1')).toMatchInlineSnapshot(
-      `"No order of the operations explains "dequeue 1" of process 0 (event 0) which completed at event 1. Nobody ever put 1 in."`,
+      `"No order of the operations explains "dequeue 1" of process 0 (event 0) which completed at event 1. 1 was never enqueued."`,
     );
     expect(explain('dequeue 1 0-1', 'enqueue 1 2-3')).toMatchInlineSnapshot(
-      `"No order of the operations explains "dequeue 1" of process 0 (event 0) which completed at event 1. Nobody had put 1 in by then: "enqueue 1" of process 1 (event 2) was invoked only at event 2."`,
+      `"No order of the operations explains "dequeue 1" of process 0 (event 0) which completed at event 1. 1 had not been enqueued by then: "enqueue 1" of process 1 (event 2) was invoked only at event 2."`,
     );
     expect(explain('enqueue 1 0-1', 'dequeue 1 2-5', 'dequeue 1 3-4')).toMatchInlineSnapshot(
-      `"1 was put in once, and came out 2 times: first by "dequeue 1" of process 2 (event 3) at event 4, last by "dequeue 1" of process 1 (event 2) at event 5."`,
+      `"1 was enqueued once, but dequeued 2 times: first by "dequeue 1" of process 2 (event 3) at event 4, last by "dequeue 1" of process 1 (event 2) at event 5."`,
     );
     expect(explain('enqueue 3 0-1', 'enqueue 5 2-3', 'dequeue 5 4-5')).toMatchInlineSnapshot(
-      `"3 was confirmed and never seen again, acknowledged at event 1. It is of "enqueue 3" of process 0 (event 0); 5, which was enqueued after it, came out by "dequeue 5" of process 2 (event 4) at event 5."`,
+      `"3 was confirmed and never seen again, acknowledged at event 1. It comes from "enqueue 3" of process 0 (event 0); 5, which was enqueued after it, was dequeued by "dequeue 5" of process 2 (event 4) at event 5."`,
     );
     expect(explain('enqueue 3 0-1', 'enqueue 5 2-3', 'dequeue 5 4-5', 'dequeue 3 6-7')).toMatchInlineSnapshot(
-      `"No order of the operations explains "dequeue 5" of process 2 (event 4) which completed at event 5. 3 was in front of 5, for "enqueue 3" of process 0 (event 0) completed at event 1, before "enqueue 5" of process 1 (event 2) was invoked at event 2. It was still there when "dequeue 5" of process 2 (event 4) completed at event 5, having taken the other: no unfinished dequeue can have taken it by then, and "dequeue 3" of process 3 (event 6), which took it, was invoked only at event 6."`,
+      `"No order of the operations explains "dequeue 5" of process 2 (event 4) which completed at event 5. 3 was in front of 5, because "enqueue 3" of process 0 (event 0) completed at event 1, before "enqueue 5" of process 1 (event 2) was invoked at event 2. The first value was still in the queue when "dequeue 5" of process 2 (event 4) completed at event 5, having dequeued the second value: no unfinished dequeue can have removed it by then, and "dequeue 3" of process 3 (event 6), which dequeued it, was invoked only at event 6."`,
     );
     expect(
       explain('enqueue 1 0-1', 'dequeue null 4-11', 'enqueue 2 5-6', 'dequeue 1 7-8', 'dequeue 2 12-13'),
     ).toMatchInlineSnapshot(
-      `"No order of the operations explains "dequeue null" of process 1 (event 4) which completed at event 11. The queue was not empty at any moment of it: 1 was in it since "enqueue 1" of process 0 (event 0) completed at event 1 until "dequeue 1" of process 3 (event 7) was invoked at event 7; 2 was in it since "enqueue 2" of process 2 (event 5) completed at event 6, and no unfinished dequeue can have taken it by then."`,
+      `"No order of the operations explains "dequeue null" of process 1 (event 4) which completed at event 11. The queue was never empty during this dequeue: 1 was in the queue since "enqueue 1" of process 0 (event 0) completed at event 1 until "dequeue 1" of process 3 (event 7) was invoked at event 7; 2 was in the queue since "enqueue 2" of process 2 (event 5) completed at event 6, and no unfinished dequeue can have removed it by then."`,
     );
   });
 
@@ -173,12 +173,12 @@ describe('failures', () => {
     const rest = ['enqueue 1 1-2', 'enqueue 2 3-4', 'enqueue 3 5-6', 'dequeue 3 7-8'];
     expect(explain(one, one.replace('0', '0.5'), ...rest)).toBeUndefined();
     expect(explain(one, ...rest)).toMatchInlineSnapshot(
-      `"2 values were confirmed and never seen again (dequeues that were never answered can have taken 1 of them), acknowledged between event 2 and event 4. The first comes from "enqueue 1" of process 1 (event 1); 3, which was enqueued after it, came out by "dequeue 3" of process 4 (event 7) at event 8."`,
+      `"2 values were confirmed and never seen again (dequeues with an unknown outcome may have removed 1 of them), acknowledged between event 2 and event 4. The first comes from "enqueue 1" of process 1 (event 1); 3, which was enqueued after it, was dequeued by "dequeue 3" of process 4 (event 7) at event 8."`,
     );
     expect(
       explain('enqueue 1 0-1', 'dequeue null 2-9', 'enqueue 2 3-4', 'dequeue 2 5-6'),
     ).toMatchInlineSnapshot(
-      `"1 was confirmed and never seen again, acknowledged at event 1. It is of "enqueue 1" of process 0 (event 0); 2, which was enqueued after it, came out by "dequeue 2" of process 3 (event 5) at event 6. No order of the operations explains "dequeue null" of process 1 (event 2) which completed at event 9."`,
+      `"1 was confirmed and never seen again, acknowledged at event 1. It comes from "enqueue 1" of process 0 (event 0); 2, which was enqueued after it, was dequeued by "dequeue 2" of process 3 (event 5) at event 6. No order of the operations explains "dequeue null" of process 1 (event 2) which completed at event 9."`,
     );
   });
 });
