@@ -15,7 +15,7 @@ const FILE = 'scenarios/replication/guarantees.yaml';
 const CONDITIONS = 'condition=healthy,partition,crash,skew';
 
 function cellOf(expectation, points, conditions) {
-  const found = points.map(({ checked: evaluated }) => evaluated.find(({ text }) => text === expectation));
+  const found = points.map(({ informational }) => informational.find(({ text }) => text === expectation));
   if (found.every(({ finding }) => finding === 'not checked')) return '–';
   const broken = found.flatMap(({ finding, seeds }, i) =>
     finding === 'holds'
