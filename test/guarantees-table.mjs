@@ -18,9 +18,7 @@ function cellOf(expectation, points, conditions) {
   const found = points.map(({ informational }) => informational.find(({ text }) => text === expectation));
   if (found.every(({ finding }) => finding === 'not checked')) return '–';
   const broken = found.flatMap(({ finding, seeds }, i) =>
-    finding === 'holds'
-      ? []
-      : [`${conditions[i][0].toUpperCase()}${finding === 'violated' ? seeds[0] : '?'}`],
+    finding === 'pass' ? [] : [`${conditions[i][0].toUpperCase()}${finding === 'fail' ? seeds[0] : '?'}`],
   );
   return broken.length === 0 ? '✓' : broken.join(' ');
 }

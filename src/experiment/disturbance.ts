@@ -67,7 +67,7 @@ function calmed(scenario: Scenario): Scenario {
   // Permanent faults stay in the baseline, because the system can recover from a peak only to its degraded level.
   const hasPeak = scenario.clients.some((group) => lastOfPeak(group, scenario).over > 0);
   const faults = hasPeak && scenario.faults.every(isPermanent) ? scenario.faults : [];
-  return { ...scenario, clients, faults, expect: [], judge: [] };
+  return { ...scenario, clients, faults, expect: [], observe: [] };
 }
 
 /** Removes peaks but keeps an initial ramp that ends in the warm-up or before all faults. A cold cache may need it. */

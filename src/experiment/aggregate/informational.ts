@@ -1,21 +1,14 @@
 /**
- * Results of the `observe` expectations over all runs: holds, violated, unknown, or not checked.
+ * Results of the `observe` expectations over all runs: pass, fail, inconclusive, or not checked.
  *
  * They are pooled like other expectations, except that runs with nothing to check are ignored. If no run had anything
- * to check, the result is `not checked`, never `holds`.
+ * to check, the result is `not checked`, never `pass`.
  */
 
 import type { Evaluation } from '../../analysis/check/evaluation.js';
-import type { Finding, InformationalResult } from '../../analysis/results/result.js';
-import type { Verdict } from '../../analysis/verdict.js';
+import type { InformationalResult } from '../../analysis/results/result.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import { type AllRuns, type Heard, poolExpectation } from './pool.js';
-
-const FINDINGS: Readonly<Record<Verdict, Finding>> = {
-  pass: 'holds',
-  fail: 'violated',
-  inconclusive: 'unknown',
-};
 
 const nothingChecked = ({ checked, verdict, idle }: Evaluation): boolean =>
   idle === 'nothing to judge' || (checked === 0 && verdict === 'fail');
@@ -33,7 +26,6 @@ export function poolEvaluated(
     return { text, finding: 'not checked', observed, checked: 0, seeds: [] };
   }
   const { text, verdict, observed, checked } = poolExpectation(expectation, relevant, all).result;
-  const finding = FINDINGS[verdict];
   const those = verdict === 'pass' ? [] : relevant.filter(({ evaluation }) => evaluation.verdict === verdict);
   const seeds = those.map(({ seed }) => seed);
   const inRuns =
@@ -41,6 +33,8 @@ export function poolEvaluated(
     expectation.kind !== 'measured' &&
     seeds.length > 0 &&
     relevant.length > 1;
-  const seen = inRuns ? `${finding} in ${seeds.length} of ${relevant.length} runs` : observed;
-  return { text, finding, observed: seen, checked, seeds };
+  const seen = inRuns
+    ? `${verdict === 'fail' ? 'violated' : verdict} in ${seeds.length} of ${relevant.length} runs`
+    : observed;
+  return { text, finding: verdict, observed: seen, checked, seeds };
 }

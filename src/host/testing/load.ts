@@ -77,7 +77,7 @@ export function loadScenario(file: string | URL, { set = {}, models: given = {} 
     file: path,
     settings: settings.map(({ path: at, value }) => `${at}=${value}`),
     get cases() {
-      const readable = readableOf(source, vary, settings, families);
+      const readable = readableOf(source, vary, settings, families, models);
       cases ??= createCases(variants, { ...hunting, vary }, models, readable);
       return cases;
     },

@@ -121,7 +121,7 @@ test('too short a rest of the run is nothing to judge', () => {
     verdict: 'fail',
     checked: 0,
     reason:
-      'judged nothing: the run ends 49.0 ms after the last write, and 100 ms are allowed; a longer duration, or ' +
+      'nothing was checked: the run ends 49.0 ms after the last write, and 100 ms are allowed; a longer duration, or ' +
       'clients that stop asking (until) and faults that end sooner would leave time to see',
   });
   expect(evaluated(same({ 0: 'a' }), {}, [{ f: 'write', at: 100, open: true }]).checked).toBe(0);

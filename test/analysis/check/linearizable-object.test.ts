@@ -32,7 +32,7 @@ test('an operation that the object does not have accuses nobody', () => {
 test('operations of another object say which', () => {
   const lock = [operation('acquire', {}), operation('release', { id: 1, start: 2, end: 3 })];
   expect(linearizableObject(lock, 'cas-register').explanation).toMatch(
-    /no operation acquire, .*; clients say which it is: object: mutex$/,
+    /no operation acquire, .*; set the type in the client group with object: mutex$/,
   );
 });
 

@@ -31,7 +31,7 @@ describe('queues', () => {
   test('of a drain that was never answered nobody knows what it took', () => {
     const { reason, ...map } = check(`${put}{:type :info, :f :drain}`, 'total-queue') as { reason: string };
     expect(map).toMatchObject({ 'valid?': 'unknown' });
-    expect(reason).toContain('never answered');
+    expect(reason).toContain('never completed');
   });
 
   test('a bag counts: what was put in twice may come out twice, and a third time is a duplicate', () => {
@@ -157,6 +157,6 @@ test('histories of something else are refused', () => {
   });
   const list = '{:type :ok, :f :read, :value [1]}';
   expect(check(list, 'counter')).toMatchObject({
-    problems: [{ expected: 'read to have a whole number as its answer' }],
+    problems: [{ expected: 'read to have a whole number as its result' }],
   });
 });

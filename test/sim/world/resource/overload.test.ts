@@ -49,7 +49,7 @@ test('a more urgent job displaces the newest of the least urgent', () => {
 });
 
 const MODELS = [
-  'service, params: { threads: 1, queue: 20, operations: [ compute 10ms ]',
+  'service, params: { threads: 1, queueLimit: 20, operations: [ compute 10ms ]',
   'queueing/station, params: { queueLimit: 20, service: 10ms',
 ];
 const overloaded = (model: string, more = '', faults = '') =>
@@ -79,7 +79,7 @@ test.each(MODELS)('%s } passes its audit with all controls, cancellations and fa
 });
 
 test.each([
-  ['codelTarget: 5ms', /queue for threads/],
+  ['codelTarget: 5ms', /wait for a thread/],
   ['threads: 1, shed: by-priority', /limited length/],
 ])('%s would have no effect, and is an error', (params, error) =>
   expect(() => overloaded(`service, params: { ${params}`)).toThrow(error),
