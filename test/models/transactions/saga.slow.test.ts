@@ -123,7 +123,12 @@ test.each([
 });
 
 test.each([
-  ['idempotency-keys', { 'nodes.ledger.params.idempotencyKeyTtl': '500ms' }, 'money-conserved(ledger)', 'fail'],
+  [
+    'idempotency-keys',
+    { 'nodes.ledger.params.idempotencyKeyTtl': '500ms' },
+    'money-conserved(ledger)',
+    'fail',
+  ],
   ['idempotency-keys', { 'nodes.orders.params.onKeyConflict': 'replay' }, 'money-conserved(ledger)', 'fail'],
   ['idempotency-keys', {}, 'money-conserved(ledger)', 'pass'],
   ['saga-in-between', {}, 'mean(stock.unfinished) > 10%', 'pass'],
@@ -137,7 +142,7 @@ test.each([
   ...['reservation', 'lock', 'optimistic retry'].map(
     (design) => ['tickets', { design }, 'never-oversold(tickets)', 'pass'] as const,
   ),
-  ['checkout', { design: 'two-phase commit', duration: '8s' }, 'max(orders.doubt) > 3s', 'pass'],
+  ['checkout', { design: 'two-phase commit', duration: '8s' }, 'max(orders.in-doubt) > 3s', 'pass'],
   ['checkout', { duration: '8s' }, 'max(stock.held) > 3s', 'pass'],
   ['tickets', { design: 'no protection' }, 'never-oversold(tickets)', 'fail'],
 ] as const)('%s with %j: %s is %s', (file, settings, expectation, verdict) => {
@@ -178,5 +183,5 @@ test('an unlimited stock is no evidence against overselling', () => {
     'nodes.stock.params.available': 'unlimited',
     expect: '[never-oversold(stock)]',
   });
-  expect(evaluations[0]!.reason).toContain('judged nothing');
+  expect(evaluations[0]!.reason).toContain('nothing was checked');
 });
