@@ -71,7 +71,7 @@ export const dispatcher = defineModel({
 });
 
 function balanceOf(balance: string, of: number): Policy['balance'] {
-  if (balance === 'power-of-d') return { kind: 'choices', of };
-  if (balance === 'least-connections') return { kind: 'fewest-requests' };
+  if (balance === 'power-of-d') return { kind: 'power-of-d', of };
+  if (balance === 'least-connections') return { kind: 'least-connections' };
   return { kind: balance === 'random' ? 'random' : 'round-robin' };
 }

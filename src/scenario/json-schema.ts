@@ -23,6 +23,7 @@ import { comparisonResult, sizingResult, sweepResult } from '../analysis/results
 import { system } from '../analysis/results/system.js';
 import type { Json } from '../kernel/json.js';
 import { quantityPattern } from '../language/field.js';
+import { LARGE_NUMBER } from '../language/large-number.js';
 import { type KeywordKind, NOTHING_OUTSIDE, type OwnKeywords } from '../language/outside.js';
 import type { Fields } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
@@ -63,12 +64,6 @@ export function scenarioJsonSchema(
       items: { type: 'string', pattern: MODEL_FILE },
       examples: [['./my-family.js']],
     },
-    words: {
-      type: 'array',
-      description: 'The former name of plugins.',
-      deprecated: true,
-      items: { type: 'string', pattern: MODEL_FILE },
-    },
     nodes: named('Node groups by name.', '#/$defs/nodeGroup', 1),
     network: { $ref: '#/$defs/network', description: 'Properties of all links, and links that differ.' },
     clients: named('Client groups by name.', '#/$defs/clientGroup', 0),
@@ -78,10 +73,10 @@ export function scenarioJsonSchema(
       description: 'What must hold; a run in which one does not hold fails.',
       items: expressionRef('expectation'),
     },
-    judge: {
+    observe: {
       type: 'array',
       description:
-        'Conditions that are checked and reported, but do not make a run fail: holds, violated, unknown, or not asked.',
+        'Conditions that are checked and reported, but do not make a run fail: pass, fail, inconclusive, or not checked.',
       items: expressionRef('expectation'),
     },
     report: {
@@ -326,6 +321,11 @@ function paramsSchema(model: AnyModel): Schema {
   };
 }
 
+const countSchema = (minimum: number, maximum: number): Schema => ({
+  type: ['integer', 'string'],
+  ...{ minimum, maximum, pattern: LARGE_NUMBER },
+});
+
 function paramSchema(spec: ParamSpec): Schema {
   const common: Schema = { description: spec.doc, default: spec.default };
   const keywords = [
@@ -349,7 +349,7 @@ function paramSchema(spec: ParamSpec): Schema {
       return { ...common, anyOf: [distribution, { ...namedValues, ...byOperation }] };
     }
     case 'count': {
-      return orKeyword({ type: 'integer', minimum: spec.min ?? 0, maximum: spec.max ?? COUNT_MAX });
+      return orKeyword(countSchema(spec.min ?? 0, spec.max ?? COUNT_MAX));
     }
     case 'flag':
       return { ...common, type: 'boolean' };
@@ -370,7 +370,7 @@ function paramSchema(spec: ParamSpec): Schema {
         anyOf: [{ type: 'string' }, { type: 'array', items: { type: 'string' } }],
       };
     case 'counts': {
-      const one = { type: 'integer', minimum: 0 };
+      const one = countSchema(0, COUNT_MAX);
       return { description: spec.doc, anyOf: [one, { type: 'array', items: one }] };
     }
     case 'durations': {

@@ -20,7 +20,7 @@ const part = oneOf(
 const percentile = (name: string) =>
   record(`The ${name} of the latency. Failures count as slowest.`, {
     value_ms: numberOrNull('The latency, or null if it is missing.'),
-    missing: oneOf('Why there is no value.', ['too few', 'not answered']).exactOptional(),
+    missing: oneOf('Why there is no value.', ['too few', 'failed']).exactOptional(),
   });
 
 const metrics = {
@@ -98,7 +98,7 @@ const path = record('The critical path of some operations: what their clients we
   among: oneOf('Which operations the path covers. slowest: the slowest 1 % of the successful operations.', [
     'all',
     'slowest',
-    'unanswered',
+    'failed',
   ]),
   operations: count('Number of operations.'),
   mean_ms: number('Mean duration of the operations, which is the sum of the hops.'),
@@ -158,7 +158,7 @@ const event = record('An event.', {
   time_s: number('Start of the event. The start of a state is accurate to about 1/240 of the run.'),
   until_s: number('End of the state, if it ended before the run did.').exactOptional(),
   kind: oneOf(
-    'The kind of event. slow: a node processes slowly. full: a resource or pool is saturated. backlog: work queues up at a model’s resource. failing: attempts on an edge fail. unanswered, degraded, delayed: client operations fail, get a fallback or slow down.',
+    'The kind of event. slow: a node processes slowly. full: a resource or pool is saturated. backlog: work queues up at a model’s resource. failing: attempts on an edge fail. failed, degraded, delayed: client operations fail, get a fallback or slow down.',
     [
       'fault',
       'load',
@@ -168,7 +168,7 @@ const event = record('An event.', {
       'failing',
       'retries',
       'breaker',
-      'unanswered',
+      'failed',
       'degraded',
       'delayed',
       'unnoticed',

@@ -125,7 +125,7 @@ describe('answers as people record them', () => {
       ['write', 1, 'ok', 0, 3],
       ['read', 7, 'ok', 2, 4],
     ]);
-    expect(notes).toMatch(/went on after an info.*1 operation was answered after an info/);
+    expect(notes).toMatch(/continued after an info.*1 operation completed after an info/);
   });
 
   it('an answer that is there twice counts once, even while the next operation is open', () => {
@@ -140,7 +140,7 @@ describe('answers as people record them', () => {
       ['write', 1, 'ok', 0, 1],
       ['write', 2, 'ok', 2, 4],
     ]);
-    expect(notes).toMatch(/repeats an earlier answer.*event 3, process 0/);
+    expect(notes).toMatch(/repeats an earlier completion.*event 3, process 0/);
   });
 
   it('without its invocation an operation may have begun right after the one before', () => {
@@ -163,7 +163,7 @@ describe('answers as people record them', () => {
   it('an answer to another question is told', () => {
     const { told, notes } = paired(['invoke', 0, 'write', 1], ['ok', 0, 'write', 'OK']);
     expect(told).toEqual([['write', 'OK', 'ok', 0, 1]]);
-    expect(notes).toContain('asked write 1, answered write "OK"');
+    expect(notes).toContain('invoked write 1, completed write "OK"');
   });
 
   it('clients that share a process are told apart by what they asked', () => {
@@ -177,7 +177,7 @@ describe('answers as people record them', () => {
       ['write', 1, 'ok', 0, 3],
       ['write', 2, 'ok', 1, 2],
     ]);
-    expect(notes).toContain('give concurrent clients different processes');
+    expect(notes).toContain('give each concurrent client its own process');
     // Whose answer is whose nobody knows, so that either may have begun first.
     const reads = paired(
       ['invoke', 0, 'read'],
