@@ -45,7 +45,12 @@ export const parts: Parts = [
     build({ name, capacity, roundTrip, between }) {
       // A cycle of the relay is a pause and one call, which carries a batch.
       const [to, batch, work] = [`${name}-consumer`, between(5, 20), 0.002];
-      const params = { outbox: 'poll', to, batch, pollEvery: time(batch / capacity - work - roundTrip) };
+      const params = {
+        outbox: 'poll',
+        upstream: to,
+        maxBatch: batch,
+        pollEvery: time(batch / capacity - work - roundTrip),
+      };
       return {
         nodes: {
           [name]: { model: 'messaging/database', params, disk: { sync: '0ms' } },
