@@ -117,7 +117,7 @@ test('a session guarantee can be checked of a history too', () => {
   });
   expect(check('monotonic-reads')).toMatchObject({
     status: 0,
-    stdout: expect.stringContaining('no session did anything of which monotonic-reads demands something'),
+    stdout: expect.stringContaining('no session performed operations to which monotonic-reads applies'),
   });
 });
 
@@ -223,7 +223,7 @@ test('models service lists the steps, as a new service file says', () => {
 
 test('models finds a model by a program that it can be like', () => {
   for (const name of ['nginx', 'haproxy@2.6'])
-    expect(foretell('models', name).stdout).toMatch(/^traffic\/load-balancer/);
+    expect(foretell('models', name).stdout).toMatch(/^(nginx: use the model )?traffic\/load-balancer/);
 });
 
 test('who stops reading is no internal error, and the exit code still tells', () => {
@@ -251,7 +251,7 @@ test('output that cannot be written is told in a line', () => {
 test('an empty seed is refused', () => {
   const { status, stderr } = foretell('run', file('tiny.yaml', TINY), '--seed', '');
   expect(status).toBe(64);
-  expect(stderr).toBe('foretell: --seed takes a number or a word, not nothing\n');
+  expect(stderr).toBe('foretell: --seed needs a value that is not empty\n');
 });
 
 /** A protocol, a service, one that needs others, and one that nobody asks. */

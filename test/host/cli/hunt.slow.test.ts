@@ -110,7 +110,7 @@ describe('a model that forgets what it has not saved', () => {
     writeFileSync(join(DIR, changed), text);
     const again = foretell('replay', changed, '--json', '--no-report');
     expect(again.status).not.toBe(1);
-    expect(again.stderr).toContain('another run than was written down');
+    expect(again.stderr).toContain('differs from the recorded one');
   });
 
   test('is found by any number of threads, the same way', () => {
@@ -201,33 +201,35 @@ describe('parts of a hunt', () => {
       failures: result.failures.map(({ minimal, ...group }) => ({ ...group, digest: minimal!.digest })),
     });
     expect(bare(merged)).toEqual(bare(whole));
-    expect(foretell('replay', merged.files.minimal!, '--no-report').stderr).toContain('the same run');
+    expect(foretell('replay', merged.files.minimal!, '--no-report').stderr).toContain(
+      'reproduced the recorded run',
+    );
   });
 
   test('that do not belong together are refused', () => {
     expect(merge(parts[0], parts[1])).toMatchObject({
       status: 64,
-      stderr: expect.stringContaining('no part 3'),
+      stderr: expect.stringContaining('no shard 3'),
     });
     expect(merge(parts[0], parts[1], part(3, '--faults', '1')).stderr).toMatch(
       /expected scenario .*received scenario/,
     );
-    expect(merge(parts[0], parts[1], parts[2], parts[2]).stderr).toContain('part 3/3 again');
-    expect(foretell('merge', sound).stderr).toContain('received no valid JSON');
+    expect(merge(parts[0], parts[1], parts[2], parts[2]).stderr).toContain('each shard once');
+    expect(foretell('merge', sound).stderr).toContain('received malformed JSON');
   });
 });
 
 describe('mistakes', () => {
-  test('nothing to hunt for', () => {
+  test('a hunt needs a correctness expectation', () => {
     const text = readFileSync(join(DIR, sound), 'utf8').replace('linearizable(app), ', '');
     writeFileSync(join(DIR, 'aimless.yaml'), text);
     const { status, stderr } = hunt('aimless.yaml');
     expect(status).toBe(64);
-    expect(stderr).toContain('aimless.yaml: nothing to hunt for');
+    expect(stderr).toContain('aimless.yaml: a hunt needs a correctness expectation');
   });
 
   test.each([
-    [['--shard', '3/2'], '--shard takes a part of a whole, such as 2/8, not "3/2"'],
+    [['--shard', '3/2'], '--shard takes a shard number and the number of shards, such as 2/8, not "3/2"'],
     [['--faults', '6..0'], '--faults takes a number or a range, such as 0..6, not "6..0"'],
     [['--for', '5'], '--for takes a duration, such as 5s, not "5"'],
     [['--runs', '0'], '--runs takes a whole number from 1'],

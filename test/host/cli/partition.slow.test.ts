@@ -184,11 +184,11 @@ test('what spreads badly, or cannot be, comes with a note', () => {
   expect(notes[0]).toMatch(/^fnv-1a-64 spreads similar node names poorly/);
   expect(json('ring --nodes 100 --virtual-nodes 100 --keys 10 --hash xxh64').notes).toEqual([]);
   expect(json('ring --nodes 3 --keys 10 --replicas 5').notes).toEqual([
-    'each key fits on only 3 nodes, not 5',
+    'each key can be stored on only 3 nodes, not 5',
   ]);
   expect(json('ring --nodes 3 --keys 10 --replicas 3').notes).toEqual([]);
   expect(json('cells --nodes 3 --keys 10 --replicas 2').notes).toEqual([
-    'each key fits on only 1 node, not 2',
+    'each key can be stored on only 1 node, not 2',
   ]);
 });
 

@@ -26,5 +26,5 @@ test('points come back in the order of the grid, without damaged lines', () => {
   second.add(point(1));
   expect([...second]).toEqual([0, 1, 2, 3].map(point));
   expect(open(false).size).toBe(0);
-  expect(() => [...second]).toThrow(/changed meanwhile/);
+  expect(() => [...second]).toThrow(/another process changed this file/);
 });

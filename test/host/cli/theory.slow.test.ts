@@ -220,7 +220,7 @@ describe('mistakes are told, with exit code 64 and no stack', () => {
     ["M/G/1 --arrivals 1/s --service 'empirical(nowhere.txt)'", /nowhere\.txt: there is no such file/],
     ['M/M/2/1 --arrivals 1/s --service 1s', /less than the 2 servers/],
     ['M/M/c/K --arrivals 1/s --service 1s --servers 2', /either --capacity <n> or --queue-limit <n>/],
-    ['M/M/1 --arrivals 0/s --service 1s', /mean above zero/],
+    ['M/M/1 --arrivals 0/s --service 1s', /more than zero/],
     ['M/G/1 --arrivals 1/s --service 0s', /mean above zero/],
     [
       'M/M/c+M --arrivals 10000/s --service 1s --servers 50 --queue-timeout 1h',

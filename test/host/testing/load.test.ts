@@ -26,7 +26,7 @@ describe('a scenario file', () => {
     expect(loadScenario(file).models.get('./own.mjs')!.name).toBe('own');
     writeFileSync(join(OUT, 'later.mjs'), `await 0;\n${model}`);
     const late = fileOf('later', TEXT.replace('register.js', 'later.mjs'));
-    expect(messageOf(() => loadScenario(late))).toMatch(/later\.mjs: cannot be loaded[\s\S]+hand it in/);
+    expect(messageOf(() => loadScenario(late))).toMatch(/later\.mjs: cannot be loaded[\s\S]+pass it in/);
   });
 
   test('is told with line and column if it is wrong', () => {

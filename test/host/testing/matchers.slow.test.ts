@@ -67,7 +67,7 @@ describe('toBeLinearizable', () => {
     expect(narrow(messageOf(() => expect(goodRun).not.toBeLinearizable()))).toMatchInlineSnapshot(`
       "linearizable(app) holds, but was expected to fail
 
-        Judged: 174 operations.
+        Observed: 174 operations.
 
         Reproduce: foretell run out/test-testing/good.yaml --seed 1 --runs 1 --set 'faults=[{ at: 1s, for: 100ms, crash: store/1 }]'"
     `);
@@ -77,7 +77,7 @@ describe('toBeLinearizable', () => {
     for (const run of [idle, stopped])
       for (const it of [expect(run), expect(run).not])
         expect(narrow(messageOf(() => it.toBeLinearizable()))).toMatch(
-          /^linearizable\(app\) could not be checked\n\n.*(did no operation|stopped before its end)/s,
+          /^linearizable\(app\) could not be checked\n\n.*(performed no operations|stopped before its end)/s,
         );
   });
 });
@@ -122,7 +122,7 @@ describe('toSatisfy', () => {
       /key \d+: \d+ elements were lost[\s\S]*\d+ is lost: its add was acknowledged/,
     );
     // While others still write there is no last look.
-    expect(messageOf(() => expect(crdt).toSatisfy('pn-counter(adders)'))).toMatch(/judged/);
+    expect(messageOf(() => expect(crdt).toSatisfy('pn-counter(adders)'))).toMatch(/could not be checked/);
   });
 
   test('takes the session guarantees', () => {
@@ -145,7 +145,7 @@ describe('toSatisfy', () => {
     const message = narrow(messageOf(() => expect(stale).toSatisfy('monotonic-reads(app)')));
     expect(message).toMatch(/^monotonic-reads\(app\) does not hold/);
     expect(message).toMatch(/\n {2}[\d.]+ s {2}app#\d+: read/);
-    expect(narrow(messageOf(() => expect(log).not.toSatisfy('monotonic-reads')))).toMatch(/holds, and was/);
+    expect(narrow(messageOf(() => expect(log).not.toSatisfy('monotonic-reads')))).toMatch(/holds, but was/);
   });
 
   test('takes progress', () => {
@@ -193,7 +193,7 @@ describe('toMeet', () => {
         Reproduce: foretell run out/test-testing/good.yaml --seed 1 --runs 3 --set 'faults=[{ at: 1s, for: 100ms, crash: store/1 }]'"
     `);
     expect(narrow(messageOf(() => expect(runs).not.toMeet('p90(app) < 10s')))).toMatch(
-      /^p90\(app\) < 10s holds, but was expected to fail\n\n {2}Judged: 2\.00 ms\./,
+      /^p90\(app\) < 10s holds, but was expected to fail\n\n {2}Observed: 2\.00 ms\./,
     );
   });
 
@@ -237,5 +237,5 @@ describe('toConverge', () => {
 
 test('anything but runs is refused', () => {
   for (const received of [3, [], undefined, [goodRun, 3]])
-    expect(messageOf(() => expect(received).toBeLinearizable())).toMatch(/expected a run, or several/);
+    expect(messageOf(() => expect(received).toBeLinearizable())).toMatch(/expected a run, or a list of runs/);
 });

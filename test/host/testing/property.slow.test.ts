@@ -55,7 +55,7 @@ describe('a register that forgets in a crash', () => {
 
   test('is as large as it was found where nothing smaller may be tried', () => {
     const large = messageOf(() => assertHolds(loaded, { out: OUT, shrinkTries: 0 }));
-    expect(large).toMatch(/it might get smaller yet/);
+    expect(large).toMatch(/a smaller case may exist/);
   });
 
   test('is not accused without faults', () => {
@@ -108,7 +108,9 @@ describe('claims', () => {
       /bounds on metrics cannot be checked on random cases/,
     );
     const nothing = TEXT.replace(/expect:[\s\S]*/, '');
-    expect(messageOf(() => assertHolds(load('nothing', durable, {}, nothing)))).toMatch(/nothing to hold/);
+    expect(messageOf(() => assertHolds(load('nothing', durable, {}, nothing)))).toMatch(
+      /no correctness expectation/,
+    );
     expect(
       messageOf(() => assertHolds(load('unread', durable), { expectations: ['linearizable(ap)'] })),
     ).toMatch(/did you mean app\?/);
@@ -119,7 +121,7 @@ describe('what was not seen does not pass', () => {
   test('a claim that judged nothing', () => {
     const idle = load('nobody', durable, { 'clients.app.arrivals': 'constant(0.1/s)' });
     expect(messageOf(() => assertHolds(idle, { runs: 5, workload: false }))).toBe(
-      'linearizable(app) judged nothing in 5 cases: nothing was put to the test',
+      'linearizable(app) checked nothing in 5 cases, so it was never tested',
     );
   });
 
