@@ -36,13 +36,13 @@ export interface Cache<V> {
   entries(): Entry<V>[];
   /** Entries in memory, including expired ones that nothing has removed yet. */
   count(): number;
-  /** Their bytes if the cache has a `memory`, else their number. */
+  /** The bytes in use if the cache has a `memory` limit, otherwise the number of entries. */
   used(): number;
 }
 
 /**
  * `createCache(ctx.params, ctx)`, or `createCache({ eviction: 'sieve', capacity: 100 }, ctx)`. It sets no timers: background
- * work is caught up with at the next use. `onEvict` must not use the cache.
+ * work that has become due runs at the next use. `onEvict` must not use the cache.
  *
  * @throws RangeError for an unknown policy, or a setting out of its range
  */

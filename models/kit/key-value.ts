@@ -1,8 +1,8 @@
 /**
  * A key-value store as a replicated state machine, with the last operation of each client session.
  *
- * Deterministic: the same operations in the same order give the same state and answers on all replicas. A retried
- * operation is applied once and gets its first answer again: Ongaro & Ousterhout, "In Search of an Understandable
+ * Deterministic: the same operations in the same order give the same state and results on all replicas. A retried
+ * operation is applied once and returns its first result again: Ongaro & Ousterhout, "In Search of an Understandable
  * Consensus Algorithm", USENIX ATC 2014, §8; C. Lee et al., "RIFL", SOSP 2015.
  */
 import type { Context, Json, ModelTypes, Request } from '../../src/model/index.js';
@@ -41,7 +41,7 @@ export interface Machine {
 
 /**
  * Maximum number of sessions. Beyond it, all replicas drop the least recently used session at the same operation. A
- * retry that arrives after that would be applied again. Uses count only once half of this number is reached, which saves
+ * retry that arrives after that would be applied again. Recency is tracked only above half of this number, which avoids
  * reordering the map for each write.
  */
 export const SESSIONS_MAX = 100_000;
@@ -61,10 +61,10 @@ export const entriesOf = ({ data }: Machine): readonly (readonly [Json, Json])[]
 
 /** The operations of this store. */
 export const OPERATIONS = {
-  read: 'the value of a key, or null',
-  write: 'sets it',
-  cas: 'compare-and-set: sets the key to the second value if it has the first, else answers no',
-  append: 'appends to the list of that key',
+  read: 'returns the value of a key, or null',
+  write: 'sets the value of a key',
+  cas: 'compare-and-set: sets the key to the second value if it holds the first; otherwise reports a mismatch',
+  append: 'appends to the list stored under a key',
 } as const;
 
 /** Converts a request to an operation, or returns what is wrong with it. */
@@ -101,7 +101,7 @@ export function answered({ sessions }: Machine, operation: Operation): Outcome |
   return isSameOperation(session.operation, operation) ? session.outcome : 'reused';
 }
 
-/** Whether one is a retry of the other: same session, number and content. */
+/** Whether one operation is a retry of the other: same session, number and content. */
 export const isSameOperation = (a: Operation, b: Operation): boolean =>
   a === b ||
   (a.client === b.client &&
@@ -125,7 +125,7 @@ export function answer(
 }
 
 /** Error for a client whose session had another operation with this number. */
-export const REUSED = 'the session had another operation under this number';
+export const REUSED = 'the session already used this sequence number for another operation';
 
 const WRITTEN: Outcome = { ok: true, value: null };
 const MISMATCH: Outcome = { ok: false, error: 'cas mismatch' };

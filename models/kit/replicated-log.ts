@@ -33,7 +33,7 @@ export const logParams = {
 
 export type LogMessage = Exclude<RaftMessage, Request>;
 
-/** Its functions are called only from `flush`, and may propose commands. */
+/** The state machine. Its functions are called only from `flush`, and may propose commands. */
 export interface StateMachine<Command, Saved> {
   /** Applies a committed command: on every replica in the same order, and again after a restart. */
   apply(command: Command, index: number): void;
@@ -98,12 +98,12 @@ export class ReplicatedLog<Command, Saved = unknown> {
     return appendCommand(this.raft, { kind: 'custom', value: command }, this.ctx).index;
   }
 
-  /** Tells a follower now what is committed, instead of with the next entry or heartbeat. Only while `isLeader`. */
+  /** Sends the commit index to a follower now, instead of with the next entry or heartbeat. Only while `isLeader`. */
   announceCommit(follower: NodeId): void {
     sendAppend(this.raft, this.raft.peers.get(follower)!, this.ctx);
   }
 
-  /** There is known to be no leader: votes from now on, and campaigns after that time in ns. */
+  /** For when there is known to be no leader: the node grants votes immediately, and campaigns after this delay in ns. */
   replaceLeader(after: number): void {
     this.raft.heardAt = -Infinity;
     this.raft.leader = undefined;
@@ -117,7 +117,7 @@ export class ReplicatedLog<Command, Saved = unknown> {
     );
   }
 
-  /** Starts an election that the others do not put off, as in a transfer of leadership. */
+  /** Starts an election in which the other nodes vote without delay, as in a transfer of leadership. */
   takeLead(): void {
     if (this.raft.role === 'follower') campaign(this.raft, true, this.ctx);
   }
@@ -126,7 +126,7 @@ export class ReplicatedLog<Command, Saved = unknown> {
     handlers[message.kind](this.raft, message as never, this.ctx);
   }
 
-  /** Tells the machine what has happened, then sends and syncs new entries. */
+  /** Passes commits and changes of leadership to the state machine, then sends and syncs new entries. */
   flush(): void {
     const { raft, ctx, machine } = this;
     if (this.isLeader && raft.role !== 'leader') {
@@ -167,7 +167,7 @@ export function logHandlers<S>(logOf: (state: S) => Pick<ReplicatedLog<never>, '
   return Object.fromEntries(kinds.map((kind) => [kind, pass])) as Record<LogMessage['kind'], typeof pass>;
 }
 
-/** Raft's view of the node. Raft gets no requests here, so it needs nothing for answers, reads or membership changes. */
+/** Raft's view of the node. Raft gets no requests here, so it needs nothing for responses, reads or membership changes. */
 function raftContext(host: Host, members: readonly NodeId[]): Ctx {
   const { electionTimeout, heartbeat, preVote = true } = host.params;
   const ctx: Omit<Partial<Ctx>, 'params'> & { params: Partial<Ctx['params']> } = {

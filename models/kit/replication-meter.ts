@@ -29,7 +29,7 @@ export function reportReplication(
   for (const { id, end, confirmed } of positions) {
     const last = streams.get(id);
     if (last !== undefined) {
-      // A new leader knows nothing of a follower at first, and what it then learns was replicated earlier.
+      // A new leader starts without a follower's position. The first position reported covers earlier replication.
       const from =
         last.confirmed === 0 && last.backlog === 0 ? Math.min(confirmed, last.end) : last.confirmed;
       meter.offered(Math.max(0, end - last.end));

@@ -1,6 +1,6 @@
 /** One rule of a model's `checkParams`. */
 
-/** A problem of `param` if the rule is broken. With `causes`, `param` has no effect because of these parameters. */
+/** Returns a problem with `param` if the rule is broken. With `causes`, `param` has no effect because of these parameters. */
 export const rule = <const P extends string>(
   broken: boolean,
   param: P,

@@ -15,7 +15,7 @@ import { shared } from '../params.js';
 
 const NAMES = POLICIES.filter(({ needs }) => needs !== 'future').map(({ name }) => name);
 
-/** A model spreads these, or the ones that apply to it, into its `params`. */
+/** A model spreads all or some of these parameters into its `params`. */
 export const cacheParams = {
   like: shared.like(['none', 'redis@7.0', 'memcached@1.6'], 'none', 'It determines eviction and expiry'),
   eviction: choice(NAMES, 'lru', 'Eviction policy'),
@@ -57,7 +57,7 @@ const prefixOf = (like = 'none') => (like === 'none' ? '' : `${like.split('@')[0
 export const policyOf = ({ like, eviction = 'lru' }: CacheSettings) =>
   (eviction.startsWith(prefixOf(like)) ? eviction : prefixOf(like) + eviction) as PolicyName;
 
-/** For a model’s `checkParams`. */
+/** Validates the cache parameters. A model calls this from its `checkParams`. */
 export function checkCacheParams(
   settings: CacheSettings,
 ): { param: 'eviction' | 'memory'; problem: string }[] {

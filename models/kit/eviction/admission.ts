@@ -1,4 +1,4 @@
-/** Admission: whether a key that is not cached is handed to the policy at all. */
+/** Admission control: decides whether a key that is not cached is passed to the eviction policy. */
 import type { Settings, Store } from './store.js';
 import { NONE, Table } from './table.js';
 

@@ -56,7 +56,7 @@ export class Buckets {
     return this.heads[this.hand]!;
   }
 
-  /** Up to `count` entries of neighbouring buckets, from a random one on. All of the last bucket get their chance. */
+  /** Samples up to `count` entries from consecutive buckets, starting at a random one. The last bucket is sampled uniformly. */
   sample(count: number, random: () => number): Slot[] {
     const slots: Slot[] = [];
     let bucket = Math.floor(random() * this.heads.length);

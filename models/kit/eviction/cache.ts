@@ -16,7 +16,7 @@ export class KeyCache {
   private readonly admitSize: number;
   private readonly ttl: number;
   private readonly jitter: number;
-  /** Whether there is no admission and has been no expiry, so that `request` can skip both. */
+  /** True while there is no admission control and no entry has had a time to live, so that `request` can skip both. */
   private plain: boolean;
   private maintenanceAt = 0;
   /** How many insertions failed because the entry was too large, or because nothing could be evicted. */
@@ -38,12 +38,12 @@ export class KeyCache {
     return this.store.count;
   }
 
-  /** The sum of their sizes. */
+  /** The sum of the sizes of all entries. */
   get used(): number {
     return this.store.used;
   }
 
-  /** Sets the clock, which starts at 0 and never goes back, and does the background work up to then. */
+  /** Sets the clock, which starts at 0 and never goes back, and runs the background work that is due. */
   advance(now: number): void {
     const { store } = this;
     while (this.maintenanceAt <= now) {
@@ -81,7 +81,7 @@ export class KeyCache {
 
   /**
    * Stores a key, and returns whether it is cached now. For a cached key this is a use and renews the time to live; with
-   * another size the entry starts anew, and is gone if that size is refused.
+   * a different size the entry is inserted again, and is removed if the new size is refused.
    */
   insert(key: number, size = 1, next = Infinity, ttl = this.ttl): boolean {
     const slot = this.find(key);

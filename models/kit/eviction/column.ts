@@ -1,4 +1,4 @@
-/** A number for each slot, for what does not fit into the entries of a table. It takes no memory until it is written. */
+/** Stores an extra number for each slot, outside the table’s entries. It takes no memory until it is written. */
 export class Column {
   private values = new Float64Array(0);
   private readonly unset: number;

@@ -1,6 +1,6 @@
 /**
  * The sketch of W-TinyLFU: a counting Bloom filter for 0.1 % false positives. Size and hash functions are libCacheSim’s,
- * because other collisions alone move a miss ratio by half a point.
+ * because different hash collisions alone change a miss ratio by half a percentage point.
  */
 import { xxh64 } from '../partitioners/index.js';
 import { Column } from './column.js';
@@ -14,7 +14,7 @@ const FIRST_SEED = { high: 0, low: 0x12345678 };
 const STEP_SEED = { high: 0, low: 0x12344321 };
 
 /**
- * Approximate counts, made for `keys` keys but with at most `countersMax` counters. A filter that is cut short increments only
+ * Approximate counts, sized for `keys` keys but with at most `countersMax` counters. A filter that hits this limit increments only
  * the smallest counters of a key, which makes up for most of the lost precision.
  */
 export function createFrequencies(keys: number, countersMax: number) {

@@ -1,4 +1,4 @@
-/** The list of eviction policies, and caches by the name of their policy. */
+/** The list of eviction policies, and a function that creates a cache from the name of a policy. */
 import { KeyCache } from './cache.js';
 import { twoQueues } from './policies/2q.js';
 import { arc } from './policies/arc.js';

@@ -1,4 +1,4 @@
-/** The queues of a segmented LRU, from lowest to highest. A hit moves an entry up, and what overflows moves down. */
+/** The queues of a segmented LRU, from lowest to highest. A hit moves an entry up, and entries that overflow a segment move down. */
 import type { Store } from './store.js';
 import { NONE, type Queue, type Slot } from './table.js';
 

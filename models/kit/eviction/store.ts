@@ -1,24 +1,24 @@
-/** What the policy of a cache works on: the entries, their total size, their expiry and the time. */
+/** The state that an eviction policy operates on: the entries, their total size, their expiry and the time. */
 import { createStreams, onFirstUse } from '../../../src/kernel/random.js';
 import { Column } from './column.js';
 import { type Queue, type Slot, Table } from './table.js';
 
-/** Why an entry left the cache by itself. */
+/** Why an entry left the cache without being removed by the caller. */
 export type Cause = 'evicted' | 'expired';
 
 export interface Settings {
-  /** The most that the sizes of all entries add up to; `Infinity` for no limit. */
+  /** The maximum total size of all entries; `Infinity` for no limit. */
   readonly capacity: number;
-  /** Whether sizes are bytes; otherwise each size is 1. Only the policies of real programs and sketches need to know. */
+  /** Whether sizes are bytes; otherwise each size is 1. Only the policies of real programs and sketches use this. */
   readonly bytes?: boolean;
   /**
-   * Repairs two flaws that come with libCacheSim’s results: segments of tiny caches are rounded down to nothing, and `lirs`
+   * Repairs two flaws that are reproduced from libCacheSim: segments of tiny caches are rounded down to nothing, and `lirs`
    * can hold more than its capacity. Default `false`.
    */
   readonly repair?: boolean;
-  /** 0..1: the share of a larger cache that this one stands for, which makes its sketch smaller; default 1. */
+  /** 0..1: the share of a larger cache that this one represents, which makes its sketch smaller; default 1. */
   readonly sample?: number;
-  /** Time to live of an entry that is given none; default `Infinity`. */
+  /** Time to live of entries that do not specify one; default `Infinity`. */
   readonly ttl?: number;
   /** 0..1: each time to live is shortened by a uniformly random share up to this; default 0. */
   readonly jitter?: number;

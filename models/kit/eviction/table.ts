@@ -36,7 +36,7 @@ export interface Queue {
   used: number;
 }
 
-/** It writes 0 for `NONE` and `mix` for `hash`, because V8 loads an exported constant at each use. */
+/** This class uses 0 for `NONE` and `mix` for `hash`, because V8 loads an exported constant at each use. */
 export class Table {
   /** The entries, followed by four buckets for each. */
   private ints = new Int32Array(12 << FIRST_BITS);

@@ -21,7 +21,7 @@ export interface Eviction {
 export interface Policy<Name extends string = string> {
   readonly name: Name;
   readonly doc: string;
-  /** `future`: requests must say when their key comes next. `time`: the result depends on the pace of requests. */
+  /** `future`: each request must specify the next use of its key. `time`: the result depends on request timing. */
   readonly needs?: 'future' | 'time';
   create(store: Store, settings: Settings): Eviction;
 }

@@ -1,7 +1,7 @@
 /** A few numbers for each key, in typed arrays: no object and no timer per key. All numbers start at 0. */
 import type { Key } from './types.js';
 
-/** Whole numbers below this are their own row. Other keys get a row through a map. */
+/** Whole numbers below this are used directly as row numbers. Other keys get a row through a map. */
 const DIRECT_KEYS = 2 ** 21;
 
 export class Table {

@@ -1,4 +1,4 @@
-/** What all rate limiters are given, and what they answer. Times are in ns. */
+/** The settings and results that all rate limiters share. Times are in ns. */
 import type { Duration, Instant } from '../../../src/model/index.js';
 
 export type Key = number | string;
@@ -7,9 +7,9 @@ export type Quota = {
   /** Requests in each `period`. */
   readonly limit: number;
   readonly period: Duration;
-  /** `token-bucket`: its size; `limit` if 0 or absent. Other buckets: requests accepted at once besides the first. */
+  /** `token-bucket`: its size; `limit` if 0 or absent. Other buckets: the burst allowed in addition to one request. */
   readonly burst?: number;
-  /** `leaky-bucket` and `limit-req`: this many of the burst are not delayed. Default 0. */
+  /** `leaky-bucket` and `limit-req`: the number of requests in a burst that are not delayed. Default 0. */
   readonly delay?: number;
   /** Windows: whether refused requests count too. Default false. */
   readonly countRefused?: boolean;
@@ -17,11 +17,11 @@ export type Quota = {
 
 export type Decision = {
   readonly allowed: boolean;
-  /** How many requests an unused key may make at once. */
+  /** How many requests an unused key may make in one burst. */
   readonly limit: number;
-  /** How many more this key may make now. */
+  /** How many more requests this key may make now. */
   readonly remaining: number;
-  /** Time until the key is as if unused. */
+  /** Time until the key’s quota is fully restored. */
   readonly reset: Duration;
   /** Time until this request would be allowed: 0 if it is, `Infinity` if it costs more than `limit`. */
   readonly retryAfter: Duration;
@@ -29,7 +29,7 @@ export type Decision = {
   readonly delay: Duration;
 };
 
-/** Decides on a request that counts `cost` times (default 1; 0 only looks). `now` starts at 0 or later. */
+/** Decides on a request that counts `cost` times (default 1; 0 only reads the state). `now` starts at 0 or later. */
 export type Limiter = (key: Key, now: Instant, cost?: number) => Decision;
 
 /** Rounds to whole requests and ns. `wait` matters only if the request is refused, and fits into the limit. */

@@ -21,7 +21,7 @@ export function fixedWindow({ limit, period, countRefused }: Quota): Limiter {
 
 /** Exact: a request counts until it is one period old. Costs are whole numbers. */
 export function slidingLog({ limit, period, countRefused }: Quota): Limiter {
-  /** When each request expires. Those before `first` have. */
+  /** When each request expires. The requests before `first` have already expired. */
   const logs = new Map<Key, { readonly ends: Instant[]; first: number }>();
   return (key, now, cost = 1) => {
     if (!logs.has(key)) logs.set(key, { ends: [], first: 0 });
@@ -42,7 +42,7 @@ export function slidingLog({ limit, period, countRefused }: Quota): Limiter {
  */
 export const slidingCounter = (quota: Quota): Limiter => twoCounters(quota, false);
 
-/** HAProxy's `http_req_rate`: the same, but a key's first request starts its window, and the sum is rounded down. */
+/** HAProxy's `http_req_rate`: a sliding counter, but a key's first request starts its window, and the sum is rounded down. */
 export const haproxy = (quota: Quota): Limiter => twoCounters(quota, true);
 
 function twoCounters({ limit, period, countRefused }: Quota, isHaproxy: boolean): Limiter {

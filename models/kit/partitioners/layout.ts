@@ -31,7 +31,7 @@ export function layoutOf(
   members: readonly Member[],
   settings: Partial<Settings> = {},
 ): Layout {
-  invariant(new Set(members.map(({ id }) => id)).size === members.length, 'ids are told apart');
+  invariant(new Set(members.map(({ id }) => id)).size === members.length, 'member ids are distinct');
   const { start, defaults } = algorithmOf(algorithm);
   const layout: Layout = {
     algorithm,

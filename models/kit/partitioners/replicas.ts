@@ -10,7 +10,7 @@ import type { Key, Partitioner } from './types.js';
 export const replicasOf = (partitioner: Partitioner, key: Key, count: number): readonly number[] =>
   createReplicas(partitioner, count)(key);
 
-/** The same as a function, for many keys. */
+/** Returns a function that computes replica sets, for use with many keys. */
 export function createReplicas(partitioner: Partitioner, count: number): (key: Key) => readonly number[] {
   const zones = new Set(partitioner.members.map(({ zone }) => zone)).size;
   return (key) => choose(partitioner, key, count, zones);

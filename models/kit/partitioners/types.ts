@@ -2,7 +2,7 @@
  * Types for partitioning: keys, members, layouts and partitioners.
  *
  * A `Layout` is JSON, which models store and send. A `Partitioner` is derived from it, with lookup tables, and must be
- * created anew after each change.
+ * rebuilt after each change.
  */
 import type { HashName } from './hash.js';
 
@@ -73,7 +73,7 @@ export interface Partitioner {
   readonly shares?: () => readonly number[];
   /** Points of the members on the ring, in order: 64-bit places, or 32-bit ones padded with zeros. */
   readonly points?: () => readonly (Omit<Key, 'text'> & { readonly member: number })[];
-  /** Owners of many keys at once, if a key's owner depends on the others. */
+  /** Assigns a batch of keys, for algorithms in which a key's owner depends on the other keys. */
   readonly assign?: (keys: Keys) => Int32Array;
 }
 

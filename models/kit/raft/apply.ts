@@ -1,4 +1,4 @@
-/** Applies committed entries in order (§5.3), answers the waiting clients, and takes snapshots (§7). */
+/** Applies committed entries in order (§5.3), responds to the waiting clients, and takes snapshots (§7). */
 import { answer, applyAndReport, type NoOutcome, type Outcome } from '../key-value.js';
 import { entryAt, termAt } from './log.js';
 import type { Config, Snapshot } from './messages.js';

@@ -1,4 +1,4 @@
-/** Client requests (§8): handled by the leader, once each, in the order of the log. */
+/** Client requests (§8): the leader executes each request once, in log order. */
 import type { Request } from '../../../src/model/index.js';
 import { answer, answered, operationOf } from '../key-value.js';
 import { lastIndex } from './log.js';
@@ -28,7 +28,7 @@ export function onRequest(state: State, request: Request, ctx: Ctx): void {
   else propose(state, request, ctx);
 }
 
-/** Appends the operation to the log; it is answered when it is applied. */
+/** Appends the operation to the log; the response is sent when the entry is applied. */
 function propose(state: State, request: Request, ctx: Ctx): void {
   const operation = operationOf(request);
   if (typeof operation === 'string') {
@@ -38,7 +38,7 @@ function propose(state: State, request: Request, ctx: Ctx): void {
   const known = operation.f === 'read' ? undefined : answered(state.machine, operation);
   if (known !== undefined) {
     ctx.sometimes('a retried request is answered from its session');
-    answer(request, known, ctx); // §8: the same answer
+    answer(request, known, ctx); // §8: repeats the earlier response
     return;
   }
   if (lastIndex(state.log) - state.commitIndex >= UNCOMMITTED_MAX) {

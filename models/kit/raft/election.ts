@@ -15,7 +15,7 @@ import { configOf, type State } from './state.js';
 import { sendDurably, storeVote } from './storage.js';
 import type { Ctx } from './types.js';
 
-/** The election timeout is over: first asks whether the node could win an election. */
+/** Handles an election timeout: first checks whether the node could win an election. */
 export function onElectionTimeout(state: State, ctx: Ctx): void {
   if (state.role === 'leader') return;
   if (state.role === 'candidate') ctx.sometimes('an election has no winner');
@@ -65,7 +65,7 @@ function startPreVote(state: State, ctx: Ctx): void {
 export function onPreVote(state: State, ask: Received<PreVote>, ctx: Ctx): void {
   const granted =
     ask.term > state.term &&
-    !hearsLeader(state, ctx) && // §9.6: not while this node hears its leader
+    !hearsLeader(state, ctx) && // §9.6: not while this node is in contact with its leader
     isUpToDate(state.log, ask.lastIndex, ask.lastTerm); // §5.4.1
   if (!granted) ctx.sometimes('a pre-vote is refused');
   const term = granted ? ask.term : state.term;
@@ -133,7 +133,7 @@ export function onVote(state: State, ask: Received<Vote>, ctx: Ctx): void {
   if (granted) {
     if (state.votedFor === undefined) {
       state.votedFor = ask.from;
-      storeVote(state, ctx); // figure 2: before the answer leaves
+      storeVote(state, ctx); // figure 2: before the response is sent
     }
     resetElectionTimer(state, ctx);
   }
@@ -157,7 +157,7 @@ function countVotes(state: State, ctx: Ctx): void {
   }
 }
 
-/** Dissertation §3.10: the leader asks this node to take over, without waiting for an election timeout. */
+/** Dissertation §3.10: the leader instructs this node to take over, without waiting for an election timeout. */
 export function onTimeoutNow(state: State, message: TimeoutNow, ctx: Ctx): void {
   if (message.term !== state.term || state.role === 'leader') return;
   if (isVoter(configOf(state), state.id)) campaign(state, true, ctx);

@@ -19,7 +19,7 @@ export function onAppend(state: State, message: Received<Append>, ctx: Ctx): voi
     refuse(state, message, ctx);
     return;
   }
-  // Figure 2: no further than the last entry known to agree with the leader's.
+  // Figure 2: commits no further than the last entry known to agree with the leader's.
   const commit = Math.min(message.commit, agreed);
   if (commit > state.commitIndex) {
     state.commitIndex = commit;

@@ -37,7 +37,7 @@ export function lead(state: State, ctx: Ctx): void {
   ctx.setTimer(HEARTBEAT, ctx.params.heartbeat);
 }
 
-/** §5.2: sends a heartbeat to all others, if a quorum still answers. */
+/** §5.2: sends a heartbeat to all others, if a quorum still responds. */
 export function onHeartbeatTimer(state: State, ctx: Ctx): void {
   if (state.role !== 'leader') return;
   if (hasLostQuorum(state, ctx)) {
@@ -91,7 +91,7 @@ function advanceCommit(state: State, ctx: Ctx): void {
   const agreed = Math.min(quorumMatch(state), lastIndex(state.log));
   if (agreed <= state.commitIndex) return;
   noteEarlierTerm(state, agreed, ctx);
-  if (termAt(state.log, agreed) !== state.term) return; // §5.4.2: only entries of its own term by counting
+  if (termAt(state.log, agreed) !== state.term) return; // §5.4.2: only entries of the current term are committed by counting replicas
   state.commitIndex = agreed;
   applyCommitted(state, ctx);
   respondToReads(state, ctx);

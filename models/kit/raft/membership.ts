@@ -17,7 +17,7 @@ export function onChangeMembership(state: State, request: Request, ctx: Ctx): vo
   const config = configOf(state);
   const voters = membersNamed(request.value ?? null, ctx);
   if (voters === undefined || voters.length === 0) {
-    ctx.fail(request, 'members must be a list of nodes of this group, with at least one');
+    ctx.fail(request, 'members must be a non-empty list of nodes of this group');
     return;
   }
   if (state.change !== undefined && isSameSet(state.change.voters, voters)) {
@@ -53,7 +53,7 @@ export function advanceChange(state: State, ctx: Ctx): void {
     trackPeers(state, [], ctx);
     return;
   }
-  if (state.commitIndex < state.noopIndex) return; // an entry of this term first, as for reads
+  if (state.commitIndex < state.noopIndex) return; // an entry of this term must commit first, as for reads
   for (const voter of change.voters) if (!hasCaughtUp(state, voter, ctx)) return;
   change.logged = true;
   ctx.sometimes('a membership change is joint');
@@ -65,7 +65,7 @@ export function advanceChange(state: State, ctx: Ctx): void {
 const hasCaughtUp = (state: State, voter: NodeId, ctx: Ctx): boolean =>
   voter === state.id || lastIndex(state.log) - matchOf(state, voter) <= ctx.params.maxBatch;
 
-/** Continues a change when its configuration is committed, also one that an earlier leader began. */
+/** Continues a change when its configuration is committed, including a change that an earlier leader began. */
 export function onCommitted(state: State, ctx: Ctx): void {
   const { index, config } = state.configs[state.configs.length - 1]!;
   if (index > state.commitIndex) return;

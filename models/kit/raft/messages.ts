@@ -42,13 +42,13 @@ export type Vote = {
   readonly term: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** Whether the leader requested it: voters then do not wait for an election timeout (dissertation §3.10). */
+  /** Whether the leader requested the election: voters then do not wait for an election timeout (dissertation §3.10). */
   readonly transfer: boolean;
 };
 
 export type PreVote = {
   readonly kind: 'preVote';
-  /** The term that the sender would campaign in; does not change anyone's term. */
+  /** The term that the sender would campaign in; does not change any node's term. */
   readonly term: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
@@ -106,7 +106,7 @@ export type RaftMessage =
   | Append
   | AppendReply
   | InstallSnapshot
-  /** Asks the receiver to start an election at once (dissertation §3.10). */
+  /** Instructs the receiver to start an election immediately (dissertation §3.10). */
   | TimeoutNow
   /** Timer: no message from a leader for an election timeout. */
   | { readonly kind: 'election' }

@@ -100,7 +100,7 @@ const isSteady = (seen: Seen, state: State): boolean =>
 /** V8 compares two numbers inline, but calls a function if one may be `undefined`. */
 const NOBODY = -1;
 
-/** Checks a steady step. */
+/** Checks a step that affects none of the rules about starts, elections and snapshots. */
 function replicated(watch: Watch, seen: Seen, state: State, now: Instant): Found {
   noteHeard(seen, state, now);
   const found =

@@ -11,7 +11,7 @@ export type VoteResult = 'won' | 'lost' | 'pending';
 /** Number of voters in a majority. */
 export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
 
-/** Result of a vote among `voters`; those missing in `votes` have not answered. Without voters: won. */
+/** Result of a vote among `voters`; voters missing from `votes` have not responded. With no voters, it is won. */
 export function majorityVote(voters: readonly NodeId[], votes: ReadonlyMap<NodeId, boolean>): VoteResult {
   if (voters.length === 0) return 'won';
   let granted = 0;

@@ -8,12 +8,12 @@ import type { Ctx } from './types.js';
 /** Maximum number of reads waiting for a round; beyond it clients are told to retry later. */
 const READS_MAX = 10_000;
 
-/** Answers from this node's own state, in any role; may be stale. */
+/** Serves a read from this node's own state, in any role. The result may be stale. */
 export function readStale(state: State, request: Request, ctx: Ctx): void {
   ctx.ok(request, lookUp(state.machine, request.key ?? null));
 }
 
-/** The leader answers under its lease, or after a heartbeat round. */
+/** The leader serves a read under its lease, or after a heartbeat round. */
 export function readAsLeader(state: State, request: Request, ctx: Ctx): void {
   if (ctx.params.reads === 'lease' && knowsCommits(state) && leaseHolds(state, ctx)) {
     ctx.count('reads-under-lease');
@@ -26,7 +26,7 @@ export function readAsLeader(state: State, request: Request, ctx: Ctx): void {
     return;
   }
   ctx.sometimes('a read waits for a round of heartbeats');
-  // §8: no read before an entry of this term is committed: only then the leader knows what is committed.
+  // §8: reads wait until an entry of this term is committed, because only then is the commit index up to date.
   const index = Math.max(state.commitIndex, state.noopIndex);
   state.reads.push({ request, index, round: state.round + 1 });
   // A round that began before the read arrived proves nothing for it; reads that arrive meanwhile share the next one.
@@ -37,7 +37,7 @@ export function readAsLeader(state: State, request: Request, ctx: Ctx): void {
 /** Whether an entry of this leader's term is committed and applied (§8). */
 const knowsCommits = (state: State): boolean => state.lastApplied >= state.noopIndex;
 
-/** Answers the reads whose round is complete and whose entry is applied. */
+/** Responds to the reads whose round is complete and whose entry is applied. */
 export function respondToReads(state: State, ctx: Ctx): void {
   const { reads } = state;
   if (reads.length === 0) return;

@@ -147,7 +147,7 @@ export function takeEntries(state: State, message: Append, ctx: Ctx): number {
   return prevIndex + entries.length;
 }
 
-/** Tells the leader how far the logs match, once that part is durable here. */
+/** Reports to the leader how far the logs match, once that part is durable here. */
 export function acknowledge(state: State, { from, round }: FromLeader, index: number, ctx: Ctx): void {
   sendDurably(state, from, reply(state, true, index, 0, 0, round), ctx);
 }
@@ -168,7 +168,7 @@ export function refuse(state: State, message: Received<Append>, ctx: Ctx): void 
 }
 
 /**
- * §5.1: answers a leader of an earlier term with the current one. The answer names no round: if the same node leads the
+ * §5.1: sends the current term to a leader of an earlier term. The reply names no round: if the same node leads the
  * current term by now, its rounds are numbered from 1 again, and this number could be mistaken for a later one.
  */
 export function refuseTerm(state: State, { from }: FromLeader, ctx: Ctx): void {

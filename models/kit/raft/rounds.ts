@@ -1,7 +1,7 @@
 /**
  * Heartbeat rounds: how a leader confirms that it still leads.
  *
- * Every message to a follower has the number of the latest round, which the reply repeats. A round answered by a quorum
+ * Every message to a follower has the number of the latest round, which the reply repeats. A round acknowledged by a quorum
  * proves that no other leader was elected before the round began. ReadIndex (§8, dissertation §6.4), leases (§6.4.1)
  * and check-quorum (§6.2) depend on this.
  */
@@ -17,18 +17,18 @@ export function beginRound(state: State, ctx: Ctx): void {
   confirmRounds(state);
 }
 
-/** Finds the latest round that a quorum answered. Returns whether it has changed. */
+/** Finds the latest round that a quorum acknowledged. Returns whether it has changed. */
 export function confirmRounds(state: State): boolean {
   const answered = Math.min(state.round, quorumRound(state));
   const newer = answered - state.confirmedRound;
   if (newer <= 0) return false;
-  state.quorumAt = state.roundBegan[newer - 1]!; // counts from when it was sent, not from when it was answered
+  state.quorumAt = state.roundBegan[newer - 1]!; // counts from when it was sent, not from when it was acknowledged
   for (let i = 0; i < newer; i++) state.roundBegan.shift();
   state.confirmedRound = answered;
   return true;
 }
 
-/** Dissertation §6.2: a leader that a quorum has not answered for an election timeout steps down. */
+/** Dissertation §6.2: a leader without a response from a quorum for an election timeout steps down. */
 export const hasLostQuorum = (state: State, ctx: Ctx): boolean =>
   ctx.monotonicClock() - state.quorumAt > state.quorumTimeout;
 

@@ -21,7 +21,7 @@ export function start(ctx: Ctx): State {
   const snapshot = stored.snapshot ?? beginning(ctx);
   const state = fresh(stored, snapshot, ctx);
   state.heardAt = ctx.monotonicClock();
-  // Not reset to 0, because a late answer to an attempt before the crash must not count.
+  // Not reset to 0, because a late response to an attempt before the crash must not count.
   state.attempt = ctx.wallClock();
   restore(state, snapshot);
   state.log.entries.forEach(({ index, command }) => {

@@ -28,7 +28,7 @@ export interface Peer {
   refused: number;
   /** Round in which the last snapshot was sent; 0 if none is in progress. */
   snapshotRound: number;
-  /** Latest heartbeat round that it has answered. */
+  /** Latest heartbeat round that it has acknowledged. */
   round: number;
 }
 
@@ -37,7 +37,7 @@ export interface PendingRead {
   readonly request: Request;
   /** This entry must be applied first. */
   readonly index: number;
-  /** This heartbeat round must be answered by a quorum first. */
+  /** This heartbeat round must be acknowledged by a quorum first. */
   readonly round: number;
 }
 
@@ -112,13 +112,13 @@ export interface State extends GroupCommit {
   readonly streams: Streams;
   /** Index of the first entry of this leader's term. */
   noopIndex: number;
-  /** Heartbeat rounds: the latest one, the latest one that a quorum has answered, and when each began. */
+  /** Heartbeat rounds: the latest one, the latest one that a quorum has acknowledged, and when each began. */
   round: number;
   confirmedRound: number;
   readonly roundBegan: Duration[];
-  /** When the latest round that a quorum answered began. */
+  /** The start time of the latest round that a quorum acknowledged. */
   quorumAt: Duration;
-  /** How long this leader continues without answers from a quorum. */
+  /** How long this leader continues without responses from a quorum. */
   quorumTimeout: Duration;
   readonly reads: PendingRead[];
   change: Change | undefined;
@@ -148,7 +148,7 @@ export function matchOf(state: State, node: NodeId): number {
   return state.peers.get(node)?.match ?? 0;
 }
 
-/** The latest heartbeat round that `node` has answered. */
+/** The latest heartbeat round that `node` has acknowledged. */
 export function roundOf(state: State, node: NodeId): number {
   if (node === state.id) return state.round;
   return state.peers.get(node)?.round ?? 0;
@@ -157,5 +157,5 @@ export function roundOf(state: State, node: NodeId): number {
 /** The last entry that a quorum has stored. */
 export const quorumMatch = (state: State): number => quorumReached(configOf(state), state, matchOf);
 
-/** The latest heartbeat round that a quorum has answered. */
+/** The latest heartbeat round that a quorum has acknowledged. */
 export const quorumRound = (state: State): number => quorumReached(configOf(state), state, roundOf);

@@ -47,7 +47,7 @@ export function truncateFrom(state: State, index: number, ctx: Ctx): void {
   }
 }
 
-/** Replaces the snapshot and removes the entries that it covers, on disk only when it is durable. */
+/** Replaces the snapshot and removes the entries that it covers. They stay on disk until the snapshot is durable. */
 export function storeSnapshot(state: State, snapshot: Snapshot, ctx: Ctx): void {
   ctx.disk.write(SNAPSHOT, snapshot);
   state.writes += 1;
@@ -58,7 +58,7 @@ export function storeSnapshot(state: State, snapshot: Snapshot, ctx: Ctx): void 
 }
 
 /**
- * Replaces the whole log by a snapshot. Writes the snapshot first, so that a torn write never leaves neither of them.
+ * Replaces the whole log by a snapshot. Writes the snapshot first, so that a torn write cannot lose both.
  */
 export function replaceBySnapshot(state: State, snapshot: Snapshot, ctx: Ctx): void {
   storeSnapshot(state, snapshot, ctx);

@@ -1,7 +1,7 @@
 /**
  * Leadership transfer (dissertation §3.10), requested with `transfer` and the target node.
  *
- * The leader stops accepting requests, brings the target up to date, and tells it to start an election at once.
+ * The leader stops accepting requests, brings the target up to date, and instructs it to start an election immediately.
  */
 import type { Json, NodeId, Request } from '../../../src/model/index.js';
 import { lastIndex } from './log.js';

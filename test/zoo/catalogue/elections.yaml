@@ -4,7 +4,7 @@ mutants:
     source: Raft §5.2 and figure 2
     seen: 'robustmq/robustmq pull request 2039 (written, but not synced)'
     file: models/kit/raft/election.ts
-    find: 'storeVote(state, ctx); // figure 2: before the answer leaves'
+    find: 'storeVote(state, ctx); // figure 2: before the response is sent'
     replace: ''
     foundBy: [one-vote-per-term, election-safety]
   - name: the vote leaves before it is on disk

@@ -4,7 +4,7 @@ import { definePolicy } from '../types.js';
 
 export const twoQueues = definePolicy({
   name: '2q',
-  doc: 'new keys pass a FIFO queue; those that return soon after it enter an LRU queue',
+  doc: 'new keys enter a FIFO queue; keys requested again soon after eviction enter an LRU queue',
   create(store) {
     const { table } = store;
     const recent = table.queue();
@@ -25,7 +25,7 @@ export const twoQueues = definePolicy({
         }
         table.trim(ghosts, ghostLimit);
         if (ghost === NONE) return store.add(key, size, recent);
-        // Unlike in the paper, the main queue has a limit of its own.
+        // Unlike in the paper, the main queue has its own limit.
         while (main.used > 0 && main.used + size > store.capacity - recentLimit) store.evict(main.oldest);
         return store.add(key, size, main);
       },

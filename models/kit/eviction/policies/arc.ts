@@ -7,7 +7,7 @@ import { definePolicy } from '../types.js';
 
 export const arc = definePolicy({
   name: 'arc',
-  doc: 'two LRU queues, for keys used once and more often, whose sizes adapt',
+  doc: 'two LRU queues of adaptive size: one for keys used once, one for keys used repeatedly',
   create(store) {
     const { table, capacity } = store;
     const [t1, t2, b1, b2] = [table.queue(), table.queue(), table.queue(true), table.queue(true)];
@@ -28,7 +28,7 @@ export const arc = definePolicy({
       else store.evictTo(t2.oldest, b2);
     }
 
-    /** Case IV. */
+    /** Case IV of the paper: makes room for a key that is in none of the four lists. */
     function evictForNew(size: number): void {
       const firstIsFull = t1.used + b1.used + size > capacity;
       if (firstIsFull && b1.used === 0) {

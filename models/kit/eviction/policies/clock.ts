@@ -4,7 +4,7 @@ import { definePolicy } from '../types.js';
 
 export const clock = definePolicy({
   name: 'clock',
-  doc: 'FIFO, but an entry that was used gets another round',
+  doc: 'FIFO, but an entry that was used gets a second chance',
   create(store) {
     const { table } = store;
     const queue = table.queue();

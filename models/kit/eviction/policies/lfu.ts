@@ -1,6 +1,6 @@
 /**
  * LFU in constant time (Shah, Mitra and Matani, 2010): a ring of levels, one for each number of uses that occurs.
- * Counts never age and are lost at eviction. Of equal counts, the least recently used entry is evicted.
+ * Counts never age and are lost at eviction. Among equal counts, the least recently used entry is evicted.
  */
 import { NONE, type Queue, type Slot } from '../table.js';
 import { definePolicy } from '../types.js';
@@ -26,7 +26,7 @@ export const lfu = definePolicy({
     const spare: Level[] = [];
     const levelOf = (slot: Slot) => byQueue[table.queueOf(slot).id]!;
 
-    /** The queue of entries with one use more. */
+    /** The queue for entries with one more use than `lower`. */
     function above(lower: Level): Queue {
       const { higher } = lower;
       if (higher.uses === lower.uses + 1) return higher.queue;
@@ -40,7 +40,7 @@ export const lfu = definePolicy({
       return level.queue;
     }
 
-    /** The last entry that leaves a level takes it out of the ring. */
+    /** Removes a level from the ring when its last entry leaves. */
     function leave(slot: Slot): void {
       const level = levelOf(slot);
       if (level.queue.oldest !== level.queue.newest) return;

@@ -26,7 +26,7 @@ function create(store: Store): Eviction {
   const sizeMax = Math.min(hirLimit, lirLimit);
   const placeOf = (slot: Slot) => stacked.find(table.key(slot));
 
-  /** Removes what lies below the lowest LIR entry of the stack, and returns that entry. */
+  /** Removes the keys below the lowest LIR entry of the stack, and returns that entry. */
   function prune(): Slot {
     while (lir.used > 0) {
       const slot = table.find(stacked.key(stack.oldest));

@@ -14,7 +14,7 @@ const CRAWL_SECONDS = 60;
 export const memcached = [
   definePolicy({
     name: 'memcached-lru',
-    doc: 'a segmented LRU for each size class; memory follows a change of sizes late',
+    doc: 'a segmented LRU for each size class; memory moves between classes slowly',
     needs: 'time',
     create: modern,
   }),
@@ -37,7 +37,7 @@ const storage = (slabs: Slabs) => ({
 function modern(store: Store, { bytes = false }: Settings): Eviction {
   const slabs = new Slabs(store, bytes);
   let lastSecond = 0;
-  /** No item expires earlier. */
+  /** A lower bound on the expiry times of all items. */
   let firstExpiry = Infinity;
 
   function everySecond(second: number): void {

@@ -5,7 +5,7 @@ import { definePolicy } from '../types.js';
 
 export const randomUniform = definePolicy({
   name: 'random-uniform',
-  doc: 'evicts an entry that is drawn uniformly, anew each time',
+  doc: 'evicts an entry chosen uniformly at random',
   create(store) {
     const queue = store.table.queue();
     const all: Slot[] = [];

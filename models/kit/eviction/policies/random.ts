@@ -1,6 +1,6 @@
 /**
  * Random eviction as libCacheSim does it. It evicts the newest entry of a hash bucket, and its generator visits every bucket
- * once before any twice. So a key is evicted once a round at most, which misses less than `random-uniform`.
+ * once before any twice. A key is thus evicted at most once per round, which causes fewer misses than `random-uniform`.
  */
 import { Buckets } from '../buckets.js';
 import { NONE } from '../table.js';
@@ -12,7 +12,7 @@ const BUCKETS_PER_ENTRY = 64;
 
 export const random = definePolicy({
   name: 'random',
-  doc: 'evicts in a random order of the keys, round after round',
+  doc: 'evicts keys by cycling through them in a random order',
   create(store) {
     const queue = store.table.queue();
     const all = new Buckets(store, (count) => Math.max(count, Math.min(BUCKETS, BUCKETS_PER_ENTRY * count)));

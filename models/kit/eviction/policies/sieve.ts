@@ -4,7 +4,7 @@ import { definePolicy } from '../types.js';
 
 export const sieve = definePolicy({
   name: 'sieve',
-  doc: 'a hand moves from old to new, and evicts entries not used since it last passed',
+  doc: 'a pointer sweeps from old to new entries and evicts entries unused since its last pass',
   create(store) {
     const { table } = store;
     const queue = table.queue();

@@ -1,10 +1,10 @@
 /**
- * AnchorHash: a key maps to a bucket of a fixed set; if that has no member, to one of the buckets that had one when it
- * lost its own.
+ * AnchorHash: a key maps to one of a fixed set of buckets. If that bucket has no member, the key is rehashed to one of
+ * the buckets that were in use when it was vacated.
  *
  * Mendelson et al., "AnchorHash: A Scalable Consistent Hash", IEEE/ACM ToN 29(2), 2021 (arXiv:1812.09674), algorithm 3.
  * Names as in the paper: A, K, L, W; its R is `vacant`. Members can leave in any order. A new member takes the bucket
- * that was vacated last, so that returning undoes leaving.
+ * that was vacated last, so a member that leaves and returns gets its keys back.
  */
 import { invariant } from '../../../../src/kernel/invariant.js';
 import { withMembers } from '../change.js';
@@ -62,7 +62,7 @@ export interface ProbeCounts {
 /** Returns the function from a key to a bucket with a member. */
 export function createAnchor({ table, vacant }: Layout): (key: Key, tally?: ProbeCounts) => number {
   const buckets = table.length;
-  invariant(vacant.length < buckets, 'somebody is there');
+  invariant(vacant.length < buckets, 'at least one bucket has a member');
   const A = new Int32Array(buckets);
   const K = Int32Array.from({ length: buckets }, (_, b) => b);
   const L = K.slice();

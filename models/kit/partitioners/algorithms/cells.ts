@@ -10,7 +10,7 @@ import { rendezvous } from './rendezvous.js';
 
 export const cells: Algorithm = {
   name: 'cells',
-  about: 'whole copies of the system; each tenant lives in one',
+  about: 'complete copies of the system; each tenant is assigned to one',
   source: 'Vosshall, re:Invent 2018; AWS Well-Architected, Cell-Based Architecture, 2023',
   weighted: true,
   reads: ['hash'],

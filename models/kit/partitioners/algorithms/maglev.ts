@@ -13,7 +13,7 @@ import type { Algorithm, Key, Layout, Partitioner } from '../types.js';
 
 export const maglev: Algorithm = {
   name: 'maglev',
-  about: 'a table that nodes fill in turn, each in its own order',
+  about: 'a lookup table that nodes fill in turn, each in its own order',
   source: 'Eisenbud et al., NSDI 2016, §3.4',
   weighted: true,
   reads: ['hash', 'tableSize'],

@@ -8,7 +8,7 @@ import type { Algorithm, Key, Layout, Partitioner } from '../types.js';
 
 export const modulo: Algorithm = {
   name: 'modulo',
-  about: 'the remainder of the hash by the number of nodes',
+  about: 'the hash modulo the number of nodes',
   source: 'folklore; its drawback: Karger et al., STOC 1997, §1',
   weighted: false,
   reads: ['hash'],

@@ -3,7 +3,7 @@
  *
  * Appleton & O'Reilly, "Multi-Probe Consistent Hashing", arXiv:1505.00062, 2015: with 1 + 1/ε probes the largest load
  * is 1 + ε times the mean, for example 21 probes for 1.05. The first place is the key's own hash. Each place is hashed
- * anew; double hashing would be cheaper, but make the largest load about 5 % larger.
+ * separately; double hashing would be cheaper, but make the largest load about 5 % larger.
  */
 import { mix32 } from '../hash/murmur3.js';
 import { bitsOf } from '../key.js';

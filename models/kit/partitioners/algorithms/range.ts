@@ -18,7 +18,7 @@ const PLACES = 10;
 
 export const range: Algorithm = {
   name: 'range',
-  about: 'keys in their order, cut into pieces',
+  about: 'contiguous ranges of sorted keys',
   source: 'Chang et al. (Bigtable), OSDI 2006, §5.1',
   weighted: false,
   reads: [],
@@ -45,7 +45,7 @@ export const rangeOf = (bounds: readonly string[], key: string): number =>
 /** Splits a range: the new member gets the key and all after it. */
 export function splitRange(layout: Layout, key: string, newcomer: Member): Layout {
   const { members, bounds } = layout;
-  invariant(!bounds.includes(key) && key !== '', 'a cut leaves something on both sides');
+  invariant(!bounds.includes(key) && key !== '', 'both parts of a split range are non-empty');
   const at = rangeOf(bounds, key);
   return {
     ...layout,

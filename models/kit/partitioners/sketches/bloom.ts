@@ -13,12 +13,12 @@ const { LN2: LN_2 } = Math;
 export interface Bloom {
   readonly bits: number;
   readonly hashes: number;
-  /** 32 bits each. */
+  /** The bit array, in words of 32 bits. */
   readonly words: number[];
 }
 
 export function create(bits: number, hashes: number): Bloom {
-  invariant(bits > 0 && hashes > 0, 'there are bits to set');
+  invariant(bits > 0 && hashes > 0, 'the numbers of bits and hashes are positive');
   return { bits, hashes, words: new Array<number>(Math.ceil(bits / 32)).fill(0) };
 }
 

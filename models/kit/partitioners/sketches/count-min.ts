@@ -14,14 +14,14 @@ const { E } = Math;
 export interface CountMin {
   readonly width: number;
   readonly depth: number;
-  /** Row by row. */
+  /** The counters, stored row by row. */
   readonly counts: number[];
   /** Sum of all counts. */
   total: number;
 }
 
 export function create(width: number, depth: number): CountMin {
-  invariant(width > 0 && depth > 0, 'there is a table to count in');
+  invariant(width > 0 && depth > 0, 'the width and depth are positive');
   return { width, depth, counts: new Array<number>(width * depth).fill(0), total: 0 };
 }
 

@@ -9,7 +9,7 @@ import { invariant } from '../../../../src/kernel/invariant.js';
 import { mix32 } from '../hash/murmur3.js';
 import type { Word } from './hashed.js';
 
-/** As in the paper; up to 95 % of the places can be used. */
+/** The bucket size of the paper, with which up to 95 % of the places can be used. */
 export const BUCKET_SIZE = 4;
 /** Maximum number of displaced items; beyond it, the filter counts as full (§5 of the paper). */
 const KICKS_MAX = 500;
@@ -18,7 +18,7 @@ export interface Cuckoo {
   /** A power of two. */
   readonly buckets: number;
   readonly fingerprintBits: number;
-  /** Bucket by bucket; 0 for an empty place. */
+  /** The fingerprints, stored bucket by bucket; 0 for an empty place. */
   readonly places: number[];
 }
 
@@ -67,7 +67,7 @@ export function remove(filter: Cuckoo, item: Word): boolean {
   );
 }
 
-/** Never 0. */
+/** A fingerprint is never 0, which marks an empty place. */
 const fingerprintOf = ({ fingerprintBits }: Cuckoo, { high }: Word): number =>
   Math.max(1, high >>> (32 - fingerprintBits));
 

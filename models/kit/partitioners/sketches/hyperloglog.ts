@@ -41,7 +41,7 @@ export function estimate({ registers }: HyperLogLog): number {
 
 /** The sketch for the union of both sets. */
 export function merge(a: HyperLogLog, b: HyperLogLog): HyperLogLog {
-  invariant(a.precision === b.precision, 'only registers of the same number can be compared');
+  invariant(a.precision === b.precision, 'merged sketches have the same precision');
   return { ...a, registers: a.registers.map((register, i) => Math.max(register, b.registers[i]!)) };
 }
 

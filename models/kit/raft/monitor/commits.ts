@@ -18,7 +18,7 @@ import {
   type Watch,
 } from './watch.js';
 
-/** Replicas drop old sessions beyond this number, so it is not compared then. */
+/** Replicas drop old sessions beyond this number, so larger session counts are not compared. */
 const SESSIONS_COMPARED = 100_000;
 
 /** §5.3, §5.4.2: a leader commits an entry of its own term that a quorum has on disk. */
@@ -34,14 +34,14 @@ function checkCounted(watch: Watch, state: State, config: Config): Found {
   if (term !== undefined && term !== state.term) {
     return {
       rule: 'commit-by-majority',
-      explanation: `${commitOf(watch, state)}, whose entry is of term ${term}: an entry of an earlier term is not committed by counting.`,
+      explanation: `${commitOf(watch, state)}, whose entry is from term ${term}. An entry from an earlier term must not be committed by counting replicas.`,
     };
   }
   const latest = state.configs[state.configs.length - 1]!;
   if (latest.index <= index && !isMember(latest.config, state.id)) {
     return {
       rule: 'membership-by-joint',
-      explanation: `${commitOf(watch, state)} and with it members that it is not one of, and still leads.`,
+      explanation: `${commitOf(watch, state)} and with it a configuration that excludes this node, but did not step down.`,
     };
   }
   const isStored = majorityHas(watch, config.voters, state) && majorityHas(watch, config.outgoing, state);
@@ -60,7 +60,7 @@ function storedByTooFew(watch: Watch, state: State, config: Config): Found {
   const holders = watch.nodes.keys().filter((id) => hasOnDisk(watch, id, state.commitIndex, state.term));
   return {
     rule: 'commit-by-majority',
-    explanation: `${commitOf(watch, state)}, which only ${holders.map(watch.name).join(', ') || 'nobody'} had on disk; the voters are ${JSON.stringify(config)}.`,
+    explanation: `${commitOf(watch, state)}, without a quorum. Nodes with the entry on disk: ${holders.map(watch.name).join(', ') || 'none'}. The voters are ${JSON.stringify(config)}.`,
   };
 }
 
@@ -88,7 +88,7 @@ export function checkCommitted(
   const { committed } = watch.ledger;
   if (state.commitIndex < seen.commitIndex) {
     return unsafe(
-      `${watch.name(seen.id)} took back commitment from index ${seen.commitIndex} to ${state.commitIndex}.`,
+      `${watch.name(seen.id)} decreased its commit index from ${seen.commitIndex} to ${state.commitIndex}.`,
     );
   }
   for (let index = seen.commitIndex + 1; index <= state.commitIndex; index++) {
@@ -116,7 +116,7 @@ export function checkApplied(watch: Watch, seen: Seen, state: State): Found {
   const { committed } = watch.ledger;
   if (state.lastApplied < seen.lastApplied || state.lastApplied > state.commitIndex) {
     return unsafe(
-      `${watch.name(seen.id)} applied up to index ${state.lastApplied} after ${seen.lastApplied}, with ${state.commitIndex} committed.`,
+      `${watch.name(seen.id)} applied up to index ${state.lastApplied} after index ${seen.lastApplied}, while its commit index was ${state.commitIndex}.`,
     );
   }
   for (let index = Math.min(state.lastApplied, committed.length); index > seen.lastApplied; index--) {
@@ -128,7 +128,7 @@ export function checkApplied(watch: Watch, seen: Seen, state: State): Found {
     const actual = state.machine.data.get(key) ?? null;
     if (matches(after, actual)) continue;
     return unsafe(
-      `after index ${index} ("${describe(entry)}") ${watch.name(seen.id)} has ${JSON.stringify(actual)} under ${JSON.stringify(key)}, but the committed entries make it ${show(after)}.`,
+      `after index ${index} ("${describe(entry)}") ${watch.name(seen.id)} has ${JSON.stringify(actual)} under ${JSON.stringify(key)}, but the committed entries result in ${show(after)}.`,
     );
   }
   return undefined;
@@ -171,7 +171,7 @@ export function checkRestored(watch: Watch, seen: Seen, state: State): Found {
   }
   if (state.lastApplied !== snapshot.index) return undefined;
   if (known.sessions < SESSIONS_COMPARED && machine.sessions.size !== known.sessions) {
-    return broken(`the node took over ${machine.sessions.size} client sessions of ${known.sessions}.`);
+    return broken(`the node restored ${machine.sessions.size} client sessions instead of ${known.sessions}.`);
   }
   for (const value of watch.ledger.values.values()) {
     if (value.index > snapshot.index) continue;
@@ -187,7 +187,7 @@ export function checkFollower(watch: Watch, state: State, peer: Peer, known: Kno
   if (peer.probing && peer.next > peer.refused) {
     return {
       rule: 'back-up',
-      explanation: `${watch.name(state.id)} was refused by ${watch.name(peer.id)} after index ${peer.refused} and goes on from ${peer.next} nevertheless: their logs never meet.`,
+      explanation: `${watch.name(state.id)} was refused by ${watch.name(peer.id)} after index ${peer.refused} but continues from index ${peer.next}, so it will never find the last common entry.`,
     };
   }
   if (peer.refused !== Infinity) watch.checked['back-up'] += 1;
@@ -198,7 +198,7 @@ export function checkFollower(watch: Watch, state: State, peer: Peer, known: Kno
   if (peer.match < before) {
     return {
       rule: 'back-up',
-      explanation: `${watch.name(state.id)}, leader of term ${state.term}, knew that ${watch.name(peer.id)} had everything up to index ${before}, and now only up to ${peer.match}: a late answer made it forget (figure 2: it only grows).`,
+      explanation: `${watch.name(state.id)}, leader of term ${state.term}, decreased its match index for ${watch.name(peer.id)} from ${before} to ${peer.match} after a late response. The match index must only increase.`,
     };
   }
   const follower = watch.nodes.get(peer.id);
@@ -233,7 +233,7 @@ function checkAcknowledged(
   if (isHeld && following.term === leading.term) return undefined;
   return {
     rule: 'acknowledged-is-stored',
-    explanation: `${watch.name(leader)}, leader of term ${leading.term}, counts on ${watch.name(follower)} up to index ${match}, but its log (term ${following.term}) ends at ${endOf(following)} and holds ${held === undefined || held < 0 ? 'nothing' : `term ${held}`} there.`,
+    explanation: `${watch.name(leader)}, leader of term ${leading.term}, has match index ${match} for ${watch.name(follower)}, but the follower's log (term ${following.term}) ends at ${endOf(following)} and holds ${held === undefined || held < 0 ? 'nothing' : `term ${held}`} there.`,
   };
 }
 

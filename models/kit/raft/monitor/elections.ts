@@ -35,13 +35,13 @@ export function checkVotes(watch: Watch, seen: Seen, state: State): Found {
     if (casting !== undefined && !hasVotedFor(casting, seen.id, state.term)) {
       return {
         rule: 'one-vote-per-term',
-        explanation: `${watch.name(seen.id)} counts a vote of ${watch.name(voter)} in term ${state.term} that it did not give there: it is in term ${casting.term} and voted for ${casting.votedFor === undefined ? 'nobody' : watch.name(casting.votedFor)}.`,
+        explanation: `${watch.name(seen.id)} counts a vote of ${watch.name(voter)} in term ${state.term} that was never granted. The voter is in term ${casting.term} and voted for ${casting.votedFor === undefined ? 'no candidate' : watch.name(casting.votedFor)}.`,
       };
     }
     if (casting?.term === state.term && casting.durableWrites < casting.voteWrite) {
       return {
         rule: 'one-vote-per-term',
-        explanation: `${watch.name(seen.id)} counts the vote of ${watch.name(voter)} in term ${state.term} before it is on disk: a crash would take it back.`,
+        explanation: `${watch.name(seen.id)} counts the vote of ${watch.name(voter)} in term ${state.term} before it is on disk. A crash would lose the vote.`,
       };
     }
     if (other === undefined || other === seen.id) continue;
@@ -73,7 +73,7 @@ export function checkVoteKept(watch: Watch, seen: Seen, state: State): Found {
   if (logTerm > state.term) {
     return {
       rule: 'one-vote-per-term',
-      explanation: `${watch.name(seen.id)} restarted in term ${state.term} although its log has entries of term ${logTerm}: it forgot the term and may vote in it again.`,
+      explanation: `${watch.name(seen.id)} restarted in term ${state.term} although its log has entries of term ${logTerm}. It lost its current term and may vote in it again.`,
     };
   }
   for (const other of watch.nodes.all) {
@@ -86,7 +86,7 @@ export function checkVoteKept(watch: Watch, seen: Seen, state: State): Found {
     if (state.term === candidate.term && state.votedFor === other.id) continue;
     return {
       rule: 'one-vote-per-term',
-      explanation: `${watch.name(seen.id)} restarted in term ${state.term} and forgot its vote for ${watch.name(other.id)} in term ${candidate.term}: it may vote again.`,
+      explanation: `${watch.name(seen.id)} restarted in term ${state.term} and lost its vote for ${watch.name(other.id)} in term ${candidate.term}, so it may vote again.`,
     };
   }
   return undefined;
@@ -101,7 +101,7 @@ export function checkElectedByMajority(watch: Watch, seen: Seen, state: State): 
   const voters = [...state.votes].filter(([, granted]) => granted).map(([voter]) => watch.name(voter));
   return {
     rule: 'elected-by-majority',
-    explanation: `${watch.name(seen.id)} leads term ${state.term} with the votes of ${voters.join(', ')} alone; the voters are ${JSON.stringify(config)}.`,
+    explanation: `${watch.name(seen.id)} leads term ${state.term} with the votes of ${voters.join(', ')} alone, which is not a quorum. The voters are ${JSON.stringify(config)}.`,
   };
 }
 
@@ -190,19 +190,19 @@ export function checkPreVote(watch: Watch, seen: Seen, state: State, now: Instan
     if (now - heardAt >= state.lease / 2) continue;
     return {
       rule: 'pre-vote',
-      explanation: `${watch.name(seen.id)} began term ${state.term} with a pre-vote of ${watch.name(voter)}, which had heard its leader ${Math.round((now - heardAt) / 1e6)} ms before.`,
+      explanation: `${watch.name(seen.id)} began term ${state.term} with a pre-vote of ${watch.name(voter)}, which had received a message from its leader ${Math.round((now - heardAt) / 1e6)} ms earlier.`,
     };
   }
   return undefined;
 }
 
-/** Dissertation §3.10: a node skips the pre-votes only if the leader of that term asked it to take over. */
+/** Dissertation §3.10: a node skips the pre-votes only if the leader of that term transferred leadership to it. */
 export function checkHandover(watch: Watch, seen: Seen, { term }: State): Found {
   watch.checked['undisturbed-leader'] += 1;
   if (watch.handovers.get(term - 1)?.has(seen.id)) return undefined;
   return {
     rule: 'undisturbed-leader',
-    explanation: `${watch.name(seen.id)} began term ${term} as if the leader of term ${term - 1} had asked it to take over, which it had not.`,
+    explanation: `${watch.name(seen.id)} began term ${term} as a leadership transfer, but the leader of term ${term - 1} had not requested a transfer.`,
   };
 }
 
@@ -213,7 +213,7 @@ export function checkFirstEntry(watch: Watch, seen: Seen, state: State): Found {
   if (last?.term === state.term && last.command.kind === 'noop') return undefined;
   return {
     rule: 'no-op-first',
-    explanation: `${watch.name(seen.id)}, elected leader of term ${state.term}, did not begin it with a no-op.`,
+    explanation: `${watch.name(seen.id)}, elected leader of term ${state.term}, did not begin the term with a no-op.`,
   };
 }
 
@@ -226,7 +226,7 @@ export function checkUndisturbed(watch: Watch, seen: Seen, state: State, now: In
   if (seen.votedFor !== undefined && seen.term === state.term) {
     return {
       rule: 'one-vote-per-term',
-      explanation: `${watch.name(seen.id)} took back its vote for ${watch.name(seen.votedFor)} in term ${state.term}: it may vote again.`,
+      explanation: `${watch.name(seen.id)} withdrew its vote for ${watch.name(seen.votedFor)} in term ${state.term}, so it may vote again.`,
     };
   }
   const standing = votedFor === undefined ? undefined : watch.nodes.get(votedFor);
@@ -235,7 +235,7 @@ export function checkUndisturbed(watch: Watch, seen: Seen, state: State, now: In
   if (candidate.term < state.term) {
     return {
       rule: 'one-vote-per-term',
-      explanation: `${watch.name(seen.id)} voted in term ${state.term} for ${watch.name(candidate.id)}, which only stood for election in earlier terms.`,
+      explanation: `${watch.name(seen.id)} voted in term ${state.term} for ${watch.name(candidate.id)}, which was a candidate only in earlier terms.`,
     };
   }
   if (candidate.term !== state.term || standing.transferTerm === state.term) return undefined;
@@ -243,6 +243,6 @@ export function checkUndisturbed(watch: Watch, seen: Seen, state: State, now: In
   if (now - seen.heardAt >= state.lease / 2) return undefined;
   return {
     rule: 'undisturbed-leader',
-    explanation: `${watch.name(seen.id)} voted for ${watch.name(candidate.id)} in term ${state.term}, ${Math.round((now - seen.heardAt) / 1e6)} ms after it heard its leader.`,
+    explanation: `${watch.name(seen.id)} voted for ${watch.name(candidate.id)} in term ${state.term}, ${Math.round((now - seen.heardAt) / 1e6)} ms after it received a message from its leader.`,
   };
 }

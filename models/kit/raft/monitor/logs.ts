@@ -99,7 +99,7 @@ function checkReplaced(watch: Watch, seen: Seen, state: State, from: number, end
   if (from > end || state.durableIndex < from) return undefined;
   return {
     rule: 'acknowledged-is-stored',
-    explanation: `${watch.name(seen.id)} replaced its log from index ${from} on and takes it for stored up to index ${state.durableIndex} before it was written.`,
+    explanation: `${watch.name(seen.id)} replaced its log from index ${from} on and treats it as durable up to index ${state.durableIndex} before it was written.`,
   };
 }
 
@@ -114,7 +114,7 @@ export function checkDurable(watch: Watch, seen: Seen, state: State): Found {
   if (wrote.length <= later) return undefined;
   return {
     rule: 'acknowledged-is-stored',
-    explanation: `${watch.name(seen.id)} takes its log for stored up to index ${index}, which was its write ${wrote.at(-1 - later)}, but only ${state.durableWrites} writes are on disk.`,
+    explanation: `${watch.name(seen.id)} treats its log as durable up to index ${index}, which was its write ${wrote.at(-1 - later)}, but only ${state.durableWrites} writes are on disk.`,
   };
 }
 
@@ -162,7 +162,7 @@ function mismatch(
     return `"${describe(entry)}", but another node holds "${describe(same.entry)}" there.`;
   }
   if (same.prevTerm === prevTerm) return undefined;
-  return `the same entry as another node, but before it an entry of term ${prevTerm} instead of ${same.prevTerm}: the logs differ before a place where they agree.`;
+  return `the same entry as another node, but before it an entry of term ${prevTerm} instead of ${same.prevTerm}: the logs agree at this index but differ at an earlier one.`;
 }
 
 /** §6: membership changes in two steps, from C_old to C_old,new to C_new. */
@@ -178,7 +178,7 @@ function checkConfig(watch: Watch, seen: Seen, state: State, entry: Entry, next:
   if (toNew && isOwn && change.index > state.commitIndex) {
     return {
       rule: 'membership-by-joint',
-      explanation: `${watch.name(seen.id)} went on to the new members at index ${entry.index} before the joint configuration at index ${change.index} was committed.`,
+      explanation: `${watch.name(seen.id)} switched to the new configuration at index ${entry.index} before the joint configuration at index ${change.index} was committed.`,
     };
   }
   if (fromOld || toNew) return undefined;
@@ -202,7 +202,7 @@ function checkConfigInForce(watch: Watch, seen: Seen, state: State): Found {
   if (command?.kind === 'config' && command.config === latest.config) return undefined;
   return {
     rule: 'membership-by-joint',
-    explanation: `${watch.name(seen.id)} acts by the members of index ${latest.index}, which is not in its log.`,
+    explanation: `${watch.name(seen.id)} uses the configuration from index ${latest.index}, which is not in its log.`,
   };
 }
 

@@ -1,7 +1,7 @@
 /**
  * Costs of elections: how long there was no leader, and how often votes were split.
  *
- * The two figures of the paper's §9.3 (figure 16).
+ * These are the two metrics in §9.3 of the paper (figure 16).
  */
 import type { Instant, NodeId, Watched } from '../../../../src/model/index.js';
 import type { Raft } from '../types.js';

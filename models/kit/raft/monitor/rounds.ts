@@ -1,5 +1,5 @@
 /**
- * Rules about heartbeat rounds, which reads and leases depend on: check-quorum (dissertation §6.2), rounds answered by
+ * Rules about heartbeat rounds, which reads and leases depend on: check-quorum (dissertation §6.2), rounds acknowledged by
  * a quorum of voters, reads that wait for a round (§6.4).
  */
 import type { Instant } from '../../../../src/model/index.js';
@@ -24,7 +24,7 @@ export function noteRounds({ rounds }: Seen, state: State, now: Instant): void {
 }
 
 /**
- * Records that a follower that answered a round has heard from its leader, at the earliest when the round began. The
+ * Records that a follower that acknowledged a round has heard from its leader, at the earliest when the round began. The
  * follower's own record is not used, because it may be wrong.
  */
 export function noteResponse(watch: Watch, { rounds }: Seen, { id, round }: Peer, known: KnownPeer): void {
@@ -35,15 +35,15 @@ export function noteResponse(watch: Watch, { rounds }: Seen, { id, round }: Peer
   if (began !== undefined && began.at > follower.heardAt) follower.heardAt = began.at;
 }
 
-/** A follower answers only rounds that have begun: not those of another term, or none at all. */
+/** A follower can acknowledge only rounds that this leader has begun in this term. */
 export const roundNotBegun = (watch: Watch, state: State, { id, round }: Peer): Found => ({
   rule: 'check-quorum',
-  explanation: `${watch.name(state.id)}, leader of term ${state.term}, has begun ${state.round} rounds, and takes round ${round} for answered by ${watch.name(id)}.`,
+  explanation: `${watch.name(state.id)}, leader of term ${state.term}, has begun ${state.round} rounds, but treats round ${round} as acknowledged by ${watch.name(id)}.`,
 });
 
 /**
- * Dissertation §3.10, §6.4.1: a leader that has asked another node to take over has no lease, because it may be
- * replaced at any time. Also records which node it has asked.
+ * Dissertation §3.10, §6.4.1: a leader that has started a leadership transfer has no lease, because it may be
+ * replaced at any time. Also records the target of the transfer.
  */
 export function checkForfeited(watch: Watch, seen: Seen, state: State): Found {
   if (!state.transfer?.sent) return undefined;
@@ -53,11 +53,11 @@ export function checkForfeited(watch: Watch, seen: Seen, state: State): Found {
   if (state.leaseForfeited) return undefined;
   return {
     rule: 'undisturbed-leader',
-    explanation: `${watch.name(seen.id)}, leader of term ${state.term}, asked ${watch.name(state.transfer.target)} to take over, and still counts on its lease.`,
+    explanation: `${watch.name(seen.id)}, leader of term ${state.term}, began to transfer leadership to ${watch.name(state.transfer.target)}, but still relies on its lease.`,
   };
 }
 
-/** Dissertation §6.2: a leader starts no round if a quorum has not answered for an election timeout. */
+/** Dissertation §6.2: a leader starts no round if a quorum has not responded for an election timeout. */
 export function checkQuorumHeard(watch: Watch, seen: Seen, state: State): Found {
   const { roundBegan, quorumTimeout } = state;
   if (roundBegan.length < 2) return undefined;
@@ -66,11 +66,11 @@ export function checkQuorumHeard(watch: Watch, seen: Seen, state: State): Found 
   if (silent <= quorumTimeout) return undefined;
   return {
     rule: 'check-quorum',
-    explanation: `${watch.name(seen.id)} still leads term ${state.term} although no quorum has answered for ${Math.round(silent / 1e6)} ms.`,
+    explanation: `${watch.name(seen.id)} still leads term ${state.term} although no quorum has responded for ${Math.round(silent / 1e6)} ms.`,
   };
 }
 
-/** Dissertation §6.4: a round is complete when a quorum of voters has answered it. */
+/** Dissertation §6.4: a round is complete when a quorum of voters has acknowledged it. */
 export function checkRoundAnswered(watch: Watch, seen: Seen, state: State): Found {
   const round = state.confirmedRound;
   watch.checked['check-quorum'] += 1;
@@ -83,7 +83,7 @@ export function checkRoundAnswered(watch: Watch, seen: Seen, state: State): Foun
   const who = state.peers.keys().filter(answered).map(watch.name);
   return {
     rule: 'check-quorum',
-    explanation: `${watch.name(seen.id)}, leader of term ${state.term}, took round ${round} for answered by a quorum, but only ${who.join(', ') || 'nobody'} answered; the voters are ${JSON.stringify(config)}.`,
+    explanation: `${watch.name(seen.id)}, leader of term ${state.term}, treated round ${round} as complete without a quorum. Nodes that acknowledged it: ${who.join(', ') || 'none'}. The voters are ${JSON.stringify(config)}.`,
   };
 }
 
@@ -95,7 +95,7 @@ export function checkReadRounds(watch: Watch, seen: Seen, state: State): Found {
     if (reads[i]!.round > seen.round) continue;
     return {
       rule: 'read-round',
-      explanation: `${watch.name(seen.id)}, leader of term ${state.term}, lets a read wait for round ${reads[i]!.round}, which began before the read came: it does not prove that nobody else leads.`,
+      explanation: `${watch.name(seen.id)}, leader of term ${state.term}, lets a read wait for round ${reads[i]!.round}, which began before the read arrived. That round does not prove that there is no other leader.`,
     };
   }
   return undefined;

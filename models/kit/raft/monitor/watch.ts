@@ -83,7 +83,7 @@ export interface Watch extends Watched<Raft> {
   latestTerm: number;
   /** Leader by term. */
   readonly leaders: Map<number, NodeId>;
-  /** Nodes that the leader of each term asked to take over. */
+  /** Nodes that the leader of each term selected as targets of a leadership transfer. */
   readonly handovers: Map<number, Set<NodeId>>;
   /** The candidate that each node voted for, by term. */
   readonly ballots: Map<number, Map<NodeId, NodeId>>;

@@ -1,4 +1,4 @@
-/** memcached’s `slab_automove`: once a second, a page may go from the class with the oldest items to one that evicts young ones. */
+/** memcached’s `slab_automove`: once a second, a page may move from the class with the oldest items to one that evicts young ones. */
 import type { SizeClass } from './size-class.js';
 import type { Slabs } from './slabs.js';
 

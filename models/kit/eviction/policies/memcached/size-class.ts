@@ -12,7 +12,7 @@ const HOT = { share: 0.2, age: 0.2 };
 const WARM = { share: 0.4, age: 2 };
 const BUMP_SECONDS = 60;
 const MOVES_PER_MS = 500;
-/** From HOT, while the class is full. Fitted: the real thread kept up with 10,000 writes a second, but not with 25,000. */
+/** Limit on moves out of HOT while the class is full. Fitted: memcached kept up with 10,000 writes/s, but not 25,000. */
 const REFILLS_PER_MS = 16;
 
 export class SizeClass {
@@ -83,7 +83,7 @@ export class SizeClass {
     this.delete(this.next());
   }
 
-  /** A millisecond of the background thread, which works at the old ends of the queues. Returns whether work is left. */
+  /** Runs one millisecond of the background thread, which works at the old ends of the queues. Returns whether work is left. */
   balance(): boolean {
     this.reclaim(this.cold);
     let hotMoves = this.freeChunks === 0 ? REFILLS_PER_MS : MOVES_PER_MS;
@@ -93,7 +93,7 @@ export class SizeClass {
     return hotMoves === 0 || warmMoves === 0;
   }
 
-  /** Deletes all expired items, and returns the first expiry of the others. */
+  /** Deletes all expired items, and returns the earliest expiry time of the remaining ones. */
   crawl(): number {
     let first = Infinity;
     for (const queue of [this.hot, this.warm, this.cold]) {

@@ -1,4 +1,4 @@
-/** Redis’ active expiry: ten times a second it samples keys with a time to live, and goes on while many have expired. */
+/** Redis’ active expiry: ten times a second it samples keys with a time to live, and repeats while many have expired. */
 import { MILLISECOND } from '../../../../../src/kernel/time.js';
 import type { Buckets } from '../../buckets.js';
 import type { Store } from '../../store.js';

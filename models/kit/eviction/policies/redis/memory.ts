@@ -1,8 +1,8 @@
 /** What counts towards `maxmemory` in Redis 7.0 with jemalloc, for strings under short keys. */
 
-/** A server without keys, with the buffers of one busy client. */
+/** The memory of a server without keys, with the buffers of one busy client. */
 export const REDIS_EMPTY_BYTES = 1_020_000;
-/** The key, its object, and its part of the hash table. */
+/** The overhead of each key: its name, its object, and its part of the hash table. */
 const KEY_BYTES = 77;
 
 /** The memory of a key whose value has `size` bytes. */

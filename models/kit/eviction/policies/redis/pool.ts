@@ -17,7 +17,7 @@ export function drawKey(store: Store, candidates: Buckets): Slot {
 
 /** Returns a function that picks the next victim. There must be a candidate when it is called. */
 export function createPool(store: Store, candidates: Buckets, samples: number, ranking: Ranking): () => Slot {
-  /** By rising score; of equal scores, the key that entered first is evicted first. */
+  /** Sorted by ascending score. Among equal scores, the key that entered first is evicted first. */
   const pool: { readonly key: number; readonly score: number }[] = [];
 
   function offer(slot: Slot): void {
