@@ -133,9 +133,7 @@ const result: Result = {
   verdict: 'pass',
   reasons: [],
   digest: '0123456789abcdef',
-  informational: [
-    { text: 'linearizable(app)', finding: 'violated', observed: '…', checked: 12, seeds: ['3'] },
-  ],
+  informational: [{ text: 'linearizable(app)', finding: 'fail', observed: '…', checked: 12, seeds: ['3'] }],
   expectations: [
     { text: 'linearizable(app)', verdict: 'inconclusive', observed: 'budget', checked: 3, seeds: ['2'] },
   ],
@@ -196,7 +194,7 @@ test('parameters that are sections, lists or unlimited: the schema says what the
     [{ next: ['lb'] }, false],
     [{ next: { lb: 'often' } }, false],
     [{ urgency: ['gold medal'] }, false],
-    [{ operations: { read: ['call lb.other', { 'if failed': ['answer no'] }], other: 'wait 2ms' } }, true],
+    [{ operations: { read: ['call lb.other', { 'if failed': ['respond no'] }], other: 'wait 2ms' } }, true],
     [{ operations: ['compute 1ms'] }, true],
     [{ operations: 5 }, false],
   ] as const) {

@@ -143,5 +143,5 @@ function readCases(file, { models, families }) {
   const variants = variations(hunting.vary, []).map(
     (each) => source.loadWith(models, each, families).scenario,
   );
-  return createCases(variants, hunting, models, readableOf(source, hunting.vary, [], families));
+  return createCases(variants, hunting, models, readableOf(source, hunting.vary, [], families, models));
 }

@@ -90,7 +90,7 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
   seeds: record('The seeds that were run.', {
     first: text('The first seed of the whole hunt.'),
     done: count('Number of completed runs in this shard.'),
-    asked: count('Seeds of the whole hunt.')
+    requested: count('Seeds of the whole hunt.')
       .nullable()
       .describe('Number of seeds of the whole hunt; null if limited by time.'),
   }),

@@ -44,7 +44,7 @@ const COMMON: readonly (readonly [what: string, of: (part: Part) => string, hint
   ['first seed', ({ seeds }) => seeds.first, 'all shards must use the same --seed'],
   [
     'number of seeds',
-    ({ seeds }) => (seeds.asked === null ? 'limited by time' : String(seeds.asked)),
+    ({ seeds }) => (seeds.requested === null ? 'limited by time' : String(seeds.requested)),
     'all shards must use the same --runs',
   ],
 ];

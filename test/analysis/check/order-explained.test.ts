@@ -12,8 +12,8 @@ describe('causal', () => {
   test('an answer without its cause', () => {
     const { failure } = causal('register', 'A w x 1', 'A w x 2', 'A w y 3', 'B r y 3', 'B r x 1');
     expect(failure?.explanation).toBe(
-      '"read 1" of process B (event 8) on key "x", answered at event 9, shows 1, although 2, which came after that, ' +
-        'is in its past. "write 1" of process A (event 0) on key "x" came before "write 2" of process A (event 2) on ' +
+      '"read 1" of process B (event 8) on key "x", completed at event 9, returned 1, although the newer value 2 ' +
+        'is in its causal past. "write 1" of process A (event 0) on key "x" came before "write 2" of process A (event 2) on ' +
         'key "x"; "write 2" of process A (event 2) on key "x" came before "write 3" of process A (event 4) on key "y"; ' +
         '"read 3" of process B (event 6) on key "y" saw 3; "read 3" of process B (event 6) on key "y" came before ' +
         '"read 1" of process B (event 8) on key "x".',
@@ -22,12 +22,17 @@ describe('causal', () => {
   });
 
   test.each<[string, string, readonly string[], RegExp]>([
-    ['nobody wrote it', 'register', ['A r x 7'], /shows what nobody wrote/],
-    ['effects before causes', 'register', ['A r x 1', 'A w y 2', 'B r y 2', 'B w x 1'], /round in a circle/],
-    ['nothing, after its own write', 'register', ['A w x 1', 'A r x -'], /shows the first value, although 1/],
+    ['nobody wrote it', 'register', ['A r x 7'], /returned a value that was never written/],
+    ['effects before causes', 'register', ['A r x 1', 'A w y 2', 'B r y 2', 'B w x 1'], /causal cycle/],
+    [
+      'nothing, after its own write',
+      'register',
+      ['A w x 1', 'A r x -'],
+      /returned the initial value, although the newer value 1/,
+    ],
     ['a list lacks a cause', 'list-append', ['A a x 1', 'A a y 2', 'B r y [2]', 'B r x []'], /lacks 1/],
-    ['a list out of order', 'list-append', ['A a x 1', 'A a x 2', 'B r x [2,1]'], /shows 2 before 1/],
-    ['a list with one element twice', 'list-append', ['A a x 1', 'B r x [1,1]'], /shows 1 twice/],
+    ['a list out of order', 'list-append', ['A a x 1', 'A a x 2', 'B r x [2,1]'], /returned 2 before 1/],
+    ['a list with one element twice', 'list-append', ['A a x 1', 'B r x [1,1]'], /returned 1 twice/],
   ])('%s', (_, object, lines, told) => {
     expect(causal(object, ...lines).failure?.explanation).toMatch(told);
   });
@@ -51,7 +56,7 @@ describe('sequential', () => {
     // Neither saw the other's write, of values that are written twice, so that only a search can tell.
     const lines = ['A w x 1', 'C w x 1', 'A r y -', 'B w y 1', 'C w y 1', 'B r x -'];
     expect(sequential('register', ...lines).failure?.explanation).toMatch(
-      /^No single order of all operations, each session's own kept, explains every answer\. The longest explains \d of 6; after it .* would end null, which others are still to see/,
+      /^No total order that preserves each session's order explains all results\. The longest valid order covers \d of 6 operations\. After it, .* would overwrite null, which other operations have yet to read/,
     );
   });
 

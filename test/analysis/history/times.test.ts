@@ -24,7 +24,7 @@ describe('units', () => {
   ])('%s since 1970 are told by their size: %j', (unit, times, apart) => {
     const { at, notes } = read(times);
     expect(at).toEqual([at[0], at[0]! + apart]);
-    expect(notes).toContain(`times were taken for ${unit} since 1970`);
+    expect(notes).toContain(`times were interpreted as ${unit} since 1970`);
   });
 
   it('clients may have different ones', () => {
@@ -46,7 +46,7 @@ describe('units', () => {
   });
 
   it('what no network can do is doubted, and what has fractions is taken for seconds', () => {
-    expect(read([1000, 1012]).timesWarning).toContain('half of the operations took 12.0 ns');
+    expect(read([1000, 1012]).timesWarning).toContain('the median latency only 12.0 ns');
     expect(read([0.5, 1.25])).toMatchObject({
       at: [5e8, 125e7],
       timesWarning: expect.stringContaining('--time-unit'),

@@ -277,7 +277,7 @@ runs: 2
 nodes: { db: { model: replication/leader-follower, count: 3, params: { replication: async, reads: any } } }
 clients: { app: { count: 5, target: db, arrivals: poisson(60/s), operations: { read: 50%, write: 50% }, keys: uniform(2), balance: random } }
 expect: [ availability(app) > 50% ]
-judge: [ linearizable(app), monotonic-writes(app) ]
+observe: [ linearizable(app), monotonic-writes(app) ]
 sweep:
   mode:
     reads anywhere: {}
@@ -304,10 +304,10 @@ sweep:
     ]);
     const findings = result.points.map(({ informational }) => informational.map(({ finding }) => finding));
     expect(findings).toEqual([
-      ['violated', 'holds'],
-      ['violated', 'holds'],
-      ['holds', 'holds'],
-      ['holds', 'holds'],
+      ['fail', 'pass'],
+      ['fail', 'pass'],
+      ['pass', 'pass'],
+      ['pass', 'pass'],
     ]);
     const csv = readFileSync(join(DIR, result.files.informational!), 'utf8').split('\n');
     expect(csv[0]).toBe('mode,condition,claim,finding,seed,against,runs,judged,observed');

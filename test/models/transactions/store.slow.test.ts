@@ -91,7 +91,7 @@ test('a sweep has the maximum of each measure whose maximum is bounded', () => {
 
 test('doubt is short before the prepare or with replicas, and counts to the end if the coordinator stays away', () => {
   const early = dying('for: 3s, crash: executing(db)');
-  expect(early.doubt).toBeLessThan(0.05);
+  expect(early.in - doubt).toBeLessThan(0.05);
   expect(early.waited).toBeGreaterThan(0.3);
   expect(
     dying('crash: deciding(db)', { 'nodes.db.count': '6', 'nodes.db.params.replicas': '3' }).doubt,
@@ -109,7 +109,7 @@ test.each([
   const { verdicts } = evaluated(textOf('transactions/bank.yaml'), {
     ...{ duration: '3s', 'clients.app.until': '2s', 'clients.auditor.from': from },
     ...{ 'nodes.db.params.isolation': level, 'clients.app.transactions.pay': `transfer(by=${by})` },
-    ...{ expect: '[money-is-kept(db)]', judge: '[]' },
+    ...{ expect: '[money-conserved(db)]', observe: '[]' },
   });
   expect(verdicts).toEqual([verdict]);
 });

@@ -17,7 +17,7 @@ test('of parallel calls only the slowest counts, and of a race only the winner',
 });
 
 test('timeouts are charged to the callee, then come backoff and fallback', () => {
-  const a = calling({ timeout: '10ms', attempts: 2, backoff: 'constant(5ms)', fallback: 'ask(c)' });
+  const a = calling({ timeout: '10ms', attempts: 2, backoff: 'constant(5ms)', fallback: 'call(c)' });
   const seen = followed({ a, b: service(['wait 50ms']), c: service(['wait 4ms']) });
   expect(hopsOf(seen)).toEqual({
     ...USERS,
@@ -99,7 +99,7 @@ test('a crash loses the work in progress and refuses the rest; a pause holds req
     { error: 'connection refused', count: 2 },
     { error: 'crashed', count: 1 },
   ]);
-  expect(hopsOf(crashed, 'unanswered')['no response a → b']).toBeCloseTo(59 / 3);
+  expect(hopsOf(crashed, 'failed')['no response a → b']).toBeCloseTo(59 / 3);
   expect(crashed.traces.find(({ roles }) => roles.includes('first failed'))!.start_s).toBe(1);
   const paused = followed(nodes, {}, { faults: [{ at: '990ms', for: '32ms', pause: 'b' }] });
   expect(hopsOf(paused, 'slowest')).toMatchObject({ 'pause or delay of b': 20, 'work at b': 50 });
