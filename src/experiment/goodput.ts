@@ -9,14 +9,14 @@ import type { Expectation } from '../scenario/expectations/index.js';
 /** Numbers of operations. */
 export interface Goodput {
   offered: number;
-  answered: number;
+  succeeded: number;
   /** Succeeded within the latency bound. */
   good: number;
 }
 
 /** Goodput for each time window. An operation belongs to the window of its intended start. */
 export function goodputOf(metrics: Metrics, expect: readonly Expectation[]): readonly Goodput[] {
-  const all = Array.from({ length: windowCount(metrics) }, () => ({ offered: 0, answered: 0, good: 0 }));
+  const all = Array.from({ length: windowCount(metrics) }, () => ({ offered: 0, succeeded: 0, good: 0 }));
   for (const [client, operations] of metrics.clients)
     for (const [operation, { windows }] of operations) {
       const limit = lateAfter(expect, client, operation);
@@ -24,7 +24,7 @@ export function goodputOf(metrics: Metrics, expect: readonly Expectation[]): rea
         const latency = windows[i]?.latency;
         if (latency === undefined) continue;
         sum.offered += countOf(latency);
-        sum.answered += finiteCountOf(latency);
+        sum.succeeded += finiteCountOf(latency);
         sum.good +=
           limit === undefined ? finiteCountOf(latency) : countOf(latency) - countAbove(latency, limit);
       }

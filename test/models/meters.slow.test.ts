@@ -42,7 +42,7 @@ describe('call policies', () => {
     }));
 
   test('a full pool has a queue and rejects the rest', () => {
-    const pool = calling('pool(2, queue=20)')['front connections to db']!;
+    const pool = calling('pool(2, queueLimit=20)')['front connections to db']!;
     expectNear(pool, {
       offered: 100,
       completed: 2 / 0.045,
@@ -76,11 +76,11 @@ describe('the rate limit of a gateway', () => {
 
   test('rejects what is above it', () =>
     expectNear(limit('limit: 40, burst: 2'), { offered: 100, completed: 40, rejected: 60, utilisation: 1 }));
-  test('applies to each key', () => expectNear(limit('limit: 100, per: key'), { utilisation: 0.25 }));
+  test('applies to each key', () => expectNear(limit('limit: 100, limitPer: key'), { utilisation: 0.25 }));
   test('applies to each node', () => expectNear(limit('limit: 200', 2), { utilisation: 0.25 }));
   test('can be divided', () => expectNear(limit('limit: 200, divide: true', 2), { utilisation: 0.5 }));
   test('is shared through a store', () =>
-    expectNear(limit('limit: 200, store: counters', 2), { utilisation: 0.5 }));
+    expectNear(limit('limit: 200, limiterStore: counters', 2), { utilisation: 0.5 }));
   test('is no resource if it is unlimited', () => expect(limit('limit: unlimited')).toBeUndefined());
 });
 
@@ -149,7 +149,7 @@ describe('the queue of a broker', () => {
   });
   test.each([
     'ttl: 500ms',
-    ...['drop-head', 'reject-publish', 'reject-publish-dlx'].map((how) => `maxLength: 9, overflow: ${how}`),
+    ...['drop-head', 'reject-publish', 'reject-publish-dlx'].map((how) => `queueLimit: 9, overflow: ${how}`),
   ])('rejects the rest with %s', (params) =>
     expectNear(broker(`consumers: a, prefetch: 1, ${params}`)['front queue'], {
       offered: 100,
@@ -158,7 +158,7 @@ describe('the queue of a broker', () => {
     }),
   );
   test('leaves out delayed messages', () =>
-    expectNear(broker('consumers: a, delay: 1min')['front queue'], { offered: 100, waiting: 0 }));
+    expectNear(broker('consumers: a, deliveryDelay: 1min')['front queue'], { offered: 100, waiting: 0 }));
   test('is no resource without consumers', () => expect(broker('')['front queue']).toBeUndefined());
 });
 

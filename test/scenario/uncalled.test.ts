@@ -30,8 +30,8 @@ test.each([
   ['service', CALL, 'db', 'api'],
   ['service', CALL, 'it', 'api'],
   ['service', 'operations: { read: [{ together: [call every api, wait 1ms] }] }', 'db', 'api'],
-  ['traffic/load-balancer', 'servers: api', 'db', 'api'],
-  ['caching/cache', 'store: api', 'db', 'it'],
+  ['traffic/load-balancer', 'upstream: api', 'db', 'api'],
+  ['caching/cache', 'upstream: api', 'db', 'it'],
 ])('%s with { %s } never calls %s, but calls %s', (model, params, never, callee) => {
   expect(pathsOf(system(model, params, `${never}: { attempts: 2 }`))).toEqual([`nodes.it.calls.${never}`]);
   expect(pathsOf(system(model, params, `${callee}: { attempts: 2 }`))).toEqual([]);
@@ -50,7 +50,7 @@ test('the problem is at the name, and lists the callees', () => {
 });
 
 test('a fallback is a call, if its own policy applies', () => {
-  const calls = 'api: { fallback: ask(db) }, db: { attempts: 2 }';
+  const calls = 'api: { fallback: call(db) }, db: { attempts: 2 }';
   expect(pathsOf(system('service', CALL, calls))).toEqual([]);
   expect(pathsOf(system('service', '', calls))).toEqual(['nodes.it.calls.api', 'nodes.it.calls.db']);
 });
@@ -72,7 +72,7 @@ test('a model that does not declare its callees may call any group', () => {
 
 test.each([
   ['operations: { read: [call api] }', 'api: { attempts: 2 }', 'params.operations.read', '[wait 1ms]'],
-  [CALL, 'api: { fallback: ask(db) }, db: { attempts: 2 }', 'calls.api.fallback', 'none'],
+  [CALL, 'api: { fallback: call(db) }, db: { attempts: 2 }', 'calls.api.fallback', 'none'],
   [CALL, 'api: { hedge: after(100ms) }', 'calls.api.timeout', '100ms'],
 ])(
   'with { %s } and { %s }, an experiment may change %s, and the printed file parses',
@@ -84,7 +84,7 @@ test.each([
 test('a hedge is compared with the default timeout only where the model gives no other', () => {
   const hedge = 'api: { hedge: after(2s) }';
   expect(pathsOf(system('service', CALL, hedge))).toEqual(['nodes.it.calls.api.hedge']);
-  expect(pathsOf(system('caching/http-proxy', 'origin: api', hedge))).toEqual([]);
+  expect(pathsOf(system('caching/http-proxy', 'upstream: api', hedge))).toEqual([]);
 });
 
 test('a hedge that is left out of a printed file has caused no event', () => {

@@ -165,7 +165,7 @@ export const checkResult = z
     record('The results of several checks.', {
       history,
       verdict: verdict.describe('The worst verdict of all checks.'),
-      answers: list(
+      results: list(
         'The result of each check, in order, in the same format as a single result.',
         z.looseObject({ history, verdict }),
       ),

@@ -79,7 +79,7 @@ function ofViolation(violation: ViolationRecord | undefined): Symptom | undefine
 const SYMPTOMS: readonly TimelineEvent['kind'][] = [...OF_CLIENTS, 'backlog', 'breaker', 'failing'];
 
 const ABSENT: Partial<Record<TimelineEvent['kind'], (at: string) => string>> = {
-  unanswered: (at) => `the operations of ${at} do not fail at that time`,
+  failed: (at) => `the operations of ${at} do not fail at that time`,
   degraded: (at) => `the operations of ${at} use no fallback at that time`,
   delayed: (at) => `the operations of ${at} are not slow at that time`,
   backlog: (at) => `${at} has no backlog at that time`,

@@ -124,7 +124,7 @@ export async function runHunt(
         ...{ version: runner.version, file, regressions, rerun, files: {}, first, minimals, source: hash },
         ...(interrupted && { interrupted: true }),
         shard: shard ?? null,
-        asked: count === SEEDS_MAX ? null : count,
+        requested: count === SEEDS_MAX ? null : count,
       }),
   };
 }
@@ -151,7 +151,7 @@ async function casesOf(
     variants,
     { ...said, vary },
     models,
-    readableOf(source, vary, settings, scenario.families),
+    readableOf(source, vary, settings, scenario.families, models),
   );
 }
 

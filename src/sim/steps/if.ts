@@ -47,7 +47,7 @@ export const ifFailed = keyword(
 export const ifNo = keyword(
   'if no',
   'Runs these steps if the last call returned a negative response, such as sold out or locked by another client. Without this step, the operation ends with that response.',
-  'if no: [ answer no ]',
+  'if no: [ respond no ]',
   (last) => !last.ok && last.status === 'no',
 );
 

@@ -89,24 +89,24 @@ describe('answers with many values', () => {
   test('a set: what the answer lacks, and what it has too much', () => {
     const answer = [...many.filter((value) => value !== 17 && value !== 31), 99];
     expect(told('set', [...adds('add'), ...done(1, 'read', null, answer)])).toMatch(
-      /leaves the set as \{0, 1, 2, …, 37, 38, 39\}\. Compared with that, this answer lacks 17 and 31 and shows 99 beyond that\./,
+      /leaves the set as \{0, 1, 2, …, 37, 38, 39\}\. Compared with that state, the result lacks 17 and 31 and also contains 99\./,
     );
   });
 
   test('a list: the end that differs', () => {
     expect(told('list-append', [...adds('append'), ...done(1, 'read', null, many.slice(0, -1))])).toMatch(
-      /"read \[0,1,2,…,36,37,38\]".* as \[0,1,2,…,37,38,39\]\. Compared with that, this answer lacks 39\./,
+      /"read \[0,1,2,…,36,37,38\]".* as \[0,1,2,…,37,38,39\]\. Compared with that state, the result lacks 39\./,
     );
     const swapped = [...many.slice(0, 37), 38, 37, 39];
     expect(told('list-append', [...adds('append'), ...done(1, 'read', null, swapped)])).toMatch(
-      /this answer has 38 where 37 comes\./,
+      /the result has 38 in place of 37\./,
     );
   });
 
   test('several registers: the one that is wrong', () => {
     const write = done(0, 'write', { x: 1, y: 2 });
     expect(told('multi-register', [...write, ...done(1, 'read', null, { x: 1, y: 3 })])).toMatch(
-      /this answer shows y as 3\./,
+      /the result shows y as 3\./,
     );
   });
 });
@@ -121,9 +121,9 @@ test('two compare-and-sets at once: the other one is the cause', () => {
   ];
   const timeline = told('cas-register', lines);
   expect(timeline).toMatch(
-    /"cas 1 -> 2" of process 1 .* went on at the same time: whichever of the two came first/,
+    /"cas 1 -> 2" of process 1 .* ran concurrently; only one of the two can have succeeded/,
   );
-  expect(timeline).not.toMatch(/Nothing else/);
+  expect(timeline).not.toMatch(/No other operation/);
 });
 
 describe('many that were lost for one reason', () => {
@@ -159,7 +159,7 @@ describe('many that were lost for one reason', () => {
   test('a queue: how many, before any order', () => {
     const lines = [...puts('enqueue'), ...done(1, 'dequeue', null, 1), ...done(1, 'dequeue', null, 5)];
     expect(told('queue', lines)).toMatch(
-      /^3 values were confirmed and never seen again, all acknowledged by n3 between 4 s and 8 s\. The first is of "enqueue 2"/,
+      /^3 values were confirmed and never seen again, all acknowledged by n3 between 4 s and 8 s\. The first comes from "enqueue 2"/,
     );
   });
 });

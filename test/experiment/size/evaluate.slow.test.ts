@@ -110,7 +110,7 @@ test('who is not answered is slower than any bound', () => {
     many(200, (i) => (i % every === 0 ? { outcome: 'fail' } : { took: 5 + (run % 2) * 0.1 }));
   expect(evaluate([mean], 20, some(2))).toMatchObject({
     verdict: 'fail',
-    bounds: [{ observed: '5.04 ms, of 50.0 % answered' }],
+    bounds: [{ observed: '5.04 ms (50.0 % succeeded)' }],
   });
   expect(evaluate([p90], 20, some(2))).toMatchObject({ verdict: 'fail', bounds: [{ value: null }] });
   // The control: one of 200 is within what either allows.
@@ -133,7 +133,7 @@ test('a run that is lost or stopped early leaves it undecided, and says so', () 
  * cases at 5 % are at most 34 with 99.9 % (binomial). The control looks as often and splits nothing.
  */
 test('looking several times errs no more often than was asked', () => {
-  const streams = createStreams('judge');
+  const streams = createStreams('observe');
   let [meets, fails, naive] = [0, 0, 0];
   for (let i = 0; i < 400; i++) {
     const uniform = streams.named(`case ${i}`);

@@ -44,13 +44,13 @@ const parking = (params = '') => ({
   nodes: `{
     orders: { model: messaging/queue, params: { consumers: billing, deadLetters: parked } },
     parked: { model: messaging/queue, params: { ${params} } },
-    billing: { model: service, params: { operations: [ by chance: { 5%: [ answer no ] } ] } } }`,
+    billing: { model: service, params: { operations: [ by chance: { 5%: [ respond no ] } ] } } }`,
 });
 const CYCLE = parking('ttl: 200ms, deadLetters: orders');
 
 /** `verdict: reason` of one claim. Without clauses, the run's written history must get the same verdict. */
 function told(file: string, expectation: string, settings: Settings): string {
-  const scenario = scenarioOf(file, { ...settings, expect: JSON.stringify([expectation]), judge: '[]' });
+  const scenario = scenarioOf(file, { ...settings, expect: JSON.stringify([expectation]), observe: '[]' });
   const {
     verdict,
     reason,
@@ -78,16 +78,16 @@ function told(file: string, expectation: string, settings: Settings): string {
 test.each<[string, RegExp, Settings]>([
   ['at-least-once(orders)', /^pass: \d+ messages, 28\d more still held/, FOR_GOOD],
   ['at-least-once(orders)', /^pass/, AUTO],
-  ['at-least-once(orders)', /^fail.* lost.*never answered.*crash billing at 1s/, { ...AUTO, ...OUTAGE }],
+  ['at-least-once(orders)', /^fail.* lost.*never responded.*crash billing at 1s/, { ...AUTO, ...OUTAGE }],
   ['at-least-once(orders)', /^fail.*orders\/1 dropped it/, EXPIRING],
   ['at-least-once(orders) unless dropped', /^pass.*more dropped/, EXPIRING],
-  ['at-least-once(orders)', /^pass.*rejected/, { [STEPS]: '[ answer no ]' }],
+  ['at-least-once(orders)', /^pass.*rejected/, { [STEPS]: '[ respond no ]' }],
   [
     'at-least-once(orders)',
     /^inconclusive.*orders\/1 is down/,
     { faults: '[ { at: 1s, crash: billing }, { at: 2s, crash: orders } ]' },
   ],
-  ['at-least-once(orders)', /^fail: judged nothing/, { faults: '[ { at: 0s, crash: billing } ]' }],
+  ['at-least-once(orders)', /^fail: nothing was checked/, { faults: '[ { at: 0s, crash: billing } ]' }],
   ['at-least-once(billing) within 2s', /^pass/, OUTAGE],
   ['at-least-once(billing) within 500ms', /^fail.* late/, OUTAGE],
   ['at-least-once(billing) within 2s', /^inconclusive: the run ends/, FOR_GOOD],
@@ -110,23 +110,23 @@ test.each<[string, RegExp, Settings]>([
       faults: '[ { at: 3s, for: 3s, crash: orders } ]',
     },
   ],
-  ['lag(billing) < 1s', /^fail.*still waited/, CYCLE],
-  ['duplicates-flagged(orders)', /^fail: judged nothing/, CYCLE],
-  ['at-most-once(orders)', /^fail.*dead letter.*came back/, CYCLE],
+  ['lag(billing) < 1s', /^fail.*still waiting/, CYCLE],
+  ['duplicates-flagged(orders)', /^fail: nothing was checked/, CYCLE],
+  ['at-most-once(orders)', /^fail.*dead letter.*requeued/, CYCLE],
   ['at-most-once(orders)', /^pass/, { ...AUTO, ...OUTAGE }],
   ['at-most-once(orders)', /^fail.*crash billing at 1s/, OUTAGE],
   ['no-duplicates(billing)', /^pass/, OUTAGE],
-  ['no-duplicates(billing)', /^fail.*a timeout/, { [`${QUEUE}.visibilityTimeout`]: '60ms' }],
+  ['no-duplicates(billing)', /^fail.*already timed out/, { [`${QUEUE}.visibilityTimeout`]: '60ms' }],
   ['no-duplicates(billing)', /^fail.*shop\/1 had published it again/, RETRYING],
   ['no-duplicates(billing)', /^pass/, WINDOW],
   ['no-duplicates(billing)', /^fail/, { ...WINDOW, 'clients.shop.idempotencyKeys': 'false' }],
   ['duplicates-flagged(orders)', /^pass/, { ...OUTAGE, ...RETRYING }],
-  ['duplicates-flagged(orders)', /^fail: judged nothing/, {}],
-  ['in-order(orders)', /^fail.*in progress at once/, UNEVEN],
+  ['duplicates-flagged(orders)', /^fail: nothing was checked/, {}],
+  ['in-order(orders)', /^fail.*processed concurrently/, UNEVEN],
   ['in-order(orders)', /^pass/, { ...UNEVEN, ...OUTAGE, [`${QUEUE}.ordering`]: 'key' }],
   ['lag(billing) < 100ms', /^pass: longest lag 8\d\.\d ms/, {}],
   ['lag(billing) < 1s', /^fail: longest lag 1\.\d+ s.*crash billing/, OUTAGE],
-  ['lag(billing) < 5s', /^fail.*still waited at the end/, FOR_GOOD],
+  ['lag(billing) < 5s', /^fail.*still waiting at the end/, FOR_GOOD],
   ['lag(billing) < 100ms outside faults', /^pass/, FOR_GOOD],
   ['lag(billing) < 200ms within 5s', /^pass/, OUTAGE],
   ['lag(billing) < 200ms within 2s', /^fail/, OUTAGE],

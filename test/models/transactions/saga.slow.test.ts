@@ -15,7 +15,7 @@ nodes:
   ship: { model: transactions/task }
 clients:
   app: { target: orders, arrivals: closed(think=0s), maxOperations: 1, operations: { buy: 100% }, keys: uniform(1), timeout: 8s }
-expect: [every-saga-ends(orders), money-is-kept(ledger)]`;
+expect: [every-saga-ends(orders), money-conserved(ledger)]`;
 
 function shop(settings: Settings) {
   const run = evaluated(SHOP, settings);
@@ -123,9 +123,14 @@ test.each([
 });
 
 test.each([
-  ['idempotency-keys', { 'nodes.ledger.params.idempotencyKeyTtl': '500ms' }, 'money-is-kept(ledger)', 'fail'],
-  ['idempotency-keys', { 'nodes.orders.params.onKeyConflict': 'replay' }, 'money-is-kept(ledger)', 'fail'],
-  ['idempotency-keys', {}, 'money-is-kept(ledger)', 'pass'],
+  [
+    'idempotency-keys',
+    { 'nodes.ledger.params.idempotencyKeyTtl': '500ms' },
+    'money-conserved(ledger)',
+    'fail',
+  ],
+  ['idempotency-keys', { 'nodes.orders.params.onKeyConflict': 'replay' }, 'money-conserved(ledger)', 'fail'],
+  ['idempotency-keys', {}, 'money-conserved(ledger)', 'pass'],
   ['saga-in-between', {}, 'mean(stock.unfinished) > 10%', 'pass'],
   ['saga-in-between', { 'nodes.stock.params.compensation': 'restore' }, 'never-oversold(stock)', 'fail'],
   [
@@ -137,7 +142,7 @@ test.each([
   ...['reservation', 'lock', 'optimistic retry'].map(
     (design) => ['tickets', { design }, 'never-oversold(tickets)', 'pass'] as const,
   ),
-  ['checkout', { design: 'two-phase commit', duration: '8s' }, 'max(orders.doubt) > 3s', 'pass'],
+  ['checkout', { design: 'two-phase commit', duration: '8s' }, 'max(orders.in-doubt) > 3s', 'pass'],
   ['checkout', { duration: '8s' }, 'max(stock.held) > 3s', 'pass'],
   ['tickets', { design: 'no protection' }, 'never-oversold(tickets)', 'fail'],
 ] as const)('%s with %j: %s is %s', (file, settings, expectation, verdict) => {
@@ -178,5 +183,5 @@ test('an unlimited stock is no evidence against overselling', () => {
     'nodes.stock.params.available': 'unlimited',
     expect: '[never-oversold(stock)]',
   });
-  expect(evaluations[0]!.reason).toContain('judged nothing');
+  expect(evaluations[0]!.reason).toContain('nothing was checked');
 });

@@ -62,7 +62,7 @@ describe('compute and wait', () => {
   test('a thread is held while its request waits, and the queue for one has an end', () => {
     const twoThreads = { arrivals: busy, params: 'threads: 2,' };
     expect(serve('[ wait 10ms ]', twoThreads).ms.slice(0, 4)).toEqual([10, 10, 20, 20]);
-    const { operations } = serve('[ wait 10ms ]', { arrivals: busy, params: 'threads: 2, queue: 1,' });
+    const { operations } = serve('[ wait 10ms ]', { arrivals: busy, params: 'threads: 2, queueLimit: 1,' });
     expect(operations.slice(0, 4).filter(({ outcome }) => outcome === 'fail')).toMatchObject([
       { error: 'no thread is free' },
     ]);
@@ -177,9 +177,9 @@ describe('if', () => {
   });
 
   test('may end the operation with an answer of its own', () => {
-    expect(last('none', 'if missing: answer no, call db.a')).toBe('fail');
-    expect(last('fine', 'if missing: answer no, call db.a')).toBe('a');
-    const { record } = serve('[ answer no ]');
+    expect(last('none', 'if missing: respond no, call db.a')).toBe('fail');
+    expect(last('fine', 'if missing: respond no, call db.a')).toBe('a');
+    const { record } = serve('[ respond no ]');
     expect(record.clients[0]!.operations[0]).toMatchObject({ outcome: 'fail', error: 'no' });
   });
 });

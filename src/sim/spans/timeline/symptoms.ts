@@ -88,7 +88,7 @@ export function clientSymptoms({ client, operations }: ClientRecord, detector: D
   return [...operations.values()].flatMap(({ operation, failing, degraded, latency }) => {
     const subject = `operations of ${operations.size > 1 ? `${client}.${operation}` : client}`;
     return [
-      ...symptomsOf('unanswered', client, detector.frequent(failing), (episode) =>
+      ...symptomsOf('failed', client, detector.frequent(failing), (episode) =>
         share(failing, episode, `the ${subject} fail`),
       ),
       ...symptomsOf('degraded', client, detector.frequent(degraded), (episode) =>

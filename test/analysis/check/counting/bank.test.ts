@@ -41,8 +41,8 @@ describe('bank', () => {
     const history = `${transfer} :invoke} ${read('{"a" 6 "b" 10}')} ${transfer} :ok}`;
     const { told, failures, map } = evaluate('bank', history + read('{"a" 6 "b" 15}'), TWO);
     expect(told).toEqual([
-      'process 1 read a total of 16, and all accounts together hold 20: 4 too little (event 2), as if only one half of ' +
-        'a transfer had been seen: {"from":"a","to":"b","amount":4} of process 0 (event 0). 1 more read is wrong in this way',
+      'process 1 read a total of 16 instead of 20, which is 4 too little (event 2), as if it saw only one half of ' +
+        'this transfer: {"from":"a","to":"b","amount":4} of process 0 (event 0). 1 more read is wrong in the same way',
     ]);
     expect(failures[0]?.window.map(({ f }) => f)).toEqual(['transfer', 'read']);
     const error = (total: number, index: number) => ({ type: 'wrong-total', total, op: { index } });
@@ -60,7 +60,7 @@ describe('bank', () => {
 
   test.each<[string, string, object, RegExp]>([
     ['unexpected-key', '{"a" 10 "c" 10}', { unexpected: ['c'] }, /accounts that do not exist: "c"/],
-    ['nil-balance', '{"a" 20 "b" nil}', { nils: { b: null } }, /no balance of b/],
+    ['nil-balance', '{"a" 20 "b" nil}', { nils: { b: null } }, /no balance for b/],
     ['negative-value', '{"a" 25 "b" -5}', { negative: [-5] }, /balances below zero: -5/],
   ])('%s', (type, balances, what, said) => {
     const { verdict, map, told } = evaluate('bank', read(balances), TWO);
@@ -105,8 +105,8 @@ describe('comments', () => {
       errors: [{ missing: [1], 'expected-count': 1 }, { index: 7 }],
     });
     expect(told).toEqual([
-      'process 1 read 2 (event 5) but not 1, although 1 had been acknowledged (event 1) before 2 began to be written ' +
-        '(event 2). The same shows in 1 more case',
+      'process 1 read 2 (event 5) but not 1, although 1 had been acknowledged (event 1) before the write of 2 began ' +
+        '(event 2). The same violation occurs in 1 more case',
     ]);
   });
 
