@@ -22,8 +22,8 @@ describe('a register that forgets in a crash', () => {
     expect(message).toMatch(
       /^linearizable\(app\) does not hold: a stale read\n\n {2}No order of the operations/,
     );
-    expect(message).toMatch(/told that \d+ was written/);
-    expect(message).toMatch(/became 1 fault and/);
+    expect(message).toMatch(/completed\s+a\s+write\s+of\s+\d+/);
+    expect(message).toMatch(/became\s+1\s+fault\s+and/);
     expect(message).toMatch(/Remaining faults:\n {4}crash [^\n]*\n\n {2}Reproduce/);
     const wide = message.split('\n').filter((line) => line.length > 80);
     expect(wide.filter((line) => !/Reproduce|In this test/.test(line))).toEqual([]);
@@ -55,7 +55,7 @@ describe('a register that forgets in a crash', () => {
 
   test('is as large as it was found where nothing smaller may be tried', () => {
     const large = messageOf(() => assertHolds(loaded, { out: OUT, shrinkTries: 0 }));
-    expect(large).toMatch(/a smaller case may exist/);
+    expect(large).toMatch(/shrinking\s+stopped\s+early/);
   });
 
   test('is not accused without faults', () => {
@@ -84,7 +84,7 @@ describe('Raft', () => {
   test('with stale reads is found out, without any fault', () => {
     const message = messageOf(() => assertHolds(raft('stale'), { seed: 2, out: OUT }));
     expect(message).toMatch(/^linearizable\(app\) does not hold: a stale read/);
-    expect(message).toMatch(/became 0 faults and/);
+    expect(message).toMatch(/became\s+0\s+faults\s+and/);
     expect(existsSync(pathIn(message))).toBe(true);
   });
 
