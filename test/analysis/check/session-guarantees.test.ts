@@ -212,8 +212,8 @@ describe('explanations', () => {
         'before ("read 2" of process A (event 4) on key "x", completed at event 5), and 1 is older. "cas 1 -> 2" of process C (event 2) on key "x" replaced 1 with 2.',
     );
     expect(told(MW, 'A w x 1', 'A w y 2', 'B r y 2', 'B r x -')!.explanation).toBe(
-      '"read 2" of process B (event 4) on key "y", completed at event 5, shows a write, and "read null" of process B ' +
-        '(event 6) on key "x", completed at event 7, after it lacks an earlier one. Process A had written 1 on key "x" ' +
+      '"read 2" of process B (event 4) on key "y", completed at event 5, shows a write, but the later "read null" of process B ' +
+        '(event 6) on key "x", completed at event 7, lacks an earlier write. Process A had written 1 on key "x" ' +
         'before it wrote 2 on key "y": "write 1" of process A (event 0) on key "x", completed at event 1, came before ' +
         '"write 2" of process A (event 2) on key "y". A server that has the later write must have the earlier one.',
     );

@@ -85,7 +85,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
     'result',
     'a run that refuses',
     ['run', 'crowded.yaml', ...run],
-    ['"not answered"', 'at_least_ms', '"answered":0.'],
+    ['"missing":"failed"', 'at_least_ms', '"succeeded":0.'],
   ],
   ['result', 'a run with timeouts', ['run', 'stops.yaml', ...run], ['"timeout"', '"at_least_ms":200']],
   [
