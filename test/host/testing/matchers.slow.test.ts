@@ -33,24 +33,24 @@ describe('toBeLinearizable', () => {
       "linearizable(app) does not hold: a stale read
 
         No order of the operations on key 0 explains "read 20" of process 4 (event
-        110), answered by store/1, which completed at 1.175933 s. Every order that
-        explains all that completed before leaves the cas-register as 22. In the
-        longest of them it would last have been legal after "write 20" of process 3
-        (event 84), until "write 22" of process 3 (event 88), which completed at
-        0.903461 s, before this one was even invoked (at 1.173933 s). Nothing else was
-        going on at that time. The read of 20 at 1.173933 s was stale by 270 ms (1
-        version), answered by store/1, down from 1 s to 1.1 s.
+        110), served by store/1, which completed at 1.175933 s. Every valid order of
+        the earlier operations leaves the cas-register as 22. In the longest valid
+        order, the operation was last possible after "write 20" of process 3 (event
+        84), until "write 22" of process 3 (event 88), which completed at 0.903461 s,
+        before this operation was invoked (at 1.173933 s). No other operation was in
+        progress at that time. The read of 20 at 1.173933 s was stale by 270 ms (1
+        version), served by store/1, down from 1 s to 1.1 s.
 
         app#4 read 20 from key 0. The read began at 1.173933 s, 270 ms after app#3 had
         completed a write of 22. The response came from store/1. No fault was active
         at that time. The last fault, crash store/1 at 1s for 100ms (hit store/1), had
         ended at 1.1 s.
 
-        0.7001 s  app#1: write 0 := 19, until 0.7021 s, answered by store/1
-        0.7953 s  app#3: write 0 := 20, until 0.7973 s, answered by store/1
-        0.9015 s  app#3: write 0 := 22, until 0.9035 s, answered by store/1
+        0.7001 s  app#1: write 0 := 19, until 0.7021 s, served by store/1
+        0.7953 s  app#3: write 0 := 20, until 0.7973 s, served by store/1
+        0.9015 s  app#3: write 0 := 22, until 0.9035 s, served by store/1
              1 s  fault: crash store/1 at 1s for 100ms (hit store/1)
-        1.1739 s  app#4: read 0 → 20, until 1.1759 s, answered by store/1
+        1.1739 s  app#4: read 0 → 20, until 1.1759 s, served by store/1
 
         Reproduce: foretell run out/test-testing/bad.yaml --seed 1 --runs 1 --set 'faults=[{ at: 1s, for: 100ms, crash: store/1 }]'"
     `);
