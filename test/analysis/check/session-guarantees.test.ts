@@ -218,9 +218,7 @@ describe('explanations', () => {
         '"write 2" of process A (event 2) on key "y". A server that has the later write must have the earlier one.',
     );
     expect(told(WFR, 'A a x 1', 'B r x [1]', 'B a x 2', 'C r x [2,1]')!.explanation).toBe(
-      '"append 2" of process B (event 4) on key "x" took effect before what its session had seen: it had been told ' +
-        'of 1 on key "x", yet 2 is older. "read [2,1]" of process C (event 6) on key "x", answered at ' +
-        'event 7, shows 2 before 1.',
+      '"append 2" of process B (event 4) on key "x" took effect before a write that its session had seen: the session had read 1 on key "x", yet 2 is older than that. "read [2,1]" of process C (event 6) on key "x", completed at event 7, shows 2 before 1.',
     );
     expect(told(MW, 'A a x 1', 'A a x 2', 'B r x [2]', 'C r x [1,2]')!.explanation).toBe(
       '"read [2]" of process B (event 4) on key "x", completed at event 5, lacks 1, although it shows 2, which process ' +
