@@ -130,7 +130,7 @@ function innerTokens(token: CST.Token): readonly CST.Token[] {
 const HINTS: ReadonlyMap<string, string> = new Map([
   ['TAB_AS_INDENT', 'indent with spaces'],
   ['BLOCK_AS_IMPLICIT_KEY', 'put quotes around a value that contains ": "'],
-  ['BAD_INDENT', 'entries of one section begin in the same column'],
+  ['BAD_INDENT', 'the entries of a mapping must begin in the same column'],
   ['MULTIPLE_DOCS', 'one scenario in one file'],
 ]);
 
@@ -193,7 +193,7 @@ function convert(contents: ParsedNode, text: string, { restore }: Guarded): Docu
         problems.push({
           offset: keyOffset,
           expected: 'a word as key',
-          received: 'a list or section',
+          received: 'a list or mapping',
           hint: undefined,
         });
         continue;

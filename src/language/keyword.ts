@@ -37,7 +37,7 @@ export function readCall<W extends Keyword>(
     : fail(expression, `${name} with its arguments`, name, keyword.example);
 }
 
-/** Data of a user-defined word, which contains the word itself. */
+/** Data of a user-defined keyword, which contains the word itself. */
 export interface Own<W extends Keyword> {
   readonly kind: 'own';
   readonly keyword: W;

@@ -8,7 +8,7 @@ export interface Outside {
   readonly keywords: OwnKeywords;
 }
 
-/** What plugins define: kinds of words, each of which has a folder with those of the core, and whole families. */
+/** The kinds of things that plugins can define: keywords and whole families. */
 export const KEYWORD_KINDS = [
   'distribution',
   'arrivals',
@@ -25,12 +25,12 @@ export type OwnKeywords = Readonly<Partial<Record<KeywordKind, readonly Keyword[
 /** No files and no words: for defaults and documentation. */
 export const NOTHING_OUTSIDE: Outside = { readFile: () => undefined, keywords: {} };
 
-/** A user-defined word, as exported by a module. */
+/** A user-defined keyword, as exported by a module. */
 export type OwnKeyword = Keyword & { readonly keyword: KeywordKind };
 
 /**
- * Replaces user-defined words by their kind and name, because functions cannot be sent between threads. {@link
- * withWords} restores them.
+ * Replaces user-defined keywords by their kind and name, because functions cannot be sent between threads. {@link
+ * withKeywords} restores them.
  */
 export const withoutKeywords = <T>(data: T): T =>
   replaced(data, ({ keyword: word, name }) => ({ keyword: word, name }));

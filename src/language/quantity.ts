@@ -185,8 +185,8 @@ export function parseQuantity(
   const signed = options.signed === true;
   if (number < 0 && !signed) return problem(`${nameOf(kind)} cannot be negative`);
   if (kind === 'ratio' && signed ? value <= -1 || value > 1e3 : Math.abs(value) > spec.max)
-    return problem(kind === 'ratio' && signed ? 'a drift lies above -1' : spec.tooLarge);
-  if (value === 0 && number !== 0) return problem(`${written} rounds to nothing`);
+    return problem(kind === 'ratio' && signed ? 'a drift must be above -1' : spec.tooLarge);
+  if (value === 0 && number !== 0) return problem(`${written} rounds to zero`);
   return { ok: true, value: value === 0 ? 0 : value };
 }
 

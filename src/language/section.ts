@@ -80,7 +80,7 @@ export function readFields<F extends Fields>(
   at: number,
   former: Readonly<Partial<Record<string, string>>> = {},
 ): Section<F> {
-  const entries = entriesOf(context, node, path, `a section with ${oneOf(Object.keys(fields))}`);
+  const entries = entriesOf(context, node, path, `a mapping with ${oneOf(Object.keys(fields))}`);
   const byKey = new Map(entries.map((entry) => [entry.key, entry]));
   const unknown = entries.filter((entry) => !Object.hasOwn(fields, entry.key));
   for (const entry of unknown) unknownKey(context, entry, path, Object.keys(fields), former[entry.key]);
@@ -218,7 +218,7 @@ const PLAIN = /^(?!true$|false$|null$|[-+.\d]*$)[^\s"']{1,60}$/;
 
 /** A value as shown in error messages. */
 export function received(node: Node): string {
-  if (node.kind === 'map') return 'a section';
+  if (node.kind === 'map') return 'a mapping';
   if (node.kind === 'list') return 'a list';
   if (node.value === null) return 'nothing';
   return typeof node.value === 'string' && !PLAIN.test(node.text) ? quoted(node.text) : node.text;

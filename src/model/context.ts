@@ -59,11 +59,11 @@ export interface Disk<M extends Message> {
   sync(done: M, isGroupCommit?: boolean): void;
 }
 
-/** Optional data of a figure. */
+/** Optional data of a value. */
 export interface MeasureOptions {
   /** For a curve over time: the time since the event. */
   readonly after?: Duration;
-  /** The mean according to a closed form, shown beside the figure. The last value noted counts. */
+  /** The mean according to a closed form, shown beside the value. The last value noted counts. */
   readonly theory?: number | undefined;
 }
 
@@ -94,21 +94,21 @@ export interface Context<T extends ModelTypes> {
   randomPeer(): NodeId;
 
   /**
-   * Answers a request: the operation took effect, with this result. The `token`, if any, comes back with the session's
+   * Responds to a request: the operation took effect, with this result. The `token`, if any, comes back with the session's
    * next request to any node of this group, for stores that track what a session has seen. It is a number or a list of
    * numbers, compared lexicographically; the larger is the later.
    */
   ok(request: Request, value: Json, token?: Json): void;
-  /** Answers a request with a substitute, such as a default or an old value. Counts as answered, and as degraded. */
+  /** Responds to a request with a substitute, such as a default or an old value. Counts as answered, and as degraded. */
   degraded(request: Request, value: Json): void;
   /**
-   * Answers a request negatively in a way that the operation provides for: a failed compare-and-set, a lock already
+   * Responds to a request negatively in a way that the operation provides for: a failed compare-and-set, a lock already
    * held, a sold-out ticket. Nothing changed, and availability counts it like {@link ok}. Recorded as `fail` in
    * histories.
    */
   no(request: Request, why: string): void;
   /**
-   * Answers a transaction: concurrency control rolled it back, and the client may restart it. With the code
+   * Responds to a transaction: concurrency control rolled it back, and the client may restart it. With the code
    * `deadlock` it counts in `deadlocks`. Models that call see a `no` with that code and the error `aborted: why`.
    */
   abort(request: Request, why: string, code?: 'aborted' | 'deadlock'): void;
@@ -117,12 +117,12 @@ export interface Context<T extends ModelTypes> {
    * `failure` gives details for the caller's retries, such as `{ kind: 'throttled', retryAfter: 3 * SECOND }`.
    */
   fail(request: Request, error: string, failure?: Failure): void;
-  /** Answers a request: it may have taken effect. */
+  /** Responds to a request: it may have taken effect. */
   unknown(request: Request, error: string | UnknownOutcome, failure?: Failure): void;
-  /** Answers a request with the result of a call, unchanged. */
+  /** Responds to a request with the result of a call, unchanged. */
   respond(request: Request, result: Relayed): void;
   /**
-   * Answers a request: it had no effect here; the client should ask `to`, or any other node if `undefined`. `news`
+   * Responds to a request: it had no effect here; the client should ask `to`, or any other node if `undefined`. `news`
    * updates the client's `router`.
    */
   redirect(request: Request, to: NodeId | undefined, news?: Json): void;
@@ -167,7 +167,7 @@ export interface Context<T extends ModelTypes> {
    * is not delivered. Returns false if the job is no longer there.
    */
   release(resource: ResourcesOf<T>, ticket: Ticket, how: 'finished' | 'cancelled'): boolean;
-  /** Counts a customer that left the resource at once, and the reason: `balked`. */
+  /** Counts a job that left the resource without queueing, with a reason such as `balked`. */
   turnAway(resource: ResourcesOf<T>, why: string): void;
   /** How many jobs are waiting and in service at the resource now. */
   occupancy(resource: ResourcesOf<T>): Occupancy;

@@ -20,7 +20,7 @@ export interface Message {
 /** A message with its sender. For timers, sync completions and messages to itself, that is the node itself. */
 export type Received<M extends Message> = M & { readonly from: NodeId };
 
-/** An operation to ask for. */
+/** An operation to request. */
 export interface RequestSpec {
   /** Name of the operation: `read`, `write`, `cas`, `append`, or any other that the model handles. */
   readonly f: string;

@@ -23,7 +23,7 @@ export interface Meter {
   completed(count?: number, key?: string | number): void;
   /** Work was refused or dropped, or has expired. */
   rejected(count?: number): void;
-  /** Sets how much work waits at this node now. Leave out work that nobody is meant to take, or not yet. */
+  /** Sets how much work waits at this node now. Leave out work that has no consumer or is not due yet. */
   queued(length: number): void;
   /** Sets how many units are in use at this node now. */
   inUse(units: number): void;

@@ -50,7 +50,7 @@ export type Discipline =
 export interface Overload {
   /** Adaptive LIFO (Maurer, Fail at Scale, 2015): the newest job is served first while the oldest has waited longer, ns. */
   readonly lifoAfter?: number;
-  /** RFC 8289, in ns. Judges and sheds the oldest job, whatever the discipline. */
+  /** RFC 8289, in ns. Evaluates and sheds the oldest job, whatever the discipline. */
   readonly codel?: { readonly target: number; readonly interval: number };
   /** A job that finds the queue full displaces the newest of the least urgent ones, if it is more urgent. */
   readonly byPriority?: boolean;
@@ -136,7 +136,7 @@ export interface NamedGroup {
   readonly model?: Pick<AnyModel, 'name' | 'operations' | 'traits'> | undefined;
 }
 
-/** Mishaps of nodes and messages that some protocols do not tolerate. */
+/** Faults of nodes and messages that some protocols do not tolerate. */
 export type FaultKind =
   | 'crash'
   | 'pause'
@@ -151,7 +151,7 @@ export type FaultKind =
 
 /** Assumptions of a protocol. Its guarantees hold only under them, so hunts draw no fault that violates them. */
 export interface Assumptions {
-  /** Mishaps that never happen; default `message-altered` and `record-lost`. */
+  /** Faults that never happen; default `message-altered` and `record-lost`. */
   readonly never?: readonly FaultKind[];
   /** Largest relative error of a clock's rate; no limit if omitted. */
   readonly clockDriftMax?: number;
@@ -162,7 +162,7 @@ export interface Assumptions {
 /** A request that an administrator may send at any time, as in `{ request: leader(db), f: transfer }`. */
 export interface AdminRequest {
   readonly f: string;
-  /** Which node is asked: a selector of the model such as `leader`; default any member. */
+  /** The node that receives it: a selector of the model such as `leader`; default any member. */
   readonly of?: string;
   /** The minimum number of members to name in the request; none are named if omitted. */
   readonly nodesMin?: number;
@@ -191,7 +191,7 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly source: string;
   /** What it omits. */
   readonly leavesOut: string;
-  /** Operations that clients and services may ask for, with descriptions; any if omitted. */
+  /** Operations that clients and services may request, with descriptions; any if omitted. */
   readonly operations?: Readonly<Record<string, string>>;
   /** Maximum number of nodes in a group; no limit if omitted. */
   readonly countMax?: number;
@@ -210,7 +210,7 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
     groupsOf: (param: string) => readonly NamedGroup[],
   ) => readonly (false | ParamProblem<keyof P & string>)[];
   /**
-   * Whom it calls: the groups that its parameters and steps have `named`, and the `peers` in its own group. A policy
+   * The groups that it calls: the groups that its parameters and steps have `named`, and the `peers` in its own group. A policy
    * under `calls` for another group is an error. If omitted, it may call any group.
    */
   readonly callees?: readonly ('named' | 'peers')[];

@@ -87,7 +87,7 @@ export type Backoff =
   | ({ readonly kind: 'equal-jitter' | 'smooth-jitter' } & Growth)
   | { readonly kind: 'decorrelated'; readonly base: Duration; readonly cap: Duration };
 
-/** What the caller does when the server asks for a pause. */
+/** What the caller does when the server requests a pause. */
 export type Pushback =
   | { readonly kind: 'ignore' }
   /** Waits that long, up to `cap`; no retry if it is above `giveUp`. `restart`: the backoff starts again. */
@@ -237,7 +237,7 @@ export type Eject =
   | ({ readonly kind: 'share'; readonly share: number } & Ejection)
   | ({ readonly kind: 'outliers'; readonly deviations: number } & Ejection);
 
-/** Substitute answer when the callee does not answer. Marked as degraded in all callers up to the client. */
+/** Substitute response when the call fails. Marked as degraded in all callers up to the client. */
 export type Fallback =
   | { readonly kind: 'none' }
   | { readonly kind: 'value'; readonly value: Json }

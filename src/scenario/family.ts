@@ -22,7 +22,7 @@ interface Definitions {
   readonly step: AnyStep;
 }
 
-/** Defines one word. A plugin may export it in place of a family, and a family may list it under `words`. */
+/** Defines one keyword. A plugin may export it in place of a family, and a family may list it under `keywords`. */
 export const defineKeyword = <K extends keyof Definitions>(
   word: K,
   definition: Definitions[K],

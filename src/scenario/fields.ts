@@ -184,7 +184,7 @@ const clientFields = (outside: Outside) => ({
     min: 0,
     max: 1000,
     about:
-      'Priority of the requests: the smaller, the more urgent; 0 if left out. Used by stations and services that serve or shed by priority.',
+      'Priority of the requests: the smaller, the more urgent; 0 if left out. Used by models that serve or shed by priority.',
   }).optional(),
   from: byDefault(field({ is: 'duration', about: 'When the first operation may start.' }), '0s'),
   until: field({
@@ -212,7 +212,8 @@ const clientFields = (outside: Outside) => ({
   history: byDefault(
     field({
       is: 'flag',
-      about: 'Whether to record every operation for checkers and reports; false allows for any number.',
+      about:
+        'Whether to record every operation for checkers and reports; with false, memory use does not grow with the number of operations.',
     }),
     true,
   ),
@@ -240,7 +241,7 @@ const huntFields = ({ keywords }: Outside) => ({
     is: parseFaultCount,
     expected: 'a number of faults such as 3, or a range such as 0..4',
     examples: ['0..4', '2'],
-    about: 'Number of faults drawn, in addition to those of the file; 0..12 if left out.',
+    about: 'Number of faults generated, in addition to those of the file; 0..12 if left out.',
   }).optional(),
   kinds: list(
     field({
@@ -248,21 +249,21 @@ const huntFields = ({ keywords }: Outside) => ({
       options: faultsWith(keywords.fault).map(({ name }) => name),
       about: 'A kind of fault.',
     }),
-    `Kinds of faults that are drawn; if left out, all but ${oneOf(namedOnly(keywords))}.`,
+    `Kinds of faults that are generated; if left out, all but ${oneOf(namedOnly(keywords))}.`,
   ),
   targets: list(
     field({ is: 'text', expected: 'the name of a node group', about: 'A node group.' }),
-    'Node groups that they hit; all if left out.',
+    'Node groups that the faults affect; all if left out.',
   ),
   network: field({
     is: 'name',
     options: ['vary', 'as-is'],
-    about: 'Whether the network is drawn for each seed, too.',
+    about: 'Whether the properties of the network are randomised for each seed.',
   }).optional(),
   workload: field({
     is: 'name',
     options: ['vary', 'as-is'],
-    about: 'Whether clients and operations are drawn, too.',
+    about: 'Whether clients and operations are randomised for each seed.',
   }).optional(),
   vary: z.unknown().optional(),
   progress: field({

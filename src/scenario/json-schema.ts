@@ -60,7 +60,7 @@ export function scenarioJsonSchema(
     plugins: {
       type: 'array',
       description:
-        'Modules that each export a family of your own, or a single word such as a distribution, a fault or an expectation.',
+        'Modules that each export a custom family, or a single keyword such as a distribution, a fault or an expectation.',
       items: { type: 'string', pattern: MODEL_FILE },
       examples: [['./my-family.js']],
     },
@@ -70,13 +70,12 @@ export function scenarioJsonSchema(
     faults: { type: 'array', description: 'Faults, each with its time.', items: { $ref: '#/$defs/fault' } },
     expect: {
       type: 'array',
-      description: 'What must hold; a run in which one does not hold fails.',
+      description: 'The expectations. A run fails if any of them fails.',
       items: expressionRef('expectation'),
     },
     observe: {
       type: 'array',
-      description:
-        'Conditions that are checked and reported, but do not make a run fail: holds, violated, unknown, or not asked.',
+      description: 'Expectations that are checked and reported, but do not make a run fail.',
       items: expressionRef('expectation'),
     },
     report: {
@@ -89,7 +88,7 @@ export function scenarioJsonSchema(
       type: 'object',
       additionalProperties: { anyOf: [...listed, alternatives] },
       description:
-        'What foretell sweep varies unless the command says: paths with their values, or words over alternatives, each a name with what it sets. A range with its number of steps may stand anywhere in a value: poisson(100/s..900/s:9); 1..1000:4log multiplies by the same each time. To run a single alternative, name it: foretell run FILE --set size=small.',
+        'What foretell sweep varies by default. Each entry is a path with its values, or a key with named alternatives that each list their settings. A range with a number of steps may appear anywhere in a value, as in poisson(100/s..900/s:9). 1..1000:4log uses a constant factor. To run a single alternative, use foretell run FILE --set size=small.',
       examples: [
         { 'nodes.db.count': [3, 5, 7] },
         { size: { small: { 'nodes.db.count': 3 }, large: { 'nodes.db.count': 7 } } },
@@ -100,14 +99,14 @@ export function scenarioJsonSchema(
         vary: {
           ...varied,
           description:
-            'Values that are drawn for each seed: paths with lists of them, or with a range out of which each seed draws its own, small ones as often as large ones.',
+            'Values that are randomised for each seed. Each entry is a path with a list of values or with a range. Ranges are sampled so that small values are as frequent as large ones.',
           examples: [
             { 'nodes.db.params.reads': ['log', 'lease'], 'clients.users.arrivals': 'poisson(50/s..400/s)' },
           ],
         },
       }),
       description:
-        'What foretell hunt draws from seed to seed. Faults of the file stay; --set faults=[] leaves them out.',
+        'What foretell hunt randomises for each seed. The faults in the file are kept; --set faults=[] leaves them out.',
     },
   };
   return {

@@ -212,12 +212,12 @@ function readScenario(context: ScenarioContext, root: Node, options: ParseOption
   return { ...parts, ...head, nodes, network, clients, faults, expect, observe, report, maxEvents };
 }
 
-/** Paths of modules that each export a family or a word; errors in them are reported when they are loaded. */
+/** Paths of modules that each export a family or a keyword; errors in them are reported when they are loaded. */
 function readPlugins(context: ScenarioContext, node: Node | undefined): readonly string[] {
   return itemsOf(context, node, 'plugins', '[ ./my-family.js ]').flatMap((item, index) => {
     const path = plain(item);
     if (typeof path === 'string' && /^\.\.?\//.test(path)) return [path];
-    const expected = 'a file that exports a family or a word, such as ./my-family.js';
+    const expected = 'a file that exports a family or a keyword, such as ./my-family.js';
     context.report(item, join('plugins', index), { expected, received: received(item), hint: undefined });
     return [];
   });

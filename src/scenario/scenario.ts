@@ -28,7 +28,7 @@ import type { Expectation } from './expectations/index.js';
 import type { Varied } from './vary.js';
 
 export interface Scenario {
-  /** Paths of the user's modules, each of which exports a family or a word. */
+  /** Paths of the user's modules, each of which exports a family or a keyword. */
   readonly plugins: readonly string[];
   /** The families that it was parsed with: the built-in ones, then those of `plugins`. */
   readonly families: readonly Family[];
@@ -46,7 +46,7 @@ export interface Scenario {
   readonly clients: readonly ClientGroup[];
   readonly faults: readonly Fault[];
   readonly expect: readonly Expectation[];
-  /** Claims that are judged and reported, but not required. */
+  /** Expectations that are evaluated and reported, but not required. */
   readonly observe: readonly Expectation[];
   /** Names of the charts to draw; all applicable ones if empty. */
   readonly report: readonly string[];

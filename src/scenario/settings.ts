@@ -190,7 +190,7 @@ function putAt(node: Node, steps: readonly Step[], path: string, value: Node): N
     return wrong(
       here,
       step.offset,
-      `the path of a value; ${what} is one`,
+      `a path that ends at ${what}, which is a single value`,
       quoted(step.key),
       `${what} is ${received(node)}`,
     );

@@ -77,11 +77,11 @@ function expand(part: string, offset: number): Read<readonly string[]> {
   const at = { offset: offset + match.index };
   const [before, after] = [part.slice(0, match.index), part.slice(match.index + range.length)];
   if (RANGE.test(after))
-    return fail(at, 'one range in each value', 'two of them', 'several --set make a grid');
+    return fail(at, 'one range in each value', 'two of them', 'use several --set options for a grid');
   const found = STEPS.exec(`${stepsText ?? ''}${log === undefined ? '' : 'log'}`);
   const count = Number(found?.[1] ?? 0);
   if (found === null || count < 2)
-    return fail(at, `how many values, at least 2, as in ${from}${fromUnit}..${to}${toUnit}:5`, range);
+    return fail(at, `a number of values of at least 2, as in ${from}${fromUnit}..${to}${toUnit}:5`, range);
   if (count > MOST_VALUES) return fail(at, `at most ${MOST_VALUES} values`, String(count));
   const unit = fromUnit === '' ? toUnit : fromUnit;
   const ratio = toUnit === '' ? 1 : ratioOf(toUnit, unit);

@@ -114,14 +114,19 @@ function around(path: string, { text: present, min = 1, max = Infinity }: Curren
   const example = `as in ${path}=1..20 or ${path}=100/s..2000/s`;
   if (present === undefined || place === undefined) {
     const what = present === undefined ? 'no value in the file' : present;
-    return fail(at, `a range, ${example}`, what, 'only a value with one number can be varied without one');
+    return fail(
+      at,
+      `a range, ${example}`,
+      what,
+      'only a value with one number can be varied without a range',
+    );
   }
   const [before, after] = place;
   const number = present.slice(before.length, present.length - after.length);
   const [, digits = '', unit = ''] = new RegExp(NUMBER).exec(String(expandSuffix(number))) ?? [];
   const value = Number(digits);
   const whole = unit === '' && Number.isInteger(value);
-  if (!whole && value <= 0) return fail(at, `a range, ${example}`, present, 'there is nothing around zero');
+  if (!whole && value <= 0) return fail(at, `a range, ${example}`, present, 'zero has no default range');
   const from = whole ? Math.max(1, min) : value / AROUND;
   const to = whole ? Math.min(max, Math.max(FAR, value * AROUND)) : value * AROUND;
   if (from >= to) return fail(at, `a range, ${example}`, present, `it can only be ${from}`);

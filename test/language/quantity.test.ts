@@ -50,7 +50,7 @@ test.each([
   ['duration', '20MS', 'did you mean 20ms?'],
   ['duration', '20 parsecs', '"parsecs" is not one of the units ns, us, µs, ms, s, m, min, h, d'],
   ['duration', '105d', 'virtual time ends after 104 days'],
-  ['duration', '0.1ns', '0.1ns rounds to nothing'],
+  ['duration', '0.1ns', '0.1ns rounds to zero'],
   ['duration', 'soon', 'a duration such as 20ms, 1.5s or 2min'],
   ['duration', '', 'a duration such as 20ms, 1.5s or 2min'],
   ['duration', '1e999s', 'virtual time ends after 104 days'],
@@ -70,7 +70,7 @@ test('signed quantities may be negative, and drift may exceed 1', () => {
   expect(value('duration', '-2s', true)).toBe(-2e9);
   expect(value('ratio', '-200ppm', true)).toBe(-0.0002);
   expect(value('ratio', '150%', true)).toBe(1.5);
-  expect(value('ratio', '-100%', true)).toBe('a drift lies above -1');
+  expect(value('ratio', '-100%', true)).toBe('a drift must be above -1');
 });
 
 test('notation is the largest unit that is exact', () => {

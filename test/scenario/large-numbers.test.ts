@@ -16,7 +16,7 @@ warmUp: ${small} operations
 nodes:
   api: { model: service, params: { threads: ${small} } }
 clients:
-  app: { to: api, arrivals: poisson(6k/s), keys: zipf(${large}, 0.99), limit: pool(${small}), maxInFlight: ${small} }
+  app: { target: api, arrivals: poisson(6k/s), keys: zipf(${large}, 0.99), limit: pool(${small}), maxInFlight: ${small} }
 `,
     { file: 'x.yaml', models, readFile: () => undefined },
   );

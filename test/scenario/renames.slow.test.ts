@@ -40,7 +40,7 @@ nodes:
       db: { balance: <choices|power-of-d>(2), fallback: <ask|call>(spare) }
       spare: { balance: <latency|peak-ewma>(decay=1s), limit: pool(2, <queue|queueLimit>=3, <patience|queueTimeout>=1s) }
 clients:
-  app: { to: lb, arrivals: poisson(10/s), balance: <fewest-requests|least-connections> }
+  app: { target: lb, arrivals: poisson(10/s), balance: <fewest-requests|least-connections> }
 faults:
   - { at: 100ms, <ask|request>: leader(db), f: transfer }
   - { at: 200ms, partition: <majority|minority>(db) }
@@ -53,7 +53,7 @@ const CHOICE = /<([\w-]+)\|([\w-]+)>/g;
 
 const service = (params: string, rest = '') =>
   `duration: 1s\nnodes:\n  api: { model: service, params: { threads: 1, ${params} } }\n` +
-  `clients:\n  app: { to: api, arrivals: poisson(10/s) }\n${rest}`;
+  `clients:\n  app: { target: api, arrivals: poisson(10/s) }\n${rest}`;
 const FORMER = 'nodes.api.params.queue';
 const CURRENT = 'nodes.api.params.queueLimit';
 const limitOf = (text: string, ...settings: Setting[]) =>

@@ -133,7 +133,7 @@ test('alternatives with names are told by their names, and are settings like any
     ok: true,
     sweep: [
       { path: 'size', values: ['small', '5'] },
-      { path: 'trouble', values: ['none', '"a: b"'] }, // which would be a section without quotes
+      { path: 'trouble', values: ['none', '"a: b"'] }, // which would be a mapping without quotes
     ],
   });
   expect(read([], NAMED)).toEqual(read([])); // none of them is chosen

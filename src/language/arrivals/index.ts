@@ -34,7 +34,7 @@ export type Arrivals =
   | Own<AnyProcess>
   | Closed;
 
-// biome-ignore-start lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
+// biome-ignore-start lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
 export type AnyProcess = ArrivalProcess<any>;
 const SINGLE: readonly SingleProcess<any>[] = [poisson, constant, renewal];
 // biome-ignore-end lint/suspicious/noExplicitAny: as above
@@ -43,7 +43,7 @@ const OTHERS: readonly AnyProcess[] = [profile, trace];
 const closed: Keyword = {
   name: 'closed',
   about:
-    'Closed loop: each client sends a request, waits for the answer, thinks for this long and sends the next. think is a distribution; 0s if left out.',
+    'Closed loop: each client sends a request, waits for the response, pauses for the think time and sends the next request. think is a distribution, and is 0s by default.',
   example: 'closed(think=10ms)',
 };
 

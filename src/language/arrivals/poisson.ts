@@ -15,7 +15,7 @@ export interface Poisson {
 export const poisson: SingleProcess<Poisson> = {
   name: 'poisson',
   about:
-    'Open loop, a Poisson process with this mean rate: operations arrive whether or not earlier ones are answered. With batch=5 five arrive at once, with batch=geometric(mean=3) three on average.',
+    'Open loop, a Poisson process with this mean rate: operations arrive whether or not earlier ones have completed. With batch=5, five operations arrive together. With batch=geometric(mean=3), three arrive together on average.',
   example: 'poisson(200/s)',
   argument: 'rate',
   read: (argument) =>

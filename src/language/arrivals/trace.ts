@@ -14,7 +14,7 @@ export interface Trace {
 export const trace: ArrivalProcess<Trace> = {
   name: 'trace',
   about:
-    'At recorded instants: a file beside the scenario with one per line, or a list such as [1s, 2s]. unit=ms is the unit of numbers without one.',
+    'Arrivals at recorded times, from a file with one time per line or from a list such as [1s, 2s]. unit=ms sets the unit of plain numbers.',
   example: 'trace("arrivals.txt")',
   read: (call, { readFile }) =>
     andThen(valuesOf(call, 'duration', readFile), (at) => {

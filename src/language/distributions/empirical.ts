@@ -13,7 +13,7 @@ import type { DistributionKeyword, Empirical } from './types.js';
 export const empirical: DistributionKeyword<Empirical> = {
   name: 'empirical',
   about:
-    'Measured values: a file beside the scenario with one per line, or a list such as [1ms, 2ms]. unit=ms is the unit of numbers without one.',
+    'Measured values, from a file with one value per line or from a list such as [1ms, 2ms]. unit=ms sets the unit of plain numbers.',
   example: 'empirical("latencies.txt")',
   read: (call, context) =>
     andThen(valuesOf(call, context.of, context.readFile), (values) =>

@@ -17,7 +17,7 @@ const byLogarithm = { mu: { is: 'number', above: -Infinity }, sigma: { is: 'numb
 export const lognormal: DistributionKeyword<Lognormal> = {
   name: 'lognormal',
   about:
-    'Most values near the median, with a long tail, as latencies have. By two percentiles, by mean= and sd=, or by mu= and sigma= of the logarithm.',
+    'A long-tailed distribution that fits most latencies. Specify p50= and p99=, mean= and sd=, or mu= and sigma= of the logarithm.',
   example: EXAMPLE,
   read(call, context) {
     const names = call.args.map(({ name }) => name);

@@ -10,7 +10,7 @@ import type { Outside } from '../outside.js';
 import type { Read } from '../problem.js';
 import type { Law } from './law.js';
 
-// biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
+// biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
 export type AnyKeyword = DistributionKeyword<any>;
 
 export type Distribution =

@@ -7,7 +7,8 @@ import type { Weibull } from './types.js';
 
 export const weibull = plainKeyword<Weibull>({
   name: 'weibull',
-  about: 'A shape below 1 has a longer tail than an exponential, one above 1 a shorter.',
+  about:
+    'The Weibull distribution. Its tail is longer than an exponential tail if the shape is below 1, and shorter if it is above 1.',
   example: 'weibull(scale=10ms, shape=1.5)',
   arguments: { scale: { is: 'amount', positive: true }, shape: { is: 'number' } },
   named: true,

@@ -18,7 +18,8 @@ const EXAMPLE = 'hot(1000, 10, 90%)';
 
 export const hot: KeyChoice<HotKeys> = {
   name: 'hot',
-  about: 'Of this many keys some are hot: this many of them get this share of the operations.',
+  about:
+    'A few hot keys receive a fixed share of the operations. The arguments are the number of keys, the number of hot keys and their share.',
   example: EXAMPLE,
   read: (call) =>
     andThen(argumentsOf(call, ['count', 'hot', 'share'], EXAMPLE), (given) =>

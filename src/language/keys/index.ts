@@ -22,7 +22,7 @@ export type Keys =
   | TraceKeys
   | (Own<AnyKeyChoice> & { readonly count: number });
 
-// biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
+// biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
 export type AnyKeyChoice = KeyChoice<any>;
 
 export const KEY_CHOICES: readonly AnyKeyChoice[] = [uniform, zipf, hot, shifting, scan, trace];
@@ -47,7 +47,7 @@ export function printKeys(keys: Keys): string {
   return word.print(of);
 }
 
-/** The keys without what only later operations than these would use. */
+/** Trims the keys to those that the first `operations` operations use. */
 export const firstKeys = (keys: Keys, operations: number): Keys =>
   KEY_CHOICES.find(({ name }) => name === keys.kind)?.first?.(keys, operations) ?? keys;
 

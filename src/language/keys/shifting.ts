@@ -19,7 +19,7 @@ const GOLDEN = (Math.sqrt(5) - 1) / 2;
 
 export const shifting: KeyChoice<ShiftingKeys> = {
   name: 'shifting',
-  about: 'As zipf, but every so many operations other keys become the popular ones.',
+  about: 'Like zipf, but the popular keys change after each interval of every= operations.',
   example: EXAMPLE,
   read: (call) =>
     andThen(argumentsOf(call, ['count', 'exponent', 'every'], EXAMPLE), (given) =>

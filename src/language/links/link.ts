@@ -28,7 +28,7 @@ export const linkFields = (outside: Outside) => ({
   corrupt: field({ is: 'ratio', about: 'Share of messages that are altered on the way.' }),
   checksum: field({
     is: 'flag',
-    about: 'Altered messages are dropped on arrival; without, they are delivered altered.',
+    about: 'Whether corrupted messages are dropped on arrival. With false, they are delivered corrupted.',
   }),
   order: field({
     is: 'name',
@@ -38,7 +38,7 @@ export const linkFields = (outside: Outside) => ({
   bandwidth: field({
     is: 'bandwidth',
     positive: true,
-    about: 'How much each link carries; messages wait for their turn.',
+    about: 'The bandwidth of each link. Messages queue while the link is busy.',
   }),
 });
 

@@ -28,29 +28,29 @@ export const PARTITIONS: readonly Keyword[] = [
   {
     name: 'split',
     example: 'split(db/1, db/2)',
-    about: 'The first from the second; all other nodes reach both.',
+    about: 'Separates the first set of nodes from the second. All other nodes reach both sets.',
   },
   {
     name: 'isolate',
     example: 'isolate(leader(db))',
-    about: 'These from all other nodes; they still reach each other.',
+    about: 'Separates these nodes from all others. They still reach each other.',
   },
-  { name: 'halves', example: 'halves(db)', about: 'One half from the other, chosen at random.' },
+  { name: 'halves', example: 'halves(db)', about: 'Splits the nodes into two random halves.' },
   {
     name: 'minority',
     example: 'minority(db)',
-    about: 'A minority, chosen at random, from all other nodes.',
+    about: 'Separates a random minority from all other nodes.',
   },
   { name: 'ring', example: 'ring(db)', about: 'Each node reaches only two neighbours.' },
   {
     name: 'bridge',
     example: 'bridge(db)',
-    about: 'Two halves from each other, with one node that reaches both.',
+    about: 'Splits the nodes into two halves, with one node that reaches both.',
   },
   {
     name: 'one-way',
     example: 'one-way(db/1, db/2)',
-    about: 'Messages from these to those are lost; the way back works.',
+    about: 'Drops messages from the first set of nodes to the second. The opposite direction works.',
   },
 ];
 

@@ -46,14 +46,15 @@ export const SELECTORS: readonly Keyword[] = [
   {
     name: 'random',
     example: 'random(db, 2)',
-    about: 'One of them, or as many as the number says, chosen at random.',
+    about: 'The given number of these nodes, chosen at random. The default is one.',
   },
   { name: 'majority', example: 'majority(db)', about: 'More than half of them, chosen at random.' },
   { name: 'minority', example: 'minority(db)', about: 'Fewer than half of them, chosen at random.' },
   {
     name: 'others',
     example: 'others(leader(db))',
-    about: 'The rest of their group; with two arguments, those of the first that are not in the second.',
+    about:
+      'The other nodes of the same group. With two arguments, the nodes of the first that are not in the second.',
   },
 ];
 

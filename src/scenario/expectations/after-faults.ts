@@ -44,7 +44,7 @@ export const progress = expectation('progress', '5s', {
 
 export const recovers = expectation('recovers', '1min', {
   about:
-    'So long after the last fault or peak of load, as many operations are answered as in the same run without them, and no more than 1 % take over 1.5 times the p99 of that run, save for what chance explains. Needs the history of these clients: leave history: false out.',
+    'Within this time after the last fault or load peak, as many operations succeed as in the same run without it. At most 1 % of them may take longer than 1.5 times the p99 of that run, allowing for chance. It needs the history of these clients, so do not set history: false.',
   evaluate: evaluateRecovery,
   summary: 'operations',
 });

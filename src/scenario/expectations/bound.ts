@@ -1,7 +1,7 @@
 /**
  * Bounds: expectations that compare a metric with a number, such as `p99(app.write) < 50ms outside faults`.
  *
- * Judged from the metrics of one run, or the merged metrics of many.
+ * Evaluated from the metrics of one run, or the merged metrics of many.
  */
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import {
@@ -47,11 +47,11 @@ type Unanswered = Extract<Measure, { kind: 'unanswered' }>;
 export const SUCCEEDED_MIN = 0.99;
 
 /**
- * Judges a bound. Operations without an answer count as slower than any bound, so they violate percentiles that fall on
+ * Evaluates a bound. Operations without an answer count as slower than any bound, so they violate percentiles that fall on
  * them, and a mean or maximum if fewer than 99 % were answered. `unknown` if there are too few operations for the
- * quantile, or if the bound lies within the histogram bucket (0.8 % wide) that contains the figure.
+ * quantile, or if the bound lies within the histogram bucket (0.8 % wide) that contains the value.
  *
- * @param intervalOf the figure's confidence interval, for display only
+ * @param intervalOf the value's confidence interval, for display only
  */
 export function evaluateBound(
   bound: Bound,
@@ -63,7 +63,7 @@ export function evaluateBound(
   if (measured.kind === 'too few')
     return evaluation('inconclusive', measured.reason, measured.checked, { reason: measured.reason });
   if (measured.kind === 'no mean') {
-    // A figure that grows without limit exceeds every bound.
+    // A value that grows without limit exceeds every bound.
     const { checked, reason } = measured;
     return holds(bound, Infinity)
       ? evaluation('pass', 'no mean', checked, { value: Infinity })
@@ -75,7 +75,7 @@ export function evaluateBound(
       why === 'timeout'
         ? formatMissing({ missing: why, at_least_ms: atLeast / 1e6 })
         : noQuantile(bound.metric);
-    const observed = `${found}; ${formatRatio(answered)} of ${formatCount(checked)} answered${successfulText(bound.metric, measured)}`;
+    const observed = `${found}; ${formatRatio(answered)} of ${formatCount(checked)} succeeded${successfulText(bound.metric, measured)}`;
     const reason = `${why === 'timeout' ? 'observed' : 'there is'} ${observed}`;
     const value = Infinity;
     return holds(bound, value)
@@ -85,14 +85,14 @@ export function evaluateBound(
   const { value, checked, bucket, answered = 1 } = measured;
   const observed = describe(bound, measured, intervalOf(measured.value));
   if (answered < SUCCEEDED_MIN) {
-    const reason = `observed ${observed}; it stands for all only where ${formatRatio(SUCCEEDED_MIN)} are`;
+    const reason = `observed ${observed}; at least ${formatRatio(SUCCEEDED_MIN)} of the operations must succeed`;
     return evaluation('fail', observed, checked, { value, reason });
   }
   const [low, high] = [holds(bound, bucket.low), holds(bound, bucket.high)];
   if (low && high) return evaluation('pass', observed, checked, { value });
   const format = formatOf(bound.metric);
   if (low !== high) {
-    const reason = `too close to tell: between ${format(bucket.low, 6)} and ${format(bucket.high, 6)}`;
+    const reason = `too close to the bound: between ${format(bucket.low, 6)} and ${format(bucket.high, 6)}`;
     return evaluation('inconclusive', observed, checked, { value, reason });
   }
   return evaluation('fail', observed, checked, { value, reason: `observed ${observed}` });
@@ -100,7 +100,7 @@ export function evaluateBound(
 
 /** Explains a missing quantile: `no p99, as more than 1 % failed`. */
 function noQuantile(metric: Metric): string {
-  invariant(metric.kind === 'quantile', 'only a percentile can be that of an operation without an answer');
+  invariant(metric.kind === 'quantile', 'only a percentile can be that of a failed operation');
   const beyond = Number((100 * (1 - metric.quantile)).toPrecision(6));
   return `no ${formatQuantile(metric.quantile)}, as more than ${beyond} % failed`;
 }

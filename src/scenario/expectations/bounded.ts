@@ -1,4 +1,4 @@
-/** The common view of all expectations that bound a number: bounds on clients and stations, on measures, and claims. */
+/** The common view of all expectations that bound a number: bounds on clients and stations, on measures, and expectations. */
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { formatDuration, formatNumber, formatRate, formatRatio } from '../../analysis/format.js';
 import { sumOf } from '../../kernel/collect.js';
@@ -37,7 +37,7 @@ export const isBounded = (expectation: Expectation): boolean => boundedBy(expect
 
 export const isLowerBetter = ({ comparison }: BoundedMetric): boolean => comparison.startsWith('<');
 
-/** The value of a claim's metric over all runs; `undefined` if no run has one. */
+/** The value of an expectation's metric over all runs; `undefined` if no run has one. */
 export function valueOverRuns(metric: BoundedMetric, evaluations: readonly Evaluation[]): number | undefined {
   const known = evaluations.filter(({ value }) => value !== undefined);
   if (known.length === 0) return undefined;

@@ -1,4 +1,4 @@
-/** Requirements of claims about client histories: a history is kept, and the checker supports the objects. */
+/** Requirements of expectations about client histories: a history is kept, and the checker supports the objects. */
 
 import { GUARANTEE_OBJECTS } from '../../analysis/history/guarantee-names.js';
 import { oneOf } from '../../language/suggest.js';
@@ -11,13 +11,13 @@ export function withoutHistory({ name, target }: Group, groups: Groups): Misuse 
   return (
     without && {
       keyword: name,
-      expected: 'clients whose history is kept, as must be that of all others with their target',
+      expected: 'a recorded history for all clients with the same target',
       hint: `leave history: false out of clients ${without.name}`,
     }
   );
 }
 
-/** For claims that other clients cannot violate: requires only the group's own history. */
+/** For expectations that other clients cannot violate: requires only the group's own history. */
 export const withoutOwnHistory = ({ name, history }: Group): Misuse | undefined =>
   history === false
     ? {

@@ -44,13 +44,13 @@ function misuse(_: Converges, { name, model, count }: Group, groups: Groups): Mi
     return {
       keyword: name,
       expected: 'a group of at least two nodes',
-      hint: `${name} has one, which is always equal`,
+      hint: `${name} has only one node`,
     };
   const without = [...groups.values()].find((each) => each.target === name && each.history === false);
   return (
     without && {
       keyword: name,
-      expected: 'nodes of whose clients the history is kept, to know when they last wrote',
+      expected: 'nodes whose clients record a history, which shows the time of the last write',
       hint: `leave history: false out of clients ${without.name}`,
     }
   );

@@ -1,4 +1,4 @@
-/** Claims that are checked on a client group's history: consistency models, session guarantees, and counted objects. */
+/** Expectations that are checked on a client group's history: consistency models, session guarantees, and counted objects. */
 import {
   evaluateConsistency,
   evaluateCounting,
@@ -60,7 +60,7 @@ export const linearizable = expectation(
     },
   ['orders'],
   'one operation alone cannot be linearizable',
-)('linearizable', 'Some order of all operations, each within its start and end, explains every answer.');
+)('linearizable', 'The operations appear to take effect atomically, each between its start and its end.');
 const guarantee = expectation(evaluateSessions, untellingObject, ['orders']);
 const consistency = expectation(
   evaluateConsistency,
@@ -77,7 +77,7 @@ function strangeOperation(name: ExpectedCountingChecker, group: Group, groups: G
     if (stranger !== undefined)
       return {
         keyword: group.name,
-        expected: `clients whose target is asked for nothing but ${oneOf(known)} for ${name}`,
+        expected: `clients whose target receives only ${oneOf(known)} for ${name}`,
         hint: `${other} does ${stranger}`,
       };
   }
@@ -110,7 +110,7 @@ const COUNTING_CHECKERS = [
 const CONSISTENCY = [
   consistency(
     'sequential',
-    'Some order of all operations that keeps that of each client explains all answers.',
+    'All results are consistent with one total order of the operations that preserves the order of each client.',
   ),
   consistency('causal', 'No client sees a write without the writes that it depends on.'),
   consistency('no-lost-updates', 'No acknowledged update is overwritten by a client that had not seen it.', [

@@ -1,7 +1,7 @@
-/** Comparison of figures with a bound. */
+/** Comparison of values with a bound. */
 export interface Compared {
   readonly comparison: '<' | '<=' | '>' | '>=';
-  /** In the figure's unit: ns, ratio, count or per second. */
+  /** In the value's unit: ns, ratio, count or per second. */
   readonly bound: number;
 }
 

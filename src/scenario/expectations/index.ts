@@ -1,4 +1,4 @@
-/** Expectations: conditions that a run must satisfy. One file per claim; the metrics of bounds are in `metrics.ts`. */
+/** Expectations: conditions that a run must satisfy. One file per expectation; the metrics of bounds are in `metrics.ts`. */
 
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { UsageError } from '../../kernel/thrown.js';
@@ -34,7 +34,7 @@ import { type Known, readBound, resolveBound } from './read-bound.js';
 import { SCRIPT_EXPECTATIONS } from './script.js';
 import { staleness } from './staleness.js';
 
-// biome-ignore lint/suspicious/noExplicitAny: each word takes its own data, which is looked up together with it.
+// biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
 export type AnyExpectation = ExpectationKeyword<any>;
 
 /** In the order of the documentation. */
@@ -108,7 +108,7 @@ function endOf(rest: Cursor): Read<Token> {
   const token = rest.next();
   if (token.kind === 'end') return ok(token);
   const compared = isSign(token, '<') || isSign(token, '>');
-  const hint = compared ? 'it either holds or not; there is nothing to compare' : undefined;
+  const hint = compared ? 'this expectation takes no bound' : undefined;
   return fail(token, 'the end of the expectation', describe(token), hint);
 }
 
@@ -136,7 +136,7 @@ function strangeGroup(name: string, group: Group | undefined, wanted: Group['kin
   return { keyword: name, expected: `${what}: ${oneOf(names)}`, hint };
 }
 
-/** Judges one expectation in one run. */
+/** Evaluates one expectation in one run. */
 export function evaluate(expectation: Expectation, evidence: Evidence): Evaluation {
   if (expectation.kind === 'bound') return evaluateBound(expectation, evidence.metrics);
   if (expectation.kind === 'measured')
@@ -149,7 +149,7 @@ export function evaluate(expectation: Expectation, evidence: Evidence): Evaluati
 }
 
 /**
- * Whether it is a bound on a figure, which is judged on all runs together; other expectations are judged for each run.
+ * Whether it is a bound on a value, which is evaluated on all runs together; other expectations are evaluated for each run.
  */
 export const isMetric = (expectation: Expectation): expectation is Bound | Measured =>
   expectation.kind === 'bound' || expectation.kind === 'measured';
@@ -166,12 +166,12 @@ export function groupOf(expectation: Expectation): string {
 export const keywordAndDataOf = (expectation: Expectation): readonly [AnyExpectation, object] | undefined =>
   isMetric(expectation) ? undefined : keywordOf(EXPECTATION_KEYWORDS, expectation);
 
-/** Which figure to show if all runs are valid; `undefined` for bounds. */
+/** Which value to show if all runs are valid; `undefined` for bounds. */
 export function summaryOf(expectation: Expectation): AnyExpectation['summary'] | undefined {
   return isMetric(expectation) ? undefined : keywordOf(EXPECTATION_KEYWORDS, expectation)[0].summary;
 }
 
-/** The node groups that must report the order of versions or their contents, so that it can be judged. */
+/** The node groups that must report the order of versions or their contents, so that it can be evaluated. */
 export function targetsOf(
   expectation: Expectation,
   need: 'orders' | 'contents',

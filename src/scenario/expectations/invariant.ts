@@ -14,7 +14,8 @@ export interface Invariant extends ExpectationData {
 
 export const invariant: ExpectationKeyword<Invariant> = {
   name: 'invariant',
-  about: 'The rules that the group’s model checks at every step; (db.RULE) is one of them.',
+  about:
+    'The invariants of the group’s model hold at every step. invariant(db.RULE) selects a single invariant.',
   example: 'invariant(db)',
   groups: 'nodes',
   read: ({ of, part, text }) => ok({ kind: 'invariant', text, group: of, rule: part }),

@@ -1,4 +1,4 @@
-/** Claims about the isolation of transactions: one for each level, `shows` and `never-shows`. */
+/** Expectations about the isolation of transactions: one for each level, `shows` and `never-shows`. */
 
 import { evaluation } from '../../analysis/check/evaluation.js';
 import { evaluateAbsence, evaluateLevel } from '../../analysis/check/isolation.js';
@@ -87,7 +87,7 @@ const shows: ExpectationKeyword<AnomalyExpectation> = {
     const { verdict, observed, checked } = absence;
     if (verdict === 'inconclusive' || checked === 0 || observed === MALFORMED) return absence;
     if (verdict === 'fail') return evaluation('pass', observed, checked);
-    // It counts as nothing judged, so that a hunt goes on to the next seed.
+    // It counts as nothing evaluated, so that a hunt goes on to the next seed.
     const reason = `no ${anomaly} in ${observed}`;
     return evaluation('fail', reason, 0, { reason });
   },

@@ -1,5 +1,5 @@
 /**
- * Definition of a claim, such as `linearizable(app)`: its syntax, which groups it applies to, and how to judge a run.
+ * Definition of an expectation, such as `linearizable(app)`: its syntax, which groups it applies to, and how to evaluate a run.
  */
 
 import type { ConvergenceEvidence } from '../../analysis/check/converges.js';
@@ -18,7 +18,7 @@ import type { Read } from '../../language/problem.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
 import type { Compared } from './holds.js';
 
-/** The data of one run that claims are judged by. */
+/** The data of one run that expectations are evaluated by. */
 export interface Evidence {
   readonly scenario: HistoryEvidence['scenario'] & RecoveryEvidence['scenario'] & { readonly warmUp: number };
   readonly record: Pick<RunRecord, 'violations' | 'rules' | 'measures' | 'endedAt'> &
@@ -27,7 +27,7 @@ export interface Evidence {
     ConvergenceEvidence['record'] &
     RecoveryEvidence['record'];
   readonly disturbance?: RecoveryEvidence['disturbance'];
-  /** Empty in hunts, which do not judge performance. */
+  /** Empty in hunts, which do not evaluate performance. */
   readonly metrics: Metrics;
   readonly linearizable: LinearizabilityCheck;
 }
@@ -53,8 +53,8 @@ export interface BoundedMetric extends Compared {
   readonly name: string;
   readonly unit: 'duration' | 'ratio' | 'rate' | 'count';
   /**
-   * Whether it is the worst case of a run, and thus describes these runs only. A claim's value over all runs is then
-   * that of the worst run, and otherwise the mean of the runs, weighted by `Evaluation.judged`.
+   * Whether it is the worst case of a run, and thus describes these runs only. An expectation's value over all runs is then
+   * that of the worst run, and otherwise the mean of the runs, weighted by `Evaluation.checked`.
    */
   readonly isMaximum: boolean;
   /** The name of a chart of `run` that shows it. That chart comes first if the expectation fails. */
@@ -70,9 +70,9 @@ export interface ExpectationKeyword<C extends ExpectationData> extends Keyword {
   /** Why it is not applicable to that group, which exists and is of the right kind. */
   misuse?(expectation: C, group: Group, groups: Groups): Misuse | undefined;
   evaluate(expectation: C, evidence: Evidence): Evaluation;
-  /** If the claim bounds a number: that metric. `judge` returns its value as `Evaluation.value`, which may be `Infinity`. */
+  /** If the expectation bounds a number: that metric. `evaluate` returns its value as `Evaluation.value`, which may be `Infinity`. */
   metric?(expectation: C): BoundedMetric;
-  /** Which figure to show if all runs are valid: the sum of operations or checks, one run's text, or the longest duration. */
+  /** Which value to show if all runs are valid: the sum of operations or checks, one run's text, or the longest duration. */
   readonly summary: 'operations' | 'checks' | 'one run' | 'the longest';
   /** What the run must record: the order of versions, the contents of replicas, channels or observers. */
   readonly needs: readonly ('orders' | 'contents' | Recording)[];
@@ -97,7 +97,7 @@ export interface Misuse {
 /** The text of an expectation without its comparison: `p99(app) outside faults` for `p99(app) < 5ms outside faults`. */
 export const withoutBound = (text: string): string => text.replace(/\s*[<>]=?\s*\S+/, '');
 
-/** Reads a claim about a whole group; an error if it names a single operation. */
+/** Reads an expectation about a whole group; an error if it names a single operation. */
 export function wholeGroup({ call, of, part }: Subject, what: string, hint?: string) {
   if (part === undefined) return undefined;
   return fail(call.args[0] ?? call, `${what}, as in ${call.name}(${of})`, `${of}.${part}`, hint);

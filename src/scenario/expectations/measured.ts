@@ -1,7 +1,7 @@
 /**
  * Bounds on a model's own measures: `max(db.rto) < 5s`, `mean(db.stale) < 1%`.
  *
- * Judged from the values of one run, or of all runs together.
+ * Evaluated from the values of one run, or of all runs together.
  */
 
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
@@ -50,7 +50,7 @@ const FORMATS = { duration: formatDuration, ratio: formatRatio, count: formatNum
 export const metricsIn = ({ group, measure }: Measured, measures: readonly MeasureRecord[]): Sample =>
   pooled(measures.filter((each) => each.group === group && each.key === measure));
 
-/** @param intervalOf the figure's confidence interval, for display only */
+/** @param intervalOf the value's confidence interval, for display only */
 export function evaluateMeasured(
   expectation: Measured,
   metrics: Sample,
@@ -65,7 +65,7 @@ export function evaluateMeasured(
       ? evaluation('pass', missing, count, { value: Infinity })
       : evaluation('fail', missing, count, { value: Infinity, reason: `there is ${missing}` });
   if (metric.kind === 'quantile' && count < valuesNeeded(metric.quantile)) {
-    const reason = tooFewText('figures', count, metric.quantile);
+    const reason = tooFewText('samples', count, metric.quantile);
     return evaluation('inconclusive', reason, count, { reason });
   }
   const value = metricOf(metric, metrics);
@@ -75,7 +75,7 @@ export function evaluateMeasured(
   const others = isNotNegative ? NOT_NEGATIVE : { low: -Infinity, high: Infinity };
   const statistic = formatBeside(value, bound, format);
   const spread = spreadText(value, intervalOf(value), unit === 'ratio' ? SHARES : others, format);
-  const observed = `${statistic}${spread} (${formatCount(count, 'figure')}${unfinishedText(metrics)})`;
+  const observed = `${statistic}${spread} (${formatCount(count, 'sample')}${unfinishedText(metrics)})`;
   return holds(expectation, value)
     ? evaluation('pass', observed, count, { value })
     : evaluation('fail', observed, count, { value, reason: `observed ${observed}` });

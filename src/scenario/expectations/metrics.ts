@@ -35,13 +35,13 @@ interface MetricKeyword extends Keyword {
   readonly of: 'clients' | 'stations' | 'both';
 }
 
-const TIMES = 'For a node group: the time spent at its stations, or with .wait the time spent waiting there.';
+const TIMES = 'For a node group: the response time at its resource, or with .wait the queueing time.';
 
 export const METRICS: readonly MetricKeyword[] = [
   {
     name: 'quantile',
     shown: 'p99',
-    about: `Any percentile of the latency, such as p50 or p99.9. Operations without an answer count as slower than any number, so there is a p99 only where 99 % were answered. ${TIMES}`,
+    about: `Any percentile of the latency, such as p50 or p99.9. Failed operations count as slower than any bound, so a p99 exists only if 99 % succeeded. ${TIMES}`,
     example: 'p99(app.write) < 50ms outside faults',
     unit: 'duration',
     of: 'both',
@@ -55,21 +55,21 @@ export const METRICS: readonly MetricKeyword[] = [
   },
   {
     name: 'max',
-    about: `The longest latency. ${TIMES} Also of what a model measures: max(db.rto) < 5s.`,
+    about: `The longest latency. ${TIMES} It also applies to the measures of a model, as in max(db.rto) < 5s.`,
     example: 'max(app) < 1s',
     unit: 'duration',
     of: 'both',
   },
   {
     name: 'availability',
-    about: 'Share of the operations that were answered.',
+    about: 'Share of the operations that succeeded.',
     example: 'availability(app) > 90%',
     unit: 'ratio',
     of: 'clients',
   },
   {
     name: 'errors',
-    about: 'Share of the operations that were not answered.',
+    about: 'Share of the operations that did not succeed.',
     example: 'errors(app) < 1%',
     unit: 'ratio',
     of: 'clients',
@@ -77,7 +77,7 @@ export const METRICS: readonly MetricKeyword[] = [
   {
     name: 'degraded',
     about:
-      'Share of the operations with a degraded answer: from a fallback, or from a service that left a part out.',
+      'Share of the operations with a degraded response, which comes from a fallback, or from a service that left a part out.',
     example: 'degraded(app) < 1%',
     unit: 'ratio',
     of: 'clients',
@@ -106,28 +106,28 @@ export const METRICS: readonly MetricKeyword[] = [
   },
   {
     name: 'utilisation',
-    about: 'Share of the time in which the servers of a station are busy.',
+    about: 'Share of the time in which the servers of a resource are busy.',
     example: 'utilisation(server) < 80%',
     unit: 'ratio',
     of: 'stations',
   },
   {
     name: 'delayed',
-    about: 'Share of the customers of a station that have to wait.',
+    about: 'Share of the requests to a resource that have to wait.',
     example: 'delayed(server) < 20%',
     unit: 'ratio',
     of: 'stations',
   },
   {
     name: 'queue',
-    about: 'Mean number of customers waiting at a station.',
+    about: 'Mean number of requests waiting for a resource.',
     example: 'queue(server) < 5',
     unit: undefined,
     of: 'stations',
   },
   {
     name: 'dropped',
-    about: 'Share of the customers of a station that are rejected or give up.',
+    about: 'Share of the requests to a resource that are rejected or time out in its queue.',
     example: 'dropped(server) < 0.1%',
     unit: 'ratio',
     of: 'stations',

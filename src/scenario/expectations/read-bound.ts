@@ -106,7 +106,7 @@ export function resolveBound(read: Bound | Measured, known: Known): Bound | Meas
     return {
       keyword: read.measure,
       expected: 'an operation with a limit that is a duration',
-      hint: 'shares and counts are of what models measure',
+      hint: 'only the measures of models can be bounded by a share or a count',
     };
   return ofClients(read, group, known);
 }
@@ -117,7 +117,7 @@ function ofClients(bound: Bound, group: Group, { resources }: Known): Bound | Mi
     const names = [...resources.keys()];
     return {
       keyword: of,
-      expected: `nodes with a station: ${names.length === 0 ? 'and there are none' : oneOf(names)}`,
+      expected: `nodes with a resource: ${names.length === 0 ? 'and there are none' : oneOf(names)}`,
       hint: `clients have ${oneOf(namesWhere('clients'))}`,
     };
   }
@@ -159,7 +159,11 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
   if (measure.kind === 'share' && metric.kind !== 'mean')
     return { keyword: wanted, expected: 'mean(…) of a share', hint: example };
   if (read.kind === 'bound' && read.during !== 'always')
-    return { keyword: read.during, expected: 'the end of it', hint: 'measures are of the whole run' };
+    return {
+      keyword: read.during,
+      expected: 'the end of the expectation',
+      hint: 'measures cover the whole run',
+    };
   if ((read.kind === 'measured' ? read.unit : 'duration') !== unit && bound !== 0)
     return {
       keyword: text.split(comparison).at(-1)!.trim(),
@@ -171,7 +175,7 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
 
 const STATISTICS = ['wait', 'sojourn'] as const;
 
-/** Resolves the parts of `server.threads.wait.gold`: resource, figure, class of customers. */
+/** Resolves the parts of `server.threads.wait.gold`: resource, value, class of customers. */
 function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
   const { of, operation: part, metric, during } = bound;
   const resources = known.resources.get(of);
@@ -180,21 +184,25 @@ function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
     const [measured] = Object.keys(measuresOf(group));
     return {
       keyword: of,
-      expected: `nodes with a station: ${names.length === 0 ? 'and there are none' : oneOf(names)}`,
+      expected: `nodes with a resource: ${names.length === 0 ? 'and there are none' : oneOf(names)}`,
       hint:
         measured === undefined
           ? `clients have ${oneOf(namesWhere('clients'))}`
-          : `of what ${of} measures, as in mean(${of}.${measured})`,
+          : `name a measure of ${of}, as in mean(${of}.${measured})`,
     };
   }
   if (metricKeyword(metric).of === 'clients')
     return {
       keyword: of,
       expected: `clients: ${oneOf(namesOf(known.groups, 'clients'))}`,
-      hint: `stations have ${oneOf(namesWhere('stations'))}`,
+      hint: `resources have ${oneOf(namesWhere('stations'))}`,
     };
   if (during !== 'always')
-    return { keyword: during, expected: 'the end of it', hint: 'stations are measured over the whole run' };
+    return {
+      keyword: during,
+      expected: 'the end of the expectation',
+      hint: 'resources are measured over the whole run',
+    };
   const words = part === undefined ? [] : part.split('.');
   const resource = resources.find((name) => name === words[0]);
   if (resource !== undefined) words.shift();
@@ -204,7 +212,7 @@ function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
   if (more !== undefined || (customers !== undefined && !isOfMeasure(metric)))
     return {
       keyword: customers!,
-      expected: `the end, or a figure as in mean(${of}.wait)`,
+      expected: `the end, or a statistic as in mean(${of}.wait)`,
       hint: didYouMean(customers!, [...STATISTICS, ...resources]),
     };
   const station = { resource: resource ?? resources[0]!, statistic: statistic ?? 'sojourn' } as const;

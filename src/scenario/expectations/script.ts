@@ -1,4 +1,4 @@
-/** Claims that compare what the statements of a script did with their comments. */
+/** Expectations that compare what the statements of a script did with their comments. */
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import { formatCount } from '../../analysis/format.js';
 import type { Operation } from '../../analysis/history/history.js';

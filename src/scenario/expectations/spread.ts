@@ -1,4 +1,4 @@
-/** Prints the confidence interval of an observed figure. */
+/** Prints the confidence interval of an observed value. */
 import type { Interval } from '../../analysis/stats/interval.js';
 
 export const SHARES: Interval = { low: 0, high: 1 };

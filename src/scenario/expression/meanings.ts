@@ -36,7 +36,7 @@ interface Kind {
 
 const distribution = {
   about:
-    'A random value, drawn anew each time. A value alone, such as 5ms, is a constant. A sum adds a constant: 75ms + exponential(5ms). Arguments go by position or by name.',
+    'A random value, drawn again for each use. A value alone, such as 5ms, is a constant. A sum adds a constant: 75ms + exponential(5ms). Arguments go by position or by name.',
   keywords: DISTRIBUTIONS,
 };
 
@@ -66,7 +66,7 @@ const expectation: Kind = {
 
 const step: Kind = {
   about:
-    'What a service does, in order: steps such as compute 3ms, and steps that contain others, such as if failed: [ … ]. The answer is that of the last call. A failed call ends the operation, unless the next step is if failed; if an earlier call has changed something, the outcome is reported as unknown.',
+    'What a service does, in order: steps such as compute 3ms, and steps that contain others, such as if failed: [ … ]. The response is that of the last call. A failed call ends the operation, unless the next step is if failed; if an earlier call has changed something, the outcome is reported as unknown.',
   keywords: STEPS,
   type: ['string', 'object', 'array'],
 };
@@ -81,21 +81,21 @@ const policies = {
   retry: { about: 'Which failures are retried.', keywords: withDefaults(RETRY_RULES) },
   backoff: { about: 'How long to wait before the next attempt.', keywords: withDefaults(BACKOFFS) },
   pushback: {
-    about: 'What to do when a server asks for a pause, as the fault fail can.',
+    about: 'What to do when a server requests a pause before the next attempt, as with Retry-After.',
     keywords: withDefaults(PUSHBACKS),
   },
   budget: { about: 'A limit on the number of retries.', keywords: withDefaults(BUDGETS) },
   pace: { about: 'A limit on the rate of attempts.', keywords: withDefaults(PACES) },
   hedge: {
     about:
-      'When another member is asked the same, before the first has answered. Calls to a single node, such as each of call every, ask that node again.',
+      'When to send the same request to another member before the first has responded. A call to a single node, as in call every, is hedged to that same node.',
     keywords: withDefaults(HEDGES),
   },
   breaker: { about: 'When to stop sending requests for a while.', keywords: withDefaults(BREAKERS) },
   limit: { about: 'How many calls may be in flight at once.', keywords: withDefaults(LIMITS) },
   balance: { about: 'Which member of a group gets the request.', keywords: withDefaults(BALANCES) },
   eject: { about: 'When a member that fails gets no requests for a while.', keywords: withDefaults(EJECTS) },
-  fallback: { about: 'The substitute when no member answers.', keywords: withDefaults(FALLBACKS) },
+  fallback: { about: 'The substitute response when the call fails.', keywords: withDefaults(FALLBACKS) },
 };
 
 export const EXPRESSION_KINDS: Readonly<Record<string, Kind>> = {

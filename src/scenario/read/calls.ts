@@ -133,7 +133,7 @@ export function checkPolicy(
   context.report(node('balance')!, join(path, 'balance'), {
     expected: `another balance, as ${model.name} has no router`,
     received: 'by-key',
-    hint: 'a model has a router for that, such as partitioning/sharded-store',
+    hint: 'by-key needs a model with a router, such as partitioning/sharded-store',
   });
 }
 

@@ -1,4 +1,4 @@
-/** Reads the sections `expect` (required) and `judge` (only reported). */
+/** Reads the sections `expect` (required) and `observe` (only reported). */
 
 import type { Node } from '../../language/document.js';
 import { itemsOf, join, type ParseContext, received } from '../../language/section.js';

@@ -117,13 +117,13 @@ function checkVariants(read: Reading, vary: Hunting['vary']): void {
 function checkProgress(read: Reading, progress: Duration): void {
   const { duration, faults } = read.scenario;
   if (duration < 2 * progress) {
-    const hint = `faults come first, and then as long again to answer in: duration is ${durationNotation(duration)}`;
+    const hint = `the run needs a phase with faults and an equally long phase without, and its duration is ${durationNotation(duration)}`;
     report(read, 'progress', { expected: 'at most half the duration', hint });
     return;
   }
   const late = faults.find((fault) => endOf(fault) > duration - progress);
   if (late === undefined) return;
-  const expected = 'as long as the run goes on after the last fault of the file';
+  const expected = 'at most the time from the last fault in the file to the end of the run';
   report(read, 'progress', { expected, hint: `${late.text} may end too late` });
 }
 
@@ -140,7 +140,7 @@ function readTargets(read: Reading, targets: readonly string[] | undefined): Hun
   targets?.forEach((target, item) => {
     if (known.includes(target)) return;
     const clients = read.scenario.clients.some(({ name }) => name === target);
-    const hint = clients ? 'clients are cut off together with nodes' : didYouMean(target, known);
+    const hint = clients ? 'faults target only node groups' : didYouMean(target, known);
     report(read, 'targets', { expected: `a node group: ${oneOf(known)}`, hint }, item);
   });
   return targets && known.filter((name) => targets.includes(name));

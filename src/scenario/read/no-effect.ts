@@ -30,7 +30,7 @@ export function reportNoEffect(
   context.report(node, path, { expected, received: received(node), hint });
 }
 
-/** A value that replaces both the setting at `path` and its cause does not count: it is judged like a file. */
+/** A value that replaces both the setting at `path` and its cause does not count: it is evaluated like a file. */
 export const isCauseVaried = (
   { varied }: ScenarioContext,
   path: string,

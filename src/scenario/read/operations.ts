@@ -75,7 +75,7 @@ export function readObject(
   context.reportAt(section.node('operations')?.offset ?? at, join(path, 'operations'), {
     expected: 'appends to lists, or writes to registers',
     received: `append together with ${registers.join(' and ')}`,
-    hint: 'say object: kv if a key takes both',
+    hint: 'set object: kv if a key supports both',
   });
   return undefined;
 }

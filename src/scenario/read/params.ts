@@ -250,7 +250,7 @@ const isText = (value: unknown): value is string | number =>
 
 function shownValue(value: unknown): string {
   if (Array.isArray(value)) return 'a list';
-  return typeof value === 'object' ? 'a section' : String(value);
+  return typeof value === 'object' ? 'a mapping' : String(value);
 }
 
 function reportProblems(

@@ -45,7 +45,7 @@ export const NOT_SWEPT: ReadonlyMap<string, string> = new Map([
   ['seed', 'every point has the same seeds: use --seed'],
   ['runs', 'every point has as many runs: use --runs'],
   ['sweep', 'it cannot sweep itself'],
-  ['hunt', 'it is what varies, and does not vary'],
+  ['hunt', 'the settings of a hunt cannot be swept'],
 ]);
 
 /** `at`: path of the section. Also used for `hunt.vary`, which has the same syntax. */
@@ -95,13 +95,13 @@ const WORD = /^[A-Za-z][\w -]*$/;
 function namesOf(context: ScenarioContext, value: Node, path: string, here: string): readonly Node[] {
   const alternatives = settingsOf(value);
   if (Object.hasOwn(context.fields.top, path) || SECTIONS.includes(path) || !WORD.test(path)) {
-    const hint = 'alternatives with names stand below a word of their own, such as mode';
+    const hint = 'put named alternatives under a new key, such as mode';
     context.report(value, here, { expected: VALUES, received: received(value), hint });
     return [];
   }
   if (alternatives.length === 0) {
     const expected = 'alternatives with names, such as { small: { nodes.db.count: 3 }, large: … }';
-    context.report(value, here, { expected, received: 'an empty section', hint: undefined });
+    context.report(value, here, { expected, received: 'an empty mapping', hint: undefined });
     return [];
   }
   const sound = alternatives.filter((each) => isSound(context, each, join(here, each.key)));

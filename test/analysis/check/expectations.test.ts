@@ -66,7 +66,7 @@ describe('bounds', () => {
       ),
     );
     expect(answer.verdict).toBe('inconclusive');
-    expect(answer.reason).toMatch(/^too close to tell: between 5\.99/);
+    expect(answer.reason).toMatch(/^too close to the bound: between 5\.99/);
   });
 
   test('equal latencies are exact, so that equality can be judged', () => {

@@ -65,7 +65,7 @@ export function readSection(
 /** Reads `5ms`, or `{ read: 1ms, write: exponential(2ms), other: 5ms }`. */
 function readDelays(context: ParseContext, node: Node, path: string): DelaysSetting | undefined {
   if (node.kind !== 'map') {
-    const or = ', or a section with one for each operation';
+    const or = ', or a mapping with one for each operation';
     const other = readDelay(context, node, path, or);
     return other === undefined ? undefined : { delays: [], other };
   }
