@@ -6,7 +6,7 @@
 import type { Entry, Node } from '../language/document.js';
 import { join, type PathProblem, quoted } from '../language/section.js';
 import type { AnyModel } from '../model/model.js';
-import type { ParamsSpec } from '../model/params.js';
+import type { ParamSpec, ParamsSpec } from '../model/params.js';
 import type { Rename } from './rename.js';
 import { textIn } from './settings.js';
 
@@ -88,15 +88,26 @@ function upgradeParams(pass: Pass, params: Node, path: string, model: AnyModel):
     let value = given;
     if (spec?.kind === 'steps')
       for (const rename of ofKind(pass.renames, 'step')) value = replace(pass, value, rename, '^', '(?= )');
-    if (spec?.kind === 'choice')
+    if (spec !== undefined)
       for (const rename of ofKind(pass.renames, 'value'))
-        if (rename.models.includes(model.name) && rename.param === name && spec.options.includes(rename.to))
+        if (
+          rename.models.includes(model.name) &&
+          rename.param === name &&
+          keywordsIn(spec).includes(rename.to)
+        )
           value = replace(pass, value, rename, '^', '$');
-    if (spec?.none === Infinity && !('unlimited' in spec && spec.unlimited))
+    if (spec?.none === Infinity && !keywordsIn(spec).includes('unlimited'))
       value = replace(pass, value, { from: 'unlimited', to: 'none' }, '^', '$');
     return value;
   });
 }
+
+/** The keywords that a parameter accepts as its value. */
+export const keywordsIn = (spec: ParamSpec): readonly string[] => [
+  ...(spec.kind === 'choice' ? spec.options : []),
+  ...(spec.none === undefined ? [] : ['none']),
+  ...('unlimited' in spec && spec.unlimited ? ['unlimited'] : []),
+];
 
 /** Upgrades the keywords and argument names in the value of the field `key`, and in the fields below it. */
 function upgradeKeywords(pass: Pass, node: Node, key: string): Node {

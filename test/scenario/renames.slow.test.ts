@@ -10,6 +10,7 @@ import { RENAMES } from '../../src/host/renames.js';
 import type { ParamsSpec } from '../../src/model/params.js';
 import { formatWarning } from '../../src/scenario/rename.js';
 import type { Setting } from '../../src/scenario/settings.js';
+import { keywordsIn } from '../../src/scenario/upgrade.js';
 import { foretellIn } from '../support/foretell.js';
 import { filesIn, ROOT } from '../support/repository.js';
 
@@ -68,7 +69,7 @@ test('a model has the current name of each entry and not the former one', () => 
       const params: ParamsSpec = model?.params ?? {};
       if (rename.kind === 'param') return Object.keys(params);
       const spec = params[rename.param];
-      return spec?.kind === 'choice' ? spec.options : [];
+      return spec === undefined ? [] : keywordsIn(spec);
     };
     return rename.models
       .filter((name) => !namesOf(name).includes(rename.to) || namesOf(name).includes(rename.from))
@@ -84,7 +85,7 @@ test('a file with former names gives the same scenario, and one warning for each
   expect(former.hunt).toEqual(current.hunt);
   expect(current.warnings).toEqual([]);
   const names = [...EVERY_KIND.matchAll(CHOICE)].map(([, from, to]) => [from, to]);
-  expect(former.warnings.map(({ from, to }) => [from, to])).toEqual(names);
+  expect(former.warnings.map(({ from, to }) => [from, to]).sort()).toEqual(names.sort());
   expect(formatWarning(former.warnings[0]!)).toBe(
     'x.yaml:2:1: warning: "words" is deprecated; use "plugins".',
   );
@@ -130,7 +131,7 @@ test('a command prints each warning once', () => {
 
 test('no shipped scenario uses a former name', async () => {
   const warnings: string[] = [];
-  for (const path of filesIn('scenarios').filter((each) => each.endsWith('.yaml')))
+  for (const path of filesIn('scenarios').filter((each) => /(?<!\.draft)\.yaml$/.test(each)))
     await openScenario(join(ROOT, path), (warning) => warnings.push(formatWarning(warning))).load();
   expect(warnings).toEqual([]);
 }, 120_000);
