@@ -75,7 +75,8 @@ export function scenarioJsonSchema(
     },
     observe: {
       type: 'array',
-      description: 'Expectations that are checked and reported, but do not make a run fail.',
+      description:
+        'Conditions that are checked and reported, but do not make a run fail: pass, fail, inconclusive, or not checked.',
       items: expressionRef('expectation'),
     },
     report: {

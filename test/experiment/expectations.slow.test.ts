@@ -120,7 +120,7 @@ describe('progress', () => {
     const [evaluation] = evaluations(scenario);
     expect(evaluation).toMatchObject({ verdict: 'fail' });
     expect(evaluation!.reason).toMatch(
-      /^nobody was answered ok for .* s, .* The last fault, crash db\/1 .* ended at 2 s/,
+      /^no operation succeeded for .* s, .* The last fault, crash db\/1 .* ended at 2 s/,
     );
     expect(runCase(scenario, models).failures).toMatchObject([
       { signature: expectations[0], at: evaluation!.at },

@@ -133,7 +133,7 @@ const side = record('One of the two designs.', {
   system: system.exactOptional(),
 });
 
-const { missing, at_least_ms, answered } = circumstances;
+const { missing, at_least_ms, succeeded } = circumstances;
 
 export const comparedRow = record('One measurement of both designs. Its keys are the columns of rows.csv.', {
   ...statistic,
@@ -146,10 +146,10 @@ export const comparedRow = record('One measurement of both designs. Its keys are
   verdict: oneOf('How b compares with a.', ['lower', 'higher', 'no difference shown', 'too few']),
   a_missing: missing,
   a_at_least_ms: at_least_ms,
-  a_answered: answered,
+  a_succeeded: succeeded,
   b_missing: missing,
   b_at_least_ms: at_least_ms,
-  b_answered: answered,
+  b_succeeded: succeeded,
   pairs: list(
     'Values for each seed, for metrics shown in a chart; else empty.',
     record('A pair.', {

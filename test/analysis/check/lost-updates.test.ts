@@ -37,7 +37,7 @@ describe('lost updates', () => {
     expect(evaluate('register', lines, heldAtEnd(contents([['x', 2]], [['x', 1]]))).verdict).toBe('pass');
     const lost = evaluate('register', lines, heldAtEnd(contents([['x', 1]], { x: 1 })));
     expect(lost.failure?.explanation).toMatch(
-      /^"write 2" of process A \(event 2\) on key "x", answered at event 3, is lost: nothing can have overwritten it/,
+      /^"write 2" of process A \(event 2\) on key "x", completed at event 3, is lost: no write can have overwritten it/,
     );
     expect(lost.failure?.window.map(({ id }) => id)).toEqual([1]);
   });

@@ -203,18 +203,18 @@ describe('what is counted', () => {
 describe('explanations', () => {
   test('name sessions, operations, values and who answered', () => {
     expect(told(RYW, 'A w x 1 @n1', 'A w x 2 @n1', 'A r x 1 @n3')!.explanation).toBe(
-      '"read 1" of process A (event 4) on key "x", answered by n3 at event 5, does not see what its own session had ' +
-        'written: "write 2" of process A (event 2) on key "x", answered by n1 at event 3, came before it, and 1 is ' +
+      '"read 1" of process A (event 4) on key "x", completed by n3 at event 5, misses a write of its own ' +
+        'session: "write 2" of process A (event 2) on key "x", completed by n1 at event 3, came before it, and 1 is ' +
         'older than 2. Process A wrote 1 before it wrote 2.',
     );
     expect(told(MR, 'B w x 1', 'C c x 1 2', 'A r x 2', 'A r x 1')!.explanation).toBe(
-      '"read 1" of process A (event 6) on key "x", answered at event 7, goes back in time: its session had seen 2 ' +
-        'before ("read 2" of process A (event 4) on key "x", answered at event 5), and 1 is older than that. "cas 1 -> 2" of process C (event 2) on key "x" put 2 in the place of 1.',
+      '"read 1" of process A (event 6) on key "x", completed at event 7, goes back in time: its session had seen 2 ' +
+        'before ("read 2" of process A (event 4) on key "x", completed at event 5), and 1 is older than that. "cas 1 -> 2" of process C (event 2) on key "x" put 2 in the place of 1.',
     );
     expect(told(MW, 'A w x 1', 'A w y 2', 'B r y 2', 'B r x -')!.explanation).toBe(
-      '"read 2" of process B (event 4) on key "y", answered at event 5, shows a write, and "read null" of process B ' +
-        '(event 6) on key "x", answered at event 7, after it lacks an earlier one. Process A had written 1 on key "x" ' +
-        'before it wrote 2 on key "y": "write 1" of process A (event 0) on key "x", answered at event 1, came before ' +
+      '"read 2" of process B (event 4) on key "y", completed at event 5, shows a write, and "read null" of process B ' +
+        '(event 6) on key "x", completed at event 7, after it lacks an earlier one. Process A had written 1 on key "x" ' +
+        'before it wrote 2 on key "y": "write 1" of process A (event 0) on key "x", completed at event 1, came before ' +
         '"write 2" of process A (event 2) on key "y". A server that has the later write must have the earlier one.',
     );
     expect(told(WFR, 'A a x 1', 'B r x [1]', 'B a x 2', 'C r x [2,1]')!.explanation).toBe(
@@ -223,7 +223,7 @@ describe('explanations', () => {
         'event 7, shows 2 before 1.',
     );
     expect(told(MW, 'A a x 1', 'A a x 2', 'B r x [2]', 'C r x [1,2]')!.explanation).toBe(
-      '"read [2]" of process B (event 4) on key "x", answered at event 5, lacks 1, although it shows 2, which process ' +
+      '"read [2]" of process B (event 4) on key "x", completed at event 5, lacks 1, although it shows 2, which process ' +
         'A appended after that.',
     );
   });

@@ -35,7 +35,7 @@ describe('what was recorded wrongly, or not at all', () => {
     const reads = of(0, ':read', 'nil');
     expect(told(reads)).toMatchObject({
       verdict: 'inconclusive',
-      reason: expect.stringContaining('nothing was ever written'),
+      reason: expect.stringContaining('the history contains no writes'),
     });
     expect(told(of(0, ':read', '3')).verdict).toBe('fail');
     expect(told(`${reads}\n${of(0, ':write', '3')}`).verdict).toBe('pass');
@@ -45,7 +45,7 @@ describe('what was recorded wrongly, or not at all', () => {
     const middle = [edn(':process 5 :type :ok :f :read :value 2'), of(0, ':read', '2'), of(1, ':write', '3')];
     expect(told(middle.join('\n'))).toMatchObject({
       verdict: 'pass',
-      notes: expect.stringContaining('first answers: 2'),
+      notes: expect.stringContaining('first reads: 2'),
     });
     expect(told(middle.join('\n'), { initial: null }).verdict).toBe('fail');
     // There can have been one value only, and none that was replaced comes back.
