@@ -222,7 +222,7 @@ describe('explanations', () => {
     );
     expect(told(MW, 'A a x 1', 'A a x 2', 'B r x [2]', 'C r x [1,2]')!.explanation).toBe(
       '"read [2]" of process B (event 4) on key "x", completed at event 5, lacks 1, although it shows 2, which process ' +
-        'A appended after that.',
+        'A appended later.',
     );
   });
 
