@@ -72,8 +72,8 @@ export const shared = {
   attempts: sharedCount('Maximum number of attempts for an upstream request, including the first', {
     min: 1,
   }),
-  retryAfter: sharedDelay('Pause before a request is sent again'),
-  resendAfter: sharedDuration('Time after which an unacknowledged message is sent again'),
+  randomBackoff: sharedDelay('Distribution of the pause before a request is sent again'),
+  backoff: sharedDuration('Pause before a message that was not acknowledged is sent again'),
   balance: sharedChoice('Algorithm that selects the upstream node for a request'),
   choices: sharedCount('Number of nodes that power-of-d samples for a request', { min: 1 }),
 

@@ -24,11 +24,11 @@ export const database: Model<Database> = {
     captureDelay: { outbox: ['cdc'] },
     checkpointEvery: { outbox: ['cdc'] },
     maxBatch: { outbox: ['poll', 'cdc'] },
-    retryDelay: { outbox: ['poll', 'cdc'] },
+    backoff: { outbox: ['poll', 'cdc'] },
     inboxSize: { inbox: [true] },
   },
   checkParams: ({ outbox, upstream, ...times }) => [
-    ...(['pollEvery', 'checkpointEvery', 'retryDelay'] as const).map(
+    ...(['pollEvery', 'checkpointEvery', 'backoff'] as const).map(
       (param) => times[param] === 0 && { param, problem: 'more than 0s' },
     ),
     outbox !== 'none' &&

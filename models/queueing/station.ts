@@ -31,7 +31,7 @@ export const station: Model<Station> = {
   appliesWhen: {
     balkLength: { balking: ['at-length'] },
     balkShare: { balking: ['at-length'] },
-    retryAfter: { retries: { above: 0 } },
+    randomBackoff: { retries: { above: 0 } },
     retries: { queueLimit: 'limited' },
     queueTimeout: { queueLimit: { above: 0 } },
   },
@@ -55,7 +55,7 @@ export const station: Model<Station> = {
     priorities: 'priorities',
     next: 'next',
     retries: 'retries',
-    retryAfter: 'retryAfter',
+    retryAfter: 'randomBackoff',
     answer: 'reply',
     plain: ({ balking, contention, crosstalk, ...rest }) =>
       balking === 'none' && contention === 0 && crosstalk === 0 && overloadOf(rest) === undefined,

@@ -69,7 +69,7 @@ export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> => ({
   ],
   init(_durable, ctx) {
     const state = start(resolve(ctx.params), ctx);
-    ctx.setTimer({ kind: 'resend' }, ctx.params.resendAfter);
+    ctx.setTimer({ kind: 'resend' }, ctx.params.backoff);
     armAntiEntropy(ctx);
     return state;
   },

@@ -45,13 +45,13 @@ export const store: Model<Store> = {
   params,
   callees: [],
   appliesWhen: { conflicts: { isolation: ['snapshot-isolation', 'serializable-snapshot'] } },
-  checkParams: ({ isolation, conflicts, resendAfter, heartbeat, waitTimeout }) => [
+  checkParams: ({ isolation, conflicts, backoff, heartbeat, waitTimeout }) => [
     isolation === 'serializable-snapshot' &&
       conflicts === 'ignored' && {
         param: 'conflicts',
         problem: 'first-updater-wins or first-committer-wins, which serializable-snapshot requires',
       },
-    resendAfter === 0 && { param: 'resendAfter', problem: 'more than 0s' },
+    backoff === 0 && { param: 'backoff', problem: 'more than 0s' },
     heartbeat === 0 && { param: 'heartbeat', problem: 'more than 0s' },
     waitTimeout === 0 && { param: 'waitTimeout', problem: 'more than 0s' },
   ],
@@ -125,7 +125,7 @@ function after(state: State, ctx: Ctx): void {
   while (leader.ready.length > 0) execute(leader, leader.ready.shift()!, ctx);
   if (leader.isTicking || leader.transactions.size + leader.branches.size === 0) return;
   leader.isTicking = true;
-  ctx.setTimer({ kind: 'tick' }, Math.min(ctx.params.resendAfter, ctx.params.waitTimeout));
+  ctx.setTimer({ kind: 'tick' }, Math.min(ctx.params.backoff, ctx.params.waitTimeout));
 }
 
 function onTick(leader: Leader, _tick: Sent<'tick'>, ctx: Ctx): void {

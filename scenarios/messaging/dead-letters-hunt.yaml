@@ -14,7 +14,7 @@ nodes:
       ttl: 300ms
       queueLimit: 3
       maxDeliveries: 2
-      retryDelay: 20ms
+      backoff: 20ms
       deliveryDelay: { report: 50ms, other: 0s }
       priorities: [mail, report]
       visibilityTimeout: 150ms

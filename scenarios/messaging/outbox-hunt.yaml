@@ -11,7 +11,7 @@ duration: 4s
 nodes:
   db:
     model: messaging/database
-    params: { outbox: poll, upstream: billing, pollEvery: 100ms, checkpointEvery: 200ms, retryDelay: 50ms }
+    params: { outbox: poll, upstream: billing, pollEvery: 100ms, checkpointEvery: 200ms, backoff: 50ms }
     calls: { billing: { timeout: 150ms } }
     disk: { sync: 5ms }
   billing:

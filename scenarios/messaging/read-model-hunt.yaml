@@ -9,7 +9,7 @@ duration: 3s
 nodes:
   db:
     model: messaging/database
-    params: { outbox: cdc, upstream: view, pollEvery: 50ms, checkpointEvery: 300ms, retryDelay: 50ms }
+    params: { outbox: cdc, upstream: view, pollEvery: 50ms, checkpointEvery: 300ms, backoff: 50ms }
     calls: { view: { timeout: 100ms } }
     disk: { sync: 2ms }
   view:

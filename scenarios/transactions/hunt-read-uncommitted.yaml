@@ -9,7 +9,7 @@ nodes:
   db:
     model: transactions/store
     count: 3
-    params: { isolation: read-uncommitted, service: exponential(4ms), waitTimeout: 300ms, resendAfter: 40ms, snapshotEvery: 20 }
+    params: { isolation: read-uncommitted, service: exponential(4ms), waitTimeout: 300ms, backoff: 40ms, snapshotEvery: 20 }
     clock: { offset: 'uniform(0ms, 50ms)' }
     disk: { sync: 'uniform(1ms, 10ms)' }
 network:

@@ -14,7 +14,7 @@ nodes:
     calls: &calls { bus: { timeout: 100ms } }
   bus:
     model: messaging/queue
-    params: { subscribers: [orders, stock, ledger, shipping], prefetch: 20, retryDelay: 50ms, visibilityTimeout: 300ms }
+    params: { subscribers: [orders, stock, ledger, shipping], prefetch: 20, backoff: 50ms, visibilityTimeout: 300ms }
   stock: { model: transactions/stock, params: { available: 3, expiresAfter: 300ms }, calls: *calls }
   ledger: { model: transactions/ledger, params: { rejectShare: 15% }, calls: *calls }
   shipping: { model: transactions/task, params: { rejectShare: 20% }, calls: *calls }

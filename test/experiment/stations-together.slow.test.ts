@@ -37,7 +37,7 @@ describe('L = lambda W holds on the printed figures of four nodes together', () 
     'discipline: processor-sharing',
     'discipline: srpt',
     'queueLimit: 2',
-    'queueLimit: 1, retries: unlimited, retryAfter: exponential(1ms)',
+    'queueLimit: 1, retries: unlimited, randomBackoff: exponential(1ms)',
   ])('%s', (station) => {
     const { text, statistic: metric } = printed({
       ...group,

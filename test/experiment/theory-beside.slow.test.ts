@@ -53,7 +53,7 @@ describe('an exact form agrees with the simulation, at a level of 0.001 for each
     ],
     [
       'M/M/1 with retrials',
-      'api: { model: queueing/station, params: { queueLimit: 0, retries: unlimited, retryAfter: exponential(2ms), service: exponential(1ms) } }',
+      'api: { model: queueing/station, params: { queueLimit: 0, retries: unlimited, randomBackoff: exponential(2ms), service: exponential(1ms) } }',
       'poisson(500/s)',
       'wait',
       'api',
@@ -102,7 +102,7 @@ test('who comes back is not dropped, and has waited since the first try', () => 
   const station = (retries: string) =>
     `api: { model: queueing/station, params: { queueLimit: 0, ${retries}, service: exponential(1ms) } }`;
   const { rows } = results(
-    parsed(file(station('retries: unlimited, retryAfter: exponential(2ms)'), 'api', 'poisson(500/s)')),
+    parsed(file(station('retries: unlimited, randomBackoff: exponential(2ms)'), 'api', 'poisson(500/s)')),
     2,
   ).result;
   const value = (metric: string) => rowIn(rows, metric, 'api')?.value;

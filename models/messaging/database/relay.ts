@@ -42,7 +42,7 @@ export function savePosition(state: State, ctx: Ctx): void {
 }
 
 function* publishBatch(state: State, ctx: Ctx): Process {
-  const { upstream, maxBatch, retryDelay, outbox, pollEvery } = ctx.params;
+  const { upstream, maxBatch, backoff, outbox, pollEvery } = ctx.params;
   const began = ctx.monotonicClock() - (outbox === 'poll' ? pollEvery : 0);
   let rows = state.outbox.slice(0, maxBatch);
   const { length } = rows;
@@ -56,7 +56,7 @@ function* publishBatch(state: State, ctx: Ctx): Process {
     const results = yield* ctx.callAll(calls);
     const unconfirmed = wave.filter((_, i) => !results[i]!.ok);
     rows = [...unconfirmed, ...rows.slice(wave.length)];
-    if (unconfirmed.length > 0) yield* ctx.sleep(retryDelay);
+    if (unconfirmed.length > 0) yield* ctx.sleep(backoff);
   }
   state.outbox.splice(0, length);
   const meter = ctx.meter(OUTBOX);

@@ -13,7 +13,6 @@ import {
 import type { Journal, JournalMessage } from '../../kit/journal.js';
 import type { Machine, Operation } from '../../kit/key-value.js';
 import { shared } from '../../kit/params.js';
-import { retryDelay } from '../retry-delay.js';
 
 export const params = {
   outbox: choice(
@@ -26,7 +25,7 @@ export const params = {
   maxBatch: shared.maxBatch(100, 'The relay reads this many messages from the outbox at a time'),
   captureDelay: duration('5ms', 'Time until the relay detects a new commit, with outbox: cdc'),
   checkpointEvery: duration('1s', 'Interval at which the relay saves its position, with outbox: cdc'),
-  retryDelay: retryDelay('100ms', 'The relay waits this long after a publish that was not confirmed'),
+  backoff: shared.backoff('100ms', 'The relay waits this long after a publish that was not confirmed'),
   inbox: flag(
     false,
     'Whether each write stores the ID of its message in the same transaction, so that a duplicate receives the response no',

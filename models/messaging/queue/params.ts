@@ -19,7 +19,6 @@ import { shared } from '../../kit/params.js';
 import { params as raftParams } from '../../kit/raft/params.js';
 import { logParams } from '../../kit/replicated-log.js';
 import { rule } from '../../kit/rule.js';
-import { retryDelay } from '../retry-delay.js';
 
 const unlimited = { unlimited: true };
 const fromOne = { min: 1, unlimited: true };
@@ -75,9 +74,9 @@ export const params = {
     'in-place',
     'Position at which a failed message is requeued. front: at the head, behind other requeued messages. back-unless-limited: at the back, or at the front if maxDeliveries is set',
   ),
-  retryDelay: retryDelay('0s', 'A failed message is requeued after this time'),
-  retryFactor: count(1, 'Factor by which retryDelay grows with each delivery', { min: 1 }),
-  retryDelayMax: duration('1h', 'Maximum to which retryDelay grows'),
+  backoff: shared.backoff('0s', 'A failed message is requeued after this time'),
+  backoffFactor: count(1, 'Factor by which backoff grows with each delivery', { min: 1 }),
+  backoffMax: duration('1h', 'Maximum to which backoff grows'),
   maxDeliveries: count(
     'unlimited',
     'Maximum number of deliveries of a message, including the first, before it becomes a dead letter',
@@ -266,7 +265,7 @@ export function checkParams(
       'less than visibilityTimeout, or none for consumers that never renew',
     ),
     rule(p.deadLetters.length > 1, 'deadLetters', 'one node group'),
-    rule(p.retryFactor > 1 && p.retryDelay === 0, 'retryFactor', '1, or a retryDelay above 0s', 'retryDelay'),
+    rule(p.backoffFactor > 1 && p.backoff === 0, 'backoffFactor', '1, or a backoff above 0s', 'backoff'),
     rule(
       p.onDisconnect === 'wait' && (neverTimesOut || p.onTimeout === 'disconnect'),
       'onDisconnect',
@@ -292,7 +291,7 @@ export function checkParams(
 }
 
 export const appliesWhen: AppliesWhen<typeof params> = {
-  retryDelayMax: { retryDelay: { above: 0 } },
+  backoffMax: { backoff: { above: 0 } },
   checkEvery: { onTimeout: ['disconnect', 'stall'] },
   maxStalls: { onTimeout: ['stall'] },
   deduplicateBy: { deduplicate: { above: 0 } },

@@ -28,7 +28,7 @@ export function arrive(state: State, request: Request, ctx: Ctx): void {
   }
   const { params } = ctx;
   const done: StationMessage | undefined = state.silent ? undefined : { kind: 'served', request };
-  const { retries: times, retryAfter: after, reply } = params;
+  const { retries: times, randomBackoff: after, reply } = params;
   const options = optionsOf(state, request, ctx);
   const refused: StationMessage | undefined = reply ? { kind: 'refused', request } : undefined;
   const all = times === 0 ? options : { ...options, comesBack: { times, after, refused } };

@@ -30,7 +30,7 @@ export const params = {
   retries: count(0, 'Number of times that a request retries a full queue before it is rejected', {
     unlimited: true,
   }),
-  retryAfter: shared.retryAfter('exponential(10ms)', 'It applies to the retries of a rejected request'),
+  randomBackoff: shared.randomBackoff('exponential(10ms)', 'It applies to the retries of a rejected request'),
   contention: ratio('0%', 'Share of the work that is serial (sigma in the Universal Scalability Law)'),
   crosstalk: ratio(
     '0%',

@@ -44,7 +44,7 @@ export function sendAgain(state: State, ctx: Ctx): void {
     downstream.map((index) => positionOf(state, index, relays)),
     ctx,
   );
-  ctx.setTimer({ kind: 'resend' }, ctx.params.resendAfter);
+  ctx.setTimer({ kind: 'resend' }, ctx.params.backoff);
 }
 
 /** How many operations this member has for a downstream one, and how many of them that one has acknowledged. */

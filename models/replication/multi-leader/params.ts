@@ -33,7 +33,7 @@ export const params = {
     'Number of distinct elements in sets and lists. The clients’ unique values are taken modulo this number, so that elements recur and can be removed',
     { min: 1, unlimited: true },
   ),
-  resendAfter: shared.resendAfter('200ms'),
+  backoff: shared.backoff('200ms'),
   antiEntropy: orNone(shared.antiEntropy('1s', 'The peer is a neighbour in the topology'), Infinity),
   maxBatch: shared.maxBatch(100),
 } as const;

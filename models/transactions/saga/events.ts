@@ -16,13 +16,13 @@ export const EVENT = 'event';
 export const takesEvents = defineTrait<true>('transactions/takes-events');
 
 export const retryParams = {
-  retryAfter: shared.retryAfter('uniform(25ms, 75ms)', 'It applies to steps, compensations and events'),
+  randomBackoff: shared.randomBackoff('uniform(25ms, 75ms)', 'It applies to steps, compensations and events'),
 };
 
 type Ctx = Pick<Context<{ params: typeof retryParams; state: unknown }>, 'call' | 'sleep' | 'params'>;
 
 /** Virtual time must advance, even on a network without latency. */
-export const pause = (ctx: Ctx): Process => ctx.sleep(Math.max(MILLISECOND, ctx.params.retryAfter()));
+export const pause = (ctx: Ctx): Process => ctx.sleep(Math.max(MILLISECOND, ctx.params.randomBackoff()));
 
 export function* publish(saga: Saga, ctx: Ctx): Process {
   const to = saga.queue.length > 0 ? saga.queue : actorOf(saga);

@@ -156,7 +156,7 @@ export function watchTransaction(leader: Leader, transaction: Transaction, ctx: 
   if (isDecided(transaction)) return;
   if (waited >= ctx.params.waitTimeout)
     abort(leader, transaction, 'fail', 'waited too long for a lock or a shard', ctx);
-  else if (waited >= ctx.params.resendAfter)
+  else if (waited >= ctx.params.backoff)
     for (const { shard, unanswered } of transaction.participants)
       if (unanswered !== undefined) resend(leader, shard, unanswered, ctx);
 }

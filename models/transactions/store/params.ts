@@ -41,7 +41,7 @@ export const params = {
     '5s',
     'Maximum time that a transaction waits for a lock, a shard or its client before it fails. A prepared participant waits indefinitely',
   ),
-  resendAfter: shared.resendAfter(
+  backoff: shared.backoff(
     '100ms',
     'Coordinators resend, and participants request the decision, after one to two of these intervals',
   ),

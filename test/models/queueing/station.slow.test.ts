@@ -196,7 +196,9 @@ describe('retrials: those who find the server busy come back', () => {
   };
   const of = (retries: string) =>
     metrics(
-      open(`queueLimit: 0, service: exponential(0.6ms), retries: ${retries}, retryAfter: exponential(2ms)`),
+      open(
+        `queueLimit: 0, service: exponential(0.6ms), retries: ${retries}, randomBackoff: exponential(2ms)`,
+      ),
       { warmUp: 0.5, duration: 10 },
       (outcome) => {
         const q = outcome('q.servers');

@@ -13,13 +13,13 @@ export function takeBack(queue: Queue, item: Item): void {
 
 /** Requeues a message after a failure that the consumer has reported. */
 export function retry(queue: Queue, item: Item): void {
-  const { maxDeliveries, retryDelay, retryFactor, retryDelayMax } = queue.setup.params;
+  const { maxDeliveries, backoff, backoffFactor, backoffMax } = queue.setup.params;
   if (attemptsOf(item) >= maxDeliveries) kill(queue, item, 'exhausted');
-  else if (retryDelay === 0) requeue(queue, item);
+  else if (backoff === 0) requeue(queue, item);
   else {
-    let delay = retryDelay;
-    for (let i = 1; retryFactor > 1 && i < attemptsOf(item) && delay < retryDelayMax; i++)
-      delay = Math.min(retryDelayMax, delay * retryFactor);
+    let delay = backoff;
+    for (let i = 1; backoffFactor > 1 && i < attemptsOf(item) && delay < backoffMax; i++)
+      delay = Math.min(backoffMax, delay * backoffFactor);
     delayUntil(queue, item, queue.now + delay);
   }
 }

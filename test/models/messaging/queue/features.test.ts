@@ -7,7 +7,7 @@ const hold = { does: 'hold' } as const;
 test('a FIFO group waits for its failing message, and other groups go on', () => {
   const on = (ordering: string) =>
     experiment({
-      params: { ordering, retryDelay: '100ms' },
+      params: { ordering, backoff: '100ms' },
       publish: [{ at: 1, count: 9, keys: 'uniform(2)' }],
       consumers: { x: { does: 'fail-once' } },
     }).events('x');

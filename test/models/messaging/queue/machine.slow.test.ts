@@ -23,7 +23,7 @@ function drawSetup(pick: Pick): Setup {
   );
   const onDisconnect = all.onTimeout === 'disconnect' ? 'requeue' : all.onDisconnect;
   return {
-    params: { ...all, ack: 'manual', retryDelay: pick(0, 5), onDisconnect },
+    params: { ...all, ack: 'manual', backoff: pick(0, 5), onDisconnect },
     id: 9,
     subscriptions: 2,
     seats,

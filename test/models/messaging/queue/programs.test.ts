@@ -88,7 +88,7 @@ describe('bullmq', () => {
   test('the backoff doubles', () => {
     expect(
       on({
-        params: { maxDeliveries: 5, retryDelay: '1s', retryFactor: 2 },
+        params: { maxDeliveries: 5, backoff: '1s', backoffFactor: 2 },
         consumers: { x: { does: 'fail' } },
       }).times(),
     ).toEqual([1, 2, 4, 8, 16]);

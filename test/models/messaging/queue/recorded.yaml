@@ -183,7 +183,7 @@
   got:
     nats-jetstream: { unconfirmed: 5 6, x: 1 2, y: 3 4 }
 - name: a delay after each failure
-  params: { retryDelay: 0.5s }
+  params: { backoff: 0.5s }
   publish: [ { at: 0.3, count: 5 } ]
   consumers: { x: { from: 1, prefetch: 1, takes: 0.2, does: fail-once } }
   got:
@@ -213,7 +213,7 @@
   got:
     bullmq: { x: 5 6 5* 6* 3 4 3* 4* 1 2 1* 2* }
 - name: a backoff ends behind a backlog
-  params: { maxDeliveries: 2, retryDelay: 0.3s }
+  params: { maxDeliveries: 2, backoff: 0.3s }
   publish: [ { at: 0.3, count: 5 } ]
   consumers: { x: { from: 1, prefetch: 1, takes: 0.2, does: fail-once } }
   got:
