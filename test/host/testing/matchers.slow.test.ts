@@ -33,24 +33,24 @@ describe('toBeLinearizable', () => {
       "linearizable(app) does not hold: a stale read
 
         No order of the operations on key 0 explains "read 20" of process 4 (event
-        110), answered by store/1, which completed at 1.175933 s. Every order that
-        explains all that completed before leaves the cas-register as 22. In the
-        longest of them it would last have been legal after "write 20" of process 3
-        (event 84), until "write 22" of process 3 (event 88), which completed at
-        0.903461 s, before this one was even invoked (at 1.173933 s). Nothing else was
-        going on at that time. The read of 20 at 1.173933 s was stale by 270 ms (1
-        version), answered by store/1, down from 1 s to 1.1 s.
+        110), served by store/1, which completed at 1.175933 s. Every valid order of
+        the earlier operations leaves the cas-register as 22. In the longest valid
+        order, the operation was last possible after "write 20" of process 3 (event
+        84), until "write 22" of process 3 (event 88), which completed at 0.903461 s,
+        before this operation was invoked (at 1.173933 s). No other operation was in
+        progress at that time. The read of 20 at 1.173933 s was stale by 270 ms (1
+        version), served by store/1, down from 1 s to 1.1 s.
 
         app#4 read 20 from key 0. The read began at 1.173933 s, 270 ms after app#3 had
         completed a write of 22. The response came from store/1. No fault was active
         at that time. The last fault, crash store/1 at 1s for 100ms (hit store/1), had
         ended at 1.1 s.
 
-        0.7001 s  app#1: write 0 := 19, until 0.7021 s, answered by store/1
-        0.7953 s  app#3: write 0 := 20, until 0.7973 s, answered by store/1
-        0.9015 s  app#3: write 0 := 22, until 0.9035 s, answered by store/1
+        0.7001 s  app#1: write 0 := 19, until 0.7021 s, served by store/1
+        0.7953 s  app#3: write 0 := 20, until 0.7973 s, served by store/1
+        0.9015 s  app#3: write 0 := 22, until 0.9035 s, served by store/1
              1 s  fault: crash store/1 at 1s for 100ms (hit store/1)
-        1.1739 s  app#4: read 0 → 20, until 1.1759 s, answered by store/1
+        1.1739 s  app#4: read 0 → 20, until 1.1759 s, served by store/1
 
         Reproduce: foretell run out/test-testing/bad.yaml --seed 1 --runs 1 --set 'faults=[{ at: 1s, for: 100ms, crash: store/1 }]'"
     `);
@@ -67,7 +67,7 @@ describe('toBeLinearizable', () => {
     expect(narrow(messageOf(() => expect(goodRun).not.toBeLinearizable()))).toMatchInlineSnapshot(`
       "linearizable(app) holds, but was expected to fail
 
-        Judged: 174 operations.
+        Observed: 174 operations.
 
         Reproduce: foretell run out/test-testing/good.yaml --seed 1 --runs 1 --set 'faults=[{ at: 1s, for: 100ms, crash: store/1 }]'"
     `);
@@ -122,7 +122,7 @@ describe('toSatisfy', () => {
       /key \d+: \d+ elements were lost[\s\S]*\d+ is lost: its add was acknowledged/,
     );
     // While others still write there is no last look.
-    expect(messageOf(() => expect(crdt).toSatisfy('pn-counter(adders)'))).toMatch(/judged/);
+    expect(messageOf(() => expect(crdt).toSatisfy('pn-counter(adders)'))).toMatch(/could not be checked/);
   });
 
   test('takes the session guarantees', () => {
@@ -145,7 +145,7 @@ describe('toSatisfy', () => {
     const message = narrow(messageOf(() => expect(stale).toSatisfy('monotonic-reads(app)')));
     expect(message).toMatch(/^monotonic-reads\(app\) does not hold/);
     expect(message).toMatch(/\n {2}[\d.]+ s {2}app#\d+: read/);
-    expect(narrow(messageOf(() => expect(log).not.toSatisfy('monotonic-reads')))).toMatch(/holds, and was/);
+    expect(narrow(messageOf(() => expect(log).not.toSatisfy('monotonic-reads')))).toMatch(/holds, but was/);
   });
 
   test('takes progress', () => {
@@ -193,7 +193,7 @@ describe('toMeet', () => {
         Reproduce: foretell run out/test-testing/good.yaml --seed 1 --runs 3 --set 'faults=[{ at: 1s, for: 100ms, crash: store/1 }]'"
     `);
     expect(narrow(messageOf(() => expect(runs).not.toMeet('p90(app) < 10s')))).toMatch(
-      /^p90\(app\) < 10s holds, but was expected to fail\n\n {2}Judged: 2\.00 ms\./,
+      /^p90\(app\) < 10s holds, but was expected to fail\n\n {2}Observed: 2\.00 ms\./,
     );
   });
 
@@ -237,5 +237,5 @@ describe('toConverge', () => {
 
 test('anything but runs is refused', () => {
   for (const received of [3, [], undefined, [goodRun, 3]])
-    expect(messageOf(() => expect(received).toBeLinearizable())).toMatch(/expected a run, or several/);
+    expect(messageOf(() => expect(received).toBeLinearizable())).toMatch(/expected a run, or a list of runs/);
 });
