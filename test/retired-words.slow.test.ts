@@ -17,17 +17,17 @@ const RETIRED: Readonly<Record<string, string>> = {
   '(?<!in[ -])doubts?': 'unknown outcome',
   patience: 'queue timeout',
   'mishaps?|troubles?': 'fault or problem',
-  '(?<!dead[ -])letters(?! and digits|, digits)': 'messages',
+  '(?<!dead[ -]|Research )letters(?! and digits|, digits)': 'messages',
   'tall(y|ies|ied)': 'counting checker, or counts',
   'sureness|% sure|how sure': 'confidence',
   touched: 'affected',
   'tells?|told': 'report or explain',
   '(some|no|every|any)body': 'the name of the node or client',
 };
-const PATTERN = new RegExp(`(?<![\\w/.-])(${Object.keys(RETIRED).join('|')})(?![\\w/-])`, 'gi');
+const PATTERN = new RegExp(`(?<![\\w/.<-])(${Object.keys(RETIRED).join('|')})(?![\\w/-])`, 'gi');
 
-/** They list former names, or record the past. */
-const EXEMPT = ['CHANGELOG.md', 'src/host/renames.ts', 'docs/reference/renames.md'];
+/** They record the past, list former names, or contain CSS. */
+const EXEMPT = ['CHANGELOG.md', 'src/host/renames.ts', 'reports/pages/html-style.ts'];
 
 /** The string literals of a source file that are prose: a single word is an identifier. */
 function stringsIn(path: string, code: string): readonly string[] {

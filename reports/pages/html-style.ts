@@ -34,16 +34,16 @@ small { color: var(--soft); font-size: .85em; }
 td.right small { display: block; }
 pre { background: #f4f5f6; border: 1px solid var(--line); border-radius: .3rem; padding: .7rem .9rem; white-space: pre-wrap;
   font: .9rem/1.45 "DejaVu Sans Mono", Menlo, Consolas, monospace; }
-.story { list-style: none; margin: .5rem 0; padding: 0; border-left: 2px solid var(--line); }
-.story li { display: grid; grid-template-columns: 6.5rem 1fr; gap: .75rem; padding: .25rem 0 .25rem .9rem; }
-.story time { text-align: right; color: var(--soft); font-variant-numeric: tabular-nums; }
-.story .fault { background: #f0f0f0; }
-.story .failing { box-shadow: inset 4px 0 var(--fail); }
+.timeline { list-style: none; margin: .5rem 0; padding: 0; border-left: 2px solid var(--line); }
+.timeline li { display: grid; grid-template-columns: 6.5rem 1fr; gap: .75rem; padding: .25rem 0 .25rem .9rem; }
+.timeline time { text-align: right; color: var(--soft); font-variant-numeric: tabular-nums; }
+.timeline .fault { background: #f0f0f0; }
+.timeline .failing { box-shadow: inset 4px 0 var(--fail); }
 figure { margin: 1.75rem 0 2.5rem; }
 .picture { margin: .5rem 0; border: 1px solid var(--line); border-radius: .3rem; }
 .picture svg { display: block; width: 100%; min-width: 42rem; height: auto; }
 details { margin: .75rem 0; font-size: .9rem; }
 summary { cursor: pointer; color: #0059b3; }
-@media (max-width: 40rem) { .story li { grid-template-columns: 1fr; gap: 0; } .story time { text-align: left; } body { padding: 1rem .8rem 3rem; } }
+@media (max-width: 40rem) { .timeline li { grid-template-columns: 1fr; gap: 0; } .timeline time { text-align: left; } body { padding: 1rem .8rem 3rem; } }
 @media print { body { max-width: none; } nav { display: none; } .picture svg { min-width: 0; } figure { break-inside: avoid; } }
 `;

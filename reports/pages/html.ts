@@ -84,7 +84,7 @@ function block(item: Block): string {
     case 'answer':
       return box('answer', item.texts[0]!, item.texts.slice(1));
     case 'story':
-      return `<ol class="story">${item.lines.map(timelineLine).join('')}</ol>`;
+      return `<ol class="timeline">${item.lines.map(timelineLine).join('')}</ol>`;
     case 'warnings':
       return item.texts.map((text) => `<p class="note">Warning: ${escapeHtml(text)}.</p>`).join('');
     case 'code': {

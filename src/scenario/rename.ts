@@ -2,15 +2,7 @@
 import type { Problem } from '../language/problem.js';
 
 export type Rename = { readonly from: string; readonly to: string } & (
-  | {
-      readonly kind: 'param';
-      readonly models: readonly string[];
-      /**
-       * Converts the value if its notation has changed too. `textOf` returns another parameter of the group as it is written.
-       * If several former parameters have the same current name, they all return the same text.
-       */
-      readonly convert?: (textOf: (param: string) => string | undefined) => string;
-    }
+  | { readonly kind: 'param'; readonly models: readonly string[] }
   | { readonly kind: 'value'; readonly models: readonly string[]; readonly param: string }
   | { readonly kind: 'measure'; readonly models: readonly string[] }
   /** A top-level key of a scenario file. */

@@ -31,7 +31,7 @@ interface Pass {
 }
 
 type Of<K extends Rename['kind']> = Extract<Rename, { kind: K }>;
-type KeyRename = Pick<Of<'param'>, 'from' | 'to' | 'convert'>;
+type KeyRename = Pick<Rename, 'from' | 'to'>;
 
 export function upgrade(
   root: Node,
@@ -141,10 +141,9 @@ function renameKeys(pass: Pass, node: Node, path: string, known: readonly KeyRen
   for (const written of node.entries) {
     const rename = known.find(({ from }) => from === written.key);
     if (rename !== undefined) pass.used.push({ offset: written.keyOffset, from: rename.from, to: rename.to });
-    const entry = rename === undefined ? written : renamedEntry(written, rename, node);
+    const entry = rename === undefined ? written : { ...written, key: rename.to };
     const other = byName.get(entry.key);
-    const areCombined = rename?.convert !== undefined && other?.rename?.convert !== undefined;
-    if (other !== undefined && !areCombined && entry.setAt === undefined && other.entry.setAt === undefined) {
+    if (other !== undefined && entry.setAt === undefined && other.entry.setAt === undefined) {
       const { from, to } = (rename ?? other.rename)!;
       pass.problems.push({
         offset: entry.keyOffset,
@@ -157,13 +156,6 @@ function renameKeys(pass: Pass, node: Node, path: string, known: readonly KeyRen
     if ((entry.setAt ?? -1) >= (other?.entry.setAt ?? -1)) byName.set(entry.key, { entry, rename });
   }
   return { ...node, entries: [...byName.values()].map(({ entry }) => entry) };
-}
-
-function renamedEntry(entry: Entry, { to, convert }: KeyRename, siblings: Node): Entry {
-  if (convert === undefined) return { ...entry, key: to };
-  const text = convert((param) => textIn(siblings, param));
-  const value: Node = { kind: 'scalar', value: text, text, offset: entry.value.offset, exact: false };
-  return { ...entry, key: to, value };
 }
 
 /** Replaces a name in every text below the node. `before` and `after` are patterns that consume no characters. */

@@ -30,7 +30,7 @@ export interface Evaluation {
    * Set if the verdict is inconclusive only because the run had nothing to check or was too short. Both are acceptable
    * with random faults.
    */
-  readonly idle?: 'nothing to judge' | 'too short';
+  readonly idle?: 'nothing to check' | 'too short';
 }
 
 /** Data of a client group that checkers need. */

@@ -40,7 +40,7 @@ export function evaluateRecovery(
   { scenario, record, disturbance }: RecoveryEvidence,
 ): Evaluation {
   if (disturbance === undefined)
-    return inconclusiveBecause('nothing to judge', 'the run has no fault or load spike to recover from');
+    return inconclusiveBecause('nothing to check', 'the run has no fault or load spike to recover from');
   const { duration, warmUp } = scenario;
   const from = Math.max(disturbance.over + within, warmUp);
   const later = `${formatDuration(within)} after ${disturbance.what}`;

@@ -11,7 +11,7 @@ import type { Expectation } from '../../scenario/expectations/index.js';
 import { type AllRuns, type Heard, poolExpectation } from './pool.js';
 
 const nothingChecked = ({ checked, verdict, idle }: Evaluation): boolean =>
-  idle === 'nothing to judge' || (checked === 0 && verdict === 'fail');
+  idle === 'nothing to check' || (checked === 0 && verdict === 'fail');
 
 export function poolEvaluated(
   expectation: Expectation,

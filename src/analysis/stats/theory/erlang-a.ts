@@ -49,7 +49,8 @@ export function erlangA(station: ErlangA, quantiles: readonly number[]): Steady 
     name: `M/M/${servers}${capacity === Infinity ? '' : `/${capacity}`}+M`,
     exact: true,
     source: 'Palm (1957); Garnett, Mandelbaum & Reiman, MSOM 4 (2002); Zeltyn & Mandelbaum (2005)',
-    assumes: 'Poisson arrivals, exponential service and patience, FIFO; waits of served customers',
+    assumes:
+      'Poisson arrivals, exponential service times and queue timeouts, FIFO; waits of served customers',
     predictions: [
       share('utilisation', (served * service) / servers),
       share('wait probability', waits.probability),
