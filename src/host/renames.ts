@@ -19,6 +19,9 @@ const values = (model: string, param: string, names: Readonly<Record<string, str
 const measures = (model: string, names: Readonly<Record<string, string>>): Rename[] =>
   Object.entries(names).map(([from, to]) => ({ kind: 'measure', models: [model], from, to }));
 
+const conditions = (names: Readonly<Record<string, string>>): Rename[] =>
+  Object.entries(names).map(([from, to]) => ({ kind: 'condition', from, to }));
+
 const options = (command: string, names: Readonly<Record<string, string>>): Rename[] =>
   Object.entries(names).map(([from, to]) => ({ kind: 'option', commands: [command], from, to }));
 
@@ -166,6 +169,58 @@ export const RENAMES: readonly Rename[] = [
   ...params(['messaging/database', 'messaging/queue'], { retryDelay: 'backoff' }),
   ...params('messaging/queue', { retryFactor: 'backoffFactor', retryDelayMax: 'backoffMax' }),
   ...params(['queueing/station', 'transactions/saga', ...PARTICIPANTS], { retryAfter: 'randomBackoff' }),
+
+  // Conditions under hunt.sometimes
+  ...conditions({
+    'another node than the one that asked is promoted': 'a node other than the candidate is promoted',
+    'a claim has no majority': 'a candidate gets no majority',
+    'a silent follower no longer counts': 'writes stop waiting for an unresponsive follower',
+    'a node does not have yet what the session saw': 'a node is behind the session token',
+    'a silent node is dropped from the chain': 'an unresponsive node is removed from the chain',
+    'a read of a clean key is answered before the tail':
+      'a node other than the tail serves a read of a clean key',
+    'two members write the same key without knowing of each other':
+      'two members write the same key concurrently',
+    'an operation comes twice': 'a duplicate operation arrives',
+    'members that compare find that one lacks something': 'anti-entropy finds missing operations',
+    'a request comes twice and is done once': 'a duplicate request is applied only once',
+    'an operation waits for another': 'an operation waits for its dependencies',
+    'a write is lost to another': 'a write is lost in a conflict',
+    'a write is lost to one that it had seen': 'a write is lost to a causally earlier write',
+    'an operation is passed on': 'an operation is forwarded',
+    'a read finds replicas apart': 'a read finds divergent replicas',
+    'a quorum does not answer in time': 'a quorum does not respond in time',
+    'a node stands in for a replica': 'a fallback node replaces a replica',
+    'a node goes on from its last stamp': 'a node restarts from its last timestamp',
+    'a message moves a clock on': 'a message advances a clock',
+    'events share a time and are counted': 'the logical counter orders events with the same time',
+    'a write waits for its stamp to be past': 'a write waits until its timestamp is in the past',
+    'a change of members is completed': 'a membership change completes',
+    'a change of members begins before the last one is complete':
+      'a membership change begins before the previous one is complete',
+    'a request is handed on by the old owner': 'the previous owner forwards a request',
+    'a slot is given away while a request for it waits for the server':
+      'a slot moves while a request for it is queued',
+    'a request waits for a slot that is on its way': 'a request waits for a slot that is moving',
+    'a read waits until the other holders have confirmed the view':
+      'a read waits until the other replicas have confirmed the view',
+    'a session that moved answers a retried request':
+      'a retried request is deduplicated after its slot has moved',
+    'an owner starts again in its own view': 'an owner restarts during its own view',
+    'whoever is getting a copy crashes in the middle of it': 'a node crashes while it receives a copy',
+    'a chunk of an earlier attempt comes late': 'a chunk of an earlier attempt arrives late',
+    'a chunk comes again': 'a duplicate chunk arrives',
+    'a view is proposed when another is decided already': 'a view is proposed after another has been decided',
+    'a newcomer without whom nothing is committed is gone': 'a new replica fails and blocks commits',
+    'a node that was gone is back': 'a node that was considered dead returns',
+    'operations that were never committed are forgotten': 'uncommitted operations are discarded',
+    'a new owner commits what it inherited': 'a new owner commits operations of the previous owner',
+    'an owner that is gone is replaced': 'a failed owner is replaced',
+    'a holder that is gone is left out': 'a failed replica is removed',
+    'a key is found hot': 'a key is detected as hot',
+    'a repeated request gets its first answer': 'a repeated request receives its original response',
+    'a participant asks and learns of a commit': 'a participant learns of a commit by inquiring',
+  }),
 
   // Options of commands
   ...options('hunt', { '--seeds': '--runs' }),

@@ -10,6 +10,8 @@ export type Rename = { readonly from: string; readonly to: string } & (
   | { readonly kind: 'step' }
   | { readonly kind: 'fault' }
   | { readonly kind: 'expectation' }
+  /** A condition of a built-in model, as listed under `hunt.sometimes`. */
+  | { readonly kind: 'condition' }
   /** The keyword at the start of a field's value, such as `least-connections` in `balance`. */
   | { readonly kind: 'keyword'; readonly field: string }
   /** A named argument of such a keyword. */

@@ -40,6 +40,7 @@ export function upgrade(
 ): Upgraded {
   const pass: Pass = { renames, used: [], problems: [] };
   const modelOf = (group: string) => models.get(textIn(root, `nodes.${group}.model`) ?? '');
+  const isCustom = (group: string) => textIn(root, `nodes.${group}.model`)?.startsWith('.') === true;
   const groups = entriesIn(entriesIn(root).find(({ key }) => key === 'nodes')?.value).map(({ key }) => key);
   const upgraded = mapValues(renameKeys(pass, root, '', ofKind(renames, 'key')), (value, key) => {
     if (key === 'nodes' || key === 'clients')
@@ -48,7 +49,10 @@ export function upgrade(
       );
     if (key === 'faults') return upgradeFaults(pass, value);
     if (key === 'hunt')
-      return mapValues(value, (each, name) => (name === 'kinds' ? upgradeFaultNames(pass, each) : each));
+      return mapValues(value, (each, name) => {
+        if (name === 'sometimes') return upgradeConditions(pass, each, isCustom);
+        return name === 'kinds' ? upgradeFaultNames(pass, each) : each;
+      });
     if (key !== 'expect' && key !== 'observe') return value;
     let list = value;
     for (const rename of ofKind(renames, 'expectation')) list = replace(pass, list, rename, '(?<![\\w.-])');
@@ -133,6 +137,20 @@ function upgradeFaults(pass: Pass, faults: Node): Node {
 
 const upgradeFaultNames = (pass: Pass, names: Node): Node =>
   ofKind(pass.renames, 'fault').reduce((node, rename) => replace(pass, node, rename, '^', '$'), names);
+
+/** Conditions are written as `group: text`. Custom models, which are named by a path, keep their own texts. */
+function upgradeConditions(pass: Pass, list: Node, isCustom: (group: string) => boolean): Node {
+  if (list.kind !== 'list') return list;
+  const items = list.items.map((item) =>
+    item.kind === 'scalar' && !isCustom(item.text.split(':')[0]!)
+      ? ofKind(pass.renames, 'condition').reduce<Node>(
+          (node, rename) => replace(pass, node, rename, '(?<=^|: )', '$'),
+          item,
+        )
+      : item,
+  );
+  return { ...list, items };
+}
 
 /** If a key is present under both names, the one that was set last wins. If neither was set, that is a problem. */
 function renameKeys(pass: Pass, node: Node, path: string, known: readonly KeyRename[]): Node {

@@ -48,9 +48,9 @@ faults:
 <judge|observe>:
   - max(store.<short|under-replicated>) < 10s
   - <money-is-kept|money-conserved>(ledger)
-hunt: { kinds: [crash, <ask|request>] }
+hunt: { kinds: [crash, <ask|request>], sometimes: ['store: <a chunk comes again|a duplicate chunk arrives>'] }
 `;
-const CHOICE = /<([\w-]+)\|([\w-]+)>/g;
+const CHOICE = /<([\w -]+)\|([\w -]+)>/g;
 
 const service = (params: string, rest = '') =>
   `duration: 1s\nnodes:\n  api: { model: service, params: { threads: 1, ${params} } }\n` +
