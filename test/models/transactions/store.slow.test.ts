@@ -91,7 +91,7 @@ test('a sweep has the maximum of each measure whose maximum is bounded', () => {
 
 test('doubt is short before the prepare or with replicas, and counts to the end if the coordinator stays away', () => {
   const early = dying('for: 3s, crash: executing(db)');
-  expect(early.in - doubt).toBeLessThan(0.05);
+  expect(early.doubt).toBeLessThan(0.05);
   expect(early.waited).toBeGreaterThan(0.3);
   expect(
     dying('crash: deciding(db)', { 'nodes.db.count': '6', 'nodes.db.params.replicas': '3' }).doubt,

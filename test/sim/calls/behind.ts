@@ -99,7 +99,7 @@ const balance: fc.Arbitrary<Balance> = fc.oneof(
   simple('sticky', 'pinned', 'in-order', 'random', 'round-robin', 'least-connections', 'hash'),
   fc.constant<Balance>({ kind: 'weighted', weights: [3, 1, 1] }),
   fc.constant<Balance>({ kind: 'power-of-d', of: 2 }),
-  fc.record({ kind: fc.constant('latency' as const), decay: time(10, 1000) }),
+  fc.record({ kind: fc.constant('peak-ewma' as const), decay: time(10, 1000) }),
 );
 const breaker: fc.Arbitrary<Policy['breaker']> = fc.record({
   kind: fc.constant('failures' as const),
@@ -112,8 +112,8 @@ const breaker: fc.Arbitrary<Policy['breaker']> = fc.record({
 const limit: fc.Arbitrary<Policy['limit']> = fc.record({
   kind: fc.constant('pool' as const),
   size: fc.integer({ min: 1, max: 5 }),
-  queue: fc.integer({ min: 0, max: 5 }),
-  patience: time(1, 100),
+  queueLimit: fc.integer({ min: 0, max: 5 }),
+  queueTimeout: time(1, 100),
 });
 const budget: fc.Arbitrary<Policy['budget']> = fc.oneof(
   fc.constant({ kind: 'share', share: 0.2, saved: 10 } as const),

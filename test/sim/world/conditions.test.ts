@@ -83,8 +83,8 @@ describe('a fault is active', () => {
   });
 
   test('not after the instant that is all it takes', () => {
-    const ask = fault(ACTIONS.ask, S);
-    expect(activeAt([ask, fault(jump, S)], [1, 1.5, 9])).toEqual([[], [], []]);
+    const request = fault(ACTIONS.request, S);
+    expect(activeAt([request, fault(jump, S)], [1, 1.5, 9])).toEqual([[], [], []]);
     expect(activeAt([fault(crash, S, 5 * S), fault(restart, 2 * S)], [1.5, 2.5])).toEqual([['crash'], []]);
   });
 
