@@ -3,8 +3,8 @@
  *
  *     npm run build && node dist/bench/balancer.js [rounds]
  *
- * Whole runs include clients, network and servers; runs without a balancer show what the larger world costs by itself.
- * Sizes alternate, and the median of the rounds counts.
+ * Whole runs include clients, network and servers. Runs without a balancer show the cost of the larger system alone.
+ * The sizes are measured alternately, and the median of the rounds is reported.
  */
 import { builtinModels } from '../models/index.js';
 import { simulate } from '../src/experiment/simulate.js';

@@ -1,11 +1,10 @@
 /**
- * Whether this build is as fast as that of another commit.
+ * Compares the speed of this build with that of another commit.
  *
  *     npm run bench:beside -- [rows] [--turns 9] [--commit e1379b4]
  *
- * Both builds do a row's work in turns, each time in a process of its own. What counts is the processor's time, as the
- * ratio within each turn: their median, and where the true one lies. Fails if a row takes longer than it may, and that is no
- * accident.
+ * The two builds run each benchmark alternately, each time in a new process. The result is the median ratio of their
+ * CPU times, with a confidence interval. The command fails if a benchmark is significantly slower than its target.
  */
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -25,7 +24,7 @@ const { values, positionals } = parseArgs({
   options: {
     turns: { type: 'string', default: '9' },
     commit: { type: 'string' },
-    /** Measures one row here, with the build in that folder, and prints the figure: `--build dist`. */
+    /** With `--build dist`, measures one row in this process with the build in that folder, and prints the time. */
     build: { type: 'string' },
   },
 });
@@ -36,13 +35,13 @@ const print = (...cells: readonly string[]) =>
     cells.map((cell, i) => (i < 2 ? cell.padEnd(COLUMNS[i]!) : cell.padStart(COLUMNS[i]!))).join(' '),
   );
 
-/** Nanoseconds; as microseconds or milliseconds where there are many. */
+/** Formats nanoseconds, as microseconds or milliseconds if the value is large. */
 function time(ns: number): string {
   const [size, unit] = ns < 1e4 ? [1, 'ns'] : ns < 1e7 ? [1e3, 'µs'] : [1e6, 'ms'];
   return `${(ns / size).toFixed(0)} ${unit}`;
 }
 
-/** Returns whether the row is over its target for certain. */
+/** Returns whether the row is significantly slower than its target. */
 function compare(name: string, turns: number): boolean {
   const old = buildOf(values.commit ?? ROWS[name]?.commit ?? COMMIT, ROOT);
   const took = (build: string) =>

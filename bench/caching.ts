@@ -1,10 +1,11 @@
 /**
- * CPU time per request of the eviction policies beside `lru-cache`, on one trace: Zipf(1) over a million keys.
+ * CPU time per request of the eviction policies and of `lru-cache`, on one trace: Zipf(1) over a million keys.
  *
  *     npm run build && node dist/bench/caching.js [rounds] [policy…]
  *
- * Each miss is inserted. Keys are small integers, the best case of `lru-cache`’s Map. All contenders take turns in one
- * process, and the median of the rounds counts. Ours run with `prefetch`, as for a trace, and without, as in a model.
+ * Each miss is inserted. Keys are small integers, the best case for `lru-cache`’s Map. All contenders run alternately
+ * in one process, and the median of the rounds is reported. Our policies run both with `prefetch`, as for a trace, and
+ * without it, as in a model.
  */
 import { LRUCache } from 'lru-cache';
 import { createKeyCache, type KeyCache, type PolicyName, PREFETCH } from '../models/kit/eviction/index.js';

@@ -1,7 +1,7 @@
 /**
- * How fast linearizability and the session guarantees are judged, and with how much memory: one line per history.
+ * Time and memory to check linearizability and the session guarantees. Prints one line per history.
  *
- * Run with `node --expose-gc dist/bench/check.js` for honest memory.
+ * Run with `node --expose-gc dist/bench/check.js` for accurate memory measurements.
  */
 import { checkCausal } from '../src/analysis/check/causal.js';
 import { checkLinearizable } from '../src/analysis/check/linearizability.js';

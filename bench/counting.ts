@@ -1,9 +1,9 @@
 /**
- * How fast histories are judged by counting: a million operations each, and the seconds that it took.
+ * Time that the counting checkers take for histories of a million operations.
  *
- * Objects are atomic and clients overlap at random, so that nothing is wrong; of each kind there is a second history
- * in which many answers are. Under 5 s is wanted. Run with
- * `node dist/bench/tallies.js [operations [checker]]`.
+ * The objects are atomic and clients overlap at random, so these histories are correct. For each checker, a second
+ * history has many wrong results. The target is under 5 s. Run with `node dist/bench/counting.js [operations
+ * [checker]]`.
  */
 import { checkCounting } from '../src/analysis/check/counting.js';
 import type { CountingCheckerName } from '../src/analysis/history/counting-names.js';
@@ -20,7 +20,7 @@ interface Answer {
   readonly output: Json;
 }
 
-/** A fixed sequence (mulberry32): every run of this program judges the same histories. */
+/** A fixed sequence (mulberry32), so that every run of this program checks the same histories. */
 function numbers(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {
@@ -31,7 +31,7 @@ function numbers(seed: number): (below: number) => number {
   };
 }
 
-/** An object that answers at once; wrong in so many of a thousand answers. */
+/** An object that responds immediately. The given number of results per thousand are wrong. */
 function objectOf(kind: Kind, wrongPerMille: number): (serial: number) => Answer {
   const random = numbers(3);
   const isWrong = () => random(1000) < wrongPerMille;
@@ -42,7 +42,7 @@ function objectOf(kind: Kind, wrongPerMille: number): (serial: number) => Answer
     case 'set':
     case 'log': {
       const f = kind === 'set' ? 'add' : 'write';
-      // Reads answer all there is, so there are few of them.
+      // Each read returns the whole contents, so reads are kept rare.
       return (serial) => {
         if (serial % 50_000 === 49_999) {
           const output = wrongPerMille === 0 ? [...held] : held.filter(() => !isWrong());
@@ -89,7 +89,7 @@ function objectOf(kind: Kind, wrongPerMille: number): (serial: number) => Answer
   }
 }
 
-/** Clients that overlap: each answer takes effect at its end. */
+/** Generates overlapping clients. Each operation takes effect when it completes. */
 function historyOf(kind: Kind, wrongPerMille: number): Operation[] {
   const random = numbers(5);
   const answer = objectOf(kind, wrongPerMille);

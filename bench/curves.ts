@@ -20,7 +20,7 @@ const BLOCK = 10_000;
 
 const USAGE = `data:text/javascript,process.on('exit', () => console.error(JSON.stringify(process.resourceUsage())))`;
 
-/** 1 kB on average. */
+/** Object sizes are 1 kB on average. */
 const sizeOf = (key: number) => 500 + ((key * 7919) % 1001);
 
 const ENCODERS: Record<string, (block: number[], time: number) => string | Buffer> = {

@@ -1,5 +1,6 @@
 /**
- * Two workers against `--jobs 2`, by the clock: they may take 1.15 times as long, and must give the same bytes.
+ * Compares the wall-clock time of two workers with `--jobs 2`. The workers may take 1.15 times as long, and must
+ * produce the same bytes.
  *
  *     npm run build && node dist/bench/fleet.js [turns]
  *
@@ -22,7 +23,7 @@ function timed(args: readonly string[]): { readonly seconds: number; readonly re
     encoding: 'utf8',
     maxBuffer: 1e9,
   });
-  if (result === '') throw new Error(stderr); // any verdict will do
+  if (result === '') throw new Error(stderr); // the verdict does not matter
   return { seconds: (performance.now() - began) / 1000, result };
 }
 

@@ -1,6 +1,6 @@
 /**
- * What counting a latency costs: ns per recorded value, per merge and per quantile, and the memory of one
- * histogram, for narrow and wide spreads. Run: `node dist/bench/histogram.js`.
+ * The cost of latency histograms: ns per recorded value, per merge and per quantile, and the memory of one histogram,
+ * for narrow and wide ranges of values. Run: `node dist/bench/histogram.js`.
  */
 import { performance } from 'node:perf_hooks';
 import {
@@ -14,7 +14,7 @@ import {
 const VALUES = 1 << 16;
 const ROUNDS = 7;
 
-/** Integers from 1 to 2^octaves, uniform in the exponent; a small generator of its own, so that the draws cost nothing here. */
+/** Integers from 1 to 2^octaves, uniform in the exponent. A minimal generator keeps the cost of draws negligible. */
 function draw(lowOctave: number, highOctave: number): Float64Array {
   let state = 12_345;
   const next = () => {

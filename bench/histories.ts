@@ -1,18 +1,18 @@
 /**
- * Histories to judge: of objects that are atomic, driven by clients that overlap at random.
+ * Histories for the checker benchmarks: atomic objects, with clients that overlap at random.
  *
- * The invalid ones have one stale read near the end, or two dequeues there that answer in the wrong order.
+ * The incorrect histories have one stale read near the end, or two dequeues that return values in the wrong order.
  */
 import type { Json, Operation } from '../src/analysis/history/history.js';
 
 export interface Atom {
   call(serial: number): { f: string; input: Json };
-  /** The answer; `undefined` if refused. */
+  /** The result; `undefined` if the operation is refused. */
   execute(f: string, input: Json): Json | undefined;
 }
 
 let seed = 0;
-/** A fixed sequence (mulberry32), begun anew by each history: it is the same every time. */
+/** A fixed sequence (mulberry32). It restarts for each history, so the histories are reproducible. */
 function random(below: number): number {
   seed = (seed + 0x6d2b79f5) | 0;
   let mixed = Math.imul(seed ^ (seed >>> 15), 1 | seed);
@@ -162,7 +162,7 @@ export function generate(shape: Shape, atom: () => Atom): Operation[] {
   return shape.staleRead ? withStaleRead(done) : done;
 }
 
-/** Near the end, a read of what an early one read. */
+/** Makes a read near the end return the value of an early read. */
 function withStaleRead(operations: readonly Operation[]): Operation[] {
   const isRead = ({ f, outcome }: Operation) => (f === 'read' || f === 'get') && outcome === 'ok';
   const late = operations.findLastIndex((one, at) => at < operations.length * 0.95 && isRead(one));
@@ -171,7 +171,7 @@ function withStaleRead(operations: readonly Operation[]): Operation[] {
   return operations.map((one, at) => (at === late ? { ...one, output: (early as Operation).output } : one));
 }
 
-/** Near the end, two dequeues far apart that answer what the other one took. */
+/** Swaps the results of two dequeues that are far apart, near the end of the history. */
 function withSwap(operations: readonly Operation[]): Operation[] {
   const took = ({ f, output }: Operation) => f === 'dequeue' && output !== null;
   const at = operations.findIndex((each, index) => index > operations.length * 0.95 && took(each));

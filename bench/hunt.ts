@@ -1,12 +1,12 @@
 /**
- * How fast a hunt is: cases a second on one core, and how long the smallest scenario of a failure takes to find.
+ * The speed of a hunt: cases per second on one core, and the time to shrink a failure.
  *
  *     npm run build && node dist/bench/hunt.js [seconds]
  *
- * A case is drawn, run and judged: a 3-node Raft, 100 operations, 2 faults, linearizability and all invariants.
- * What is made smaller are the first failures of 5-node clusters that are set up wrongly, with up to 12 faults
- * each. Medians over rounds of 50 seeds, and over failures. Seconds are the processor's, so that other work on the
- * machine counts for nothing.
+ * Each case is generated, run and checked: a 3-node Raft, 100 operations, 2 faults, linearizability and all invariants.
+ * Shrinking is measured on the first failures of misconfigured 5-node clusters, with up to 12 faults each. Results are
+ * medians over rounds of 50 seeds, and over failures. Times are CPU times, so other work on the machine does not affect
+ * them.
  */
 import type { Cases } from '../src/experiment/hunt/generate.js';
 import type { Scenario } from '../src/scenario/scenario.js';
@@ -47,7 +47,7 @@ function hunt(cases: Cases): void {
   );
 }
 
-/** A 5-node cluster with everything a hunt draws, set up in a way that cannot be right. */
+/** A misconfigured 5-node cluster, with everything that a hunt can randomise. */
 const wrong = (params: string, clock: string, faults: string): Cases =>
   casesOf(`
 duration: 20s

@@ -1,9 +1,9 @@
 /**
- * The kernel and the network against what one would write by hand.
+ * Compares the kernel and the network with hand-written equivalents.
  *
  *     npm run build && node dist/bench/kernel.js
  *
- * Contenders take turns in one process and each figure is the median of its rounds; read the ratios.
+ * Contenders run alternately in one process, and each value is the median of its rounds. Only the ratios matter.
  */
 import { performance } from 'node:perf_hooks';
 import { Heap } from 'heap-js';
@@ -15,7 +15,7 @@ import { World } from '../src/sim/world/world.js';
 import { holdHeap, holdHeapJs, type Load } from './queue-contenders.js';
 import { xorshift } from './xorshift.js';
 
-/** Runs so many more events; returns something that depends on them. */
+/** Runs the given number of further events, and returns a value that depends on them. */
 type Contender = (events: number) => number;
 
 const MS = 1_000_000;
@@ -24,7 +24,7 @@ const ROUND_MS = 80;
 const BATCH = 20_000;
 const DRAWS = 1 << 16;
 
-/** Each event schedules itself again: the kernel with its slots, handlers and, if asked, its digest. */
+/** Each event schedules itself again, using the kernel with its slots, handlers and optionally its digest. */
 function holdKernel({ first, delays }: Load, digest: boolean): Contender {
   const kernel = createKernel({ queue: createFastQueue(), digest });
   const mask = delays.length - 1;
@@ -58,7 +58,7 @@ function holdLoad(kind: keyof typeof DELAYS, pending: number): Load {
   };
 }
 
-/** 1,000 nodes pass 8 messages each to random nodes; here with nothing but a heap of closures. */
+/** 1,000 nodes each pass 8 messages to random nodes. This baseline uses only a heap of closures. */
 function passHeapJs(): Contender {
   const uniform = xorshift();
   const heap = new Heap<{ at: number; seq: number; run: () => void }>((a, b) => a.at - b.at || a.seq - b.seq);
@@ -114,7 +114,7 @@ function passKernel(): Contender {
   };
 }
 
-/** The same through the whole network: a drawn latency, a loss to survive, the digest on. */
+/** The same workload through the full network model, with random latency, a loss check and the digest. */
 function passNetwork(): Contender {
   const uniform = xorshift();
   const link = compileLink({
@@ -145,7 +145,7 @@ function passNetwork(): Contender {
   };
 }
 
-/** Timers of 1,000 nodes, each moved to 10 ms later whenever a message comes: one reset per event counted. */
+/** 1,000 nodes each postpone a timer by 10 ms whenever a message arrives: one reset per counted event. */
 function resetTimers(): Contender {
   const uniform = xorshift();
   const kernel = createKernel({ queue: createFastQueue(), digest: false });
@@ -172,7 +172,7 @@ function resetTimers(): Contender {
   };
 }
 
-/** Median millions of events per second of each contender, taking turns. */
+/** Runs the contenders alternately, and returns the median rate of each in millions of events per second. */
 function race(contenders: readonly Contender[], warmUp: number): number[] {
   for (const run of contenders) for (let done = 0; done < warmUp; done += BATCH) run(BATCH);
   const rates = contenders.map((): number[] => []);

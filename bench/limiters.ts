@@ -3,7 +3,8 @@
  *
  *     npm run build && node dist/bench/limiters.js [rounds]
  *
- * Keys are drawn uniformly, the worst case for the CPU's caches. Sizes alternate, and the median of the rounds counts.
+ * Keys are drawn uniformly, the worst case for the CPU's caches. The sizes are measured alternately, and the median of
+ * the rounds is reported.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -55,7 +56,7 @@ clients:
 }
 
 for (const [name, run] of Object.entries({ 'the limiter alone': alone, 'a whole run': wholeRun })) {
-  // Milliseconds for a million requests are ns for one.
+  // Milliseconds per million requests equal nanoseconds per request.
   const ns = (keys: number) => {
     const before = usedMs();
     run(keys);

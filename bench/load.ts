@@ -1,8 +1,8 @@
-/** Loads a build for a benchmark: its bundle, or the modules of a commit whose bundle has no entry for that. */
+/** Loads a build for a benchmark: its bundle, or its separate modules if the bundle has no benchmark entry point. */
 import { existsSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
-/** The same functions of any build, whose types are taken to be ours. */
+/** The functions that every build exports. Their types are assumed to match those of this build. */
 export type Build = typeof import('./shipped.js');
 
 const BUNDLED = 'bundle/bench.js';

@@ -1,6 +1,6 @@
-/** What several benchmarks measure by. */
+/** Measurement helpers that several benchmarks share. */
 
-/** Milliseconds of one core that this program has used: other work on the machine counts for nothing. */
+/** CPU time in milliseconds that this process has used. Other work on the machine does not affect it. */
 export function usedMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
@@ -12,7 +12,7 @@ export const median = (values: readonly number[]): number =>
 const ROUND = 50;
 const WARM_UP = 100;
 
-/** Seeds per second of the processor: the median over rounds of 50, from seed 51 on, for so many seconds. */
+/** Seeds per CPU second: the median over rounds of 50 seeds, starting at seed 51, for the given time. */
 export function seedsPerSecond(work: (seed: string) => unknown, seconds: number): number {
   const rates: number[] = [];
   const until = usedMs() + seconds * 1000;

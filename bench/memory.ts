@@ -1,6 +1,6 @@
 /**
- * Memory of one long run: requests that go from clients through a service, which asks a queue with timeout, retry budget and
- * breaker. What is alive must not grow with the number of operations.
+ * Memory use of one long run. Clients send requests to a service, which calls a queue with a timeout, a retry budget
+ * and a circuit breaker. Live memory must not grow with the number of operations.
  *
  *     npm run build && node dist/bench/memory.js          up to 10 million operations
  *     npm run build && node dist/bench/memory.js 100      up to 100 million: takes a while
@@ -20,7 +20,7 @@ const MIB = 2 ** 20;
 setFlagsFromString('--expose-gc');
 const collect = runInNewContext('gc') as () => void;
 
-/** Memory after a collection. */
+/** Memory in use after a garbage collection. */
 function report(millions: number, seconds: number): void {
   collect();
   const { heapUsed, rss } = process.memoryUsage();

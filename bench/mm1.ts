@@ -1,11 +1,11 @@
 /**
- * M/M/1 at 90 % load, customers per second: the public model API, with links that take no time, digest on and
- * every wait and sojourn recorded, against loops that one would write by hand and that record nothing.
+ * Customers per second for M/M/1 at 90 % load. Compares the public model API (zero-latency links, digest on, all
+ * waiting and sojourn times recorded) with hand-written loops that record nothing.
  *
  *     npm run build && node dist/bench/mm1.js            1 million customers a round, memory up to 10 million
  *     npm run build && node dist/bench/mm1.js 100        memory up to 100 million customers: takes minutes
  *
- * Contenders take turns in one process and each figure is the median of its rounds; read the ratios.
+ * Contenders run alternately in one process, and each value is the median of its rounds. Only the ratios matter.
  */
 import { performance } from 'node:perf_hooks';
 import { Heap } from 'heap-js';
@@ -15,7 +15,7 @@ import { countOf, meanOf } from '../src/analysis/metrics/histogram.js';
 import { simulate } from '../src/experiment/simulate.js';
 import { parseScenario } from '../src/host/builtin.js';
 
-/** Simulates so many customers; returns their mean sojourn time in ms, 10 in theory. */
+/** Simulates the given number of customers, and returns their mean sojourn time in ms (10 in theory). */
 type Contender = (customers: number, seed: string) => number;
 
 const ROUNDS = 7;
@@ -45,7 +45,7 @@ const foretell: Contender = (customers, seed) => {
   return (meanOf(sojourn) ?? 0) / 1e6;
 };
 
-/** Times by inversion from the same generator as everywhere, so that loops differ in nothing but themselves. */
+/** All contenders draw times by inversion from the same generator, so that only their loops differ. */
 function draws(seed: string) {
   const uniform = alea(seed).double;
   const exponential = (mean: number) => -mean * Math.log(1 - uniform());
@@ -81,7 +81,7 @@ const heapJs: Contender = (customers, seed) => {
   return sum / customers;
 };
 
-/** A future of two entries needs no heap at all: what a loop for M/M/1 and nothing else can do. */
+/** A loop specialised for M/M/1. With only two pending events, it needs no heap. */
 const typedArrays: Contender = (customers, seed) => {
   const { arrival, service } = draws(seed);
   let waiting = new Float64Array(1024);
@@ -149,7 +149,7 @@ function race(): void {
   }
 }
 
-/** Bytes in use after a collection, if node was started with --expose-gc; else the whole process's. */
+/** Bytes in use after a garbage collection if Node runs with --expose-gc; otherwise the memory of the whole process. */
 function memoryMiB(): number {
   return process.memoryUsage().rss / 2 ** 20;
 }

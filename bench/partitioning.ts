@@ -1,7 +1,7 @@
 /**
- * What partitioning costs: lookups of keys that are hashed already, tables built, texts hashed, the command as a whole. Run as
- * `node dist/bench/partitioning.js`; ratios matter, not the numbers. Wanted with 1,000 nodes: ten million lookups in under
- * 2 s for ring, jump and Maglev, and a Maglev table of 65,537 entries in under 50 ms.
+ * The cost of partitioning: looking up hashed keys, building tables, hashing texts, and the whole command. Run as `node
+ * dist/bench/partitioning.js`; only the ratios matter. Targets with 1,000 nodes: ten million lookups in under 2 s for
+ * ring, jump and Maglev, and a Maglev table of 65,537 entries in under 50 ms.
  */
 
 import { spawnSync } from 'node:child_process';
@@ -26,7 +26,7 @@ const draw = createStreams('bench').named('keys');
 const highs = Uint32Array.from({ length: KEYS }, () => draw() * 2 ** 32);
 const lows = Uint32Array.from({ length: KEYS }, () => draw() * 2 ** 32);
 
-/** Seconds of the processor, so that they hold on a busy machine; the best of some rounds. */
+/** The best CPU time of several rounds, in seconds. CPU time is reliable on a busy machine. */
 function seconds(run: () => void): number {
   let best = Infinity;
   for (let round = 0; round < ROUNDS; round++) {
@@ -38,7 +38,7 @@ function seconds(run: () => void): number {
   return best / 1e6;
 }
 
-/** A loop compiled for this partitioner alone, so that one does not slow the next; one key object for all. */
+/** Compiles a separate loop for each partitioner, so that one does not slow the next. The key object is reused. */
 function loopOver(partitioner: Partitioner, lookups: number): () => number {
   const source = `
     const key = { text: '', high: 0, low: 0 };
@@ -72,7 +72,7 @@ function row(name: string, algorithm: string, settings: Partial<Settings>): void
 
 console.log(`${NODES} nodes${' '.repeat(26)}build, ms lookup, ns 10 million, s`);
 for (const { name } of ALGORITHMS) {
-  if (name === 'range') continue; // goes by texts
+  if (name === 'range') continue; // uses the text of a key, not its hash
   row(name, name, {});
 }
 row('ring, 10 points each', 'ring', { points: 10 });

@@ -2,7 +2,7 @@
  * The contenders of `queue.ts`: the same hold loop over three event queues.
  *
  * Each pops the earliest event and schedules it again after the next delay of a table that all share.
- * Each answers with a checksum of the order in which it popped, so that a wrong order cannot win.
+ * Each returns a checksum of the order in which it popped, so that a wrong order is detected.
  */
 import { Heap } from 'heap-js';
 import { createFastQueue } from '../src/kernel/queue/fast.js';
@@ -10,7 +10,7 @@ import { createFastQueue } from '../src/kernel/queue/fast.js';
 export interface Contender {
   /** Runs `events` more events and returns a checksum of their order. */
   readonly hold: (events: number) => number;
-  /** Pops all that is pending and returns a checksum of the order. */
+  /** Pops all pending events and returns a checksum of the order. */
   readonly drain: () => number;
 }
 
@@ -52,7 +52,7 @@ export function holdFast({ first, delays }: Load): Contender {
   return { hold, drain };
 }
 
-/** The loop that one would write by hand: a binary heap on typed arrays, inlined. */
+/** A hand-written baseline: a binary heap on typed arrays, inlined. */
 export function holdHeap({ first, delays }: Load): Contender {
   const mask = delays.length - 1;
   const pending = first.length;

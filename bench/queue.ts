@@ -5,8 +5,8 @@
  *
  * Prints, per workload and number of pending events, millions of events per second of the default queue
  * through its interface, of a hand-written loop over a binary heap on typed arrays, and of heap-js with
- * objects and closures, and how many times as fast as each of them the default queue is. Contenders take
- * turns, and each figure is the median of its rounds, since machines are noisy; ratios matter.
+ * objects and closures. It also prints the speed-up of the default queue over each of them. Contenders run alternately,
+ * and each value is the median of its rounds, because machines are noisy. Only the ratios matter.
  */
 import { performance } from 'node:perf_hooks';
 import { type Contender, holdFast, holdHeap, holdHeapJs, type Load } from './queue-contenders.js';
@@ -16,7 +16,7 @@ const MS = 1_000_000;
 const DRAWS = 1 << 16;
 const ROUNDS = 15;
 const ROUND_MS = 15;
-/** Events between two looks at the clock. */
+/** Number of events between two clock readings. */
 const BATCH = 5_000;
 const SIZES = [16, 100, 1_000, 100_000, 1_000_000];
 
@@ -25,7 +25,7 @@ type Uniform = () => number;
 
 interface Workload {
   readonly delay: (pending: number, uniform: Uniform) => number;
-  /** First instants; as the delays unless stated. */
+  /** Generates the initial instants. By default they have the distribution of the delays. */
   readonly first?: (pending: number, uniform: Uniform) => number;
 }
 
@@ -55,7 +55,7 @@ const WORKLOADS: Readonly<Record<string, Workload>> = {
   },
 };
 
-/** Workloads whose first instants are also loaded at once and then drained. */
+/** Workloads that are also measured by pushing all initial events and then draining the queue. */
 const DRAINED = ['exponential', 'all equal', 'pareto'];
 
 function exponential(mean: number, uniform: Uniform): number {
@@ -106,7 +106,7 @@ function measureDrain(workload: Workload, pending: number): number[] {
   });
 }
 
-/** Contenders take turns for a short while each; the median of their rates, in events per microsecond. */
+/** Runs the contenders alternately in short rounds, and returns their median rates in events per microsecond. */
 function medians(contenders: number, run: (contender: number) => number): number[] {
   const rates = Array.from({ length: contenders }, (): number[] => []);
   for (let round = 0; round < ROUNDS; round++) {

@@ -1,6 +1,6 @@
 /**
- * What random draws cost: nanoseconds per call of the deterministic math beside the engine's own, per draw of
- * each distribution, and per stream created. Run as `node dist/bench/random.js`; ratios matter, not the numbers.
+ * The cost of random draws, in nanoseconds: per call of the deterministic math and of the engine's own, per draw of
+ * each distribution, and per stream created. Run as `node dist/bench/random.js`; only the ratios matter.
  */
 
 import { exp, expm1, gammaP, log, log1p, normalQuantile, pow } from '../src/kernel/math.js';
@@ -15,7 +15,7 @@ import {
 const POINTS = 4096;
 const ROUNDS = 5;
 
-/** Nanoseconds per call: the best of some rounds, each long enough for the clock. */
+/** Nanoseconds per call: the best of several rounds, each long enough to be timed accurately. */
 function nanoseconds(calls: number, run: (calls: number) => number): number {
   let best = Infinity;
   let sink = run(calls); // warm-up

@@ -1,4 +1,4 @@
-/** What benchmarks call in the bundle, whose entry `bench` this is. Users run the bundle, so its speed is what counts. */
+/** The bundle's `bench` entry point, which benchmarks call. Users run the bundle, so its speed is the one to measure. */
 export { builtinModels } from '../models/index.js';
 export { checkLinearizable } from '../src/analysis/check/linearizability.js';
 export { casRegister, register } from '../src/analysis/check/objects/register.js';

@@ -1,9 +1,9 @@
 /**
- * What it costs to follow a run span by span, in time and in memory.
+ * The time and memory cost of tracing a run with spans.
  *
  *     npm run build && node dist/bench/spans.js
  *
- * For the cost of the hooks in runs that nobody follows, compare with a commit without them: `bench/beside.ts`.
+ * To measure the cost of the hooks in untraced runs, compare with a commit without them: `bench/beside.ts`.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';

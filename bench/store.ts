@@ -1,5 +1,5 @@
 /**
- * CPU time to simulate 100,000 transactions of four operations on three shards, beside that to judge them.
+ * CPU time to simulate, and to check, 100,000 transactions of four operations on three shards.
  *
  * Run with `node dist/bench/store.js [isolation] [kind of transaction]`.
  */

@@ -1,10 +1,10 @@
 /**
- * A sweep with one thread and with as many as there are cores: the same bytes, in how much less time?
+ * The speed-up of a sweep from one thread to one thread per core. Both must produce the same bytes.
  *
  *     npm run build && node dist/bench/sweep.js [rounds]
  *
- * Through the command line, start-up and the warm-up of each thread's compiler included; the two take turns and
- * each figure is the median of its rounds.
+ * The sweep runs through the command line, so times include start-up and each thread's JIT warm-up. The two variants
+ * run alternately, and each value is the median of its rounds.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,8 +1,8 @@
 /**
- * How fast anomalies of transactions are found: one line per history, healthy and not.
+ * The time to find transaction anomalies. Prints one line per history, for correct and faulty stores.
  *
- * Histories come from a store in memory; clients overlap as many as there are. Unhealthy stores put all
- * transactions into one component. Run with `node dist/bench/transactions.js [transactions]`.
+ * Histories come from an in-memory store in which all clients overlap. Faulty stores put all transactions into one
+ * strongly connected component. Run with `node dist/bench/transactions.js [transactions]`.
  */
 import type { IsolationLevel } from '../src/analysis/check/transactions/levels.js';
 import type { Assumption } from '../src/analysis/check/transactions/versions.js';
@@ -11,7 +11,7 @@ import type { MicroOp, Transaction } from '../src/analysis/history/transaction.j
 
 interface Shape {
   readonly clients: number;
-  /** Keys in use at a time; each is left after so many writes, as Jepsen does. */
+  /** Number of keys in use at a time. As in Jepsen, each key is retired after a fixed number of writes. */
   readonly keys: number;
   readonly writesPerKey: number;
   /** How often, in percent, a transaction works on a state that is up to a hundred commits old. */
@@ -20,7 +20,7 @@ interface Shape {
 
 const COUNT = Number(process.argv[2] ?? 100_000);
 
-/** A fixed sequence (mulberry32): every run of this program judges the same histories. */
+/** A fixed sequence (mulberry32), so that every run of this program checks the same histories. */
 function numbers(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {

@@ -1,4 +1,4 @@
-/** Uniform draws in (0, 1) that cost next to nothing, the same for every contender. Not for simulations. */
+/** Very cheap uniform draws in (0, 1), identical for every contender. Not for use in simulations. */
 export function xorshift(): () => number {
   let x = 0x9e3779b9 | 0;
   return () => {

@@ -19,7 +19,7 @@ const cwd = mkdtempSync(join(tmpdir(), 'foretell-cachesim-'));
 process.on('exit', () => rmSync(cwd, { recursive: true }));
 const run = (program, ...args) => execFileSync(program, args, { cwd, maxBuffer: 2 ** 26, stdio: 'pipe' });
 
-// cachesim prints ratios with four digits. A copy prints fifteen, from which the counts follow.
+// cachesim prints ratios with four digits. A patched copy prints fifteen, from which the counts can be derived.
 const program = readFileSync(join(tree, '_build/bin/cachesim'), 'latin1').replaceAll('%.4lf', '%.15f');
 writeFileSync(join(cwd, 'cachesim'), program, { encoding: 'latin1', mode: 0o755 });
 

@@ -1,13 +1,13 @@
 /**
- * How often 95 % intervals of results hold what theory says, queue by queue and metric by metric.
+ * Measures how often the 95 % intervals of results cover the theoretical value, for each queue and metric.
  *
  *     npm run coverage                 100 experiments of 10 runs of each queue: some ten minutes
  *     npm run coverage -- 400 20       400 experiments of 20 runs
  *     npm run coverage -- one-run      single runs instead, and
  *     npm run coverage -- until-ci     runs until means are known: see coverage-one-run.mjs
  *
- * Whole scenarios through the whole way to the rows of the results, each experiment with seeds of its own. An
- * experiment of intervals that keep their promise lies between the bounds printed last in 99.9 % of cases.
+ * Each experiment runs a whole scenario through to its result rows, with its own seeds. Correct intervals give a
+ * coverage between the bounds printed last in 99.9 % of cases.
  */
 import { builtinModels, createExperiment, parseScenario, runOne, seedsOf } from '../dist/src/index.js';
 import { singleRuns, untilCi } from './coverage-one-run.mjs';

@@ -1,12 +1,14 @@
 /**
- * How often figures of single runs, and of `--until-ci`, hold what theory says, how many are shown, and how much it takes.
+ * Measures the coverage of intervals from single runs and from `--until-ci`, how many are shown, and the run time
+ * needed.
  *
  *     npm run coverage -- one-run                  400 runs of 30 s and 5 min, 100 of the length asked for in the end
  *     npm run coverage -- one-run 100 25 "M/M/1"   fewer, of systems whose name contains that
  *     npm run coverage -- until-ci 100 0.05        100 experiments that stop when means are known to 5 %
  *     … measured                                   as if scenarios did not state how busy their stations are
  *
- * The length asked for: a run of 30 s says how long it would have to be; one of that length may ask for more.
+ * The recommended length is found iteratively: a run of 30 s recommends a length, and a run of that length may
+ * recommend more.
  */
 
 import { CURVE_QUANTILES } from '../dist/src/experiment/aggregate/statistics.js';
@@ -23,7 +25,7 @@ const TIMES_MAX = 5;
 const RUNS_MAX = 1000;
 const measured = process.argv.includes('measured');
 
-/** Requests of 10 ms. Of the chain, both stations are as busy, and the time in both is Erlang-2. */
+/** Requests take 10 ms. In the chain, both stations are equally busy, and the total time is Erlang-2. */
 const systems = [0.5, 0.8, 0.9].flatMap((load) => [
   { name: `M/M/1 at ${load}`, load, servers: 1, stations: 1 },
   { name: `M/M/3 at ${load}`, load, servers: 3, stations: 1 },
@@ -56,7 +58,7 @@ const lasting = (scenario, seconds) => {
 };
 const loadsOf = (scenario) => (measured ? new Map() : theoryOf(scenario, models, []).loads);
 
-/** What clients are told: the rows of p50, p99 and the mean. */
+/** The clients' result rows for p50, p99 and the mean. */
 function told(aggregate) {
   const { rows, steadiness } = aggregate.result();
   const row = (metric, quantile) =>
@@ -106,7 +108,7 @@ function report(label, runs, truth) {
   console.log(`  ${label.padEnd(22)}${cells.join('')}`);
 }
 
-/** `asked`: runs of the length asked for, which is held against what the p99 to within 10 % takes. */
+/** With `asked`, runs have the recommended length, which is compared with the length needed for a p99 within 10 %. */
 function reportLengths(asked) {
   const lengths = asked.map(({ seconds }) => seconds).sort((a, b) => a - b);
   const median = lengths[Math.floor(asked.length / 2)];

@@ -1,5 +1,5 @@
 /**
- * Draws the pictures of the gallery anew, from the scenarios that they are of.
+ * Regenerates the pictures of the gallery from their scenarios.
  *
  *     npm run gallery
  *     node test/gallery.mjs hockey tail      (only those whose name has one of these words)
@@ -157,7 +157,7 @@ for (const [command, scenario, args, charts] of wanted) {
       stdio: 'ignore',
     });
   } catch (error) {
-    if (error.status !== 1) throw error; // 1: an invalid one, which some pictures are of
+    if (error.status !== 1) throw error; // 1 means a failed expectation, which some pictures show
   }
   const name = scenario.split('/').at(-1);
   for (const [chart, picture] of Object.entries(charts)) {

@@ -1,5 +1,5 @@
 /**
- * Prints this Node's version and, for a few scenarios, digests of everything that a run comes to.
+ * Prints the Node version and, for a few scenarios, digests of all the outputs of a run.
  *
  *     node test/golden-digests.mjs | tail -n +2 > test/golden/digests.txt     (to accept what changed)
  *

@@ -23,7 +23,7 @@ function cellOf(expectation, points, conditions) {
   return broken.length === 0 ? '✓' : broken.join(' ');
 }
 
-/** p99 of reads and writes where nothing is wrong; the share that was answered in the partition. */
+/** The p99 of reads and writes without faults, and the share of operations that succeeded during the partition. */
 function costs([healthy, partition]) {
   const value = ({ rows }, metric, operation, quantile) =>
     rows.find((row) => row.metric === metric && row.operation === operation && row.quantile === quantile)

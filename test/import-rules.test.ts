@@ -1,4 +1,4 @@
-/** The walls of the house: imports point one way. The rules are data, in `dependency-cruiser.json`. */
+/** Imports must follow the layering of the code. The rules are in `import-rules.cjs`. */
 import { type ExecFileSyncOptionsWithStringEncoding, execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
@@ -41,13 +41,13 @@ const broken = ({ summary }: Cruise) =>
 
 afterAll(() => rmSync(TRESPASSER, { force: true }));
 
-test('no import crosses a wall', () => {
+test('no import violates the rules', () => {
   const result = cruise('src', 'models', 'reports');
   expect(broken(result)).toEqual([]);
   expect(result.summary.totalCruised).toBeGreaterThan(100); // it saw the modules
 });
 
-test('an import that crosses a wall is caught', () => {
+test('an import that violates a rule is caught', () => {
   mkdirSync(new URL('../src/kernel', import.meta.url), { recursive: true });
   writeFileSync(
     TRESPASSER,

@@ -3,9 +3,8 @@
  *
  *     npm run test:node-versions
  *
- * The npm package `node` brings the versions other than the running one.
- * Each one runs `golden-digests.mjs` on the built package and
- * says which version it really is; its digests are compared with `golden/digests.txt`.
+ * The npm package `node` provides the versions other than the running one. Each version runs `golden-digests.mjs` on
+ * the built package and prints its actual version number. Its digests are compared with `golden/digests.txt`.
  * Each version must also load a model and a plugin that are written in TypeScript.
  */
 import { execFileSync } from 'node:child_process';
@@ -21,8 +20,8 @@ const INSTALL_MS = 240_000;
 const script = fileURLToPath(new URL('golden-digests.mjs', import.meta.url));
 const golden = readFileSync(new URL('golden/digests.txt', import.meta.url), 'utf8');
 
-// Outside of this package, and without what `npm run` puts into the environment: the package `node` installs
-// the build for this machine by an npm of its own, which must take the folder below for its project.
+// Installs outside this package, and without the environment that `npm run` sets. The package `node` starts its own npm
+// to install the binary for this machine, and that npm must use the folder below as its project.
 const folder = mkdtempSync(join(tmpdir(), 'foretell-nodes-'));
 process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
 writeFileSync(join(folder, 'package.json'), '{ "private": true }\n');

@@ -1,6 +1,6 @@
 /**
- * The package as `npm pack` makes it: links of its documents lead to files in it, and to headings that are there;
- * and it can be used without the packages that are optional.
+ * Tests the package that `npm pack` creates. Links in its documents must point to files and headings in the package,
+ * and it must work without its optional dependencies.
  */
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -21,7 +21,7 @@ function packed(): { readonly filename: string; readonly files: readonly string[
   return { filename, files: files.map(({ path }) => path) };
 }
 
-test('links of the documents in it lead to files in it', () => {
+test('links in the packaged documents point to packaged files', () => {
   const { filename, files } = packed();
   const documents = files.filter((file) => file.endsWith('.md'));
   expect(documents.length).toBeGreaterThan(8);
@@ -37,7 +37,7 @@ test('links of the documents in it lead to files in it', () => {
   ]);
 });
 
-test('a model that Node takes for a script is told how to be a module', () => {
+test('if Node loads a model as CommonJS, the error explains how to make it a module', () => {
   const project = projectOutside({ without: ['fast-check', 'vitest'] });
   const [, model] = /^```js file=register\.mjs\n([\s\S]*?)^```$/m.exec(
     read('docs/tutorials/write-a-model.md'),
@@ -70,7 +70,7 @@ test('a run', () => expect(runScenario(loadScenario(FILE, { set }))).toBeLineari
 test('a property', () => assertHolds(loadScenario(FILE), { runs: 1 }));
 `;
 
-  test('scenarios are tests and runs are judged; what draws says what it needs', () => {
+  test('scenarios run and are checked, and generators report the missing package', () => {
     writeFileSync(join(project.folder, 'some.test.js'), TEST);
     const { output } = project.run('npx vitest run --reporter=verbose');
     expect(output).toMatch(/✓ some\.test\.js > a run/);
@@ -82,7 +82,7 @@ test('a property', () => assertHolds(loadScenario(FILE), { runs: 1 }));
   });
 });
 
-test('partitioning with its sketches, and the theory of queues, are there for anybody', () => {
+test('partitioning, sketches and queueing theory are exported', () => {
   const project = projectOutside({ type: 'module', without: ['fast-check', 'vitest'] });
   writeFileSync(
     join(project.folder, 'libraries.js'),

@@ -1,6 +1,6 @@
 /**
- * What the scenarios of queues and capacity find, at the values that their comments and sources name, and at a size
- * for tests: in the words of expectations, and beside the closed forms.
+ * Checks the findings that the queueing and capacity scenarios state in their comments, on shorter runs. Each finding
+ * is checked as an expectation, or against a closed form.
  *
  * Seeds are fixed. A row and its closed form agree if they are no further apart than three times half the 95 %
  * interval over five runs (4 degrees of freedom: one in a thousand is further off by chance).
@@ -20,7 +20,7 @@ interface Finding {
   readonly at: Settings;
   readonly expect: readonly string[];
   readonly runs?: number;
-  /** The only reason against the design, if it is overloaded on purpose. */
+  /** The only expected reason for failure, if the design is overloaded on purpose. */
   readonly overload?: string;
 }
 
@@ -129,7 +129,7 @@ test.each(FINDINGS)('$file: $says', ({ file, at, expect: expected, runs = RUNS, 
   );
 });
 
-test('a finding that is not so is not found', () => {
+test('negative control: a false finding fails', () => {
   const expectations = ['p99(users) < 45ms', 'utilisation(server) > 60%'];
   const { verdict, reasons } = pointOf(
     'queueing/hockey-stick.yaml',
@@ -153,7 +153,7 @@ const BESIDE_THEORY: readonly (readonly [file: string, at: Settings, rows: numbe
   ['capacity/api-servers.yaml', {}, 15],
 ];
 const BEYOND = 3;
-/** Of histograms: half a percent, and of their boundaries as much again. */
+/** The error of histograms: half a percent for the value, and as much again for bucket boundaries. */
 const RESOLUTION = 0.01;
 
 const apart = ({ value, ciLow, ciHigh, theory }: Row): boolean => {
@@ -162,13 +162,13 @@ const apart = ({ value, ciLow, ciHigh, theory }: Row): boolean => {
   return Math.abs(value - theory) > BEYOND * half + RESOLUTION * Math.abs(value);
 };
 
-describe('beside the closed forms', () => {
+describe('results agree with the closed forms', () => {
   test.each(BESIDE_THEORY)('%s %j', (file, at, least) => {
     const { rows } = pointOf(file, at, { runs: RUNS });
     const known = rows.filter(({ theory, ciLow }) => theory !== undefined && ciLow !== null);
     expect(known.length).toBeGreaterThanOrEqual(least);
     expect(known.filter(apart)).toEqual([]);
-    // It can tell: from a theory that says twice as much, most rows are apart.
+    // Negative control: most rows differ from a theory that predicts twice the value.
     const wrong = known
       .filter(({ value }) => value !== 0)
       .map((row) => ({ ...row, theory: row.theory! * 2 }));
@@ -190,7 +190,7 @@ test('the coefficients of the scalability scenario are those of its table', () =
   expect(service).toMatchObject({ other: { kind: 'exponential' } });
   const mean = (service as { readonly other: { readonly mean: number } }).other.mean;
   expect(1e9 / mean / lambda).toBeCloseTo(1, 2);
-  // The package usl of R, of the same table: sigma 0.0277, kappa 0.000104, peak at 96.5.
+  // The R package usl gives sigma 0.0277, kappa 0.000104 and a peak at 96.5 for the same table.
   expect(textOf('capacity/scalability.yaml')).toContain('sigma 0.0277, kappa 0.000104, peak at 96.5');
   expect([sigma.toFixed(4), kappa.toFixed(6)]).toEqual(['0.0277', '0.000104']);
 });

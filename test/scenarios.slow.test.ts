@@ -1,8 +1,8 @@
 /**
- * Every scenario of the repository runs, comes out as its file says, and gives the same bytes when run again.
+ * Every scenario of the repository runs, has the verdict that its file states, and gives the same bytes when run again.
  *
  * A file that is meant to fail says `EXPECTED: fail` in its comment; that is the gallery's negative control.
- * What a file sweeps over is run at the first and at the last point, where its expectations must hold too.
+ * A file with a sweep is also run at the first and the last point, where its expectations must hold too.
  */
 
 import { readFileSync } from 'node:fs';
@@ -27,9 +27,9 @@ import {
   textOf,
 } from './support/small-scenario.js';
 
-/** Enough to see that it works; the files' own numbers are for people. */
+/** Enough runs for a smoke test. The files specify more, for their users. */
 const RUNS = effort(1, 2);
-/** Queues that change slowly take more to tell what these expect, and so do tight bounds on shares. */
+/** Slowly changing queues and tight bounds on shares need more runs to decide their expectations. */
 const MORE: Readonly<Record<string, number>> = {
   'capacity/ad-serving.yaml': 2,
   'queueing/call-centre.yaml': 6,
@@ -63,7 +63,7 @@ const FEWER: Readonly<Record<string, Settings>> = {
 };
 /** The last points of these sweeps are overloaded on purpose, and nothing else fails there. */
 const OVERLOADED = ['queueing/priority.yaml'];
-/** Models that share a message or a record of a disk throw, and the queue must make no difference. */
+/** In this mode a model throws if it shares a message or a disk record. The event queue must not affect the result. */
 const STRICT = { queue: 'heap', freeze: true } as const;
 
 const schema = JSON.parse(readFileSync(new URL('foretell.schema.json', FOLDER), 'utf8'));
@@ -82,18 +82,18 @@ describe.each(files)('%s', (file) => {
     const seeds = seedsOf(scenario.seed, runs);
     const experiment = createExperiment(scenario, models, { seeds, version: 'test', file });
     for (const seed of seeds) experiment.add(runOne(scenario, models, seed, STRICT));
-    // Runs the one to show again with the other queue, and throws if that is another run.
+    // This repeats the displayed run with the other event queue, and throws if the two runs differ.
     return experiment.conclude().result;
   });
 
-  test('comes out as it says, and the same when run again', () => {
+  test('has the stated verdict, and the same result when run again', () => {
     const expected = /EXPECTED: (fail|inconclusive)/.exec(text)?.[1] ?? 'pass';
     const result = asWritten();
     expect({ verdict: result.verdict, reasons: expected === 'pass' ? result.reasons : [] }).toEqual({
       verdict: expected,
       reasons: [],
     });
-    // What `--json` would print is as the schema says.
+    // The output of `--json` matches its schema.
     expect(validate(schema, JSON.parse(JSON.stringify(result)), schema.$defs.result)).toEqual([]);
   });
 
@@ -101,15 +101,18 @@ describe.each(files)('%s', (file) => {
   const ends: Settings[] = [0, -1].map((at) =>
     Object.fromEntries(swept.map(({ path, values }) => [path, values.at(at)!])),
   );
-  test.each(swept.length === 0 ? [] : ends)('is as it expects at an end of its sweep: %j', (settings) => {
-    const at = { ...fewer, ...settings };
-    const isAsWritten = parsed.ok && isDeepStrictEqual(scenarioOf(file, at), parsed.scenario);
-    const { verdict, reasons } =
-      isAsWritten && few <= parsed.scenario.runs ? asWritten() : pointOf(file, at, { runs: few });
-    expect({ verdict, reasons }).toEqual(
-      OVERLOADED.includes(file) && settings === ends[1]
-        ? { verdict: 'fail', reasons: [expect.stringContaining('grows without bound')] }
-        : { verdict: 'pass', reasons: [] },
-    );
-  });
+  test.each(swept.length === 0 ? [] : ends)(
+    'has the expected verdict at an end of its sweep: %j',
+    (settings) => {
+      const at = { ...fewer, ...settings };
+      const isAsWritten = parsed.ok && isDeepStrictEqual(scenarioOf(file, at), parsed.scenario);
+      const { verdict, reasons } =
+        isAsWritten && few <= parsed.scenario.runs ? asWritten() : pointOf(file, at, { runs: few });
+      expect({ verdict, reasons }).toEqual(
+        OVERLOADED.includes(file) && settings === ends[1]
+          ? { verdict: 'fail', reasons: [expect.stringContaining('grows without bound')] }
+          : { verdict: 'pass', reasons: [] },
+      );
+    },
+  );
 });

@@ -12,7 +12,7 @@ test('there are scenarios, and some are meant to fail', () => {
   expect(files.filter((file) => /EXPECTED: fail/.test(textOf(file))).length).toBeGreaterThan(1);
 });
 
-test('the JSON Schema beside them is the one that the command prints', () => {
+test('the committed JSON Schema equals the one that the command prints', () => {
   expect(JSON.parse(readFileSync(new URL('foretell.schema.json', FOLDER), 'utf8'))).toEqual(
     JSON.parse(JSON.stringify(scenarioJsonSchema(builtinFamilies, { charts: chartNames }))),
   );

@@ -1,4 +1,4 @@
-/** Habits that hold the house, checked on its text: determinism, size, openings, no machine in the repository. */
+/** Conventions checked on the source text: determinism, file size, opening comments, and no machine-specific paths. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { filesIn, ROOT } from './support/repository.js';
@@ -22,12 +22,12 @@ interface ProbedBehaviour {
 const isCode = (path: string) => /^(src|models|reports)\/.*\.ts$/.test(path) && !path.endsWith('.d.ts');
 const isPure = (path: string) =>
   isCode(path) && !/^(src\/host\/(?!traces|curves)|reports\/pages\/)/.test(path);
-/** They have outcomes in the order of seeds (`experiment/runs.ts`), so that waiting changes no result. */
+/** These files process outcomes in seed order (`experiment/runs.ts`), so that waiting changes no result. */
 const WAITING =
   /^src\/(experiment\/(runs|run-scenario|pilots|yearly|limit\/(overload|needs|metrics-after)|sensitivity\/(paired|size)|(sweep|compare|size|limit|sensitivity|hunt)\/(run|plan))|scenario\/source)\.ts$/;
 const isMath = (path: string) => /^src\/kernel\/math(\.ts|\/)/.test(path);
 
-/** The code without its comments, so that prose may name what code may not. */
+/** The code without its comments, so that comments may mention what code must not use. */
 const code = (text: string) => text.replace(/\/\*[\s\S]*?\*\//g, '').replace(/(^|\s)\/\/.*$/gm, '');
 
 const forbids =
@@ -53,7 +53,7 @@ const HABITS: readonly ProbedBehaviour[] = [
   {
     name: 'no async in pure folders, but for experiments, which wait for runs',
     applies: (path) => isPure(path) && !WAITING.test(path),
-    // As a word of a scenario, in quotes, it is only a word.
+    // A quoted scenario keyword with the same name is allowed.
     breach: forbids(/(?<!')\basync\b(?!')|\bawait\b|\bPromise\b|\bsetTimeout|queueMicrotask/),
     bad: { path: 'src/sim/world/x.ts', text: 'export const f = async () => 1;' },
   },
@@ -105,7 +105,7 @@ const sources = filesIn()
   .filter((path) => !/\.(png|ttf|svg)$/.test(path))
   .map((path): Source => ({ path, text: readFileSync(`${ROOT}/${path}`, 'utf8') }));
 
-test('there are files to look at', () => {
+test('there are files to check', () => {
   expect(sources.filter(({ path }) => isPure(path)).length).toBeGreaterThan(50);
 });
 
@@ -116,6 +116,6 @@ for (const habit of HABITS) {
       .map((source) => ({ path: source.path, found: habit.breach(source) }))
       .filter(({ found }) => found !== undefined);
     expect(breaches).toEqual([]);
-    expect(habit.applies(habit.bad.path) && habit.breach(habit.bad) !== undefined).toBe(true); // the habit can be broken
+    expect(habit.applies(habit.bad.path) && habit.breach(habit.bad) !== undefined).toBe(true); // negative control
   });
 }

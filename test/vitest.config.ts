@@ -1,13 +1,13 @@
 import { defineConfig } from 'vitest/config';
 import { compiled } from './support/compiled.js';
 
-/** Only what hangs is stopped: on a busy machine everything takes ten times as long. */
+/** The timeout stops only tests that hang, because everything takes ten times as long on a busy machine. */
 const HANGS_MS = 3_600_000;
 
 /** Left to `npm run test:all`: files that take more than about one CPU second, or need a program other than Node. */
 const SLOW = 'test/**/*.slow.test.ts';
 
-/** Replaces modules for everybody in its process, or needs them not loaded yet. */
+/** Files that replace modules for their whole process, or need them not to be loaded yet. */
 const ALONE = ['test/reports/pages/lazy.slow.test.ts'];
 
 export default defineConfig({
@@ -19,7 +19,7 @@ export default defineConfig({
     execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=32', '--single-threaded-gc'],
     setupFiles: ['test/support/properties.ts', 'test/support/cpu.ts'],
     projects: [
-      // Files share a process and its modules: to load them anew for each file would take as long as the tests.
+      // Files share a process and its modules, because reloading them for each file would take as long as the tests.
       {
         extends: true,
         plugins: compiled(),

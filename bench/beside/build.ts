@@ -14,7 +14,7 @@ export function buildOf(commit: string, root: string): string {
   const folder = `${root}/out/beside/${hash}`;
   if (!existsSync(folder)) {
     console.log(`building ${hash}`);
-    // It gets its name when it is complete, so that half a build is never taken for one.
+    // The folder is renamed when the build is complete, so that a partial build is never used.
     const unfinished = `${folder}.unfinished`;
     rmSync(unfinished, { recursive: true, force: true });
     mkdirSync(unfinished, { recursive: true });
@@ -27,7 +27,7 @@ export function buildOf(commit: string, root: string): string {
   return `${folder}/dist`;
 }
 
-/** Whether it finds all its packages, in its versions, in this checkout's `node_modules`, which lies above it. */
+/** Whether this checkout's `node_modules` has all the packages that the commit needs, in the right versions. */
 function sharesPackages(folder: string, root: string): boolean {
   const [its, ours] = [folder, root].map(
     (each) => (JSON.parse(readFileSync(`${each}/package-lock.json`, 'utf8')) as Lock).packages,

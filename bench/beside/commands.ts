@@ -1,4 +1,4 @@
-/** Whole commands that are compared: from start to end, with all that is loaded and compiled on the way. */
+/** Benchmarks of whole commands, including start-up, module loading and JIT compilation. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,11 +7,11 @@ import { performance } from 'node:perf_hooks';
 
 interface CommandRow {
   readonly unit: string;
-  /** The new build may take so many times as long. */
+  /** The maximum ratio of the new build's time to the old build's. */
   readonly target: number;
   readonly scenario: string;
   readonly args: readonly string[];
-  /** The processor's time on one core, or that on the clock where threads share the work. */
+  /** CPU time on one core, or wall-clock time if several threads share the work. */
   readonly by: 'processor' | 'clock';
 }
 
@@ -21,7 +21,7 @@ nodes: { server: { model: queueing/station, params: { service: exponential(1ms) 
 clients: { app: { target: server, arrivals: poisson(500/s), operations: { request: 100% } } }
 `;
 
-/** Forty points of five seeds. */
+/** A sweep of forty points with five seeds each. */
 const SHORT_RUNS = `
 duration: 1s
 runs: 5

@@ -1,4 +1,4 @@
-/** What is compared: for each row, the work that a build does, and how much slower than the other one it may be. */
+/** The benchmarks that are compared. Each row defines the work and the slowdown that is allowed. */
 import { type Atom, generate, registerAtom } from '../histories.js';
 import { type Build, load } from '../load.js';
 import { seedsPerSecond, usedMs } from '../measure.js';
@@ -16,18 +16,18 @@ import {
 } from './scenarios.js';
 
 interface Row {
-  /** What a time is told for. */
+  /** The unit of work for which time is reported. */
   readonly unit: string;
-  /** The new build may take so many times as long. */
+  /** The maximum ratio of the new build's time to the old build's. */
   readonly target: number;
-  /** The commit that it is compared with, if not the usual one. */
+  /** The commit to compare with, if it is not the default one. */
   readonly commit?: string;
-  /** Rounds of work, after a quarter as many to warm up. */
+  /** Number of measured rounds. A quarter as many run first as warm-up. */
   readonly rounds: number | 'as hunt.js';
   readonly prepare: (build: Build) => Work;
 }
 
-/** Does one round, and returns how many units that were. */
+/** Runs one round, and returns the number of units of work done. */
 type Work = (seed: string) => number;
 
 /** The last commit before services were made faster; older ones have no policies. */
@@ -147,7 +147,7 @@ function simulating(build: Build, text: string, units: number): Work {
   };
 }
 
-/** Nanoseconds of the processor that a build takes for a unit of a row's work. */
+/** CPU time in nanoseconds that a build takes for one unit of a row's work. */
 export async function measure(name: string, folder: string): Promise<number> {
   const { prepare, rounds } = ROWS[name]!;
   const work = prepare(await load(folder));

@@ -1,13 +1,13 @@
 /**
- * What both builds simulate: in words that every version reads and means alike.
+ * The scenarios that both builds simulate. They use only keywords that mean the same in every version.
  *
- * So nothing is said here of who is asked, nor of asking again. Clients stop asking long before the end, so that each run
- * does the same work.
+ * They therefore do not configure balancing or retries. Clients stop sending long before the end, so that each run does
+ * the same work.
  */
 
 export const REQUESTS = 100_000;
 
-/** Clients of a queue at 80 % load, who ask the server itself or somebody in front of it. */
+/** Clients that load a queue to 80 %, either directly or through a proxy. */
 const queue = (target: string, front = ''): string => `
 duration: 300s
 maxEvents: 1000000000
@@ -29,7 +29,7 @@ export const MM1 = queue('server');
 
 const POLICY = `calls: { server: { timeout: 1s, attempts: 3, budget: share(10%), breaker: 'failures(5, open=10s)' } }`;
 
-/** Each request goes through a service that asks under a policy. Only builds that have policies read this. */
+/** Each request goes through a service that has a call policy. Older builds without policies cannot read this. */
 export const THROUGH_SERVICE = queue(
   'service',
   `service:
@@ -38,7 +38,7 @@ export const THROUGH_SERVICE = queue(
     ${POLICY}`,
 );
 
-/** The same with a service that is written as steps, and holds a thread for each request. */
+/** Each request goes through a service that is written as steps, and holds one of its threads. */
 export const THROUGH_STEPS = queue(
   'service',
   `service:
@@ -47,7 +47,7 @@ export const THROUGH_STEPS = queue(
     ${POLICY}`,
 );
 
-/** The same load without clients: waits and sojourns are recorded at the queue. */
+/** The same load without clients. Waiting and response times are recorded at the queue. */
 export const CUSTOMERS = `
 duration: ${REQUESTS / 800}s
 maxEvents: 1000000000
@@ -57,7 +57,7 @@ nodes:
   server: { model: queueing/station, params: { service: exponential(1ms), reply: false } }
 `;
 
-/** Writes of clients to the group `db`, among these nodes. */
+/** Clients that write to the group `db`, in a system with the given nodes. */
 const written = (nodes: string): string => `
 duration: 30s
 nodes: { ${nodes} }
@@ -68,7 +68,7 @@ clients:
 
 export const LEADER_FOLLOWER = written('db: { model: replication/leader-follower, count: 3 }');
 
-/** The same clients publish to a queue on so many nodes. Its consumers are services. */
+/** Clients that publish to a queue with the given number of nodes. Its consumers are services. */
 export const broker = (count: number): string =>
   written(
     `db: { model: messaging/queue, count: ${count}, params: { consumers: workers, prefetch: 10 } }, workers: { model: service, count: 4 }`,

@@ -13,7 +13,7 @@ import {
   trimZeros,
 } from '../../src/analysis/format.js';
 
-describe('figures for people', () => {
+describe('human-readable numbers', () => {
   test.each([
     [0, '0'],
     [1.23456, '1.23'],
@@ -45,7 +45,7 @@ describe('figures for people', () => {
     expect(formatDuration(ns)).toBe(text);
   });
 
-  test('a share that is not all never reads as 100 %', () => {
+  test('a share below 1 is never printed as 100 %', () => {
     expect(formatRatio(1)).toBe('100 %');
     expect(formatRatio(0)).toBe('0 %');
     expect(formatRatio(0.973)).toBe('97.3 %');
@@ -73,14 +73,14 @@ describe('figures for people', () => {
     expect([0.5, 0.99, 0.999, 0.57].map(formatQuantile)).toEqual(['p50', 'p99', 'p99.9', 'p57']);
   });
 
-  test('a figure beside its bound shows the digits that tell them apart', () => {
+  test('a value is printed with enough digits to distinguish it from its bound', () => {
     expect(formatBeside(50_004_000, 50_000_000, formatDuration)).toBe('50.004 ms');
     expect(formatBeside(31_200_000, 50_000_000, formatDuration)).toBe('31.2 ms');
     expect(formatBeside(50_000_000, 50_000_000, formatDuration)).toBe('50.0 ms');
   });
 });
 
-test('one of what comes in the plural is one', () => {
+test('a count of one takes the singular', () => {
   expect(formatPlural(3, 'nodes crashed')).toBe('3 nodes crashed');
   expect(formatPlural(1, 'nodes crashed')).toBe('1 node crashed');
   expect(formatPlural(1, 'messages and timers delayed')).toBe('1 message and timer delayed');

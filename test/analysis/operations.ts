@@ -14,7 +14,7 @@ export interface Brief {
   readonly degraded?: true;
   readonly error?: string;
   readonly code?: Operation['code'];
-  /** Who answered. */
+  /** The node that responded. */
   readonly node?: string;
   /** Cut off by the end of the run. */
   readonly open?: boolean;

@@ -1,4 +1,4 @@
-/** The digest: a function of what happened and of its order, and of every part of it. */
+/** The digest depends on every field of every event, and on their order. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { combineDigests, createDigest, type Digest } from '../../src/kernel/digest.js';
@@ -18,7 +18,7 @@ const ofEvents = (events: readonly Event[]) =>
   });
 
 describe('events', () => {
-  test('the same events, the same digest; hex does not disturb it', () => {
+  test('the same events give the same digest, and reading it as hex does not change it', () => {
     fc.assert(
       fc.property(fc.array(event), (events) => {
         const watched = of((digest) => {
@@ -34,7 +34,7 @@ describe('events', () => {
     );
   });
 
-  test('any change of any part of any event shows', () => {
+  test('changing any field of any event changes the digest', () => {
     const change = fc.record({
       events: fc.array(event, { minLength: 1, maxLength: 20 }),
       which: fc.nat(),
@@ -52,14 +52,14 @@ describe('events', () => {
     );
   });
 
-  test('so does their order, their number, and an exchange between nodes', () => {
+  test('changing the order, the number or the nodes of events changes the digest', () => {
     const a: Event = [1, 2, 3, 4];
     const b: Event = [1, 2, 4, 3];
     const all = [[], [a], [b], [a, b], [b, a], [a, a], [a, a, b]].map(ofEvents);
     expect(new Set(all).size).toBe(all.length);
   });
 
-  test('instants that differ only beyond 32 bits differ', () => {
+  test('instants that differ only above bit 32 give different digests', () => {
     expect(ofEvents([[1, 0, 0, 0]])).not.toBe(ofEvents([[1 + 2 ** 32, 0, 0, 0]]));
   });
 
@@ -82,7 +82,7 @@ describe('values', () => {
     fc.assert(
       fc.property(json, json, (a, b) => {
         const alike = JSON.stringify(a) === JSON.stringify(b);
-        // JSON prints -0 as 0; the digest tells them apart.
+        // JSON prints -0 as 0, but the digest distinguishes them.
         fc.pre(!alike || !hasMinusZero(a) === !hasMinusZero(b));
         expect(digest(a) === digest(b)).toBe(alike);
         expect(digest(JSON.parse(JSON.stringify(a)) as Json) === digest(a)).toBe(!hasMinusZero(a));
@@ -91,7 +91,7 @@ describe('values', () => {
     );
   });
 
-  test('nesting is part of it', () => {
+  test('nesting affects the digest', () => {
     const all = [
       [],
       [[]],
@@ -110,7 +110,7 @@ describe('values', () => {
     expect(new Set(all.map((value) => of((d) => d.json(value)))).size).toBe(all.length);
   });
 
-  test('every NaN is the same NaN', () => {
+  test('all NaNs have the same digest', () => {
     const odd = new Float64Array(new BigUint64Array([0xfff8000000000001n]).buffer)[0]!;
     expect(of((d) => d.number(odd))).toBe(of((d) => d.number(Number.NaN)));
   });

@@ -1,8 +1,8 @@
-/** The inbox's queue: in order, and nothing is held on to. */
+/** The inbox's queue keeps its order and retains no removed items. */
 import { expect, test } from 'vitest';
 import { Fifo } from '../../src/kernel/fifo.js';
 
-test('a queue keeps its order over many thousands of items, and lets go of what was taken', () => {
+test('a queue keeps its order over many thousands of items, and releases removed items', () => {
   const queue = new Fifo<number>();
   let taken = 0;
   for (let n = 0; n < 10_000; n++) {

@@ -12,7 +12,7 @@ const fresh = () => createKernel({ queue: createFastQueue() });
 const shuffled = (seed: string) =>
   createKernel({ queue: createFastQueue(), shuffleTies: createStreams(seed).named('kernel/ties') });
 
-/** A kernel whose one handler notes when and with what it ran. */
+/** A kernel with one handler, which records the time and arguments of each call. */
 function noting(kernel: Kernel) {
   const ran: [number, number][] = [];
   const note = kernel.handler((a) => ran.push([kernel.now, a]));
@@ -73,7 +73,7 @@ describe('order', () => {
 });
 
 describe('cancellation', () => {
-  test('a cancelled event does not run; cancelling twice, or after it ran, harms nobody', () => {
+  test('a cancelled event does not run, and cancelling twice or too late has no effect', () => {
     const kernel = fresh();
     const { ran, note } = noting(kernel);
     const first = kernel.schedule(1, note, 1, 0, undefined);
@@ -82,9 +82,9 @@ describe('cancellation', () => {
     kernel.cancel(first);
     kernel.run(2);
     expect(ran).toEqual([[2, 2]]);
-    expect(kernel.events).toBe(1); // what was cancelled does not count
+    expect(kernel.events).toBe(1); // cancelled events are not counted
     kernel.cancel(second);
-    const third = kernel.schedule(3, note, 3, 0, undefined); // takes the place of one of them
+    const third = kernel.schedule(3, note, 3, 0, undefined); // reuses the slot of an earlier event
     kernel.cancel(first);
     kernel.cancel(second);
     kernel.run(3);
@@ -95,7 +95,7 @@ describe('cancellation', () => {
     kernel.cancel(third);
   });
 
-  test('a stale handle never hits what took its place (property)', () => {
+  test('a stale handle never cancels the event that reused its slot (property)', () => {
     fc.assert(
       fc.property(
         fc.array(fc.record({ delay: fc.nat(3), cancel: fc.nat(40) }), { maxLength: 40 }),
@@ -122,8 +122,8 @@ describe('cancellation', () => {
   });
 });
 
-describe('ends', () => {
-  test('stop ends the run after the current event, and it can go on', () => {
+describe('ending a run', () => {
+  test('stop ends the run after the current event, and the run can be resumed', () => {
     const kernel = fresh();
     const { ran, note } = noting(kernel);
     const stop = kernel.handler(() => kernel.stop());
@@ -135,7 +135,7 @@ describe('ends', () => {
     expect(ran).toEqual([[1, 1]]);
   });
 
-  test('the event limit holds for each call', () => {
+  test('the event limit applies to each call', () => {
     const kernel = fresh();
     const again: number = kernel.handler(() => {
       kernel.schedule(kernel.now + 1, again, 0, 0, undefined);
@@ -149,7 +149,7 @@ describe('ends', () => {
     expect(kernel.events).toBe(20);
   });
 
-  test('virtual time has an end, beyond which nothing comes up, and does not go back', () => {
+  test('virtual time never goes back, and no event runs after its maximum', () => {
     const kernel = fresh();
     const { ran, note } = noting(kernel);
     kernel.schedule(END_OF_TIME, note, 1, 0, undefined);
@@ -170,7 +170,7 @@ describe('ends', () => {
 });
 
 describe('shuffled ties', () => {
-  /** Twenty ties at each of five instants, each leaving work without delay behind. */
+  /** Twenty ties at each of five instants. Each schedules a further event without delay. */
   function timeline(kernel: Kernel): [number, number][] {
     const { ran, note } = noting(kernel);
     const parent = kernel.handler((a) => {
@@ -182,12 +182,12 @@ describe('shuffled ties', () => {
     return ran;
   }
 
-  test('one seed, one order; another seed, another; all of it runs, in the order of time', () => {
+  test('the seed determines the order of ties, and all events run in time order', () => {
     const once = timeline(shuffled('1'));
     expect(timeline(shuffled('1'))).toEqual(once);
     expect(timeline(shuffled('2'))).not.toEqual(once);
     const inOrder = timeline(fresh());
-    expect(inOrder).not.toEqual(once); // the shuffle can be seen
+    expect(inOrder).not.toEqual(once); // the shuffle has an effect
     const sorted = (ran: [number, number][]) => ran.slice().sort((x, y) => x[0] - y[0] || x[1] - y[1]);
     expect(sorted(once)).toEqual(sorted(inOrder));
     expect(once.map(([at]) => at)).toEqual(once.map(([at]) => at).sort());
@@ -198,7 +198,7 @@ describe('shuffled ties', () => {
     }
   });
 
-  test('every order of three ties comes up', () => {
+  test('every order of three ties occurs', () => {
     const orders = new Set<string>();
     for (let seed = 0; seed < 60; seed++) {
       const kernel = shuffled(String(seed));
@@ -223,7 +223,7 @@ describe('shuffled ties', () => {
 });
 
 describe('either queue', () => {
-  /** A random program: each event schedules, cancels, sets timers, as its number says. */
+  /** A random program in which the number of each event determines what it schedules, cancels and sets. */
   const program = fc.record({
     seed: fc.string(),
     shuffle: fc.boolean(),
@@ -267,7 +267,7 @@ describe('either queue', () => {
     );
   });
 
-  test('negative control: a timer that is set a nanosecond later shows', () => {
+  test('negative control: a timer that is set a nanosecond later changes the digest', () => {
     const p: Program = { seed: '', shuffle: false, steps: [{ delay: 10, what: 1 }] };
     expect(digestOf(p, 'fast')).not.toBe(digestOf(p, 'heap', 1));
   });

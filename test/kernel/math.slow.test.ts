@@ -164,7 +164,7 @@ describe('special values', () => {
     for (const x of edges) {
       const [a, b] = [ours(x), theirs(x)];
       if (Number.isFinite(b) && b !== 0) expect(Math.abs(a / b - 1), `${x}`).toBeLessThan(2.3e-16);
-      else expect(a, `${x}`).toBe(b); // toBe tells -0 from 0
+      else expect(a, `${x}`).toBe(b); // toBe distinguishes -0 from 0
     }
   });
 
@@ -194,7 +194,7 @@ describe('special values', () => {
     expect([normalCdf(0), normalCdf(-Infinity), normalCdf(Infinity)]).toEqual([0.5, 0, 1]);
   });
 
-  test('gamma and its kin', () => {
+  test('gamma and related functions', () => {
     expect([gamma(0), gamma(-1), gamma(NaN), gamma(Infinity), gamma(172)]).toEqual([
       NaN,
       NaN,

@@ -1,8 +1,8 @@
 /**
- * High-precision values of the elementary functions, from integer arithmetic alone: what the deterministic math
- * is measured against. Fixed point with 1024 fraction bits on BigInt; slow and plain on purpose.
+ * High-precision reference values of the elementary functions, for testing the deterministic math. They use BigInt
+ * fixed-point arithmetic with 1024 fraction bits, which is slow but simple.
  *
- * Knows nothing of how the functions under test work.
+ * The code is independent of the functions under test.
  */
 
 const BITS = 1024n;

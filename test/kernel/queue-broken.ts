@@ -52,7 +52,7 @@ function listQueue(
 
 const rightOrder: Before = (a, b) => a.at < b.at || (a.at === b.at && a.seq < b.seq);
 
-/** The rule that all others spoil; the property must hold for it. */
+/** The correct rule, from which all the others deviate. The property must hold for it. */
 export const createRightListQueue = listQueue(rightOrder);
 
 export const BROKEN_QUEUES: Readonly<Record<string, () => EventQueue>> = {

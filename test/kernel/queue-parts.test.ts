@@ -1,5 +1,5 @@
 /**
- * The parts of the fast queue where a mistake would hide: bucket edges, and rungs that must become finer.
+ * Tests the error-prone parts of the fast queue: bucket edges, and rungs that must be subdivided.
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -16,7 +16,7 @@ const instant = fc.oneof(
   fc.integer({ min: END_OF_TIME - 1000, max: END_OF_TIME }),
 );
 
-/** Instants to lay a rung out for, and how far past the greatest it ends: null is the end of all. */
+/** The instants that a rung is built for, and how far after the last one it ends. With null, it has no end. */
 const layout = fc.record({
   instants: fc.array(instant, { minLength: 2, maxLength: 2000 }),
   past: fc.option(fc.integer({ min: 1, max: 2 ** 40 })),
@@ -66,7 +66,7 @@ describe('rung', () => {
     );
   });
 
-  it('is at least eight times finer than the stretch that its entries take', () => {
+  it('is at least eight times finer than the time range of its entries', () => {
     fc.assert(
       fc.property(layout, (input) => {
         const { rung, spread } = layOut(input);
@@ -77,7 +77,7 @@ describe('rung', () => {
     );
   });
 
-  it('takes most of what it is laid out for into buckets of equal width', () => {
+  it('puts most of its instants into buckets of equal width', () => {
     fc.assert(
       fc.property(layout, (input) => {
         const { rung } = layOut(input);
@@ -110,7 +110,7 @@ describe('run', () => {
   });
 });
 
-describe('ring of the present', () => {
+describe('ring buffer for the current instant', () => {
   it('keeps its order when it grows while it wraps around its end', () => {
     const ring = new PresentRing();
     const room = ring.item.length;
@@ -138,7 +138,7 @@ describe('ladder', () => {
     return { run, heap };
   };
 
-  it('absorbs a bottom and gives it back in order, bucket by bucket', () => {
+  it('absorbs the bottom list and returns it in order, bucket by bucket', () => {
     const ladder = new Ladder();
     const { run, heap } = bottom(Array.from({ length: 1000 }, (_, i) => 50 + ((i * 7919) % 1000) * 1000));
     ladder.absorb(run, heap);
@@ -152,7 +152,7 @@ describe('ladder', () => {
     expect(ladder.frontier).toBe(Number.POSITIVE_INFINITY);
   });
 
-  it('leaves a bottom alone that is one instant, since moving it again and again would be quadratic', () => {
+  it('does not absorb a bottom list with a single instant, because repeated moves would take quadratic time', () => {
     const ladder = new Ladder();
     ladder.frontier = 1001;
     const { run, heap } = bottom(Array.from({ length: 100 }, () => 1000));

@@ -1,5 +1,5 @@
 /**
- * Scripts of queue operations for the differential property, and the sorted list that they are judged by.
+ * Scripts of queue operations for the differential property, and the sorted list that serves as the reference.
  *
  * A step is a burst, not a single push: it takes hundreds of entries to bring a queue's inner structures
  * into play, and a shrinker works better on few large steps. It must not know of any implementation.
@@ -47,7 +47,7 @@ const pop = fc.record({
 
 export const script: fc.Arbitrary<Script> = fc.array(fc.oneof(push, pop), { minLength: 1, maxLength: 25 });
 
-/** What a queue answers to a script, pop by pop, and then until it is empty. */
+/** Runs a script on a queue, drains the queue, and returns the result of each pop. */
 export function playScript(queue: EventQueue, steps: Script): number[][] {
   const answers: number[][] = [];
   const popOnce = (limit: number): boolean => {
@@ -108,7 +108,7 @@ function scatter(i: number, salt: number): number {
   return (x ^ (x >>> 13)) >>> 0;
 }
 
-/** The plainest queue there is: a list that is searched for the least entry on every pop. */
+/** The reference queue: a list that is searched for the least entry on every pop. */
 export function createSortedQueue(): EventQueue {
   const entries: { at: number; seq: number; item: number }[] = [];
   const state = { at: 0, seq: 0 };

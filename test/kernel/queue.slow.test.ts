@@ -18,7 +18,7 @@ const QUEUES: Readonly<Record<string, () => EventQueue>> = {
 
 const RUNS = { numRuns: 300, seed: 20_261 } as const;
 
-/** Playing a script gives the same answers as on a sorted list. */
+/** A script gives the same results on the queue as on a sorted list. */
 function agreesWithSortedList(create: () => EventQueue): fc.IProperty<[Script]> {
   return fc.property(script, (steps) => {
     expect(playScript(create(), steps)).toEqual(playScript(createSortedQueue(), steps));
@@ -33,7 +33,7 @@ function drain(queue: EventQueue): number[] {
 }
 
 describe.each(Object.entries(QUEUES))('event queue: %s', (_, create) => {
-  it('is empty at first and answers -1', () => {
+  it('is initially empty, and pop returns -1', () => {
     const queue = create();
     expect([queue.size, queue.at, queue.seq, queue.popUntil(END_OF_TIME)]).toEqual([0, 0, 0, -1]);
   });
@@ -63,7 +63,7 @@ describe.each(Object.entries(QUEUES))('event queue: %s', (_, create) => {
     expect(queue.popUntil(7)).toBe(1);
   });
 
-  it('runs work for the present instant after what is already due then, and before later instants', () => {
+  it('runs work for the current instant after events that are already due, and before later instants', () => {
     const queue = create();
     queue.push(1, 0, 0);
     queue.push(1, 1, 1);
@@ -78,7 +78,7 @@ describe.each(Object.entries(QUEUES))('event queue: %s', (_, create) => {
     expect(drain(queue)).toEqual([5, 3, 4, 2]);
   });
 
-  it('keeps the ends of the range apart: 0, and neighbours below 2^53', () => {
+  it('distinguishes instants at both ends of the range: 0, and neighbours below 2^53', () => {
     const queue = create();
     for (let i = 0; i < 200; i++) queue.push(END_OF_TIME - ((i * 7) % 200), i, 199 - ((i * 7) % 200));
     queue.push(0, 200, 500);
@@ -86,7 +86,7 @@ describe.each(Object.entries(QUEUES))('event queue: %s', (_, create) => {
     expect(queue.at).toBe(END_OF_TIME);
   });
 
-  it('refuses an instant in the past, past the end of time, or that is no number', () => {
+  it('rejects an instant that is in the past, beyond the maximum, or not a number', () => {
     const queue = create();
     queue.push(10, 0, 0);
     queue.popUntil(10);
@@ -96,13 +96,13 @@ describe.each(Object.entries(QUEUES))('event queue: %s', (_, create) => {
     expect(queue.size).toBe(0);
   });
 
-  it('answers any script as a sorted list does', () => {
+  it('gives the same results as a sorted list for any script', () => {
     fc.assert(agreesWithSortedList(create), RUNS);
   });
 });
 
 describe('the script property', () => {
-  it('holds for the sound twin of the broken queues', () => {
+  it('holds for the correct version of the broken queues', () => {
     fc.assert(agreesWithSortedList(createRightListQueue), RUNS);
   });
 
@@ -112,7 +112,7 @@ describe('the script property', () => {
   });
 });
 
-/** Delays in turn, from a fixed generator: mixtures that a simulation shows, in ns. */
+/** Delay distributions that are typical of simulations, in ns, from a fixed generator. */
 const LOADS: Readonly<Record<string, (random: () => number) => number>> = {
   'uniform delays': (random) => Math.floor(random() * SECOND),
   'all at one instant': () => SECOND,
@@ -142,7 +142,7 @@ describe.each(Object.entries(LOADS))('hold with %s', (_, delay) => {
       if (fast.popUntil(END_OF_TIME) !== item || fast.at !== reference.at || fast.seq !== reference.seq) {
         expect.fail(`pop ${i}: expected item ${item} at ${reference.at}, seq ${reference.seq}`);
       }
-      // The number pending breathes between half and all, so that the ladder thins out and fills up.
+      // The number of pending events varies between half and all, so that the ladder empties and fills.
       if (i % 8192 < 4096 && fast.size > pending / 2) continue;
       for (let n = fast.size < pending ? 2 : 1; n > 0; n--) push(fast.at + delay(random), item);
     }

@@ -1,4 +1,4 @@
-/** Named streams: pinned, independent of one another, uniform, and of the generator's own making only. */
+/** Named streams have fixed values, are independent and uniform, and use only the seeded generator. */
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { createStreams, type Stream } from '../../src/kernel/random.js';
@@ -6,7 +6,7 @@ import { chiSquare } from './goodness.js';
 
 const take = (stream: Stream, n: number): number[] => Array.from({ length: n }, () => stream());
 
-test('a stream asked again goes on where it stands', () => {
+test('requesting a stream again continues its sequence', () => {
   const [a, b] = [createStreams('s'), createStreams('s')];
   const expected = take(a.named('x'), 4);
   expect([...take(b.named('x'), 2), ...take(b.named('x'), 2)]).toEqual(expected);
@@ -40,7 +40,7 @@ describe('independence', () => {
     expect(take(shared, 3)).not.toEqual(alone);
   });
 
-  test('seed and purpose can not trade characters', () => {
+  test('moving characters between seed and purpose gives a different stream', () => {
     const joins = [
       ['a', 'b/c'],
       ['a/b', 'c'],

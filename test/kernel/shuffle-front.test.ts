@@ -1,4 +1,4 @@
-/** Draws without replacement: evenly, and nothing twice. */
+/** Draws without replacement are uniform and have no repeats. */
 import { expect, test } from 'vitest';
 import { createStreams, shuffleFront } from '../../src/kernel/random.js';
 import { LEVEL } from '../models/queueing/simulated.js';
@@ -8,7 +8,7 @@ const DRAWS = 6000;
 const uniform = createStreams('1').named('choose');
 const even = (cells: number) => Array.from({ length: cells }, () => 1 / cells);
 
-/** How often each of `cells` came up. */
+/** How often each of `cells` was drawn. */
 function counted(cells: number, draw: () => number): number[] {
   const counts = Array.from({ length: cells }, () => 0);
   for (let i = 0; i < DRAWS; i++) counts[draw()]!++;

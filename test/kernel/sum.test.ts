@@ -6,7 +6,7 @@ import { addProduct, addTo, difference, SUM_CELLS } from '../../src/kernel/sum.j
 const whole = (sums: Float64Array) => BigInt(sums[1]!) * 2n ** 52n + BigInt(sums[0]!);
 const natural = fc.oneof(fc.maxSafeNat(), fc.nat(), fc.constantFrom(0, 2 ** 52, 2 ** 52 - 1, 2 ** 53 - 1));
 
-test('nothing is rounded, however large', () => {
+test('sums are exact, however large', () => {
   const products = fc.array(fc.tuple(fc.nat(2 ** 26 - 1), natural));
   fc.assert(
     fc.property(fc.array(natural), products, (numbers, pairs) => {
@@ -26,7 +26,7 @@ test('nothing is rounded, however large', () => {
   );
 });
 
-test('where a plain sum of doubles would lose the ones', () => {
+test('small terms are kept where a plain sum of doubles would lose them', () => {
   const sums = new Float64Array(SUM_CELLS);
   addTo(sums, 0, 2 ** 53 - 1);
   addTo(sums, 0, 2 ** 53 - 1);

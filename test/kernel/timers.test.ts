@@ -1,4 +1,4 @@
-/** Timers that re-arm: they fire as if each reset cancelled and scheduled anew, and keep one entry each. */
+/** Re-armed timers fire as if each reset cancelled and rescheduled them, but keep only one queue entry each. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createKernel, type Handle, type Kernel } from '../../src/kernel/kernel.js';
@@ -21,7 +21,7 @@ const rearming = (kernel: Kernel, fire: (timer: number) => void): Timers => {
   };
 };
 
-/** What a timer means: every set cancels the event there was and schedules another. */
+/** The reference implementation: each set cancels the pending event and schedules another. */
 const naive = (kernel: Kernel, fire: (timer: number) => void): Timers => {
   const pending: (Handle | undefined)[] = [];
   const handler = kernel.handler((timer) => {
@@ -42,7 +42,7 @@ const naive = (kernel: Kernel, fire: (timer: number) => void): Timers => {
   };
 };
 
-/** A mistake that the property must find: a move to earlier is ignored. */
+/** A bug that the property must find: moving a timer to an earlier time is ignored. */
 const deafToEarlier = (kernel: Kernel, fire: (timer: number) => void): Timers => {
   const due: number[] = [];
   const inner = naive(kernel, (timer) => {
@@ -108,16 +108,16 @@ describe('differential', () => {
       expect(play(s, make)).toEqual(play(s, naive));
     });
 
-  test('re-arming timers fire as if they were cancelled and scheduled anew', () => {
+  test('re-armed timers fire as if they were cancelled and rescheduled', () => {
     fc.assert(firesAlike(rearming), { numRuns: 500, seed: 1 });
   });
 
-  test('negative control: timers that cannot move to earlier are found out', () => {
+  test('negative control: timers that cannot move to an earlier time are detected', () => {
     expect(fc.check(firesAlike(deafToEarlier), { numRuns: 500, seed: 1 }).failed).toBe(true);
   });
 });
 
-test('a thousand resets to later leave one entry', () => {
+test('postponing a timer a thousand times leaves one entry', () => {
   const kernel = createKernel({ queue: createFastQueue() });
   const fired: number[] = [];
   const timer = kernel.timer(
@@ -136,7 +136,7 @@ test('a thousand resets to later leave one entry', () => {
   expect([fired, kernel.pending]).toEqual([[1099], 0]);
 });
 
-test('entries stay flat while messages reset timers for ever', () => {
+test('the number of entries stays constant while messages keep resetting timers', () => {
   const kernel = createKernel({ queue: createFastQueue() });
   const fire = kernel.handler(() => {});
   const timers = Array.from({ length: 50 }, (_, i) => kernel.timer(fire, i, 0));

@@ -1,4 +1,4 @@
-/** A watched kernel: the same events and digest as one that nobody watches, each told with where it comes from. */
+/** An observed kernel has the same events and digest as an unobserved one, and reports the cause of each event. */
 import { expect, test } from 'vitest';
 import { createKernel, type Kernel } from '../../src/kernel/kernel.js';
 import { createFastQueue } from '../../src/kernel/queue/fast.js';
@@ -26,7 +26,7 @@ function busy(kernel: Kernel, seed: string) {
   return { ran, digest: kernel.digest.hex(), events: kernel.events };
 }
 
-test('nothing is different but that it is told', () => {
+test('observing a kernel does not change its run', () => {
   for (const seed of ['1', '2', '3']) {
     const told: WatchedEvent[] = [];
     const watched = createWatchedKernel({ queue: createFastQueue() }, (event) => void told.push(event));
@@ -39,7 +39,7 @@ test('nothing is different but that it is told', () => {
   }
 });
 
-test('each event is told before it runs, with the event in which it was scheduled or last set', () => {
+test('each event is reported before it runs, with the event in which it was scheduled or last set', () => {
   const log: string[] = [];
   const kernel: Kernel = createWatchedKernel({ queue: createFastQueue() }, ({ a, by }, { now, events }) => {
     log.push(`event ${events} at ${now}: ${a} by ${by}`);

@@ -73,7 +73,7 @@ test('signed quantities may be negative, and drift may exceed 1', () => {
   expect(value('ratio', '-100%', true)).toBe('a drift lies above -1');
 });
 
-test('notation is the largest unit that is exact', () => {
+test('notation uses the largest unit that is exact', () => {
   expect(notation('duration', 60e9)).toBe('60s');
   expect(notation('duration', 1.5e9)).toBe('1500ms');
   expect(notation('duration', 3600e9)).toBe('1h');
@@ -106,7 +106,7 @@ test('control: rounded text for people does not read back exactly', () => {
   expect(read).not.toEqual({ ok: true, value: 123_456_789 });
 });
 
-test('any text gives a value or a problem with words', () => {
+test('any text gives either a value or an error message', () => {
   fc.assert(
     fc.property(
       fc.string(),

@@ -86,7 +86,7 @@ const declaredWrongly: Partial<Model<Cache>>[] = [
   { on: { request: () => undefined } },
 ];
 
-/** Nothing stated: all names follow from the declarations. */
+/** Without explicit types, all names are inferred from the declarations. */
 const inferred = defineModel({
   name: 'desk',
   about: '',

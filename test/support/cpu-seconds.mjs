@@ -1,4 +1,4 @@
-/** CPU time from proc_pid_stat(5), because Node cannot tell that of child processes. Linux only. */
+/** CPU time from proc_pid_stat(5), because Node does not report it for child processes. Linux only. */
 import { readFileSync } from 'node:fs';
 
 const TICKS_PER_S = 100;

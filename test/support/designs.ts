@@ -1,4 +1,4 @@
-/** Small scenario files in a folder of their own, and commands on them. */
+/** Writes small scenario files to a temporary folder, and runs commands on them. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
-/** How much of a sample, a hunt or a proof is done: little in `npm test`, all of it in `npm run campaigns`. */
+/** Scales the size of samples, hunts and searches: small in `npm test`, and full in `npm run campaigns`. */
 
 const isCampaign = process.env.CAMPAIGN !== undefined;
 
-/** `few` is enough to notice the faults that the test names; `many` also finds what is rare or small. */
+/** `few` is enough to detect the bugs that the test names. `many` also finds rare or small errors. */
 export const effort = <T>(few: T, many: T): T => (isCampaign ? many : few);

@@ -1,4 +1,4 @@
-/** Runs the text of a scenario once, and judges its expectations. */
+/** Runs the text of a scenario once, and evaluates its expectations. */
 import { linearizableObject } from '../../src/analysis/check/linearizable-object.js';
 import { simulate } from '../../src/experiment/simulate.js';
 import { summarise } from '../../src/experiment/summary.js';

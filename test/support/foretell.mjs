@@ -25,7 +25,7 @@ for (let i = 0; ; i++) {
   }
   process.argv = [process.execPath, fileURLToPath(cli), ...JSON.parse(line)];
   process.exitCode = undefined;
-  // The command is a module that runs when it is loaded; under another address it is loaded again.
+  // The command runs when its module is loaded. A different URL makes Node load it again.
   await import(`${cli}?${i}`);
   for (const stream of [process.stdout, process.stderr]) stream.removeAllListeners('error');
   process.removeAllListeners('uncaughtException');

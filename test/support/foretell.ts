@@ -1,8 +1,8 @@
 /**
- * `foretell` as it is installed, for tests that ask it many things: one process for all, as a new one takes longer to load than
- * most commands to run.
+ * Runs the installed `foretell` for tests that issue many commands. All commands share one process, because starting a
+ * process takes longer than most commands.
  *
- * Modules of users' models stay loaded. Tests of signals, of pipes and of what ends the process start one of their own.
+ * Users' model modules stay loaded. Tests of signals, pipes and process exit start their own process.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';

@@ -9,10 +9,10 @@ export interface Hunted {
   /** How many seeds failed in each way. */
   readonly failures: Readonly<Record<string, number>>;
   readonly unknown: readonly string[];
-  /** Claims that judged something in some run. */
+  /** Expectations that checked something in at least one run. */
   readonly checked: ReadonlySet<string>;
   readonly reached: ReadonlySet<string>;
-  /** Declared, not rare, and never reached. */
+  /** Conditions that are declared and not marked rare, but were never reached. */
   readonly missed: readonly string[];
 }
 
@@ -26,7 +26,7 @@ interface Options {
   readonly models?: Models;
 }
 
-/** Seeds 1 to `seeds`, each with faults, network and workload of its own. */
+/** Runs seeds 1 to `seeds`, each with its own generated faults, network and workload. */
 export function hunted(
   file: string,
   settings: Settings,

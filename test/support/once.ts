@@ -1,4 +1,4 @@
-/** Lets several tests look at one result. */
+/** Lets several tests share one result. */
 
 /** Calls `compute` once for each list of arguments, compared as JSON. Tests must not change the result. */
 export function once<Args extends readonly unknown[], T>(

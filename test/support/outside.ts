@@ -1,4 +1,4 @@
-/** Projects of other people: folders outside of the package that have it, and their test runner, installed. */
+/** Simulated user projects: folders outside the repository with the package and a test runner installed. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   chmodSync,
@@ -22,13 +22,13 @@ const isShipped = (path: string): boolean => !/\/dist\/(src|models)\/.*\.js$/.te
 
 export interface Project {
   readonly folder: string;
-  /** Runs a line of a shell, in which `npx` finds what is installed. */
+  /** Runs a shell command line in which `npx` finds the installed commands. */
   readonly run: (line: string) => { readonly code: number | null; readonly output: string };
   readonly remove: () => void;
 }
 
 interface Options {
-  /** Of its package.json; `npm init` writes commonjs. */
+  /** The `type` field of its package.json; `npm init` writes commonjs. */
   readonly type?: 'commonjs' | 'module';
   /** Packages that are not installed. */
   readonly without?: readonly string[];
@@ -58,7 +58,7 @@ export function projectOutside({ type = 'commonjs', without = [], isPacked = fal
   return {
     folder,
     run(line) {
-      // What npx does for installed commands, without its second of thought.
+      // Does what npx does for installed commands, without its start-up time of a second.
       const done = spawnSync('bash', ['-c', line.replace(/^npx /, '')], {
         cwd: folder,
         encoding: 'utf8',
@@ -77,7 +77,7 @@ function unpack(folder: string): void {
   execFileSync('tar', ['-xzf', archive, '--strip-components=1'], { cwd: folder });
 }
 
-/** The environment without what a test runner puts into it, nor colours: for processes that tests start. */
+/** The environment for child processes of tests, without the test runner's variables and without colours. */
 export const QUIET: NodeJS.ProcessEnv = {
   ...Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !/^(VITEST|FORCE_COLOR$|NODE_ENV$|npm_)/.test(name)),

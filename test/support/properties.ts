@@ -1,7 +1,7 @@
 /**
- * How properties fail, in all tests: at the first case that does.
+ * Configures all property tests to stop at the first failing case, without shrinking.
  *
- * To look for a smaller case may take minutes; `SHRINK=1 npx vitest …` does it. Runs before each file of tests.
+ * Shrinking may take minutes; `SHRINK=1 npx vitest …` enables it. This module runs before each test file.
  */
 import { configureGlobal } from 'fast-check';
 

@@ -1,4 +1,4 @@
-/** What experiments need of a command, for tests: any executor, and everything that is told. */
+/** A test version of the runner that commands pass to experiments. It takes any executor and records all messages. */
 
 import type { Executor, Runner } from '../../src/experiment/runs.js';
 import { createInProcess } from '../../src/host/executors/in-process.js';

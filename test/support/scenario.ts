@@ -1,4 +1,4 @@
-/** Scenarios for tests, as data: what is not stated is harmless. */
+/** Builds scenarios for tests as data, with neutral defaults. */
 
 import { builtinFamilies } from '../../models/index.js';
 import type { NodeGroup, Scenario } from '../../src/scenario/scenario.js';
@@ -35,7 +35,7 @@ export const clientGroup = (group: Partial<ClientGroup> & { name: string; target
   ...group,
 });
 
-/** Asks again after `each` without an answer, until `all` is over. */
+/** A call policy that retries after `each` without a response, until `all` has passed. */
 export const retrying = (each: number, all = S) =>
   ({ timeout: each, deadline: all, attempts: Number.POSITIVE_INFINITY }) as const;
 

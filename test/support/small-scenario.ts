@@ -25,8 +25,8 @@ export const textOf = (file: string): string => readFileSync(new URL(file, FOLDE
 export type Settings = Readonly<Record<string, string>>;
 
 /**
- * Shorter than the files' own durations, which are for people: long enough for what each expects and finds. The
- * folder `examples` and Raft's scenarios run at full length.
+ * Shorter durations than the files specify, but long enough for their expectations and findings. The folder `examples`
+ * and Raft's scenarios run at full length.
  */
 const SMALLER: Readonly<Record<string, Settings>> = {
   'capacity/ad-serving.yaml': { duration: '20s', warmUp: '2s' },
@@ -85,14 +85,14 @@ export function load(file: string, settings: Settings = {}) {
   });
 }
 
-/** The same, for a file that is known to be sound. */
+/** Loads the reduced scenario from a file that is known to be well-formed. */
 export function scenarioOf(file: string, settings: Settings = {}) {
   const parsed = load(file, settings);
   if (!parsed.ok) throw new Error(`${file}: ${JSON.stringify(parsed.problems)}`);
   return parsed.scenario;
 }
 
-/** What the file has at one point, with theory beside it; `expect` takes the place of what the file expects. */
+/** The results of the file at one point, with the theoretical values. `expect` replaces the file's expectations. */
 export function pointOf(
   file: string,
   settings: Settings,

@@ -1,4 +1,4 @@
-/** A group for a monitor that a test drives by hand, and the figures that the monitor notes. */
+/** A node group for a monitor that a test drives by hand, and the samples that the monitor records. */
 import type { AnyModel } from '../../src/model/index.js';
 import { type AnyWatched, watchedBy } from '../../src/sim/world/watched.js';
 

@@ -1,4 +1,4 @@
-/** Small worlds for tests: plain nodes that note what they get, and a model whose handlers a test writes itself. */
+/** Small worlds for tests: plain nodes that record what they receive, and a model whose handlers the test supplies. */
 
 import { createFastQueue } from '../../src/kernel/queue/fast.js';
 import { createReferenceQueue } from '../../src/kernel/queue/reference.js';
@@ -44,7 +44,7 @@ export interface Arrival {
   readonly message: Message;
 }
 
-/** Adds `count` nodes without a model that note what arrives. */
+/** Adds `count` nodes without a model, which record the messages that arrive. */
 export function addListeners(world: World, count: number, name = 'n'): Arrival[] {
   const arrivals: Arrival[] = [];
   world.addGroup({
@@ -68,7 +68,7 @@ export type Ctx = Context<any>;
 // biome-ignore lint/suspicious/noExplicitAny: see above
 type AnyHandler = (state: any, message: any, ctx: Ctx) => unknown;
 
-/** A model of the test's own. State is whatever `init` gives, else an empty object. */
+/** A custom model for a test. Its state is the result of `init`, or an empty object. */
 export function modelOf(
   on: Readonly<Record<string, AnyHandler>>,
   rest: { readonly [part: string]: unknown } = {},
@@ -85,7 +85,7 @@ export function modelOf(
   } as unknown as AnyModel;
 }
 
-/** Runs something in the world at an instant, as an event of its own. */
+/** Runs a function in the world at an instant, as a separate event. */
 export function at(world: World, instant: number, run: () => void): void {
   world.kernel.schedule(
     instant,
@@ -122,7 +122,7 @@ export function pair(model: AnyModel, options = {}, group = {}) {
   return { world, arrivals, db, when };
 }
 
-/** Notes `kind n` of whatever it gets, with the instant in ms. */
+/** Records `kind n` for each message received, with the instant in ms. */
 export function noting(log: string[], extra = {}): AnyModel {
   const note = (_s: unknown, message: { kind: string; n?: number }, ctx: Ctx) => {
     log.push(`${ctx.monotonicClock() / MS} ${message.kind} ${message.n ?? ''}`.trim());

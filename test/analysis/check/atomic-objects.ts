@@ -1,5 +1,5 @@
 /**
- * One executable object per model, written the plain way, for generating histories.
+ * A straightforward implementation of each object type, for generating histories.
  */
 import type { Json } from '../../../src/analysis/history/history.js';
 import type { AtomicObject, Random } from './atomic.js';

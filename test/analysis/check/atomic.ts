@@ -1,10 +1,10 @@
 /**
- * Histories of an object that really is atomic, with clients that overlap, give up and are refused; and
- * the same with one answer changed.
+ * Generates histories of an atomic object, with clients that overlap, time out and are refused. It can also corrupt one
+ * result of such a history.
  */
 import type { Json, Operation, Outcome } from '../../../src/analysis/history/history.js';
 
-/** A small random number generator (mulberry32), so that a seed is a history. */
+/** A small random number generator (mulberry32), so that a seed determines a history. */
 export type Random = (below: number) => number;
 
 export function randomFrom(seed: number): Random {
@@ -17,22 +17,22 @@ export function randomFrom(seed: number): Random {
   };
 }
 
-/** An object that executes calls, written apart from the models that judge it. */
+/** An object that executes calls. It is written independently of the checker's models. */
 export interface AtomicObject {
   /** A random call. */
   call(random: Random, serial: number): { readonly f: string; readonly input: Json };
-  /** Executes a call at once; `undefined` if it is refused. */
+  /** Executes a call immediately. Returns `undefined` if it is refused. */
   execute(f: string, input: Json): { readonly output: Json } | undefined;
-  /** A random wrong or right answer to a call that answers something; `undefined` for the others. */
+  /** A random result, right or wrong, for a call that returns a value; `undefined` for other calls. */
   answer(f: string, random: Random, serial: number): Json | undefined;
 }
 
 export interface HistoryShape {
   readonly clients: number;
   readonly operations: number;
-  /** Of a hundred operations, how many are never answered. */
+  /** The percentage of operations that never get a response. */
   readonly infoPercent: number;
-  /** Whether a client that got no answer goes on as a new process. */
+  /** Whether a client that got no response continues as a new process. */
   readonly keys?: number;
 }
 
@@ -87,7 +87,7 @@ function complete({ effect, lost, ...one }: Active, end: number): Operation {
   return { ...one, key: one.key, output, outcome, end, invokedAt: one.start, completedAt: end };
 }
 
-/** The same history with the answer of one operation changed; itself if none has an answer. */
+/** A copy of the history with the result of one operation changed; unchanged if no operation has a result. */
 export function withOneResponseChanged(
   operations: readonly Operation[],
   random: Random,

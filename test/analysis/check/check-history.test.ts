@@ -12,7 +12,7 @@ function verdictOf(text: string, options: CheckHistoryOptions): string {
 
 const edn = (...maps: string[]) => maps.map((map) => `{${map}}`).join('\n');
 
-describe('models on text', () => {
+describe('histories given as text, for each object type', () => {
   const cases: readonly [string, CheckHistoryOptions, string, string][] = [
     [
       'a cas after a write',
@@ -219,21 +219,21 @@ describe('models on text', () => {
   });
 });
 
-describe('reads that were answered null', () => {
+describe('reads that returned null', () => {
   const text = edn(
     ':process 0 :type :ok :f :write :value 1',
     ':process 0 :type :ok :f :read :value nil',
     ':process 0 :type :ok :f :read :value 1',
   );
 
-  it('are a value where null can be one', () => {
+  it('count as a value if the object can hold null', () => {
     expect(verdictOf(text, { model: 'register' })).toBe('fail');
     expect(verdictOf(text, { model: 'register', initial: 0, nullReads: 'value' })).toBe('fail');
     const written = `${edn(':process 0 :type :invoke :f :write :value nil', ':process 0 :type :ok :f :write :value nil')}\n${text}`;
     expect(verdictOf(written, { model: 'register', initial: 0 })).toBe('fail');
   });
 
-  it('tell nothing where null can be none, and the summary says so', () => {
+  it('are ignored if the object cannot hold null, and the summary says so', () => {
     const checked = checkHistory(text, { model: 'register', initial: 0 });
     expect(checked).toMatchObject({
       kind: 'checked',
@@ -245,8 +245,8 @@ describe('reads that were answered null', () => {
   });
 });
 
-describe('what comes with a verdict', () => {
-  it('says what was made of info, fail and the nemesis', () => {
+describe('the details of a verdict', () => {
+  it('reports how info, fail and nemesis events were treated', () => {
     const text = edn(
       ':process 0 :type :invoke :f :write :value 1',
       ':process :nemesis :type :info :f :start',
@@ -291,7 +291,7 @@ describe('what comes with a verdict', () => {
     ]);
   });
 
-  it('does not tell of reads that were never answered: they explain nothing', () => {
+  it('omits reads without a response from the explanation', () => {
     const stale = [
       ':process 0 :type :invoke :f :write :value 4',
       ':process 0 :type :ok :f :write :value 4',
@@ -308,7 +308,7 @@ describe('what comes with a verdict', () => {
     const idle = beside(':read :value nil')!;
     expect(idle.explanation).toMatch(/The only concurrent operations were reads that never completed\.$/);
     expect(idle.window.map(({ f }) => f)).toEqual(['write', 'write', 'read']);
-    // A write that was never answered could have made a difference.
+    // A write without a response could have affected the result.
     const open = beside(':write :value 6')!;
     expect(open.explanation).toMatch(
       /Concurrent operations: "write 6" of process 2 .*; none of them helps\.$/,
@@ -316,7 +316,7 @@ describe('what comes with a verdict', () => {
     expect(open.window).toHaveLength(4);
   });
 
-  it('rejects what it cannot understand, with every problem', () => {
+  it('rejects malformed input and lists every problem', () => {
     expect(verdictOf('{"type":"ok"', { model: 'register' })).toMatchInlineSnapshot(
       `"line 1, column 13: expected a comma or }, found the end of the text (one JSON object per event)"`,
     );
@@ -333,13 +333,13 @@ describe('what comes with a verdict', () => {
     );
   });
 
-  it('judges nothing in an empty text', () => {
+  it('checks nothing in an empty text', () => {
     expect(checkHistory('', { model: 'register' })).toMatchObject({
       result: { verdict: 'pass', checked: 0 },
     });
   });
 
-  it('tells EDN from JSON', () => {
+  it('distinguishes EDN from JSON', () => {
     const formats = ['{:type :ok}', '; c\n[{:type', '[\n{:type', '#jepsen.history.Op{', '({:type'];
     for (const text of formats)
       expect(checkHistory(text, { model: 'set' }), text).toMatchObject({ kind: 'rejected' });

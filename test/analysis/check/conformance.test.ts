@@ -1,4 +1,4 @@
-/** Labelled histories of other projects, read in place; skipped where they are not there. */
+/** Labelled histories of other projects, read in place. The tests are skipped if the files are absent. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { type CheckHistoryOptions, checkHistory } from '../../../src/analysis/check/check-history.js';
@@ -53,7 +53,7 @@ function toOperations(events: StaterightCase['events']): Operation[] {
 }
 
 describe.skipIf(!existsSync(CONFORMANCE))(
-  'labelled cases from elsewhere (skipped where the folder is absent)',
+  'labelled cases of other projects (skipped where the folder is absent)',
   () => {
     const read = (path: string) =>
       existsSync(CONFORMANCE) ? JSON.parse(readFileSync(new URL(path, CONFORMANCE), 'utf8')).cases : [];

@@ -1,4 +1,4 @@
-/** Convergence: replicas hold the same, so long after the last write and the last fault, and go on holding it. */
+/** Convergence: replicas agree within a time limit after the last write and the last fault, and keep agreeing. */
 import { describe, expect, test } from 'vitest';
 import { evaluateConvergence } from '../../../src/analysis/check/converges.js';
 import type { ContentsRecord, FaultRecord, RunRecord } from '../../../src/analysis/run-record.js';
@@ -7,7 +7,7 @@ import { type Brief, MS } from '../operations.js';
 
 type Member = ContentsRecord['members'][number];
 
-/** A member by what it held when, in ms. */
+/** A member, given as its state over time in ms. */
 const member = (
   index: number,
   held: Readonly<Record<number, string>>,
@@ -17,7 +17,7 @@ const member = (
   return { node: `db/${index}`, series, out: undefined, last: series.at(-1)!.digest, ...parts };
 };
 
-/** In a run of one second, looked at every 10 ms. */
+/** Evaluates a run of one second, sampled every 10 ms. */
 function evaluated(
   members: readonly Member[],
   parts: Partial<RunRecord> = {},
@@ -47,7 +47,7 @@ const cut = (from: number, to: number, nodes: readonly string[] = ['db/3']): Fau
 });
 const same = (held: Readonly<Record<number, string>>) => [1, 2, 3].map((index) => member(index, held));
 
-describe('all members hold the same', () => {
+describe('all members must agree', () => {
   test('soon enough after the last write', () => {
     expect(evaluated(same({ 0: 'a' }))).toMatchObject({ verdict: 'pass', checked: 3, value: 0 });
     const late = (at: number) => [...same({ 0: 'a', 300: 'b' }).slice(1), member(1, { 0: 'a', [at]: 'b' })];
@@ -55,43 +55,43 @@ describe('all members hold the same', () => {
     expect(evaluated(late(450), {}, [write(299)])).toMatchObject({ verdict: 'fail', at: 400 * MS });
   });
 
-  test('reads and what failed change nothing; nobody knows when that took effect of which nobody knows', () => {
+  test('reads and failed writes do not extend the deadline; a write of unknown outcome may take effect at any time', () => {
     const late = [...same({ 0: 'a', 300: 'b' }).slice(1), member(1, { 0: 'a', 450: 'b' })];
     expect(evaluated(late, {}, [{ f: 'read', at: 380 }, write(380, 1, 'fail')]).verdict).toBe('fail');
     expect(evaluated(late, {}, [write(300, 60, 'info')]).verdict).toBe('pass');
   });
 
-  test('a request that came late may have changed something late', () => {
+  test('a request that arrived late may have changed the state late', () => {
     const late = [...same({ 0: 'a', 300: 'b' }).slice(1), member(1, { 0: 'a', 450: 'b' })];
     expect(evaluated(late, {}, [write(200, 50, 'info')]).verdict).toBe('fail');
     expect(evaluated(late, {}, [write(200, 50, 'info')], { requestedAt: 380 * MS }).verdict).toBe('pass');
   });
 
-  test('after the last fault, and what it had delayed', () => {
+  test('after the last fault and the work that it delayed', () => {
     const late = [...same({ 0: 'b' }).slice(1), member(1, { 0: 'a', 580: 'b' })];
     expect(evaluated(late, { faults: [cut(100, 500)] }).verdict).toBe('pass');
     expect(evaluated(late, { faults: [cut(100, 450)] }).verdict).toBe('fail');
     expect(evaluated(late, { faults: [{ ...cut(100, 450), settledAt: 520 * MS }] }).verdict).toBe('pass');
-    // One that lasts for ever heals nothing.
+    // A fault that never ends has no recovery time.
     expect(evaluated(late, { faults: [cut(100, 500), cut(400, 1000)] }).verdict).toBe('pass');
     expect(evaluated(late, { faults: [cut(100, 1000)] }).verdict).toBe('fail');
   });
 
-  test('and go on doing so', () => {
+  test('and must keep agreeing', () => {
     const apart = [...same({ 0: 'a' }).slice(1), member(1, { 0: 'a', 700: 'b', 720: 'a' })];
     expect(evaluated(apart)).toMatchObject({ verdict: 'fail', at: 700 * MS });
     expect(evaluated(apart).reason).toMatch(/^at 0\.7 s, 700 ms after the start .* db\/1 did not hold/);
   });
 });
 
-describe('who counts', () => {
+describe('which members are compared', () => {
   const odd = (parts: Partial<Member>) => [
     member(1, { 0: 'a' }),
     member(2, { 0: 'a' }),
     member(3, { 0: 'b' }, parts),
   ];
 
-  test('who is there and can be reached', () => {
+  test('members that are up and reachable are compared', () => {
     expect(evaluated(odd({})).verdict).toBe('fail');
     for (const out of ['down', 'paused', 'cut off'] as const)
       expect(evaluated(odd({ out }))).toMatchObject({ verdict: 'pass', checked: 2 });
@@ -99,14 +99,14 @@ describe('who counts', () => {
     expect(evaluated(odd({ last: undefined }))).toMatchObject({ verdict: 'pass', checked: 2 });
   });
 
-  test('who is under no fault to the end', () => {
+  test('members under a fault at the end of the run are excluded', () => {
     const faults = (kind: string) => [{ ...cut(400, 1000), kind }];
     expect(evaluated(odd({}), { faults: faults('slow') }).verdict).toBe('pass');
-    // Of a partition it is known whom it keeps apart.
+    // For a partition, it is known which nodes are separated.
     expect(evaluated(odd({}), { faults: faults('partition') }).verdict).toBe('fail');
   });
 
-  test('fewer than most of them are nothing to judge', () => {
+  test('nothing is checked if fewer than a majority of members remain', () => {
     const alone = [
       member(1, { 0: 'a' }),
       member(2, { 0: 'a' }, { out: 'down' }),
@@ -116,7 +116,7 @@ describe('who counts', () => {
   });
 });
 
-test('too short a rest of the run is nothing to judge', () => {
+test('nothing is checked if too little of the run remains', () => {
   expect(evaluated(same({ 0: 'a' }), {}, [write(950)])).toMatchObject({
     verdict: 'fail',
     checked: 0,

@@ -37,7 +37,7 @@ describe('bounds', () => {
     many(1000, (i) => ({ took: 1 + i / 100 })),
   );
 
-  test('a quantile is held against its bound', () => {
+  test('a quantile is compared with its bound', () => {
     // Latencies 1.00 .. 10.99 ms in steps of 0.01: the 990th is 10.89 ms.
     const kept = evaluated(bound('p99(app) < 12ms', p(0.99), '<', 12 * MS), thousand);
     expect(kept).toMatchObject({ verdict: 'pass', checked: 1000 });
@@ -47,7 +47,7 @@ describe('bounds', () => {
     expect(evaluated(bound('p99(app) > 10ms', p(0.99), '>', 10 * MS), thousand).verdict).toBe('pass');
   });
 
-  test('too few operations for a quantile: unknown, never the maximum', () => {
+  test('a quantile of too few operations is inconclusive, and is never replaced by the maximum', () => {
     const run = record('1', many(500));
     expect(evaluated(bound('', p(0.999), '<', 50 * MS), run)).toMatchObject({
       verdict: 'inconclusive',
@@ -56,7 +56,7 @@ describe('bounds', () => {
     expect(evaluated(bound('', p(0.99), '<', 50 * MS), run).verdict).toBe('pass');
   });
 
-  test('a bound inside the bucket of the figure cannot be told apart from it', () => {
+  test('a bound inside the histogram bucket of the value is inconclusive', () => {
     const p50 = bound('', p(0.5), '<', 6.0 * MS);
     const answer = evaluated(
       p50,
@@ -69,7 +69,7 @@ describe('bounds', () => {
     expect(answer.reason).toMatch(/^too close to tell: between 5\.99/);
   });
 
-  test('equal latencies are exact, so that equality can be judged', () => {
+  test('equal latencies are exact, so that equality can be checked', () => {
     const run = record(
       '1',
       many(1000, () => ({ took: 50 })),
@@ -97,12 +97,12 @@ describe('bounds', () => {
     });
   });
 
-  test('throughput counts what was answered, by the time there was', () => {
+  test('throughput is the number of responses divided by the measured time', () => {
     const run = record('1', many(500), { faults: [fault(1)] });
     const per = (during: 'always' | 'outside faults' | 'during faults') =>
       evaluated(bound('', { kind: 'throughput' }, '>', 0, { during }), run).value!;
     expect(per('always')).toBe(500);
-    // One every 1.8 ms, each 1 ms long: the 222nd (400.6 ms) to the 332nd (598.6 ms) are answered in the fault.
+    // One operation of 1 ms every 1.8 ms: the 222nd (400.6 ms) to the 332nd (598.6 ms) complete during the fault.
     expect(per('during faults')).toBe(111 / 0.2);
     expect(per('outside faults') * 0.8 + per('during faults') * 0.2).toBeCloseTo(500, 9);
   });
@@ -147,7 +147,7 @@ describe('linearizable', () => {
     window: [1, 2],
   });
 
-  test('hands the history and the kind of object to the checker', () => {
+  test('passes the history and the object type to the checker', () => {
     const seen: unknown[] = [];
     const spy: LinearizabilityCheck = (operations, object) => {
       seen.push(operations.length, object);
@@ -197,7 +197,7 @@ describe('linearizable', () => {
     ]);
   });
 
-  test('a checker that crashes or gives up is unknown; one that saw nothing fails', () => {
+  test('a checker that crashes or gives up is inconclusive; a checker that saw no operations fails', () => {
     const crash: LinearizabilityCheck = () => {
       throw new Error('out of memory');
     };
@@ -232,7 +232,7 @@ describe('invariants', () => {
     { group: 'db', rule: 'leader completeness', checked: 0 },
   ];
 
-  test('hold if they were put to the test and never broken', () => {
+  test('pass if they were checked and never violated', () => {
     const run = record('1', many(1), { rules });
     expect(evaluated(invariantOf('log matching'), run)).toMatchObject({
       verdict: 'pass',
@@ -245,7 +245,7 @@ describe('invariants', () => {
     });
   });
 
-  test('fail if broken, by their own rule only', () => {
+  test('fail only if their own rule is violated', () => {
     const run = record('1', many(1), { rules, violations: [violation()] });
     expect(evaluated(invariantOf('log matching'), run)).toMatchObject({
       verdict: 'fail',
@@ -256,7 +256,7 @@ describe('invariants', () => {
     expect(evaluated(invariantOf('election safety'), run).verdict).toBe('pass');
   });
 
-  test('that judged nothing fail, with that reason', () => {
+  test('fail if they checked nothing, and give that reason', () => {
     const run = record('1', many(1), { rules });
     expect(evaluated(invariantOf('leader completeness'), run)).toMatchObject({
       verdict: 'fail',

@@ -1,4 +1,4 @@
-/** What is told of a history that is wrong: the cause first, in the object's own words. */
+/** Explanations of incorrect histories: the cause comes first, in the terms of the object type. */
 import { describe, expect, test } from 'vitest';
 import { type CheckHistoryOptions, checkHistory } from '../../../src/analysis/check/check-history.js';
 import { checkCountingHistory } from '../../../src/analysis/check/counting/from-text.js';
@@ -26,8 +26,8 @@ const done = (process: number, f: string, value: Json, answer: Json = value): Li
   [process, 'ok', f, answer],
 ];
 
-describe('a write that failed and was seen', () => {
-  test('before it failed: a dirty read', () => {
+describe('a failed write whose value was read', () => {
+  test('is a dirty read if the read came before the failure', () => {
     const lines: Line[] = [
       ...done(0, 'write', 1),
       [0, 'invoke', 'write', 2],
@@ -53,12 +53,12 @@ describe('a write that failed and was seen', () => {
     ['a bag', 'unordered-queue', done(1, 'dequeue', null, 5), /"enqueue 5" .* had been reported as failed/],
     ['a stack', 'stack', done(1, 'pop', null, 5), /"push 5" .* had been reported as failed/],
     ['a counter', 'counter', done(1, 'read', null, 5), /"add 5" .* had been reported as failed/],
-  ])('after it failed: it did happen, in %s', (_, model, answer, expected) => {
+  ])('did take effect if the read came after the failure, in %s', (_, model, answer, expected) => {
     const f = { register: 'write', stack: 'push', set: 'add', counter: 'add' }[model] ?? 'enqueue';
     expect(told(model, [[0, 'invoke', f, 5], [0, 'fail', f, 5], ...answer])).toMatch(expected);
   });
 
-  test('not where another write explains the value', () => {
+  test('is not blamed if another write explains the value', () => {
     const lines: Line[] = [
       ...done(0, 'write', 2),
       ...done(0, 'write', 1),
@@ -70,7 +70,7 @@ describe('a write that failed and was seen', () => {
 });
 
 describe('a lock', () => {
-  test('that two held: who, and for how long', () => {
+  test('held by two clients is explained with both clients and the overlap', () => {
     const lines: Line[] = [
       ...done(1, 'acquire', null),
       ...done(0, 'acquire', null),
@@ -82,18 +82,18 @@ describe('a lock', () => {
   });
 });
 
-describe('answers with many values', () => {
+describe('results with many values', () => {
   const many = Array.from({ length: 40 }, (_, i) => i);
   const adds = (f: string) => many.flatMap((value) => done(0, f, value));
 
-  test('a set: what the answer lacks, and what it has too much', () => {
+  test('for a set, the missing and extra elements are shown', () => {
     const answer = [...many.filter((value) => value !== 17 && value !== 31), 99];
     expect(told('set', [...adds('add'), ...done(1, 'read', null, answer)])).toMatch(
       /leaves the set as \{0, 1, 2, …, 37, 38, 39\}\. Compared with that state, the result lacks 17 and 31 and also contains 99\./,
     );
   });
 
-  test('a list: the end that differs', () => {
+  test('for a list, the differing suffix is shown', () => {
     expect(told('list-append', [...adds('append'), ...done(1, 'read', null, many.slice(0, -1))])).toMatch(
       /"read \[0,1,2,…,36,37,38\]".* as \[0,1,2,…,37,38,39\]\. Compared with that state, the result lacks 39\./,
     );
@@ -103,7 +103,7 @@ describe('answers with many values', () => {
     );
   });
 
-  test('several registers: the one that is wrong', () => {
+  test('for several registers, the wrong one is shown', () => {
     const write = done(0, 'write', { x: 1, y: 2 });
     expect(told('multi-register', [...write, ...done(1, 'read', null, { x: 1, y: 3 })])).toMatch(
       /the result shows y as 3\./,
@@ -111,7 +111,7 @@ describe('answers with many values', () => {
   });
 });
 
-test('two compare-and-sets at once: the other one is the cause', () => {
+test('for two concurrent compare-and-sets, the other one is named as the cause', () => {
   const lines: Line[] = [
     ...done(0, 'write', 1),
     [1, 'invoke', 'cas', [1, 2]],
@@ -126,7 +126,7 @@ test('two compare-and-sets at once: the other one is the cause', () => {
   expect(timeline).not.toMatch(/No other operation/);
 });
 
-describe('many that were lost for one reason', () => {
+describe('many losses with one cause', () => {
   const confirmed = (f: string, value: number, node: string): Line[] => [
     [0, 'invoke', f, value],
     [0, 'ok', f, value, node],
@@ -156,7 +156,7 @@ describe('many that were lost for one reason', () => {
     );
   });
 
-  test('a queue: how many, before any order', () => {
+  test('for a queue, the number of losses is reported before any ordering error', () => {
     const lines = [...puts('enqueue'), ...done(1, 'dequeue', null, 1), ...done(1, 'dequeue', null, 5)];
     expect(told('queue', lines)).toMatch(
       /^3 values were confirmed and never seen again, all acknowledged by n3 between 4 s and 8 s\. The first comes from "enqueue 2"/,

@@ -4,7 +4,7 @@ import { checkHistory } from '../../../src/analysis/check/check-history.js';
 
 const edn = (...events: string[]) => events.map((event) => `{${event}}`).join('\n');
 
-describe('pairs whose tag was lost', () => {
+describe('pairs without the tuple tag', () => {
   const lines = (read: string) =>
     edn(
       ':process 0 :type :invoke :f :write :value [:x 1]',
@@ -15,7 +15,7 @@ describe('pairs whose tag was lost', () => {
       ':process 0 :type :ok :f :read :value [:x 1]',
     );
 
-  it('are keys and values where a read asks for [key nil]', () => {
+  it('are keys and values if a read is invoked with [key nil]', () => {
     const checked = checkHistory(lines('[:y nil]'), { model: 'register', initial: 2 });
     expect(checked).toMatchObject({ result: { verdict: 'pass' }, summary: { keyed: true, keys: 2 } });
     expect(checkHistory(lines('[:x nil]'), { model: 'register' })).toMatchObject({
@@ -23,7 +23,7 @@ describe('pairs whose tag was lost', () => {
     }); // 2 was never written to x
   });
 
-  it('are values where a read does not, or where they are told to be', () => {
+  it('are plain values otherwise, or if an option says so', () => {
     const plain = edn(
       ':process 0 :type :invoke :f :write :value [1 2]',
       ':process 0 :type :ok :f :write :value [1 2]',

@@ -57,7 +57,7 @@ const SHAPES = [
   { clients: 6, operations: 6, infoPercent: 0 },
 ];
 
-/** Walking with all configurations, diving at once, (as a mixture) diving early, and attempts wherever they are possible. */
+/** Search strategies: breadth-first, depth-first, an early switch to depth-first, and quick attempts wherever possible. */
 const WAYS = [
   { frontMax: 1024, attemptFrom: Infinity },
   { frontMax: 0, attemptFrom: Infinity },
@@ -183,7 +183,7 @@ describe('failures', () => {
           const known = knownAt(history, stuckAt.end - 1);
           const completed = known.filter(({ outcome }) => outcome === 'ok').map(({ id }) => id);
           for (const prefix of longestPrefixes) {
-            // An order may use what open operations were answered later, or leave that open.
+            // An order may use the later results of open operations, or leave them undetermined.
             expect(replays(subject, history, prefix) || replays(subject, known, prefix)).toBe(true);
             expect(prefix.order).toEqual(expect.arrayContaining(completed));
           }
@@ -193,7 +193,7 @@ describe('failures', () => {
     },
   );
 
-  /** Runs an order through the model; whether it is legal, leads to the state told, and misses nothing. */
+  /** Replays an order on the model, and checks that it is legal, complete, and leads to the reported state. */
   function replays(model: AnyModel, history: readonly Operation[], prefix: LegalPrefix): boolean {
     let now = model.initial(undefined);
     for (const id of prefix.order) {
@@ -250,7 +250,7 @@ describe('verdicts', () => {
     expect(checkLinearizable(again, register()).verdict).toBe('fail');
   });
 
-  it('nothing at all is valid, and judged nothing', () => {
+  it('an empty history passes, with nothing checked', () => {
     expect(checkLinearizable([], register())).toMatchObject({ verdict: 'pass', checked: 0, partitions: [] });
   });
 
@@ -264,7 +264,7 @@ describe('verdicts', () => {
     expect(checkLinearizable(history, casRegister(), { failed: 'observed' }).verdict).toBe('fail');
   });
 
-  it('a model that throws is unknown', () => {
+  it('a model that throws gives an inconclusive verdict', () => {
     const broken: Specification<Json> = {
       ...register(),
       step: () => {
@@ -278,7 +278,7 @@ describe('verdicts', () => {
     });
   });
 
-  it('a budget that ends is unknown, and says how far it came', () => {
+  it('an exhausted budget gives an inconclusive verdict, which reports the progress made', () => {
     const shape = { clients: 20, operations: 400, infoPercent: 0 };
     const history = atomicHistory(shape, randomFrom(5), atomicSequence('stack', false));
     const result = checkLinearizable(history, stack(), { budget: { steps: 500 } });
@@ -289,7 +289,7 @@ describe('verdicts', () => {
     );
   });
 
-  it('an easy violation is found beside a key that is too hard', () => {
+  it('an easy violation is found even if another key is too hard to check', () => {
     const hard = atomicHistory(
       { clients: 40, operations: 400, infoPercent: 0 },
       randomFrom(5),
@@ -305,19 +305,19 @@ describe('verdicts', () => {
     expect(result.failure?.key).toBe('easy');
   });
 
-  it('keys are judged apart, or together if so told', () => {
+  it('keys are checked separately, or together on request', () => {
     const history = [op(0, 'write', 1, 0, 1, { key: 'x' }), op(1, 'read', null, 2, 3, { key: 'y' })];
     expect(checkLinearizable(history, register()).verdict).toBe('pass');
     expect(checkLinearizable(history, register(), { partition: false }).verdict).toBe('fail');
   });
 
-  it('a first state that is none is unknown', () => {
+  it('an illegal initial state gives an inconclusive verdict', () => {
     expect(checkLinearizable([op(0, 'acquire', null, 0, 1)], mutex(), { initial: 5 }).verdict).toBe(
       'inconclusive',
     );
   });
 
-  it('renaming values and adding a read that is right change nothing', () => {
+  it('renaming values and adding a correct read do not change the verdict', () => {
     fc.assert(
       fc.property(fc.integer(), (seed) => {
         const history = tinyHistory(seed, atomicRegister(true));

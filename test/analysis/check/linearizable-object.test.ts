@@ -17,25 +17,25 @@ const operation = (f: string, parts: Partial<Operation>): Operation => ({
   ...parts,
 });
 
-test('judges by the object’s name', () => {
+test('selects the checker by the object’s name', () => {
   const read = operation('read', { output: 7 });
   expect(linearizableObject([operation('read', {})], 'cas-register').verdict).toBe('pass');
   expect(linearizableObject([read], 'cas-register').verdict).toBe('fail');
 });
 
-test('an operation that the object does not have accuses nobody', () => {
+test('an operation that the object does not have is not a violation', () => {
   const outcome = linearizableObject([operation('checkout', {})], 'cas-register');
   expect(outcome).toMatchObject({ verdict: 'inconclusive', checked: 0 });
   expect(outcome.explanation).toMatch(/no operation checkout, only .*read, write, cas$/);
 });
 
-test('operations of another object say which', () => {
+test('operations of another object type are reported with that type', () => {
   const lock = [operation('acquire', {}), operation('release', { id: 1, start: 2, end: 3 })];
   expect(linearizableObject(lock, 'cas-register').explanation).toMatch(
     /no operation acquire, .*; set the type in the client group with object: mutex$/,
   );
 });
 
-test('an object that does not exist is unknown', () => {
+test('an object type that does not exist gives an inconclusive verdict', () => {
   expect(linearizableObject([], 'registre').verdict).toBe('inconclusive');
 });

@@ -32,7 +32,7 @@ describe('lost updates', () => {
     expect(evaluate(object, lines).verdict).toBe(verdict);
   });
 
-  test('what replicas hold counts more than what a read showed', () => {
+  test('the state of the replicas takes precedence over reads', () => {
     const lines = ['A w x 1', 'A w x 2', 'B r x 1'];
     expect(evaluate('register', lines, heldAtEnd(contents([['x', 2]], [['x', 1]]))).verdict).toBe('pass');
     const lost = evaluate('register', lines, heldAtEnd(contents([['x', 1]], { x: 1 })));
@@ -42,12 +42,12 @@ describe('lost updates', () => {
     expect(lost.failure?.window.map(({ id }) => id)).toEqual([1]);
   });
 
-  test('one that is down may hold it', () => {
+  test('a replica that is down may still hold the update', () => {
     expect(heldAtEnd(contents([['x', 1]], undefined))).toBeUndefined();
     expect(heldAtEnd(undefined)).toBeUndefined();
   });
 
-  test('what is linearizable loses nothing', () => {
+  test('a linearizable history has no lost updates', () => {
     const shape = { clients: 4, operations: 40, infoPercent: 2, keys: 3 };
     for (let seed = 0; seed < 200; seed++) {
       const operations = atomicHistory(shape, randomFrom(seed), atomicList);

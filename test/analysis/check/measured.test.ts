@@ -1,4 +1,4 @@
-/** Bounds on what models measured: their words, their verdicts in one run and over runs, and mistakes in them. */
+/** Bounds on the measures of models: syntax, verdicts for one run and for several runs, and errors. */
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
 import { emptyMetrics } from '../../../src/analysis/metrics/metrics.js';
@@ -46,7 +46,7 @@ function problem(expectation: string): string {
   return `${line}:${column} ${expected}, not ${received}`;
 }
 
-describe('words', () => {
+describe('syntax', () => {
   test.each([
     ['max(leader.rto) < 5s', { group: 'leader', measure: 'rto', unit: 'duration', bound: 5 * S }],
     ['p99(leader.rto) <= 800ms', { measure: 'rto', metric: { kind: 'quantile', quantile: 0.99 } }],
@@ -68,9 +68,9 @@ describe('words', () => {
     ['mean(app.read) < 3%', /a limit that is a duration, not read$/],
     ['mean(server.nix) < 3%', /^10:17 a measure of server: queueing\/station has none, not nix$/],
     ['mean(app) < 3%', /^10:17 a duration/],
-  ])('%s is a mistake', (expectation, told) => expect(problem(expectation)).toMatch(told));
+  ])('%s is rejected', (expectation, told) => expect(problem(expectation)).toMatch(told));
 
-  test('a station with a resource of that name is asked as before', () => {
+  test('a station resource with the same name is still resolved as a resource', () => {
     const parsed = parseScenario(text('mean(server.wait) < 5ms'), {
       file: 'm.yaml',
       models,
@@ -83,7 +83,7 @@ describe('words', () => {
 describe('verdicts', () => {
   const rto = (comparison: string) => read(`max(leader.rto) ${comparison}`);
 
-  test('the largest decides, and the bound itself', () => {
+  test('the maximum is compared with the bound, including equality', () => {
     const seconds = [1 * S, 3 * S, 2 * S];
     expect(evaluateValues(rto('< 4s'), seconds)).toMatchObject({ verdict: 'pass', checked: 3, value: 3 * S });
     expect(evaluateValues(rto('< 3s'), seconds)).toMatchObject({ verdict: 'fail' });
@@ -98,7 +98,7 @@ describe('verdicts', () => {
     expect(evaluateValues(read('mean(leader.rpo) < 2'), [0, 3]).observed).toBe('1.50 (2 figures)');
   });
 
-  test('what was never measured is no success, and few figures have no p99', () => {
+  test('a measure without samples does not pass, and a few samples have no p99', () => {
     expect(evaluateValues(rto('< 4s'), [])).toMatchObject({ verdict: 'fail', checked: 0 });
     const p99 = read('p99(leader.rto) < 4s');
     expect(
@@ -115,7 +115,7 @@ describe('verdicts', () => {
     ).toBe('pass');
   });
 
-  test('figures of all runs are judged together, and the runs say how sure that is', () => {
+  test('samples of all runs are pooled, and the variation between runs gives the confidence', () => {
     const pooled = (runs: readonly (readonly number[])[]) => {
       const expectation = read('mean(db.stale) < 30%');
       const measures = runs.map((values) => [
@@ -148,7 +148,7 @@ describe('verdicts', () => {
         [1, 0],
       ]),
     ).toMatchObject({ verdict: 'inconclusive', checked: 6 });
-    // One run alone is over the bound, and is not named as long as all together keep it.
+    // One run exceeds the bound. It is not reported, because the pooled value meets the bound.
     expect(pooled([stale(20), stale(31), stale(20)])).toMatchObject({ verdict: 'pass', seeds: [] });
     expect(pooled([stale(45), stale(45), stale(29)])).toMatchObject({
       verdict: 'fail',

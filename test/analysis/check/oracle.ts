@@ -1,5 +1,5 @@
 /**
- * The definition of linearizability, tried out: every order that real time allows, one by one.
+ * A brute-force linearizability checker, which tries every order that real time allows.
  *
  * For histories of a few operations only. Shares the step function of a model with the checker, and
  * nothing else: none of the hints, and none of the search.
@@ -33,7 +33,7 @@ function canFinish<S>(rest: readonly Operation[], model: Specification<S>, state
   return false;
 }
 
-/** What was known at a position: later completions have not been told yet. */
+/** The history as it was known at a position, without later completions. */
 export function knownAt(history: readonly Operation[], position: number): Operation[] {
   return history
     .filter(({ start, end, outcome }) => start <= position && (outcome !== 'fail' || end <= position))

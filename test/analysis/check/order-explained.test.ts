@@ -1,4 +1,4 @@
-/** What is said of a history that is neither sequential nor causal; and that nothing hangs. */
+/** Explanations for histories that violate sequential or causal consistency, and termination of the search. */
 import { describe, expect, test } from 'vitest';
 import { checkCausal } from '../../../src/analysis/check/causal.js';
 import { checkSequential } from '../../../src/analysis/check/sequential.js';
@@ -9,7 +9,7 @@ const sequential = (object: string, ...lines: readonly string[]) =>
   checkSequential(history(...lines), { object });
 
 describe('causal', () => {
-  test('an answer without its cause', () => {
+  test('an effect that is visible without its cause is explained', () => {
     const { failure } = causal('register', 'A w x 1', 'A w x 2', 'A w y 3', 'B r y 3', 'B r x 1');
     expect(failure?.explanation).toBe(
       '"read 1" of process B (event 8) on key "x", completed at event 9, returned 1, although the newer value 2 ' +
@@ -37,13 +37,13 @@ describe('causal', () => {
     expect(causal(object, ...lines).failure?.explanation).toMatch(told);
   });
 
-  test('writes that do not know of each other may be seen in any order', () => {
+  test('concurrent writes may be seen in any order', () => {
     const lines = ['A w x 1', 'B w x 2', 'C r x 1', 'C r x 2', 'D r x 2', 'D r x 1'];
     expect(causal('register', ...lines)).toEqual({ verdict: 'pass', checked: 4 });
     expect(sequential('register', ...lines).failure?.explanation).toMatch(/must be before/);
   });
 
-  test('two operations of one session at once: no session', () => {
+  test('a process with two concurrent operations is not a session', () => {
     const [one, two] = history('A w x 1', 'A w x 2');
     const overlapping = [{ ...one!, end: 9 }, two!];
     expect(checkCausal(overlapping, { object: 'register' }).verdict).toBe('inconclusive');
@@ -52,32 +52,32 @@ describe('causal', () => {
 });
 
 describe('sequential', () => {
-  test('no order is found: how far the longest comes', () => {
-    // Neither saw the other's write, of values that are written twice, so that only a search can tell.
+  test('if no order exists, the longest legal prefix is reported', () => {
+    // Neither session saw the other's write. The values are written twice, so only a search can decide.
     const lines = ['A w x 1', 'C w x 1', 'A r y -', 'B w y 1', 'C w y 1', 'B r x -'];
     expect(sequential('register', ...lines).failure?.explanation).toMatch(
       /^No total order that preserves each session's order explains all results\. The longest valid order covers \d of 6 operations\. After it, .* would overwrite null, which other operations have yet to read/,
     );
   });
 
-  test('each key has an order, and both together none', () => {
+  test('fails if each key has a legal order but both keys together have none', () => {
     const lines = ['A w x 1', 'A r y -', 'B w y 2', 'B r x -'];
     expect(sequential('register', ...lines).verdict).toBe('fail');
     expect(sequential('register', ...lines.slice(0, 3)).verdict).toBe('pass');
   });
 
-  test('real time does not count', () => {
+  test('real time is ignored', () => {
     expect(sequential('register', 'A w x 1', 'B r x -').verdict).toBe('pass');
     expect(sequential('stack', 'B r x -').verdict).toBe('inconclusive');
   });
 
-  test('beyond the budget it is unknown, and says how far it came', () => {
+  test('an exhausted budget gives an inconclusive verdict, which reports the progress made', () => {
     const lines = Array.from({ length: 40 }, (_, i) => `${'ABCDEFGH'[i % 8]} c x ${i % 3} ${(i * 7) % 3}`);
     const result = checkSequential(history('Z w x 0', ...lines, 'Y r x 9'), {
       object: 'cas-register',
       stepsMax: 300,
     });
-    // What nobody wrote is seen at once; without it there is only the search.
+    // A read of a value that was never written is found immediately. Without that read, a search is needed.
     expect(result.verdict).toBe('fail');
     const searched = checkSequential(history('Z w x 0', ...lines), { object: 'cas-register', stepsMax: 30 });
     expect(searched.verdict === 'inconclusive' ? searched.reason : searched.verdict).toMatch(

@@ -1,4 +1,4 @@
-/** Progress: from the healing on somebody is answered every so often, as long as somebody asks. */
+/** Progress: after the faults end, responses arrive at bounded intervals while requests are pending. */
 import { describe, expect, test } from 'vitest';
 import { evaluateProgress } from '../../../src/analysis/check/progress.js';
 import type { FaultRecord } from '../../../src/analysis/run-record.js';
@@ -6,7 +6,7 @@ import type { ClientGroup } from '../../../src/sim/workload/client-group.js';
 import { clientGroup, fault, record, scenario } from '../../experiment/runs.js';
 import { type Brief, MS } from '../operations.js';
 
-/** In a run of one second. */
+/** Evaluates the expectation on a run of one second. */
 function evaluated(
   briefs: readonly Brief[],
   faults: readonly FaultRecord[] = [],
@@ -18,7 +18,7 @@ function evaluated(
   return evaluateProgress(expectation, { scenario: of, record: record('1', briefs, { faults }) });
 }
 
-/** Asked every 10 ms from one time to another, answered after 1 ms; failed or unanswered between two others. */
+/** Requests every 10 ms in a time range, each taking 1 ms. In a second range they fail or get no response. */
 const asking = (
   from: number,
   to: number,
@@ -54,12 +54,12 @@ describe('without faults', () => {
     expect(evaluated(asking(0, 1000, [600, 1000])).verdict).toBe('fail');
   });
 
-  test('nobody who asks, nobody who waits', () => {
+  test('time without pending requests is not a stall', () => {
     expect(evaluated([...asking(0, 300), ...asking(700, 1000)]).verdict).toBe('pass');
     expect(evaluated(asking(0, 300)).verdict).toBe('pass');
   });
 
-  test('too little to judge by is nothing', () => {
+  test('nothing is checked if there are too few requests', () => {
     expect(evaluated([])).toMatchObject({ verdict: 'fail', checked: 0 });
     expect(evaluated(asking(0, 50))).toMatchObject({
       verdict: 'fail',
@@ -70,7 +70,7 @@ describe('without faults', () => {
 });
 
 describe('after faults', () => {
-  test('what happened before the last one had ended does not count', () => {
+  test('stalls before the end of the last fault are ignored', () => {
     const faults = [cut(100, 300), cut(200, 500)];
     expect(evaluated(asking(0, 1000, [100, 560]), faults).verdict).toBe('pass');
     const slow = evaluated(asking(0, 1000, [100, 700]), faults);
@@ -82,17 +82,17 @@ describe('after faults', () => {
     );
   });
 
-  test('a fault that lasts until the end is what a minority suffers', () => {
+  test('a fault that lasts until the end does not suspend the expectation', () => {
     const faults = [cut(100, 300), cut(200, 1000)];
     expect(evaluated(asking(0, 1000, [100, 350]), faults).verdict).toBe('pass');
     expect(evaluated(asking(0, 1000, [100, 500]), faults).verdict).toBe('fail');
   });
 
-  test('a fault that found nobody did not happen', () => {
+  test('a fault that affected no node is ignored', () => {
     expect(evaluated(asking(0, 1000, [400, 600]), [cut(650, 650, { nodes: [] })]).verdict).toBe('fail');
   });
 
-  test('what was asked before may be lost, unless the client asks again by itself', () => {
+  test('earlier requests may be lost, unless the client retries them', () => {
     const lost: Brief[] = [...asking(0, 400), { at: 400, took: 500, outcome: 'info' }, ...asking(900, 1000)];
     const faults = [cut(300, 450)];
     expect(evaluated([...lost, { at: 890 }], faults).verdict).toBe('pass');
@@ -102,7 +102,7 @@ describe('after faults', () => {
     });
   });
 
-  test('too little asked after them is nothing', () => {
+  test('nothing is checked if too few requests follow the faults', () => {
     expect(evaluated(asking(0, 1000), [cut(100, 950)])).toMatchObject({ verdict: 'fail', checked: 0 });
     expect(evaluated(asking(0, 500), [cut(100, 450)]).reason).toMatch(
       /^nothing was checked: app asked for .* \(0\.45 s\)/,

@@ -1,4 +1,4 @@
-/** The session guarantees on minimal histories: kept, violated, and what cannot be told. */
+/** The session guarantees on minimal histories: satisfied, violated and undecidable cases. */
 import { describe, expect, test } from 'vitest';
 import {
   checkSessionGuarantee,
@@ -10,7 +10,7 @@ import { history } from './sessions/history.js';
 
 const [RYW, MR, MW, WFR] = GUARANTEE_NAMES;
 
-/** Each session asks one server, unless a line names the node that answered. */
+/** Each session uses one server, unless a line names the node that responded. */
 const server = ({ node, process }: Operation) => node ?? `the server of ${process}`;
 
 function verdicts(lines: readonly string[], options: Partial<SessionOptions> = {}) {
@@ -28,7 +28,7 @@ function told(guarantee: GuaranteeName, ...lines: string[]) {
 
 describe('registers', () => {
   test.each<[string, readonly string[], readonly GuaranteeName[]]>([
-    // Terry et al. §3.1: a password that was changed, and the old one is still asked for.
+    // Terry et al. §3.1: a password was changed, but the old one is still required.
     ['one reads nothing after writing', ['A w x 1', 'A r x -'], [RYW]],
     ['one reads the older of two own writes', ['A w x 1', 'A w x 2', 'A r x 1'], [RYW]],
     ['one reads what one had replaced', ['B w x 1', 'A c x 1 2', 'A r x 1'], [RYW]],
@@ -43,7 +43,7 @@ describe('registers', () => {
     ],
     ['a write that never came to anything', ['A w x 1 !', 'A r x -'], []],
     ['a write that nobody knows of', ['A w x 1 ?', 'A r x -'], []],
-    // §3.2: an appointment that was seen, and is gone.
+    // §3.2: an appointment disappears after it was read.
     ['one reads nothing after something', ['B w x 1', 'A r x 1', 'A r x -'], [MR]],
     ['one reads back and forth', ['B w x 1', 'C w x 2', 'A r x 1', 'A r x 2', 'A r x 1'], [MR]],
     ['one reads a write and then an older one', ['B w x 1', 'B w x 2', 'A r x 2', 'A r x 1'], [MR, MW]],
@@ -64,7 +64,7 @@ describe('registers', () => {
       [],
     ],
     ['the earlier write was seen first', ['A w x 1', 'A w y 2', 'B r x -', 'B r y 2', 'B r x 1'], []],
-    // §3.4: an answer is seen without its question.
+    // §3.4: a reply is visible without the article that it replies to.
     ['an answer without its question', ['A w x 1', 'B r x 1', 'B w y 2', 'C r y 2', 'C r x -'], [WFR]],
     [
       'an answer with its question before',
@@ -89,17 +89,17 @@ describe('registers', () => {
     expect(verdicts(lines('n1', 'n1'), { server: () => `n1 ${answer++}` })).toEqual([]);
   });
 
-  test('without a server to compare, a later write may be seen first: replicas that are behind hold a prefix', () => {
+  test('if servers are unknown, a later write may be seen first, because lagging replicas hold a prefix', () => {
     const anybody = { server: () => undefined };
     expect(verdicts(['A w x 1', 'A w x 2', 'B r x 2', 'B r x 1'])).toEqual([MR, MW]);
     expect(verdicts(['A w x 1', 'A w x 2', 'B r x 2', 'B r x 1'], anybody)).toEqual([MR]);
     expect(verdicts(['A w x 1', 'A w y 2', 'B r y 2', 'B r x -'], anybody)).toEqual([]);
     expect(verdicts(['A w x 1', 'B r x 1', 'B w x 2', 'C r x 2', 'C r x 1'], anybody)).toEqual([MR]);
-    // What one answer shows by itself needs no other.
+    // A violation within a single result needs no comparison with another.
     expect(verdicts(['A a x 1', 'A a x 2', 'B r x [2]'], anybody)).toEqual([MW]);
   });
 
-  test('a write that failed, was seen and is gone: reads went back', () => {
+  test('a failed write that was read and then disappears violates monotonic reads', () => {
     const lines = ['A w x 1', 'B r x 1', 'A w x 2 !', 'B r x 2', 'B r x 1'];
     expect(verdicts(lines)).toEqual([MR]);
     expect(told(MR, ...lines)?.explanation).toMatch(
@@ -108,14 +108,14 @@ describe('registers', () => {
     expect(verdicts(['A w x 1', 'A w x 2 !', 'B r x 1', 'B r x 1'])).toEqual([]);
   });
 
-  test('values that do not tell writes apart tell nothing', () => {
+  test('values that do not identify their write prove nothing', () => {
     expect(verdicts(['A w x 1', 'B w x 1', 'A w x 2', 'A r x 1'])).toEqual([]);
     expect(verdicts(['A w x -', 'A w x 2', 'A r x -'])).toEqual([]);
     expect(verdicts(['A w x 2', 'A r x 0'])).toEqual([]);
     expect(verdicts(['A w x 2', 'A r x 0'], { initial: 0 })).toEqual([RYW]);
   });
 
-  test('only the sessions that are asked about are judged, but all that happened counts', () => {
+  test('only the selected sessions are checked, but all operations are used as evidence', () => {
     const lines = ['A w x 1', 'A r x -', 'B w x 2', 'B r x 2'];
     expect(verdicts(lines, { of: ({ process }) => process === 'A' })).toEqual([RYW]);
     expect(verdicts(lines, { of: ({ process }) => process === 'B' })).toEqual([]);
@@ -161,13 +161,13 @@ describe('lists', () => {
 describe('where the order of writes is known', () => {
   const order = (values: readonly Json[]): Partial<SessionOptions> => ({ order: () => values });
 
-  test('a read of a write that came before the own one is stale, of one that came after is not', () => {
+  test('a read is stale if it returns a write older than the session’s own, but not a newer one', () => {
     const lines = ['B w x 2', 'A w x 1', 'A r x 2'];
     expect(verdicts(lines, order([2, 1]))).toEqual([RYW]);
     expect(verdicts(lines, order([1, 2]))).toEqual([]);
   });
 
-  test('it tells whether reads went back or writes were put the other way', () => {
+  test('non-monotonic reads are distinguished from reordered writes', () => {
     const lines = ['B w x 1', 'B w x 2', 'A r x 2', 'A r x 1'];
     expect(verdicts(lines, order([1, 2]))).toEqual([MR]);
     expect(verdicts(lines, order([2, 1]))).toEqual([MW]);
@@ -175,22 +175,22 @@ describe('where the order of writes is known', () => {
   });
 });
 
-describe('what is counted', () => {
+describe('the number of checked operations', () => {
   const evaluated = (guarantee: GuaranteeName, ...lines: string[]) =>
     checkSessionGuarantee(history(...lines), guarantee, { object: 'cas-register' });
 
-  test('operations of which something was wanted', () => {
+  test('includes operations that the guarantee constrains', () => {
     const lines = ['A w x 1', 'A r x 1', 'A r x 1', 'A w y 2', 'B r y 2'];
     expect(GUARANTEE_NAMES.map((guarantee) => evaluated(guarantee, ...lines).checked)).toEqual([2, 1, 1, 1]);
   });
 
-  test('nothing if nothing was', () => {
+  test('is zero if the guarantee constrains no operation', () => {
     for (const guarantee of GUARANTEE_NAMES)
       expect(evaluated(guarantee, 'A w x 1', 'B r x 1')).toMatchObject({ verdict: 'pass', checked: 0 });
-    expect(evaluated(MW, 'A w x 1', 'A w x 2', 'B r x 1').checked).toBe(0); // nobody saw the second
+    expect(evaluated(MW, 'A w x 1', 'A w x 2', 'B r x 1').checked).toBe(0); // no read saw the second write
   });
 
-  test('a process that asks two things at once is no session', () => {
+  test('excludes a process with two concurrent operations', () => {
     const [write, read] = history('A w x 1', 'A r x -');
     const both = [write!, { ...read!, start: 0.5 }];
     expect(checkSessionGuarantee(both, RYW, { object: 'register' })).toMatchObject({
@@ -201,7 +201,7 @@ describe('what is counted', () => {
 });
 
 describe('explanations', () => {
-  test('name sessions, operations, values and who answered', () => {
+  test('name sessions, operations, values and the responding nodes', () => {
     expect(told(RYW, 'A w x 1 @n1', 'A w x 2 @n1', 'A r x 1 @n3')!.explanation).toBe(
       '"read 1" of process A (event 4) on key "x", completed by n3 at event 5, misses a write of its own ' +
         'session: "write 2" of process A (event 2) on key "x", completed by n1 at event 3, came before it, and 1 is ' +
@@ -228,7 +228,7 @@ describe('explanations', () => {
     );
   });
 
-  test('show the operations that it takes, in order of invocation', () => {
+  test('show the relevant operations in order of invocation', () => {
     const ids = (lines: readonly string[], guarantee: GuaranteeName) =>
       told(guarantee, ...lines)!.window.map(({ id }) => id);
     expect(ids(['C w x 9', 'A w x 1', 'C r x 9', 'A w x 2', 'A r x 1'], RYW)).toEqual([1, 3, 4]);

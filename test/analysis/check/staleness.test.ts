@@ -9,7 +9,7 @@ import { randomHistory } from './sessions/random.js';
 
 const MS = 1e6;
 const object = 'register';
-/** The same with an event every millisecond. */
+/** Builds a history with one event per millisecond. */
 const timed = (...lines: readonly string[]): readonly Operation[] =>
   history(...lines).map((each) => ({
     ...each,
@@ -24,27 +24,27 @@ const metrics = (operations: readonly Operation[], order?: () => readonly Json[]
   ]);
 
 describe('staleness', () => {
-  test('counts from the first acknowledgement of what was missed, and every version since', () => {
+  test('is measured from the acknowledgement of the first missed write, and counts all later versions', () => {
     expect(metrics(timed('A w x 1', 'A w x 2', 'A w x 3', 'B r x 1', 'B r x 3', 'B r x -'))).toEqual([
       [3, 6 - 3, 2],
       [5, 10 - 1, 3],
     ]);
   });
 
-  test('what may have come before what was read does not count', () => {
+  test('ignores writes that may precede the value that was read', () => {
     const operations = timed('A w x 1 ?', 'B w x 2', 'C r x 1');
     expect(metrics(operations)).toEqual([]);
-    // Once somebody saw it, what was written after that came later.
+    // Once a value has been read, writes that begin afterwards are ordered after it.
     expect(metrics(timed('A w x 1 ?', 'B r x 1', 'B w x 2', 'C r x 1'))).toEqual([[3, 1, 1]]);
   });
 
-  test('a known order counts, whatever the clock says', () => {
+  test('uses a known write order in preference to timestamps', () => {
     const operations = timed('A w x 1', 'A w x 2', 'B r x 1', 'B r x 2');
     expect(metrics(operations, () => [2, 1])).toEqual([[3, 6 - 1, 1]]);
     expect(metrics(operations, () => [1, 2])).toEqual([[2, 4 - 3, 1]]);
   });
 
-  test('lists show what they lack', () => {
+  test('of a list is derived from its missing elements', () => {
     const operations = timed('A a x 1', 'A a x 2', 'B r x [1]', 'B r x []', 'B r x [1,2]');
     const { stale, checked } = measureStaleness(operations, { object: 'list-append' });
     expect(checked).toBe(3);
@@ -54,7 +54,7 @@ describe('staleness', () => {
     ]);
   });
 
-  test('the bound, in time and in versions', () => {
+  test('can be bounded in time and in versions', () => {
     const operations = timed('A w x 1', 'A w x 2', 'A w x 3', 'B r x 1 @n2');
     const verdict = (unit: 'time' | 'versions', limit: number, inclusive: boolean) =>
       checkStaleness(operations, { unit, limit, inclusive }, { object }).verdict;
@@ -75,7 +75,7 @@ describe('staleness', () => {
     });
   });
 
-  test('without times nothing is said of time', () => {
+  test('is not reported in time if the history has no timestamps', () => {
     const operations = history('A w x 1', 'A w x 2', 'B r x 1');
     const evaluate = (unit: 'time' | 'versions') =>
       checkStaleness(operations, { unit, limit: 1, inclusive: false }, { object }).verdict;
@@ -125,7 +125,7 @@ describe('against its definition', () => {
     expect(stale).toBeGreaterThan(200);
   });
 
-  test('what is linearizable is never stale', () => {
+  test('a linearizable history is never stale', () => {
     const shape = { clients: 4, operations: 60, infoPercent: 10, keys: 2 };
     for (let seed = 0; seed < 100; seed++) {
       const operations = atomicHistory(shape, randomFrom(seed), atomicList);

@@ -1,6 +1,5 @@
 /**
- * Histories of clients of a queue whose answers are made up, most of them plausibly: enough of them are
- * legal, and all ways to be wrong come up.
+ * Queue histories with random, mostly plausible results. Many of them are legal, and every kind of violation occurs.
  */
 import type { Json, Operation } from '../../../src/analysis/history/history.js';
 import type { Random } from './atomic.js';
@@ -13,7 +12,7 @@ export interface WildHistory {
 
 const NOBODYS = 77;
 
-/** Of 3 to 7 operations, some unfinished. One in eight enqueues values again. */
+/** A history of 3 to 7 operations, some unfinished. One history in eight enqueues duplicate values. */
 export function wildQueueHistory(seed: number): WildHistory {
   const random = randomFrom(seed);
   const count = 3 + random(5);
@@ -56,7 +55,7 @@ function unfinished(id: number, process: number, f: string, input: Json, start: 
   return { id, process, f, input, start, invokedAt: start, ...rest };
 }
 
-/** Dequeues are told one of the first values that were offered, nothing, or (rarely) nonsense. */
+/** A dequeue returns one of the first enqueued values, nothing, or (rarely) a value that was never enqueued. */
 function answersOf(random: Random, offered: Json[]) {
   const empties = 2 + random(5);
   const reach = 1 + random(3);

@@ -9,7 +9,7 @@ import { isLinearizable } from './oracle.js';
 
 type Checker = (operations: readonly Operation[]) => boolean;
 
-/** A short history, right or with answers changed, without the operations that failed. */
+/** A short history without failed operations, either correct or with changed results. */
 function tinyHistory(seed: number, withCas: boolean, infoPercent: number): readonly Operation[] {
   const random = randomFrom(seed);
   const shape = { clients: 2 + random(4), operations: 7, infoPercent };
@@ -23,7 +23,7 @@ function tinyHistory(seed: number, withCas: boolean, infoPercent: number): reado
 const isRight: Checker = (history) => isLinearizable(history, casRegister(), null);
 const fits: Checker = (history) => fitsInZones(casRegister(), null, history);
 
-/** Fails where the judge and the definition differ. */
+/** Fails if the checker and the definition disagree. */
 const agrees = (evaluate: Checker, withCas: boolean, infoPercent: number) =>
   fc.check(
     fc.property(fc.integer(), (seed) => {
@@ -34,27 +34,27 @@ const agrees = (evaluate: Checker, withCas: boolean, infoPercent: number) =>
   );
 
 describe('registers whose values are written once', () => {
-  it('are judged as by the definition', () => {
+  it('get the same verdict as from the definition', () => {
     expect(agrees(fits, false, 0).failed).toBe(false);
     expect(agrees(fits, false, 30).failed).toBe(false);
     expect(agrees(fits, true, 0).failed).toBe(false);
     expect(agrees(fits, true, 30).failed).toBe(false);
   });
 
-  it('are right and wrong in these tests', () => {
+  it('include both passing and failing histories in these tests', () => {
     const right = Array.from({ length: 300 }, (_, seed) => isRight(tinyHistory(seed, true, 30)));
     expect(right.filter((is) => is).length).toBeGreaterThan(100);
     expect(right.filter((is) => !is).length).toBeGreaterThan(50);
   });
 
-  it('a judge without regard to real time is caught', () => {
+  it('a checker that ignores real time is caught', () => {
     const timeless: Checker = (history) => fits(history.map((one) => ({ ...one, start: 0, end: 1 })));
     expect(agrees(timeless, false, 0).failed).toBe(true);
     expect(agrees(timeless, true, 0).failed).toBe(true);
   });
 });
 
-describe('where zones cannot tell', () => {
+describe('zones cannot decide if', () => {
   const op = (f: string, value: number, start: number, end: number): Operation => ({
     ...{ id: start, process: start, f, key: undefined, input: value, output: value, outcome: 'ok' },
     ...{ start, end, invokedAt: start, completedAt: end },

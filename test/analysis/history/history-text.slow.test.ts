@@ -90,7 +90,7 @@ describe.each([
     );
   });
 
-  it('quotes no character that would steer a terminal', () => {
+  it('never quotes terminal control characters', () => {
     const { problems } = read('\u001b[2J\u0007\u202e\u009b1m oops');
     expect(problems[0]?.received).toMatch(/oops$/);
     expect(problems[0]?.received).not.toMatch(/[\p{Cc}\p{Cf}]/u);
@@ -174,7 +174,7 @@ describe('EDN notation', () => {
     expect(readEdnHistory('{:type :ok :f :read :process 0 :value [[1 2]]}').tuples).toBe(0);
   });
 
-  it('tells every problem with its place, and reads on', () => {
+  it('reports every problem with its position, and continues parsing', () => {
     const text = [
       '{:type :invoke, :f :read, :process 0}',
       '{:type :okay, :f :read, :process 0}',
@@ -196,7 +196,7 @@ describe('EDN notation', () => {
 });
 
 describe('JSON lines', () => {
-  it('takes arrays laid out anyhow, blank lines and missing times', () => {
+  it('accepts arrays in any layout, blank lines and missing times', () => {
     const object = '{"type":"ok","f":"read","process":0,"value":[1,{"a":"]"}]}';
     const expected = [{ index: 0, type: 'ok', f: 'read', process: 0, value: [1, { a: ']' }], time: 0 }];
     expect(readJsonlHistory(`\n${object}\n\n`).events).toEqual(expected);
@@ -205,7 +205,7 @@ describe('JSON lines', () => {
     expect(readJsonlHistory('')).toEqual({ events: [], problems: [], tuples: 0, notes: [] });
   });
 
-  it('keeps integers apart that a double cannot', () => {
+  it('distinguishes integers that are equal as doubles', () => {
     const lines =
       '{"type":"ok","f":"w","process":0,"value":9007199254740993}\n{"type":"ok","f":"w","process":0,"value":9007199254740992}';
     expect(readJsonlHistory(lines).events.map(({ value }) => value)).toEqual([
@@ -216,7 +216,7 @@ describe('JSON lines', () => {
     expect(readJsonlHistory(quoted).events[0]).toMatchObject({ value: '9007199254740993', time: 1000 });
   });
 
-  it('tells every problem with its place, and reads on', () => {
+  it('reports every problem with its position, and continues parsing', () => {
     const text = [
       '{"type":"invoke","f":"read","process":0}',
       '{"type":"ok","f":"read","process":0,}',
@@ -238,7 +238,7 @@ describe('JSON lines', () => {
     `);
   });
 
-  it('places problems inside an array', () => {
+  it('reports the position of problems inside an array', () => {
     const text = '[\n{"type":"ok","f":"read","process":0},\n  {"type":"ok",\n "f":read}\n]';
     expect(readJsonlHistory(text).problems.map(describeProblem)).toMatchInlineSnapshot(`
       [

@@ -41,7 +41,7 @@ describe('pairing', () => {
     ]);
   });
 
-  it('keeps what never completed open for ever', () => {
+  it('keeps an operation open if it never completed', () => {
     const { operations, counts } = pairOperations(
       events(['invoke', 0, 'write', 1], ['info', 0, 'write', 1], ['invoke', 1, 'read']),
       plain,
@@ -53,7 +53,7 @@ describe('pairing', () => {
     expect(counts.info).toBe(2);
   });
 
-  it('drops what failed, or keeps it as seen', () => {
+  it('drops failed operations, or keeps them as observed failures', () => {
     const history = events(['invoke', 0, 'cas', [1, 2]], ['fail', 0, 'cas', [1, 2]]);
     expect(pairOperations(history, plain)).toMatchObject({ operations: [], counts: { fail: 1 } });
     expect(pairOperations(history, { ...plain, failed: 'observed' }).operations).toMatchObject([
@@ -61,7 +61,7 @@ describe('pairing', () => {
     ]);
   });
 
-  it('takes a lone completion for both, at its own position', () => {
+  it('treats a completion without an invocation as both, at its own position', () => {
     expect(pairOperations(events(['ok', 0, 'write', 3]), plain).operations).toMatchObject([
       { start: 0, end: 0, input: 3 },
     ]);
@@ -80,12 +80,12 @@ describe('pairing', () => {
     });
   });
 
-  it('refuses a completion of something else', () => {
+  it('rejects a completion of a different operation', () => {
     const { problems } = pairOperations(events(['invoke', 0, 'read'], ['ok', 0, 'write', 1]), plain);
     expect(problems).toMatchObject([{ index: 1, received: 'a completion of write' }]);
   });
 
-  it('takes keys from values or from a field of their own', () => {
+  it('takes keys from values or from a separate field', () => {
     const keyed = { keyed: true, failed: 'dropped' as const };
     const pairs = events(
       ['invoke', 0, 'get', ['x', null]],
@@ -106,14 +106,14 @@ describe('pairing', () => {
   });
 });
 
-describe('answers as people record them', () => {
+describe('imperfectly recorded responses', () => {
   const paired = (...lines: Line[]) => {
     const { operations, problems, notes, beginsInTheMiddle } = pairOperations(events(...lines), plain);
     const told = operations.map(({ f, output, outcome, start, end }) => [f, output, outcome, start, end]);
     return { told, problems, notes: notes.join('; '), beginsInTheMiddle };
   };
 
-  it('a late answer completes the operation that was info, whatever its process did since', () => {
+  it('a late response completes the operation marked info, whatever its process did since', () => {
     const { told, notes } = paired(
       ['invoke', 0, 'write', 1],
       ['info', 0, 'write', 1],
@@ -128,7 +128,7 @@ describe('answers as people record them', () => {
     expect(notes).toMatch(/continued after an info.*1 operation completed after an info/);
   });
 
-  it('an answer that is there twice counts once, even while the next operation is open', () => {
+  it('a duplicate response counts once, even while the next operation is open', () => {
     const { told, notes } = paired(
       ['invoke', 0, 'write', 1],
       ['ok', 0, 'write', 1],
@@ -160,13 +160,13 @@ describe('answers as people record them', () => {
     expect(paired(['invoke', 0, 'read'], ['ok', 0, 'read', 5]).beginsInTheMiddle).toBe(false);
   });
 
-  it('an answer to another question is told', () => {
+  it('a response to a different request is reported', () => {
     const { told, notes } = paired(['invoke', 0, 'write', 1], ['ok', 0, 'write', 'OK']);
     expect(told).toEqual([['write', 'OK', 'ok', 0, 1]]);
     expect(notes).toContain('invoked write 1, completed write "OK"');
   });
 
-  it('clients that share a process are told apart by what they asked', () => {
+  it('clients that share a process are distinguished by their requests', () => {
     const { told, notes } = paired(
       ['invoke', 0, 'write', 1],
       ['invoke', 0, 'write', 2],
@@ -178,7 +178,7 @@ describe('answers as people record them', () => {
       ['write', 2, 'ok', 1, 2],
     ]);
     expect(notes).toContain('give each concurrent client its own process');
-    // Whose answer is whose nobody knows, so that either may have begun first.
+    // The responses cannot be matched to the clients, so either operation may have begun first.
     const reads = paired(
       ['invoke', 0, 'read'],
       ['invoke', 0, 'read'],

@@ -15,9 +15,9 @@ function ordered(...lines: readonly Line[]) {
   };
 }
 
-it('logs of several clients one after another are put in the order of their times', () => {
+it('concatenated logs of several clients are sorted by time', () => {
   const { order, notes } = ordered([1, 'invoke', 500], [1, 'ok', 600], [0, 'invoke', 100], [0, 'ok', 500]);
-  // What happened at the same time may have happened in any order.
+  // Events with the same timestamp may have happened in any order.
   expect(order).toEqual(['0 invoke 0', '1 invoke 1', '1 ok 0', '3 ok 1']);
   expect(notes).toContain('lines are not in time order');
 });
@@ -31,18 +31,18 @@ it('a log with the newest line first is read from its end', () => {
   ]);
 });
 
-it('indices come before times, and times that contradict them are told', () => {
+it('indices take precedence over times, and contradicting times are reported', () => {
   const { order, notes } = ordered([0, 'ok', 9, 1], [0, 'invoke', 1, 0], [1, 'invoke', 2, 2]);
   expect(order).toEqual(['0 invoke 0', '1 ok 0', '2 invoke 1']);
   expect(notes).toMatch(/index order.*times decrease by up to 7.00 ns/);
 });
 
-it('without all times the lines count, and without any nothing is to be said', () => {
+it('line order is used if some times are missing, and without a note if all are', () => {
   expect(ordered([0, 'invoke', 9], [0, 'ok', 1], [1, 'invoke']).notes).toContain('some events have no time');
   expect(ordered([0, 'invoke'], [0, 'ok'])).toEqual({ order: ['0 invoke 0', '1 ok 0'], notes: '' });
 });
 
-it('a file that was cut off loses its last event only', () => {
+it('a truncated file loses only its last event', () => {
   const whole = '{"type":"invoke","f":"read","process":0}\n';
   for (const text of [`${whole}{"type":"ok","f":"re`, `[${whole},{"type":"ok","f":"re`]) {
     const { events, problems, notes } = readHistory(text);
@@ -50,6 +50,6 @@ it('a file that was cut off loses its last event only', () => {
   }
   const edn = readHistory('{:type :invoke :f :read :process 0}\n{:type :ok :f :re');
   expect([edn.events.length, edn.problems, edn.notes.length]).toEqual([1, [], 1]);
-  // A bracket that is missing in the middle is no end.
+  // A missing bracket in the middle of the file is not a truncation.
   expect(readHistory(`${whole}{"type":"ok"\n${whole}`).problems).toHaveLength(1);
 });

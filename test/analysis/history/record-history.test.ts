@@ -25,7 +25,7 @@ function recorded() {
   return simulate(parsed.scenario, models, { seed: '1' }).record;
 }
 
-/** What is compared of an operation. Pairing fills the input of a read from its answer; that is tested below. */
+/** The compared fields of an operation. Pairing fills in the input of a read from its result, which is tested below. */
 const short = ({ process, f, key, outcome, input }: Operation) => ({
   process,
   f,

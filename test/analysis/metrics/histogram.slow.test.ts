@@ -65,7 +65,7 @@ describe('accuracy', () => {
   });
 
   test('negative control: the lower edge of half as many buckets fails the property', () => {
-    // What 64 buckets per octave reported by their lower edge would be: 1.6 % off.
+    // Simulates 64 buckets per octave, reported by their lower edge. The error is 1.6 %.
     const truncated = (list: readonly number[], rank: number) => {
       const v = list.toSorted((a, b) => a - b)[rank - 1]!;
       const width = 2 ** Math.max(0, Math.floor(Math.log2(Math.max(v, 1))) - 6);
@@ -117,7 +117,7 @@ describe('quantiles', () => {
     expect(quantileOf(upTo(12), 0.55)).toBe(7);
   });
 
-  test('are refused where the sample cannot carry them, and never become the maximum', () => {
+  test('are undefined if the sample is too small, and are never replaced by the maximum', () => {
     expect(tooFew(upTo(500), 0.99)).toBe(false);
     expect(tooFew(upTo(499), 0.99)).toBe(true);
     expect(quantileOf(upTo(500), 0.999)).toBeUndefined();
@@ -130,7 +130,7 @@ describe('quantiles', () => {
 });
 
 describe('merging', () => {
-  test('equals recording everything in one, whatever the order and grouping', () => {
+  test('equals recording everything in one histogram, whatever the order and grouping', () => {
     fc.assert(
       fc.property(values, values, values, (a, b, c) => {
         const all = histogramOf([...a, ...b, ...c]);
@@ -155,7 +155,7 @@ describe('merging', () => {
     expect(source).toEqual(histogramOf([5, 1000]));
   });
 
-  test('is not the averaging of percentiles, which is wrong', () => {
+  test('differs from averaging percentiles, which is wrong', () => {
     // A quiet run and a slow one: half of all operations take 1 s, so the pooled p90 is 1 s.
     const quiet = histogramOf(new Array(1000).fill(1e6));
     const slow = histogramOf(new Array(1000).fill(1e9));
@@ -168,13 +168,13 @@ describe('merging', () => {
 });
 
 describe('limits', () => {
-  test('what is not a safe integer from 0 on is our own bug', () => {
+  test('a value that is not a non-negative safe integer is an internal error', () => {
     for (const bad of [-1, 0.5, Number.NaN, Infinity, -Infinity, 2 ** 53, 1e9 + 0.5])
       expect(() => recordValue(createHistogram(), bad)).toThrow(/safe integers/);
     expect(() => bucketAtRank(createHistogram(), 1)).toThrow(/rank/);
   });
 
-  test('memory is what the spread costs, and bounded', () => {
+  test('memory depends on the range of the values, and is bounded', () => {
     const narrow = histogramOf(Array.from({ length: 10_000 }, (_, i) => 1_000_000 + i * 100));
     expect(narrow.blocks.filter((block) => block !== undefined).length).toBeLessThanOrEqual(3);
     expect(histogramOf([1, 1e6, 1e12]).blocks).toEqual([]);

@@ -30,12 +30,12 @@ const outcomes = (metrics: Metrics, share: 'always' | 'outside faults' | 'during
 };
 
 describe('latency', () => {
-  test('counts from the intended start, so that waiting in line is not omitted', () => {
+  test('counts from the intended start, so that queueing time is included', () => {
     const metrics = metricsOf([{ at: 200, invokedAt: 290, took: 100 }]);
     expect(maxOf(statsOf(metrics, 'app', 'read', 'always').latency)).toBe(100 * MS);
   });
 
-  test('is that of all operations: those without an answer are slower than any number', () => {
+  test('covers all operations, and those without a response count as infinitely slow', () => {
     const metrics = metricsOf([
       { at: 200, took: 5 },
       { at: 200, took: 7, outcome: 'fail', no: true },
@@ -49,7 +49,7 @@ describe('latency', () => {
     expect(stats).toMatchObject({ ok: 1, no: 1, fail: 1, info: 2, timedOut: 1, patience: 500 * MS });
   });
 
-  test('of failures is the time until the client was told, and unknown of those that are cut off', () => {
+  test('of a failure is the time until the client saw it, and is unknown for operations that are cut off', () => {
     const briefs: Brief[] = [
       { at: 200, took: 5 },
       { at: 200, took: 7, outcome: 'fail', no: true },
@@ -69,15 +69,15 @@ describe('latency', () => {
     expect(found('cas')).toEqual([0, undefined, undefined]);
   });
 
-  test('is that of operations asked in the window, however late their answers', () => {
+  test('covers the operations that started in the window, however late they completed', () => {
     const metrics = metricsOf([{ at: 99.9 }, { at: 999, took: 400 }, { at: 1000 }]);
     const stats = statsOf(metrics, 'app', undefined, 'always');
     expect([stats.ok, maxOf(stats.latency)]).toEqual([1, 400 * MS]);
   });
 });
 
-describe('shares of a run', () => {
-  test('an operation is during faults if its span touches one', () => {
+describe('phases of a run', () => {
+  test('an operation counts as during faults if it overlaps a fault', () => {
     const metrics = metricsOf([
       { f: 'before', at: 390, took: 9.9 },
       { f: 'into', at: 390, took: 10 },
@@ -115,7 +115,7 @@ describe('shares of a run', () => {
     expect(timeOf(metrics, 'outside faults')).toBe(550 * MS);
   });
 
-  test('a run that was stopped measures the time that it had, and cuts operations off there', () => {
+  test('a stopped run is measured up to the stop, where its operations are cut off', () => {
     const recorder = createMetrics({ ...OPTIONS, endedAt: 350 * MS });
     recorder.record('app', operation({ at: 340, open: true }));
     expect(timeOf(recorder.metrics, 'always')).toBe(250 * MS);
@@ -123,7 +123,7 @@ describe('shares of a run', () => {
     expect(outcomes(recorder.metrics, 'outside faults')).toEqual({ ok: 0, fail: 0, info: 1 });
   });
 
-  test('the search for a fault agrees with looking at every one', () => {
+  test('the search for a fault agrees with a linear scan', () => {
     const faults = fc.array(
       fc.record({ from: fc.integer({ min: 0, max: 900 }), length: fc.integer({ min: 0, max: 200 }) }),
       { maxLength: 12 },
@@ -144,7 +144,7 @@ describe('shares of a run', () => {
 });
 
 describe('windows', () => {
-  test('hold latency by intended start and outcomes by when the client was told', () => {
+  test('record latency by intended start, and outcomes by completion time', () => {
     const metrics = metricsOf([{ at: 200, took: 300 }]);
     expect(metrics.step).toBe(20 * MS);
     const windows = windowsOf(metrics, 'app', 'read');
@@ -153,7 +153,7 @@ describe('windows', () => {
     expect(windows.map((w) => w.ok).indexOf(1)).toBe(25);
   });
 
-  test('steps are ones that people count in, and at most 60 to a run', () => {
+  test('have a round length, and a run has at most 60', () => {
     const ms = (n: number) => windowStep(n * MS) / MS;
     expect([ms(1000), ms(30_000), ms(60_000), ms(90_000)]).toEqual([20, 500, 1000, 2000]);
     expect([ms(3_600_000), ms(86_400_000)]).toEqual([60_000, 1_800_000]);
@@ -179,7 +179,7 @@ describe('merging', () => {
       [undefined, 'read', 'write'].map((f) => statsOf(metrics, 'app', f, share)),
     );
 
-  test('equals recording all of it at once', () => {
+  test('equals recording all operations together', () => {
     fc.assert(
       fc.property(operations(1000), operations(1000), (a, b) => {
         const merged = emptyMetrics(OPTIONS);
@@ -196,7 +196,7 @@ describe('merging', () => {
     );
   });
 
-  test('pooled is not averaged: the negative control', () => {
+  test('negative control: pooling differs from averaging', () => {
     // 100 operations of 1 ms in one run, 900 of 100 ms in another: the pooled median is 100 ms.
     const slow = metricsOf(Array.from({ length: 900 }, () => ({ at: 200, took: 100 })));
     const quick = metricsOf(Array.from({ length: 100 }, () => ({ at: 200, took: 1 })));
@@ -212,7 +212,7 @@ describe('merging', () => {
     expect(structuredClone(metrics)).toEqual(metrics);
   });
 
-  test('refuses runs of another shape', () => {
+  test('rejects runs with a different structure', () => {
     const other = emptyMetrics({ duration: 5, warmUp: 0 });
     expect(() => mergeMetrics(other, metricsOf([]))).toThrow(/same duration/);
   });

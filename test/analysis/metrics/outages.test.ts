@@ -1,4 +1,4 @@
-/** Outages: found where there is one, from ask to answer; none where all is well, however irregular. */
+/** Outages last from a request to the next response. Irregular traffic alone is not an outage. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Operation } from '../../../src/analysis/history/history.js';
@@ -32,22 +32,22 @@ const steady = (count: number, brief: (i: number) => Partial<Brief> = () => ({})
   Array.from({ length: count }, (_, i) => ({ at: (i * 1000) / count, took: 1, ...brief(i) }));
 
 describe('an outage', () => {
-  test('lasts from the first question after an answer to the next answer', () => {
+  test('lasts from the first request after a response to the next response', () => {
     expect(found({ at: 0, took: 1 }, { at: 50, took: 250 })).toEqual([[50, 300]]);
   });
 
-  test('lasts from the answer before it if somebody was asking already', () => {
+  test('starts at the previous response if a request was already pending', () => {
     expect(found({ at: 0, took: 10 }, { at: 5, took: 295 })).toEqual([[10, 300]]);
   });
 
-  test('goes on between failed attempts and timeouts, whoever makes them', () => {
+  test('continues across failed attempts and timeouts of any client', () => {
     const attempts: Brief[] = [20, 60, 100].map((at) => ({ at, took: 5, outcome: 'fail' }));
     expect(
       found({ at: 0 }, ...attempts, { at: 150, took: 20, outcome: 'info' }, { at: 299, took: 1 }),
     ).toEqual([[20, 300]]);
   });
 
-  test('is over, or never was, where a substitute is given for the answer', () => {
+  test('is ended or prevented by a fallback response', () => {
     const substitutes: Brief[] = [20, 60, 100].map((at) => ({
       at,
       took: 5,
@@ -61,7 +61,7 @@ describe('an outage', () => {
     ]);
   });
 
-  test('lasts to the end if no answer comes', () => {
+  test('lasts to the end of the run if no response arrives', () => {
     expect(found({ at: 0 }, { at: 400, open: true })).toEqual([[400, 1000]]);
     expect(found({ at: 0 }, { at: 400, took: 100, outcome: 'info' })).toEqual([[400, 1000]]);
   });
@@ -70,26 +70,26 @@ describe('an outage', () => {
     expect(found({ at: 0 }, { at: 40, invokedAt: 90, took: 60 })).toEqual([[40, 100]]);
   });
 
-  test('is the whole run if nothing is ever answered; what comes before a first answer is start-up', () => {
+  test('covers the whole run if there is no response; time before the first response counts as start-up', () => {
     expect(found({ at: 30, open: true }, { at: 50, took: 5, outcome: 'fail' })).toEqual([[30, 1000]]);
     expect(found({ at: 30, took: 200 })).toEqual([]);
   });
 
-  test('needs somebody who asks: the negative control', () => {
+  test('negative control: needs a pending request', () => {
     expect(found({ at: 0 }, { at: 900 })).toEqual([[900, 901]]);
     expect(found()).toEqual([]);
   });
 
-  test('is not seen by an operation that was lost alone while later ones were answered', () => {
+  test('is not caused by a single lost operation while later ones succeed', () => {
     const lost: Brief = { at: 5, took: 900, outcome: 'info' };
     expect(found({ at: 0 }, { at: 10 }, { at: 500 }, lost)).toEqual([
-      // Until it is overtaken, nobody can tell that it was alone.
+      // Until a later operation succeeds, a single loss cannot be distinguished from an outage.
       [5, 11],
       [500, 501],
     ]);
   });
 
-  test('never overlaps another, holds no answer, and somebody asks from its beginning on', () => {
+  test('never overlaps another, contains no response, and starts with a pending request', () => {
     fc.assert(
       fc.property(operations(1000), (list: Operation[]) => {
         const endedAt = 1300 * MS;
@@ -110,22 +110,22 @@ describe('an outage', () => {
   });
 });
 
-describe('of a run', () => {
-  test('the longest is told, and those that stand out are listed', () => {
-    // Operations 200 to 251 are asked every 2 ms from 400 ms on and are all answered at 503 ms.
+describe('the outages of a run', () => {
+  test('the longest is reported, and outliers are listed', () => {
+    // Operations 200 to 251 start every 2 ms from 400 ms on, and all complete at 503 ms.
     const outages = all(steady(500, (i) => (i >= 200 && i <= 251 ? { took: 503 - 2 * i } : {})));
     expect(outages.longest).toBe(103 * MS);
     expect(outages.notable).toEqual([{ from: 400 * MS, to: 503 * MS }]);
   });
 
-  test('nothing stands out when all is well: the negative control', () => {
+  test('negative control: a healthy run has no outliers', () => {
     const outages = all(steady(500));
     expect(outages.longest).toBe(1 * MS);
     expect(outages.notable).toEqual([]);
   });
 
-  test('of gaps as random as a Poisson process has them nothing stands out, in 95 of 100 runs at least', () => {
-    // Chance per run below 1/128; that 6 or more of 100 do is less likely than 1 in 3,000. Park-Miller, fixed seed.
+  test('Poisson gaps give no outliers in at least 95 of 100 runs', () => {
+    // The chance per run is below 1/128, so 6 or more in 100 has a chance below 1 in 3,000. Park-Miller, fixed seed.
     let state = 20_231;
     const exponential = () => {
       state = (state * 48_271) % 2_147_483_647;
@@ -142,14 +142,14 @@ describe('of a run', () => {
     expect(runs.filter((count) => count > 0).length).toBeLessThan(6);
   });
 
-  test('is cut off at the end of the warm-up, and unknown if nobody asked after it', () => {
+  test('exclude the warm-up, and are unknown if no request follows it', () => {
     const briefs: Brief[] = [{ at: 0 }, { at: 100, took: 400 }];
     expect(all(briefs, 300 * MS).longest).toBe(200 * MS);
     expect(all(briefs, 600 * MS).longest).toBeUndefined();
     expect(all([]).longest).toBeUndefined();
   });
 
-  test('the time before the first answer counts from the first fault that has an effect', () => {
+  test('the time before the first response counts from the first fault that has an effect', () => {
     const briefs = steady(100, (i) => (i < 60 ? { outcome: 'fail' } : {}));
     const longest = (...faults: FaultRecord[]) =>
       longestOutage(
@@ -162,7 +162,7 @@ describe('of a run', () => {
     expect([longest(), longest(fault(0, { from: 0 }))]).toEqual([1, 1]);
   });
 
-  test('is told for all operations and for each: others may be answered meanwhile', () => {
+  test('are reported overall and per operation, because other operations may still succeed', () => {
     const briefs = steady(1000, (i) => ({
       f: i % 2 === 0 ? 'read' : 'write',
       ...(i % 2 === 1 && i > 300 && i < 700 ? { outcome: 'fail' } : {}),

@@ -1,4 +1,4 @@
-/** What is measured of stations: windows, warm-up, classes, why customers were dropped, and merging. */
+/** Metrics of stations: windows, warm-up, classes, reasons for drops, and merging. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { countOf, meanOf, minOf } from '../../../src/analysis/metrics/histogram.js';
@@ -19,7 +19,7 @@ const spec = { servers: 1, queueLimit: Number.POSITIVE_INFINITY };
 const overlap = (from: number, to: number, low: number, high: number) =>
   Math.max(0, Math.min(to, high) - Math.max(from, low));
 
-describe('the numbers of one run are those of its customers', () => {
+describe('the metrics of a run match its individual customers', () => {
   const property = (skew: number) =>
     fc.property(
       lists,
@@ -31,7 +31,7 @@ describe('the numbers of one run are those of its customers', () => {
           const to = how === 'done' ? left : Infinity;
           return { at, to, begun: how === 'done' ? left - work : Infinity };
         });
-        // The last one may be in service at the end: begun when the one before left.
+        // The last customer may still be in service at the end. Its service began when the previous one left.
         customers.forEach((each, n) => {
           const before = n === 0 ? 0 : customers[n - 1]!.to;
           if (each.to === Infinity) each.begun = Math.max(before, each.at);
@@ -72,10 +72,11 @@ describe('the numbers of one run are those of its customers', () => {
     );
 
   test('areas, windows, warm-up, histograms', () => fc.assert(property(0), { numRuns: 150, seed: 7 }));
-  test('and no others', () => expect(fc.check(property(1), { numRuns: 150, seed: 7 }).failed).toBe(true));
+  test('negative control: perturbed values do not match', () =>
+    expect(fc.check(property(1), { numRuns: 150, seed: 7 }).failed).toBe(true));
 });
 
-test('who was delayed, who left why, and under which class', () => {
+test('delays and reasons for leaving are recorded by class', () => {
   const jobs: Job[] = [
     { at: 0, work: 100, class: 'read' },
     { at: 10, work: 20, class: 'write' }, // waits 90
@@ -93,13 +94,13 @@ test('who was delayed, who left why, and under which class', () => {
     ['full', 1],
     ['reneged', 1],
   ]);
-  expect([countOf(metrics.all.wait), metrics.all.delayed]).toEqual([4, 4]); // waits of those who were served
+  expect([countOf(metrics.all.wait), metrics.all.delayed]).toEqual([4, 4]); // waiting times of served customers
   const of = (name: string) => {
     const { wait, sojourn, delayed } = metrics.classes.get(name)!;
     return [countOf(wait), meanOf(wait), meanOf(sojourn), minOf(sojourn), delayed];
   };
   expect([...metrics.classes.keys()]).toEqual(['read', 'write']);
-  expect(of('read')).toEqual([2, 0, 60, 20, 1]); // one of three gives up; the others are there for 100 and 20
+  expect(of('read')).toEqual([2, 0, 60, 20, 1]); // one of three gives up; the others stay for 100 and 20
   expect(of('write')).toEqual([1, 90, 110, 110, 1]);
 });
 
@@ -115,7 +116,7 @@ test('preempted customers wait as long as they are not in service', () => {
   expect(metrics.areas).toEqual({ waiting: 50, busy: 150, present: 200 });
 });
 
-test('sharing: all are in service, and no more servers work than there are', () => {
+test('under processor sharing all customers are in service, and busy servers never exceed the total', () => {
   const jobs: Job[] = [0, 0, 0].map((at) => ({ at, work: 20 }));
   const { metrics } = drive({ ...spec, servers: 2, discipline: 'processor-sharing' }, jobs, { until: UNTIL });
   expect(metrics.areas).toEqual({ waiting: 0, busy: 60, present: 90 });
@@ -189,7 +190,7 @@ describe('merging', () => {
       { until: UNTIL },
     ).metrics;
 
-  test('is in no order, and loses nothing', () => {
+  test('is independent of order, and loses nothing', () => {
     fc.assert(
       fc.property(fc.array(classed, { minLength: 2, maxLength: 4 }), (lists) => {
         const parts = lists.map(run);
@@ -206,7 +207,7 @@ describe('merging', () => {
     );
   });
 
-  test('takes the same station alone', () => {
+  test('accepts only metrics of the same station', () => {
     const of = (group: string) => emptyStation({ group, resource: 'cpu', servers: 1, nodes: 1 });
     expect(() => mergeStation(of('web'), of('db'))).toThrow('only numbers of the same station');
   });

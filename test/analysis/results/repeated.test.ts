@@ -1,10 +1,10 @@
-/** Faults that repeat are one, whether one line of the plan repeats or several lines say the same. */
+/** Repeated faults are grouped, whether one line of the plan repeats or several lines are alike. */
 import { expect, test } from 'vitest';
 import { groupRepeated } from '../../../src/analysis/results/repeated.js';
 
 const texts = (...list: string[]) => groupRepeated(list.map((text) => ({ text }))).map((group) => group.text);
 
-test('occurrences that differ only in when they strike are one', () => {
+test('occurrences that differ only in their start time are grouped', () => {
   const groups = groupRepeated([
     { text: 'crash db/1 at 3s for 1s', n: 1 },
     { text: 'crash db/2 at 4s for 1s', n: 2 },
@@ -18,7 +18,7 @@ test('occurrences that differ only in when they strike are one', () => {
   expect(groups.map(({ occurrences }) => occurrences.map(({ n }) => n))).toEqual([[1, 3, 4], [2]]);
 });
 
-test('other targets, other lengths and other kinds are others: the negative control', () => {
+test('negative control: different targets, durations and kinds are not grouped', () => {
   const different = [
     'crash db/1 at 3s for 1s',
     'crash db/1 at 3s for 2s',

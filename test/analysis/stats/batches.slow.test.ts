@@ -27,7 +27,7 @@ import {
 } from './experiments.js';
 
 const EXPERIMENTS = 1000;
-/** Fewer where each one simulates 20,000 customers. */
+/** The number of experiments is lower where each one simulates 20,000 customers. */
 const RUNS = 400;
 
 function independent(found: BatchedInterval) {
@@ -44,7 +44,7 @@ function run(source: () => number, batches: number, size: number): Batch[] {
   });
 }
 
-/** Of those experiments that gave an interval, the share that holds the truth; and the share that gave one. */
+/** Returns the share of intervals that cover the true value, and the share of experiments that gave an interval. */
 function outcome(truth: number, experiments: number, experiment: () => BatchedInterval) {
   const found = times(experiments, experiment).flatMap((one) =>
     one.kind === 'independent' ? [one.interval] : [],
@@ -133,7 +133,7 @@ describe('batch means', () => {
   });
 
   test('covers a ratio whose weights vary with its totals (level 0.001)', () => {
-    // A piece of a run holds a random number of customers, who come to 1 each: the ratio is 1 / 10.
+    // Each piece of a run has a random number of customers, and each contributes 1. The true ratio is 1 / 10.
     const next = stream('ratio');
     const { covered } = outcome(0.1, EXPERIMENTS, () =>
       batchMeanInterval(
@@ -146,9 +146,9 @@ describe('batch means', () => {
     expect(Math.abs(covered - 0.95)).toBeLessThan(slack(EXPERIMENTS));
   });
 
-  test('gives no interval where even ten batches are correlated, or fewer are there', () => {
+  test('gives no interval if even ten batches are correlated, or if there are fewer than ten', () => {
     const next = stream('slow');
-    // A memory of ten thousand observations in a run of as many.
+    // The correlation time is ten thousand observations, as long as the run itself.
     const slow = autoregressive(next, 0.9999, 0);
     expect(batchMeanInterval(run(slow, 1000, 10)).kind).toBe('dependent');
     expect(batchMeanInterval(run(() => exponential(next), 9, 10))).toEqual({ kind: 'too few' });
@@ -161,7 +161,7 @@ describe('batch means', () => {
   });
 });
 
-describe('correlation of neighbours', () => {
+describe('lag-1 autocorrelation', () => {
   test('is that of the process (4 standard errors)', () => {
     const next = stream('correlation');
     for (const carry of [-0.5, 0, 0.7]) {

@@ -8,7 +8,7 @@ const evaluate = (values: readonly number[], comparison: Comparison, limit: numb
   boundVerdict(values, { comparison, limit });
 
 describe('a bound', () => {
-  test('is met, failed or undecided; by hand', () => {
+  test('is met, failed or undecided, as computed by hand', () => {
     // Mean 3, s / sqrt(n) = 0.7071068; t(4) at 0.95 is 2.131847: one-sided limits 3 ± 1.50744.
     const values = [1, 2, 3, 4, 5];
     const { limits } = evaluate(values, '<', 5);
@@ -22,7 +22,7 @@ describe('a bound', () => {
     expect(evaluate(values, '>=', 4.6).verdict).toBe('fail');
   });
 
-  test('the verdict is where the limit lies, and sureness is the confidence at which it would turn', () => {
+  test('gets its verdict from the confidence limit, and reports the confidence at which the verdict would change', () => {
     const next = stream('turn');
     for (let i = 0; i < 200; i++) {
       const values = times(6, () => normal(next));
@@ -38,7 +38,7 @@ describe('a bound', () => {
     }
   });
 
-  test('that is just not met is called met 5 % of the time, and the other way round (level 0.001)', () => {
+  test('at the true value is wrongly called met, or failed, 5 % of the time (level 0.001)', () => {
     const next = stream('level');
     const verdicts = times(
       EXPERIMENTS,
@@ -63,7 +63,7 @@ describe('a bound', () => {
     expect(called.length / EXPERIMENTS).toBeGreaterThan(0.4);
   });
 
-  test('is judged by the figure of all runs together where there is one', () => {
+  test('is checked against the pooled statistic if there is one', () => {
     const values = [9, 10, 11, 10];
     const bound = { comparison: '<', limit: 11 } as const;
     expect(boundVerdict(values, bound).favours).toBe('pass');
@@ -73,7 +73,7 @@ describe('a bound', () => {
     });
   });
 
-  test('of one run is undecided', () => {
+  test('is undecided for a single run', () => {
     expect(evaluate([3], '<', 4)).toEqual({
       verdict: 'inconclusive',
       confidenceReached: undefined,
@@ -82,7 +82,7 @@ describe('a bound', () => {
     });
   });
 
-  test('of runs that all agree is as sure as their number, and knows < from <=', () => {
+  test('on identical runs has a confidence that depends on their number, and distinguishes < from <=', () => {
     const same = times(5, () => 3);
     expect(evaluate(same, '<', 4)).toMatchObject({ verdict: 'pass', confidenceReached: 1 - 1 / 32 });
     expect(evaluate(same.slice(1), '<', 4)).toMatchObject({

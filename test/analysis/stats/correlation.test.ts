@@ -17,9 +17,9 @@ const queue = (parts: Partial<LoadedQueue>): LoadedQueue => ({
 });
 
 describe('correlation time', () => {
-  test('foretells how much means of long runs differ', () => {
-    // The variance of a mean over T is 2 tau / T of that of one observation. Waits at load 0.8: variance 24, and they
-    // remember for 14 % longer than the number in the queue (Whitt 1989).
+  test('predicts the variance of the means of long runs', () => {
+    // The variance of a mean over T is 2 tau / T times that of one observation. Waits at load 0.8 have variance 24, and
+    // their correlation time is 14 % longer than that of the queue length (Whitt 1989).
     const next = stream('correlation time');
     const [load, customers, runs] = [0.8, 8000, 300];
     const means = times(runs, () => {
@@ -34,13 +34,13 @@ describe('correlation time', () => {
     expect(Math.abs(variance / expected - 1)).toBeLessThan(3.29 * Math.sqrt(2 / runs));
   });
 
-  test('grows as the square of the idle share shrinks, and is shared by the servers', () => {
+  test('is inversely proportional to the squared idle share and to the number of servers', () => {
     const busy = correlationTime(queue({ load: 0.99 }));
     expect(busy / correlationTime(queue({ load: 0.9 }))).toBeCloseTo((100 * 1.99) / 1.9, 6);
     expect(correlationTime(queue({ load: 0.99, servers: 4 }))).toBeCloseTo(busy / 4, 6);
   });
 
-  test('has an end only where a queue has', () => {
+  test('is finite only for a stable or bounded queue', () => {
     expect(correlationTime(queue({ load: 1 }))).toBe(Infinity);
     expect(correlationTime(queue({ load: 2, room: 5 }))).toBeLessThan(10);
     expect(correlationTime(queue({ load: 1, room: 5 }))).toBeLessThan(30);
@@ -48,7 +48,7 @@ describe('correlation time', () => {
   });
 });
 
-test('those who give up take their part of a long queue with them: M/M/50+M of a call centre', () => {
+test('is shortened by abandonment, as in the M/M/50+M queue of a call centre', () => {
   // Of a birth-death process: the sum over j of (sum of (i - mean) p_i up to j)^2 / (rate p_j), over the variance.
   const [rate, service, servers, patience] = [48, 1, 50, 2];
   const weights = [1];
@@ -68,10 +68,10 @@ test('those who give up take their part of a long queue with them: M/M/50+M of a
   const estimate = correlationTime(queue({ load: rate / servers, servers, patience }));
   expect(estimate / exact).toBeGreaterThan(1);
   expect(estimate / exact).toBeLessThan(3);
-  expect(correlationTime(queue({ load: rate / servers, servers })) / exact).toBeGreaterThan(10); // if nobody did
+  expect(correlationTime(queue({ load: rate / servers, servers })) / exact).toBeGreaterThan(10); // without abandonment
 });
 
-test('far quantiles take more observations than means', () => {
+test('extreme quantiles need more observations than means', () => {
   expect(observationsFor()).toBe(200);
   expect(observationsFor(0.9)).toBe(200);
   expect(observationsFor(0.99)).toBeCloseTo(500, 6);

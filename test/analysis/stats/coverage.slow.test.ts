@@ -1,6 +1,6 @@
 /**
- * The promise of all these intervals together: in experiments whose truth is known, 95 % intervals hold it 95 % of
- * the time. Level 0.001 at each test, fixed seeds; the tests of the single files ask the same of what is theirs.
+ * End-to-end coverage: in experiments with a known true value, 95 % intervals cover it 95 % of the time. Each test has
+ * level 0.001 and fixed seeds. The tests of the individual modules check the coverage of their own intervals.
  */
 import { describe, expect, test } from 'vitest';
 import { batchesOf, createBatchSeries, recordObservation } from '../../../src/analysis/stats/batch-series.js';
@@ -37,20 +37,21 @@ describe('ten replications', () => {
   });
 
   test('of single exponential values, which are too skewed for t: about 90 %', () => {
-    // A control, and a warning: t forgives skewness in large samples only, and ten runs are not many.
+    // A control and a warning: the t-interval tolerates skewness only in large samples, and ten runs are few.
     const next = stream('coverage/skewed');
     const covered = coverage(1, EXPERIMENTS, () => meanInterval(times(RUNS, () => exponential(next)))!);
     expect(covered).toBeLessThan(0.95 - slack(EXPERIMENTS));
   });
 
-  // From an empty queue. A mean wait of so few customers is itself skewed, so that even with the warm-up known to be
-  // a tenth these cover 94.7 and 93.8 %; with the cut below 94.4 % (4,000 experiments) and 93.0 % (1,200), measured
-  // once on other seeds. Held to those: a range about 95 % would hide what is known.
+  // The runs start with an empty queue. The mean wait of so few customers is skewed, so coverage is only 94.7 and 93.8
+  // % even with a known warm-up of a tenth. With the truncation below it is 94.4 % (4,000 experiments) and 93.0 %
+  // (1,200), measured once on other seeds. The test expects those values, because a range around 95 % would hide this
+  // shortfall.
   test.each([
     [0.5, 2000, 300, 0.944],
     [0.8, 8000, 120, 0.93],
   ])(
-    'of M/M/1 at load %d, %d customers each, warm-up cut for all where their average says',
+    'of M/M/1 at load %d, %d customers each, with the warm-up found from their average',
     (load, customers, many, known) => {
       const next = stream(`coverage/queue/${load}`);
       const apart: boolean[] = [];
@@ -79,14 +80,14 @@ describe('ten replications', () => {
         return kept(times(RUNS, () => cut.discarded));
       });
       expect(Math.abs(covered - known)).toBeLessThan(slack(many, known));
-      // Negative control: every run cut for itself, which takes busy spells for transients.
+      // Negative control: truncating each run separately mistakes busy periods for transients.
       expect(apart.filter((hit) => hit).length / many).toBeLessThan(known - slack(many, known));
     },
   );
 });
 
-describe('a bound on a quantile of all runs together', () => {
-  test('that is exactly kept is called met, and called failed, about 5 % of the time', () => {
+describe('a bound on a pooled quantile', () => {
+  test('that equals the true value is called met, and called failed, about 5 % of the time each', () => {
     // p90 of exponential latencies, ten runs of 300. A quantile's distribution is a little skewed, so that the two
     // errors are not quite alike; each within the range of a true 5 %.
     const next = stream('coverage/bound');
@@ -107,7 +108,7 @@ describe('a bound on a quantile of all runs together', () => {
     }
   });
 
-  test('of a queue, put as a share, is seldom called met where it is just not', () => {
+  test('of a queue, expressed as a share, is seldom called met if it is narrowly missed', () => {
     // M/M/1 at load 0.8, 20 runs of 2,000 customers: 1 % wait longer than 21.9 service times, exactly.
     const next = stream('coverage/share');
     const many = 200;

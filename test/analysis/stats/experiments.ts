@@ -1,4 +1,4 @@
-/** What the tests of statistics share: seeded variates, queues with known answers, and how often truth is met. */
+/** Helpers for the statistics tests: seeded variates, queues with known results, and coverage rates. */
 
 import type { Interval } from '../../../src/analysis/stats/interval.js';
 import { log, normalQuantile } from '../../../src/kernel/math.js';
@@ -15,7 +15,7 @@ export const exponential = (next: Stream): number => -log(1 - next());
 /**
  * Waits in an M/M/1 queue (service rate 1, first in first out) by Lindley's recursion W' = max(0, W + S - A).
  * S - A takes one uniform: it is above x with probability load/(1+load) e^-x, below -x with 1/(1+load) e^-(load x).
- * It falls as the uniform grows, whatever the load, so that queues on the same stream share their luck.
+ * It decreases in the uniform at every load, so queues on the same stream have common random numbers.
  */
 export function lindley(next: Stream, load: number, start = 0): () => number {
   let wait = start;
@@ -45,7 +45,7 @@ export function autoregressive(next: Stream, carry: number, start: number): () =
   };
 }
 
-/** The share of experiments whose interval holds the truth; an experiment without one throws. */
+/** The share of experiments whose interval covers the true value. Throws if an experiment has no interval. */
 export function coverage(truth: number, experiments: number, experiment: () => Interval): number {
   return (
     times(experiments, experiment).filter(({ low, high }) => low <= truth && truth <= high).length /

@@ -3,7 +3,7 @@ import { addLevels, growthOf, noChanges } from '../../../src/analysis/stats/grow
 import type { Stream } from '../../../src/kernel/random.js';
 import { exponential, stream, times } from './experiments.js';
 
-/** Mean number in an M/M/1 queue, by 40 spans of as many service times, from an empty start. */
+/** The mean number in an M/M/1 queue that starts empty, for each of 40 spans of a given number of service times. */
 function levels(next: Stream, load: number, span: number): number[] {
   let [present, at, event] = [0, 0, 0];
   const step = (until: number) => {
@@ -45,7 +45,7 @@ describe('growth', () => {
     expect(seen.length).toBeGreaterThanOrEqual(19);
   });
 
-  test('is nothing where too little was seen, or it goes down', () => {
+  test('is not reported for too few observations, or for a shrinking queue', () => {
     const changes = noChanges();
     addLevels(changes, [1, 2, 3]);
     expect(growthOf(changes)).toBe(0);

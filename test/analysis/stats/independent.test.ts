@@ -10,7 +10,7 @@ import { exponential, slack, stream, times } from './experiments.js';
 const quantile = (values: Float64Array) => (q: number) =>
   values[Math.min(values.length, Math.ceil(q * values.length)) - 1];
 
-test('intervals of 500 independent values hold the truth 95 % of the time, and of as many copies never so often', () => {
+test('intervals of 500 independent values cover the truth 95 % of the time, and those of duplicated values less often', () => {
   const next = stream('independent');
   const [experiments, truth] = [600, -Math.log(0.1)];
   const held = { mean: 0, p90: 0, copied: 0 };
@@ -35,7 +35,7 @@ test('a quantile that may be beyond all values has no interval', () => {
   expect(shareError(0.5, 400)).toBeCloseTo(0.049, 3);
 });
 
-test('of a few values, where mean and p99 may be: seldom beyond, and the control far too often', () => {
+test('upper limits of mean and p99 from a few values are seldom exceeded, unlike those of the control', () => {
   const next = stream('few');
   const [experiments, count] = [2000, 8];
   const truth = { mean: 1, p99: -Math.log(0.01) };

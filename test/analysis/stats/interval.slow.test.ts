@@ -7,7 +7,7 @@ import {
 } from '../../../src/analysis/stats/interval.js';
 import { createStreams, type Stream } from '../../../src/kernel/random.js';
 
-/** The project's own streams: a mulberry32 with seeds close together fails these tests for reasons of its own. */
+/** Uses the kernel's streams, because mulberry32 with nearby seeds is too correlated to pass these tests. */
 const generator = (name: string): Stream => createStreams('coverage').named(name);
 const normal = (next: Stream) => Math.sqrt(-2 * Math.log(1 - next())) * Math.cos(2 * Math.PI * next());
 const exponential = (next: Stream) => -Math.log(1 - next());
@@ -19,7 +19,7 @@ const times = <T>(n: number, make: () => T): T[] => Array.from({ length: n }, ma
  */
 const slack = (experiments: number) => 3.29 * Math.sqrt((0.95 * 0.05) / experiments);
 const EXPERIMENTS = 4000;
-/** Fewer where each one sorts a thousand latencies. */
+/** The number of experiments is lower where each one sorts a thousand latencies. */
 const LONG_EXPERIMENTS = 1500;
 const coverage = (truth: number, experiment: () => Interval, experiments = EXPERIMENTS) =>
   times(experiments, experiment).filter(({ low, high }) => low <= truth && truth <= high).length /
@@ -60,7 +60,7 @@ describe('interval of a mean', () => {
   });
 });
 
-describe('interval of a pooled figure', () => {
+describe('interval of a pooled statistic', () => {
   const quantile = (values: readonly number[], q: number) =>
     values.toSorted((a, b) => a - b)[Math.ceil(q * values.length) - 1]!;
 
@@ -79,7 +79,7 @@ describe('interval of a pooled figure', () => {
     expect(Math.abs(covered - 0.95)).toBeLessThan(slack(LONG_EXPERIMENTS));
   });
 
-  test('holds its estimate, which the interval around the mean of the runs need not', () => {
+  test('contains its estimate, which the interval around the mean of the runs need not', () => {
     const values = [1, 1, 1, 1, 1.2];
     const around = meanInterval(values)!;
     const { low, high } = sectionedInterval(4, values)!;

@@ -6,7 +6,7 @@ import { exponential, lindley, normal, slack, stream, times } from './experiment
 
 const EXPERIMENTS = 1000;
 
-/** What one would do without pairs: Welch's interval of the difference of two independent means. */
+/** The unpaired baseline: Welch's interval for the difference of two independent means. */
 function unpairedInterval(base: readonly number[], other: readonly number[]) {
   const [a, b] = [base, other].map((values) => {
     const centre = mean(values);
@@ -18,7 +18,7 @@ function unpairedInterval(base: readonly number[], other: readonly number[]) {
   return { low: difference - half, high: difference + half };
 }
 
-/** Ten pairs of values around 10 and 12 that share most of their luck. */
+/** Ten strongly correlated pairs of values around 10 and 12. */
 function pairs(next: () => number, lift: number) {
   const luck = times(10, () => 3 * normal(next));
   return {
@@ -28,7 +28,7 @@ function pairs(next: () => number, lift: number) {
 }
 
 describe('a paired comparison', () => {
-  test('by hand', () => {
+  test('matches a calculation by hand', () => {
     const found = pairedComparison([10, 12, 14, 16], [11, 14, 15, 20])!;
     // Differences 1, 2, 1, 4: mean 2, s^2 = 2. Spreads 20/3 and 42/3; t(3) = 3.182446.
     expect(found.difference).toBe(2);
@@ -59,7 +59,7 @@ describe('a paired comparison', () => {
     expect(Math.abs(shown / EXPERIMENTS - 0.05)).toBeLessThan(slack(EXPERIMENTS));
   });
 
-  test('negative control: values that share no luck gain nothing, and are off when read as pairs of another order', () => {
+  test('negative control: uncorrelated values gain nothing from pairing, and mismatched pairs give a wrong result', () => {
     const next = stream('control');
     const { base, other } = pairs(next, 2);
     const paired = pairedComparison(base, other)!;
@@ -74,7 +74,7 @@ describe('a paired comparison', () => {
     expect(unpaired.high - unpaired.low).toBeGreaterThan(3 * (paired.interval.high - paired.interval.low));
   });
 
-  test('sees a load of 0.79 in place of 0.8 through the same luck where independent runs do not', () => {
+  test('distinguishes load 0.79 from 0.8 with common random numbers, where independent runs cannot', () => {
     // Both queues draw the same uniforms; one is a little less loaded.
     const waits = (seed: string, load: number) => mean(times(2000, lindley(stream(seed), load)));
     const base = times(10, (i) => waits(`common/${i}`, 0.8));
@@ -102,7 +102,7 @@ describe('a paired comparison', () => {
     expect(new Set(verdicts)).toEqual(new Set(['lower', 'higher', 'no difference shown']));
   });
 
-  test('takes the figures of all runs together', () => {
+  test('uses the pooled statistics of all runs', () => {
     const options = { pooled: { base: 10.5, other: 12.25 } };
     const found = pairedComparison([10, 11, 12], [12, 12.5, 14], options)!;
     expect(found.difference).toBe(1.75);
@@ -110,7 +110,7 @@ describe('a paired comparison', () => {
     expect(found.relative!.difference).toBeCloseTo(12.25 / 10.5 - 1, 12);
   });
 
-  test('says nothing where it cannot', () => {
+  test('gives no result if the data is insufficient', () => {
     expect(pairedComparison([1], [2])).toBeUndefined();
     expect(() => pairedComparison([1, 2], [2])).toThrow('pair');
     const same = pairedComparison([11, 12, 13], [11, 12, 13])!;
@@ -119,7 +119,7 @@ describe('a paired comparison', () => {
     expect(same.correlation).toBeCloseTo(1, 12);
     expect(same.relative!.difference).toBe(0);
     expect(pairedComparison([2, 2, 2], [1, 2, 6])!.correlation).toBeUndefined();
-    // Nothing is relative to a base that may well be 0, or is below it.
+    // There is no relative difference if the base may be 0 or is negative.
     expect(pairedComparison([-1, 2, -1, 1], [1, 2, 3, 4])!.relative).toBeUndefined();
     expect(pairedComparison([-1, -2], [1, 2])!.relative).toBeUndefined();
   });

@@ -69,7 +69,7 @@ describe('the interval of a quantile of all runs', () => {
     expect(sectioned / many).toBeLessThan(0.95 - slack(many));
   });
 
-  test('is nothing where too few values lie beyond, never the largest one', () => {
+  test('is undefined if too few values lie beyond the quantile, and is never replaced by the maximum', () => {
     const next = stream('pooled/few');
     const runs = times(10, () => ascending(times(100, () => exponential(next))));
     expect(pooled(runs, 0.9).interval).toBeDefined();
@@ -78,7 +78,7 @@ describe('the interval of a quantile of all runs', () => {
     expect(pooled([], 0.5).interval).toBeUndefined();
   });
 
-  test('holds the estimate, and a value that many share', () => {
+  test('contains the estimate, also if many values are tied', () => {
     const next = stream('pooled/holds');
     const runs = times(10, () => ascending(times(200, () => exponential(next))));
     const { all, interval } = pooled(runs, 0.9);
@@ -91,7 +91,7 @@ describe('the interval of a quantile of all runs', () => {
     expect(pooled(steps, 0.5).interval).toEqual({ low: 2, high: 2 });
   });
 
-  test('is the largest value only where that one is frequent, a timeout say', () => {
+  test('is the maximum only if that value is frequent, such as a timeout', () => {
     const next = stream('pooled/timeout');
     const cut = (most: number) =>
       times(10, () => ascending(times(200, () => Math.min(most, exponential(next)))));
@@ -106,7 +106,7 @@ describe('the interval of a quantile of all runs', () => {
     });
   });
 
-  test('weighs runs by their values, and passes over runs without any', () => {
+  test('weights runs by their number of values, and skips empty runs', () => {
     const next = stream('pooled/weights');
     const runs = times(10, (i) => ascending(times(50 + 40 * i, () => exponential(next))));
     const { all, interval } = pooled(runs, 0.8);

@@ -16,7 +16,7 @@ function binomial(n: number, q: number): number[] {
 }
 
 describe('ranks of a quantile', () => {
-  test('are the tightest that leave at most half of the doubt on either side', () => {
+  test('are the tightest that leave at most half of the error probability on either side', () => {
     const share = fc.double({ min: 0.01, max: 0.99, noNaN: true });
     const level = fc.constantFrom(0.5, 0.9, 0.95, 0.99);
     fc.assert(
@@ -66,7 +66,7 @@ describe('the interval of a quantile', () => {
     [100, 0.5],
     [200, 0.9],
     [1000, 0.99],
-  ])('of %d independent values covers quantile %d as often as it says (level 0.001)', (n, q) => {
+  ])('of %d independent values covers quantile %d at the stated rate (level 0.001)', (n, q) => {
     const next = stream(`ranks/${n}`);
     const { confidence } = quantileRanks(n, q)!;
     const draw = () => quantileInterval(sorted(times(n, () => exponential(next))), q)!;
@@ -75,13 +75,13 @@ describe('the interval of a quantile', () => {
     expect(Math.abs(covered - confidence)).toBeLessThan(slack(EXPERIMENTS, confidence));
   });
 
-  test('negative control: of the waits of one queue, which are not independent, it covers far too seldom', () => {
+  test('negative control: for the correlated waits of one queue, coverage is far too low', () => {
     const next = stream('ranks/queue');
     const draw = () => quantileInterval(sorted(times(1000, lindley(next, 0.5, steadyWait(next, 0.5)))), 0.9)!;
     expect(coverage(Math.log(0.5 / 0.1) / 0.5, 500, draw)).toBeLessThan(0.95 - 4 * slack(500));
   });
 
-  test('is two of the values, or nothing', () => {
+  test('is bounded by two of the values, or is undefined', () => {
     expect(quantileInterval([1, 2, 3, 4, 5, 6], 0.5)).toEqual({ low: 1, high: 6 });
     expect(quantileInterval([1, 2, 3, 4, 5], 0.5)).toBeUndefined();
   });

@@ -15,7 +15,7 @@ const skewedMeanInterval = (values: readonly number[]) =>
   );
 
 describe('the interval of a skewed mean', () => {
-  // In 20,000 experiments 94.7, 94.8, 94.5 and 94.5 %, which 4,000 cannot tell from 95.
+  // Coverage in 20,000 experiments is 94.7, 94.8, 94.5 and 94.5 %, which 4,000 cannot distinguish from 95 %.
   test.each([
     [10, 'normal', 0, normal],
     [20, 'normal', 0, normal],
@@ -29,12 +29,12 @@ describe('the interval of a skewed mean', () => {
       return coverage(truth, EXPERIMENTS, () => interval(samples[sample++]!));
     };
     expect(Math.abs(share((values) => skewedMeanInterval(values)) - 0.95)).toBeLessThan(slack(EXPERIMENTS));
-    // Negative control: plain t does so for the normal ones alone.
+    // Negative control: the plain t-interval reaches this coverage only for normal values.
     const plain = Math.abs(share((values) => meanInterval(values)!) - 0.95) < slack(EXPERIMENTS);
     expect(plain).toBe(name === 'normal');
   });
 
-  test('is the plain one of symmetric values and of fewer than ten', () => {
+  test('equals the plain t-interval for symmetric values, and for fewer than ten', () => {
     const symmetric = times(11, (i) => i - 5);
     expect(skewedMeanInterval(symmetric)).toEqual(meanInterval(symmetric));
     const few = [1, 1, 2, 3, 5, 8, 13, 21, 34];
@@ -46,7 +46,7 @@ describe('the interval of a skewed mean', () => {
     expect(skewedMeanInterval(more).low).toBeGreaterThan(meanInterval(more)!.low);
   });
 
-  test('its limit is where the statistic turns', () => {
+  test('ends where the test statistic reaches its critical value', () => {
     const values = times(15, (i) => i * i);
     const off = values.map((value) => value - mean(values));
     const error = Math.sqrt(off.reduce((sum, x) => sum + x * x, 0) / 14 / 15);
@@ -57,7 +57,7 @@ describe('the interval of a skewed mean', () => {
     expect(skewedStatistic(1.5, [1, 2, 4])).toBe(1.5);
   });
 
-  test('turns with its values, and follows their unit', () => {
+  test('is mirrored and scaled with its values', () => {
     const values = times(12, (i) => i * i);
     const { low, high } = skewedMeanInterval(values);
     const turned = skewedMeanInterval(values.map((x) => 7 - 3 * x));
@@ -65,7 +65,7 @@ describe('the interval of a skewed mean', () => {
     expect(turned.high).toBeCloseTo(7 - 3 * low, 9);
   });
 
-  test('by hand', () => {
+  test('matches a calculation by hand', () => {
     // Nine 0 and one 10: mean 1, s = sqrt(10), error 1, skewness sqrt(10), b = 1/6; t(9) = 2.262157.
     // Limits 3 (cbrt(1 + 2.262157 - 1/6) - 1) = 1.372 and 3 (cbrt(1 - 2.262157 - 1/6) - 1) = -6.378.
     const { low, high } = skewedMeanInterval([0, 0, 0, 0, 0, 0, 0, 0, 0, 10]);
@@ -78,8 +78,8 @@ describe('the interval of a skewed mean', () => {
   });
 });
 
-describe('the interval of a skewed figure of all runs', () => {
-  test('is sectioning but for skewness, widened as told', () => {
+describe('the interval of a skewed pooled statistic', () => {
+  test('equals sectioning with a correction for skewness, widened by the given factor', () => {
     const values = times(9, (i) => i * i);
     const estimate = mean(values) + 1;
     const off = values.map((value) => value - estimate);

@@ -32,7 +32,7 @@ describe("Student's t", () => {
     }
   });
 
-  test('quantile and distribution are inverse, whole degrees or not', () => {
+  test('quantile and distribution function are inverses, also for fractional degrees of freedom', () => {
     const p = fc.double({ min: 0.001, max: 0.999, noNaN: true });
     const df = fc.double({ min: 0.7, max: 5000, noNaN: true });
     fc.assert(
@@ -42,7 +42,7 @@ describe("Student's t", () => {
     );
   });
 
-  test('refuses what has no quantile', () => {
+  test('rejects arguments that have no quantile', () => {
     expect(() => studentQuantile(0, 3)).toThrow();
     expect(() => studentQuantile(1, 3)).toThrow();
     expect(() => studentCdf(1, 0)).toThrow();

@@ -1,4 +1,4 @@
-/** Which theory is laid beside which station: only what holds there. */
+/** Each station is compared only with a queueing model whose assumptions it meets. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type QueueDescription, theoryOfQueue } from '../../../src/analysis/stats/theory.js';
@@ -63,7 +63,7 @@ describe('each station has its theory', () => {
 test('no theory where there is no steady state', () => {
   expect(theoryOf({ arrivals: poisson(1) })).toBeUndefined();
   expect(theoryOf({ arrivals: poisson(0.99) })).toBeDefined();
-  expect(theoryOf({ arrivals: poisson(5), patience: exponential })).toBeDefined(); // who waits too long leaves
+  expect(theoryOf({ arrivals: poisson(5), patience: exponential })).toBeDefined(); // abandonment keeps the queue stable
   expect(theoryOf({ arrivals: poisson(5), queueLimit: 10 })).toBeDefined();
 });
 
@@ -72,7 +72,7 @@ test('approximations are marked, exact forms are exact', () => {
   expect(theoryOf({ service: lognormal, servers: 2 })?.exact).toBe(false);
 });
 
-test('orders that do not look at sizes keep the means and lose the percentiles', () => {
+test('disciplines that ignore job sizes keep the means but have no percentiles', () => {
   const [fifo, lifo, random] = (['fifo', 'lifo', 'random'] as const).map(
     (discipline) => theoryOf({ discipline })!,
   );
@@ -84,7 +84,7 @@ test('orders that do not look at sizes keep the means and lose the percentiles',
   expect(fifo!.predictions.some(({ quantile }) => quantile === 0.9)).toBe(true);
 });
 
-test('priority classes are told apart by name', () => {
+test('priority classes are distinguished by name', () => {
   const classes = [
     { name: 'urgent', rate: 0.3, service: exponential, priority: 1 },
     { name: 'other', rate: 0.5, service: exponential, priority: 2 },
@@ -93,14 +93,14 @@ test('priority classes are told apart by name', () => {
   expect(statistic(theory, 'wait', { of: 'urgent' })).toBeLessThan(
     statistic(theory, 'wait', { of: 'other' }),
   );
-  expectClose(statistic(theory, 'wait'), statistic(theoryOf({})!, 'wait'), 1e-12); // of all together
+  expectClose(statistic(theory, 'wait'), statistic(theoryOf({})!, 'wait'), 1e-12); // over all classes
   const preemptive = theoryOf({ discipline: 'preemptive', classes })!;
   expect(statistic(preemptive, 'wait', { of: 'urgent' })).toBeLessThan(
     statistic(theory, 'wait', { of: 'urgent' }),
   );
 });
 
-test('properties: whatever is predicted is a number in its bounds and obeys Little’s law', () => {
+test('properties: every prediction is a number within its bounds and obeys Little’s law', () => {
   const services: readonly Distribution[] = [
     exponential,
     constant,
@@ -140,7 +140,8 @@ test('properties: whatever is predicted is a number in its bounds and obeys Litt
           if (unit === 'ratio') expect(value).toBeLessThanOrEqual(1);
         }
         const served = statistic(theory, 'throughput') * statistic(theory, 'sojourn');
-        // Who gives up is there as well, but in no figure of those who were served.
+        // Customers who abandon count towards the number in the system, but not towards the metrics of served
+        // customers.
         if (impatient) expect(statistic(theory, 'in system')).toBeGreaterThan(served * (1 - 1e-9));
         else expectClose(statistic(theory, 'in system'), served, 1e-9);
       },

@@ -47,7 +47,7 @@ describe('a batch series', () => {
     );
   });
 
-  test('is read in coarser batches as if it had been kept so', () => {
+  test('read in coarser batches equals a series recorded in those batches', () => {
     // Multiples of 80, so that every mean is exact whichever way it is taken.
     const values = times(1600, (i) => 80 * ((i * 7919) % 101));
     const coarse = batchesOf(recorded(values, 32));
@@ -56,7 +56,7 @@ describe('a batch series', () => {
     expect(() => batchesOf(recorded(values, 4096), 30)).toThrow('joined in pairs');
   });
 
-  test('crosses threads and goes on as it was', () => {
+  test('can be copied to another thread and continued', () => {
     const values = times(1234, (i) => (i * 7919) % 101);
     const copy = structuredClone(recorded(values.slice(0, 777), 32));
     values.slice(777).forEach((value, i) => {
@@ -65,7 +65,7 @@ describe('a batch series', () => {
     expect(copy).toEqual(recorded(values, 32));
   });
 
-  test('refuses what is no observation, and time that runs backwards', () => {
+  test('rejects non-numeric observations, and time that runs backwards', () => {
     expect(() => recorded([1, 2, NaN, 4, 5])).toThrow('finite');
     const series = recorded([1, 2, 3, 4, 5]);
     expect(() => {
@@ -85,7 +85,7 @@ describe('MSER', () => {
     }).reduce((best, cut) => (cut.statistic < best.statistic ? cut : best));
   }
 
-  test('finds the cut that its definition names', () => {
+  test('finds the truncation point of its definition', () => {
     const next = stream('definition');
     for (const n of [10, 11, 37, 200]) {
       const values = times(n, (i) => normal(next) + (i < n / 5 ? 3 : 0));
@@ -113,7 +113,7 @@ describe('MSER', () => {
     expect(converged(truncation(recorded(times(500, (i) => i % 5)))).at).toBe(0);
   });
 
-  test('says so where a run is too short to tell', () => {
+  test('reports when a run is too short to decide', () => {
     expect(truncation(recorded(times(49, (i) => i)))).toEqual({ kind: 'too few', of: 49 });
     // Still climbing at the end, and settled only after more than half of the run.
     expect(truncation(recorded(times(5000, (i) => i)))).toEqual({ kind: 'not converged', of: 5000 });
@@ -121,7 +121,7 @@ describe('MSER', () => {
       kind: 'not converged',
       of: 1000,
     });
-    // Negative control: a little less than half, and it is sure.
+    // Negative control: a transient of slightly less than half the run is detected with confidence.
     expect(converged(truncation(recorded(times(1000, (i) => (i < 495 ? 9 : i % 5))))).discarded).toBe(495);
   });
 
@@ -151,7 +151,10 @@ describe('MSER', () => {
     }
   });
 
-  /** The means of ten runs of a queue: whole, each cut by itself, and all cut where their average says. */
+  /**
+   * The means of ten runs of a queue: untruncated, truncated separately, and truncated at a point found from their
+   * average.
+   */
   function cutThreeWays(next: Stream, load: number, start: number, customers: number) {
     const runs = times(10, () => times(customers, lindley(next, load, start)));
     const series = runs.map((waits) => recorded(waits));
@@ -175,7 +178,7 @@ describe('MSER', () => {
     const found = times(400, () => cutThreeWays(next, 0.5, 100, 2000));
     const covered = share(found.map(({ common }) => covers(common, meanWait(0.5))));
     expect(Math.abs(covered - 0.95)).toBeLessThan(slack(400));
-    // Negative controls: without the cut no interval covers; where each run cuts for itself, far too few.
+    // Negative controls: without truncation no interval covers the mean, and with separate truncation far too few do.
     expect(share(found.map(({ whole }) => covers(whole, meanWait(0.5))))).toBe(0);
     expect(share(found.map(({ each }) => covers(each, meanWait(0.5))))).toBeLessThan(0.95 - 2 * slack(400));
   });

@@ -1,4 +1,4 @@
-/** Arrivals: rates and laws of each kind, exact where they are exact, and in step when a rate changes. */
+/** Arrival processes: the rate and distribution of each kind, and common random numbers across rates. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { exp, log1p, normalQuantile } from '../../../src/kernel/math.js';
@@ -42,7 +42,7 @@ describe('poisson', () => {
     expect(kolmogorovSmirnov(gaps, law(S / 210))).toBeLessThan(LEVEL);
   });
 
-  test('stays in step: at twice the rate the same arrivals come in half the time', () => {
+  test('uses common random numbers: at twice the rate, the same arrivals take half the time', () => {
     const twice = arrivals({ kind: 'poisson', rate: 400 }, 25 * S);
     expect(twice.length).toBe(all.length);
     twice.forEach((at, i) => {
@@ -80,14 +80,14 @@ describe('batches', () => {
     return [...sizes.values()];
   };
 
-  test('bring as many as they say at each instant', () => {
+  test('have the specified size at each instant', () => {
     const all = arrivals({ kind: 'batches', of, size: { kind: 'fixed', count: 3 } }, 20 * S);
     expect(new Set(sizesOf(all))).toEqual(new Set([3]));
     expect(isPoisson(all.length / 3, 2000)).toBe(true);
     expect(isPoisson(all.length, 2000)).toBe(false);
   });
 
-  test('of geometric size have its law, and the instants of other sizes', () => {
+  test('of geometric size follow that distribution, and arrive at the same instants as other batches', () => {
     const geometric = (mean: number) =>
       arrivals({ kind: 'batches', of, size: { kind: 'geometric', mean } }, 50 * S);
     const sizes = sizesOf(geometric(3));
@@ -114,7 +114,7 @@ describe('profile', () => {
     all.filter((at) => at >= from * S && at < to * S).length;
   const all = arrivals({ kind: 'profile', points }, 50 * S);
 
-  test('follows the rate: constant, rising, a step, falling to nothing, rising, constant', () => {
+  test('follows the rate: constant, rising, a step, falling to zero, rising, constant', () => {
     for (const [from, to, mean] of [
       [0, 10, 1000],
       [10, 15, 750],
@@ -129,7 +129,7 @@ describe('profile', () => {
     }
   });
 
-  test('within a slope arrivals have its density', () => {
+  test('arrivals within a ramp follow its density', () => {
     const inSlope = arrivals(
       {
         kind: 'profile',
@@ -145,7 +145,7 @@ describe('profile', () => {
     expect(kolmogorovSmirnov(inSlope, (x) => x / (100 * S))).toBeLessThan(LEVEL);
   });
 
-  test('ends where the last rate is nothing', () => {
+  test('ends if the last rate is zero', () => {
     const ends = arrivals(
       {
         kind: 'profile',
@@ -160,7 +160,7 @@ describe('profile', () => {
     expect(ends.at(-1)!).toBeLessThanOrEqual(10 * S);
   });
 
-  test('never goes back nor to nowhere, whatever the profile, the beginning and the draw', () => {
+  test('never returns an earlier or undefined instant, for any profile, start and draw', () => {
     const point = fc.record({ at: fc.nat(50), rate: fc.oneof(fc.constant(0), fc.nat(1000)) });
     const profile = fc
       .array(point, { minLength: 1, maxLength: 6 })
@@ -183,7 +183,7 @@ describe('profile', () => {
     );
   });
 
-  test('the integral of the rate up to the next arrival is what was drawn, over slopes and steps alike', () => {
+  test('the integral of the rate up to the next arrival equals the draw, over ramps and steps', () => {
     const point = fc.record({ at: fc.nat(20), rate: fc.integer({ min: 1, max: 1000 }) });
     const profile = fc.array(point, { minLength: 1, maxLength: 6 }).map(atMostTwoAtOnce);
     const needs = fc.integer({ min: 1, max: 20_000 });
@@ -212,7 +212,7 @@ const atMostTwoAtOnce = (points: Points): Points =>
     .filter(({ at }, i, all) => at !== all[i - 2]?.at)
     .map(({ at, rate }) => ({ at: at * S, rate }));
 
-/** Arrivals expected from 0 s to `until` in seconds: the area below the points, trapezium by trapezium. */
+/** The expected number of arrivals from 0 s to `until` seconds, by the trapezium rule. */
 function expected(points: Points, until: number): number {
   const first = { at: 0, rate: points[0]!.rate };
   const last = { at: 1e6 * S, rate: points.at(-1)!.rate };
@@ -227,13 +227,13 @@ function expected(points: Points, until: number): number {
   }, 0);
 }
 
-test('a trace comes at its instants, in order, twice if it says so, and not before the beginning', () => {
+test('a trace replays its instants in order, including duplicates, but not before the start', () => {
   const spec = { kind: 'trace', at: [5, 3, 9, 5, 1] } as const;
   expect(arrivals(spec, 100, 2)).toEqual([3, 5, 5, 9]);
   expect(arrivals(spec, 100, 0)).toEqual([1, 3, 5, 5, 9]);
 });
 
-test('seconds of a poisson process have Poisson counts', () => {
+test('the counts per second of a Poisson process have a Poisson distribution', () => {
   const all = arrivals({ kind: 'poisson', rate: 2 }, 2000 * S);
   const perSecond = Array<number>(2000).fill(0);
   for (const at of all) perSecond[Math.floor(at / S)]!++;

@@ -20,7 +20,7 @@ import { chiSquare, kolmogorovSmirnov } from '../../kernel/goodness.js';
 import { ALL, CONTINUOUS, LAWS, RANKS } from './samples.js';
 
 const STEP = 2 ** -53;
-/** What a stream can draw: multiples of 2^-53 in [0, 1), with the tails and the middle visited often. */
+/** The values that a stream can return: multiples of 2^-53 in [0, 1), with extra weight on the tails and the middle. */
 const uniforms = fc.oneof(
   fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }).map((u) => Math.floor(u / STEP) * STEP),
   fc
@@ -60,7 +60,7 @@ describe.each(Object.entries(LAWS))('%s', (name, law) => {
     );
   });
 
-  test('nor between neighbouring uniforms, wherever they are and around the joins of the formulas', () => {
+  test('draws never decrease between neighbouring uniforms, including where formulas join', () => {
     const step = (u: number): boolean => q(u) <= q(Math.min(1 - STEP, u + STEP));
     fc.assert(fc.property(uniforms, step), { numRuns: 1500, seed: 1 });
     // 1/2 joins the tails of numeric inversion; 0.075, 0.925, e^-25 and 1 - e^-25 the ranges of AS 241.
@@ -70,7 +70,7 @@ describe.each(Object.entries(LAWS))('%s', (name, law) => {
         if (!step(k * STEP)) expect.fail(`steps back after ${k * STEP}`);
     }
     if (name.startsWith('lognormal')) {
-      // Where AS 241 alone would: about one pair in 100,000.
+      // Points at which AS 241 alone would decrease: about one pair in 100,000.
       const u = createStreams('neighbours').named(name);
       for (let i = 0; i < 300_000; i++) if (!step(u())) expect.fail('steps back');
     }
@@ -106,7 +106,7 @@ describe.each(Object.entries(LAWS))('%s', (name, law) => {
   });
 });
 
-test('negative control: from all 53 bits of u, the lognormal quantile does step back', () => {
+test('negative control: with all 53 bits of u, the lognormal quantile is not monotonic', () => {
   const d = ALL['lognormal by percentiles']!;
   invariant(d.kind === 'lognormal', 'the sample is a lognormal');
   const bare = (u: number): number => exp(d.mu + d.sigma * normalQuantile(u));
@@ -135,7 +135,7 @@ describe('goodness of fit at level 0.001, fixed seed, 4000 draws', () => {
     expect(chiSquare(counts, shares)).toBeGreaterThan(LEVEL);
   });
 
-  /** The same draws judged against a parameter that is 10 to 15 % off. */
+  /** The same draws are tested against a parameter that is 10 to 15 % off. */
   const WRONG: [string, Distribution, Distribution][] = [
     ['exponential', CONTINUOUS.exponential!, { kind: 'exponential', mean: 1.1e6 }],
     ['erlang', CONTINUOUS.erlang!, { kind: 'erlang', shape: 4, mean: 1e6 }],
@@ -156,11 +156,11 @@ describe('goodness of fit at level 0.001, fixed seed, 4000 draws', () => {
       },
     ],
   ];
-  test.each(WRONG)('negative control: %s is told from its neighbour', (name, d, wrong) => {
+  test.each(WRONG)('negative control: %s is distinguished from a similar distribution', (name, d, wrong) => {
     expect(kolmogorovSmirnov(draws(lawOf(d), name, N), cdf(wrong))).toBeLessThan(LEVEL);
   });
 
-  test('negative control: zipf is told from a flatter one', () => {
+  test('negative control: zipf is distinguished from a flatter distribution', () => {
     const counts = new Array<number>(20).fill(0);
     for (const rank of draws(RANKS.zipf!, 'zipf', N)) counts[rank]!++;
     const { below: flatter } = zipfLaw(20, 0.9);
@@ -194,7 +194,7 @@ describe('known values', () => {
     ).toBe(Infinity);
   });
 
-  test('erlang by its short sums is the incomplete gamma, on both sides of the limit of shape 40', () => {
+  test('the finite sum for erlang equals the incomplete gamma function, for shapes above and below 40', () => {
     const u = createStreams('erlang').named('x');
     for (const shape of [2, 3, 10, 39, 40, 41]) {
       const below = cdf({ kind: 'erlang', shape, mean: shape });

@@ -1,4 +1,4 @@
-/** Distributions as words: what is printed reads back, what is unsound is refused, one of a user's own is as good. */
+/** Distribution keywords: printed forms parse back, bad parameters are rejected, and custom distributions work. */
 import { expect, test } from 'vitest';
 import {
   type AnyKeyword,
@@ -24,11 +24,11 @@ const read = (text: string, distribution: readonly AnyKeyword[] = []): Distribut
 };
 
 test.each(Object.entries(ALL).filter(([, d]) => d.kind !== 'hyperexponential' && d.kind !== 'mixture'))(
-  '%s reads back as the same',
+  '%s parses back to the same distribution',
   (_, d) => expect(read(printDistribution(d))).toEqual(d),
 );
 
-test.each(Object.entries(ALL))('%s in seconds draws the same, in seconds', (_, d) => {
+test.each(Object.entries(ALL))('%s gives the same draws when converted to seconds', (_, d) => {
   const [ns, s] = [quantile(d), quantile(inSeconds(d))];
   for (const u of [0, 0.3, 0.5, 0.999]) expect(s(u)).toBeCloseTo(ns(u) / 1e9, 12);
 });
@@ -44,7 +44,7 @@ test.each<Distribution>([
   { kind: 'weibull', scale: 0, shape: 2 },
   { kind: 'mixture', branches: [] },
   { kind: 'empirical', values: [] },
-])('drawing from an unsound one is our bug: %j', (d) => {
+])('drawing from a malformed distribution is an internal error: %j', (d) => {
   expect(() => lawOf(d)).toThrow();
 });
 
@@ -53,7 +53,7 @@ test('draws past the range of a number are refused', () => {
   expect(() => read('mixture(50% 1ms, 50% pareto(min=1ms, shape=0.01))')).toThrow('within the range');
 });
 
-test('one from outside is read, printed and drawn from like the others', () => {
+test('a custom distribution is parsed, printed and sampled like the built-in ones', () => {
   const triangle = plainKeyword<{ readonly kind: 'rising'; readonly high: number }>({
     name: 'rising',
     about: 'The longer, the likelier.',

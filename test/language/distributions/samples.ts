@@ -45,7 +45,7 @@ export const CONTINUOUS: Record<string, Distribution> = {
   shifted: { kind: 'shifted', by: 75 * MS, of: { kind: 'exponential', mean: 1 * MS } },
 };
 
-/** Those with atoms: their cumulative distribution jumps. */
+/** The distributions with atoms, whose cumulative distribution function jumps. */
 export const DISCRETE: Record<string, Distribution> = {
   constant: { kind: 'constant', value: 7 * MS },
   'mixture with an atom': {
@@ -60,7 +60,7 @@ export const DISCRETE: Record<string, Distribution> = {
 
 export const ALL: Record<string, Distribution> = { ...CONTINUOUS, ...DISCRETE };
 
-/** Of ranks, which are no distribution of the language. */
+/** Distributions of ranks, which the scenario language does not offer as distributions. */
 export const RANKS: Record<string, Law> = {
   zipf: zipfLaw(20, 0.99),
   'zipf, many ranks': zipfLaw(100_000, 0.8),

@@ -1,6 +1,6 @@
 /**
- * The definitions of sequential and causal consistency tried out: every order, one by one. For a few operations
- * only, with written values that are all different. Shares nothing with the checkers.
+ * Brute-force checkers for sequential and causal consistency, which try every order. They need short histories with
+ * distinct written values. They share no code with the real checkers.
  */
 import type { Json, Operation } from '../../../../src/analysis/history/history.js';
 
@@ -9,7 +9,7 @@ const pair = ({ input }: Operation) => input as readonly Json[];
 const written = (one: Operation): Json => (one.f === 'cas' ? pair(one)[1]! : one.input);
 const same = (a: Json, b: Json) => JSON.stringify(a ?? []) === JSON.stringify(b ?? []) || a === b;
 
-/** What the key holds after the operation; `undefined` if it cannot be. */
+/** The value of the key after the operation; `undefined` if the operation is impossible. */
 function after(value: Json, one: Operation, isList: boolean): Json | undefined {
   if (one.f === 'append') return [...((value ?? []) as readonly Json[]), one.input];
   if (one.f === 'write') return one.input;
@@ -18,7 +18,7 @@ function after(value: Json, one: Operation, isList: boolean): Json | undefined {
   return (isList ? same(value, one.output) : value === one.output) ? value : undefined;
 }
 
-/** Whether one order explains everything; what was never answered may be left out, or come at any time later. */
+/** Whether one order explains all results. Operations without a response may be omitted, or take effect later. */
 export function isSequential(operations: readonly Operation[], isList: boolean): boolean {
   const all = operations.filter(({ outcome }) => outcome !== 'fail');
   const follows = (a: Operation, b: Operation) =>
@@ -35,7 +35,7 @@ export function isSequential(operations: readonly Operation[], isList: boolean):
   return go(new Set(), new Map());
 }
 
-/** Whether each answer is explained by some order of its past. */
+/** Whether each result is explained by some order of its causal past. */
 export function isCausal(operations: readonly Operation[], isList: boolean): boolean {
   const writer = (key: Operation['key'], value: Json) =>
     operations.find(
@@ -66,13 +66,13 @@ export function isCausal(operations: readonly Operation[], isList: boolean): boo
   const counted = operations.filter(
     (one) => one.outcome === 'ok' || told.some((answer) => past(answer).has(one)),
   );
-  // A compare-and-set whose value was seen did replace what it expected, though nobody was told.
+  // If the value of a compare-and-set was read, it succeeded, even though its client got no response.
   const answers = counted.filter((one) => isRead(one) || one.f === 'cas');
   if (counted.some((one) => past(one).has(one) || causes(one).includes(undefined))) return false;
   return answers.every((answer) => {
     const writes = [...past(answer)].filter((one) => !isRead(one) && one.key === answer.key);
     return orders(writes, (a, b) => past(b).has(a)).some((order) => {
-      // Only the answer itself must be explained: what others were told is for their own pasts to explain.
+      // Only this result must be explained. Other results are checked against their own causal pasts.
       const held = order.reduce<Json>(
         (value, one) => (isList ? [...((value ?? []) as readonly Json[]), one.input] : written(one)),
         null,

@@ -1,4 +1,4 @@
-/** The checkers of sequential and causal consistency against their definitions tried out. */
+/** Compares the checkers for sequential and causal consistency with brute-force versions of their definitions. */
 import { describe, expect, test } from 'vitest';
 import { checkCausal } from '../../../../src/analysis/check/causal.js';
 import { checkSequential } from '../../../../src/analysis/check/sequential.js';
@@ -9,7 +9,7 @@ import { atomicList } from '../atomic-objects.js';
 import { randomHistory } from '../sessions/random.js';
 import { isCausal, isSequential } from './oracle.js';
 
-/** One order of all operations, of which each session then is asked in another; nothing is answered in real time. */
+/** Generates a history that has one legal order of all operations, but does not respect real time. */
 function sequentialHistory(random: Random, isList: boolean): Operation[] {
   const state = new Map<number, readonly number[]>();
   const order = Array.from({ length: 4 + random(5) }, (_, id): Operation => {
@@ -30,7 +30,7 @@ function sequentialHistory(random: Random, isList: boolean): Operation[] {
       },
     };
   });
-  // Sessions one after the other: what came first in the order may come last in time.
+  // Sessions run one after another, so an operation that is early in the order may be late in real time.
   return order
     .sort((a, b) => Number(a.process) - Number(b.process) || a.id - b.id)
     .map((each, i) => ({ ...each, id: i, start: 2 * i, end: each.end === Infinity ? Infinity : 2 * i + 1 }));
@@ -63,7 +63,7 @@ describe.each([
     else expect(counts.fail).toBe(0);
   });
 
-  test('what is sequential is causal, and not the other way round', () => {
+  test('sequential consistency implies causal consistency, but not the reverse', () => {
     let weaker = 0;
     for (let seed = 0; seed < 1500; seed++) {
       const operations = randomHistory(randomFrom(seed), isList);
@@ -79,7 +79,7 @@ describe.each([
 describe('linearizable histories', () => {
   const shape = { clients: 4, operations: 80, infoPercent: 10, keys: 3 };
 
-  test('are sequential and causal; with one answer changed some are neither', () => {
+  test('are sequential and causal; with one result changed, some are neither', () => {
     const broken = { sequential: 0, causal: 0 };
     for (let seed = 0; seed < 150; seed++) {
       const random = randomFrom(seed);

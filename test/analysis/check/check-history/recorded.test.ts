@@ -4,7 +4,7 @@ import { checkHistory } from '../../../../src/analysis/check/check-history.js';
 
 const edn = (...maps: string[]) => maps.map((map) => `{${map}}`).join('\n');
 
-describe('what was recorded wrongly, or not at all', () => {
+describe('wrongly or incompletely recorded histories', () => {
   const told = (text: string, options: Partial<CheckHistoryOptions> = {}) => {
     const checked = checkHistory(text, { model: 'register', ...options });
     if (checked.kind === 'rejected') return { problems: checked.problems };
@@ -17,7 +17,7 @@ describe('what was recorded wrongly, or not at all', () => {
       `:process ${process} :type :${end} :f ${f} :value ${value}`,
     );
 
-  it('a write that was reported as failed and was read did happen', () => {
+  it('a write that was reported as failed but was read did take effect', () => {
     expect(told([of(0, ':write', '8', 'fail'), of(1, ':read', '8')].join('\n'))).toMatchObject({
       verdict: 'fail',
       explanation: expect.stringMatching(/"write 8" of process 0.*reported as failed.*as info, not as fail/),
@@ -31,7 +31,7 @@ describe('what was recorded wrongly, or not at all', () => {
     expect(told(retried.join('\n'))).toMatchObject({ verdict: 'fail', reason: '' });
   });
 
-  it('reads alone say nothing', () => {
+  it('a history with only reads proves nothing', () => {
     const reads = of(0, ':read', 'nil');
     expect(told(reads)).toMatchObject({
       verdict: 'inconclusive',
@@ -41,14 +41,14 @@ describe('what was recorded wrongly, or not at all', () => {
     expect(told(`${reads}\n${of(0, ':write', '3')}`).verdict).toBe('pass');
   });
 
-  it('a file that begins in the middle does not tell what there was before', () => {
+  it('the initial value is unknown if a file begins in the middle of a run', () => {
     const middle = [edn(':process 5 :type :ok :f :read :value 2'), of(0, ':read', '2'), of(1, ':write', '3')];
     expect(told(middle.join('\n'))).toMatchObject({
       verdict: 'pass',
       notes: expect.stringContaining('first reads: 2'),
     });
     expect(told(middle.join('\n'), { initial: null }).verdict).toBe('fail');
-    // There can have been one value only, and none that was replaced comes back.
+    // There can be only one initial value, and it cannot return after it was overwritten.
     expect(told([...middle, of(0, ':read', '4')].join('\n')).verdict).toBe('fail');
     expect(told([...middle, of(0, ':read', '2')].join('\n')).verdict).toBe('fail');
     expect(
@@ -56,7 +56,7 @@ describe('what was recorded wrongly, or not at all', () => {
     ).toBe('fail');
   });
 
-  it('one complaint for a history of another model, and which', () => {
+  it('a history of another object type gives one error, which names that type', () => {
     const transactions = Array.from({ length: 60 }, (_, i) => of(0, ':txn', `[[:append :x ${i}]]`)).join(
       '\n',
     );

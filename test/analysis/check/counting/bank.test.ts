@@ -1,4 +1,4 @@
-/** Banks and comments: what Jepsen's map says, what is told, and what is left open. */
+/** The bank and comments checkers: Jepsen's result map, the explanations, and the inconclusive cases. */
 import { describe, expect, test } from 'vitest';
 import {
   type CountingHistoryOptions,
@@ -36,7 +36,7 @@ describe('bank', () => {
     });
   });
 
-  test('a read that saw one half of a transfer, with that transfer', () => {
+  test('a read that saw half of a transfer is reported with that transfer', () => {
     const transfer = '{:f :transfer :process 0 :value {:from "a" :to "b" :amount 4} :type';
     const history = `${transfer} :invoke} ${read('{"a" 6 "b" 10}')} ${transfer} :ok}`;
     const { told, failures, map } = evaluate('bank', history + read('{"a" 6 "b" 15}'), TWO);
@@ -75,13 +75,13 @@ describe('bank', () => {
     );
   });
 
-  test('without options: as in Jepsen, eight accounts and a total of 100', () => {
+  test('the defaults are those of Jepsen: eight accounts and a total of 100', () => {
     const balances = (last: number) => `{0 10 1 10 2 10 3 10 4 10 5 10 6 10 7 ${last}}`;
     expect(evaluate('bank', read(balances(30))).verdict).toBe('pass');
     expect(evaluate('bank', read(balances(29))).verdict).toBe('fail');
   });
 
-  test('another bank without options: reads that differ are wrong, reads that agree prove nothing', () => {
+  test('for other accounts without options, differing totals fail and equal totals are inconclusive', () => {
     const agreeing = read('{"a" 250 "b" 250}') + read('{"a" 240 "b" 260}');
     expect(evaluate('bank', agreeing)).toMatchObject({
       verdict: 'inconclusive',
@@ -95,7 +95,7 @@ describe('comments', () => {
   const write = (id: number) =>
     `{:type :invoke :f :write :process 0 :value ${id}} {:type :ok :f :write :process 0 :value ${id}}`;
 
-  test('a later one without an earlier one, told once however many read it', () => {
+  test('a comment that is visible without an earlier one is reported once, however many reads show it', () => {
     const { map, told } = evaluate(
       'comments',
       write(1) + write(2) + read('#{2}') + read('#{2}') + read('#{1 2}'),
@@ -110,7 +110,7 @@ describe('comments', () => {
     ]);
   });
 
-  test('an earlier one without a later one', () => {
+  test('a comment may be visible without a later one', () => {
     expect(evaluate('comments', write(1) + write(2) + read('#{1}')).verdict).toBe('pass');
   });
 });

@@ -24,7 +24,7 @@ interface Case {
 const readCases = (): readonly Case[] =>
   existsSync(CASES) ? JSON.parse(readFileSync(CASES, 'utf8')).cases : [];
 
-/** Where a case names or shows a thing in its own way. */
+/** Adapts cases that use their own names or representations. */
 const OWN_WAYS: { readonly [name: string]: (map: Readonly<Record<string, Json>>) => unknown } = {
   valid: (map) => map['valid?'],
   lost_latencies_ms: (map) => map['lost-latencies'],

@@ -1,6 +1,6 @@
 /**
- * What each checker demands, as its definition says it: word by word, over all pairs and subsets, without a thought
- * for time. Shares nothing with the checkers.
+ * Literal brute-force implementations of each checker's definition, over all pairs and subsets. They ignore efficiency,
+ * and share no code with the real checkers.
  */
 
 import type { CountingCheckerName } from '../../../../src/analysis/history/counting-names.js';
@@ -13,7 +13,7 @@ const of = (operations: readonly Operation[], f: string) => operations.filter((o
 const listOf = (operation: Operation) => (operation.output ?? []) as readonly Json[];
 const occurrences = (list: readonly Json[], value: Json) => list.filter((each) => each === value).length;
 
-/** Element by element, read by read: the last reads that have it and lack it, and when it was known. */
+/** For each element, finds the last reads that contain and lack it, and when it was first known to exist. */
 export function fateOf(
   element: Json,
   operations: readonly Operation[],
@@ -51,7 +51,7 @@ const setFull =
 const sum = (numbers: readonly number[]) => numbers.reduce((a, b) => a + b, 0);
 const amount = ({ input }: Operation) => input as number;
 
-/** Every prefix of events: nothing came out more often than it had begun to go in. */
+/** In every prefix of the history, no value is dequeued more often than its enqueue was invoked. */
 const queue: Definition = (operations) =>
   of(operations, 'dequeue').every((dequeue) => {
     if (!isOk(dequeue)) return true;
@@ -86,7 +86,7 @@ const set: Definition = (operations) => {
   return adds.filter(isOk).every(has) && last.every((value) => adds.some(({ input }) => input === value));
 };
 
-/** Some of the adds that may have happened by the end of a read, and all that had by its beginning, come to it. */
+/** A read must equal the sum of all adds completed before it began, plus some adds invoked before it ended. */
 const counter: Definition = (operations) =>
   of(operations, 'read').every((read) => {
     if (!isOk(read)) return true;

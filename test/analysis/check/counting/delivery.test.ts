@@ -1,4 +1,4 @@
-/** The delivery checkers on recorded histories: by hand, and against Jepsen's checkers and a definition by pairs. */
+/** Tests the delivery checkers on hand-written histories, and against Jepsen's checkers and a pairwise definition. */
 import { existsSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -91,7 +91,7 @@ test('on drained queues, losses and duplicates are those of total-queue', () => 
   );
 });
 
-test('in-order accuses exactly the messages that a comparison of all pairs does', () => {
+test('in-order reports exactly the messages that a comparison of all pairs does', () => {
   const ids = [0, 1, 2, 3];
   let accused = 0;
   fc.assert(

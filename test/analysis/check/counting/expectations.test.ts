@@ -1,4 +1,4 @@
-/** What scenarios expect of counted objects, judged by the record of a run. */
+/** Scenario expectations that use the counting checkers, evaluated on the history of a run. */
 import { describe, expect, test } from 'vitest';
 import type { ExpectedCountingChecker } from '../../../../src/analysis/history/counting-names.js';
 import type { Json, Operation } from '../../../../src/analysis/history/history.js';
@@ -9,7 +9,7 @@ import { MS, operation } from '../../operations.js';
 
 type Step = readonly [f: string, input: Json, output: Json];
 
-/** One after another; each said in words of `f`, what was asked and what was answered. */
+/** Builds sequential operations, each given as `f`, its argument and its result. */
 const doing = (steps: readonly Step[], from = 0): Operation[] =>
   steps.map(([f, input, output], i) => ({
     ...operation({ f, at: from + i }, from + i),
@@ -77,7 +77,7 @@ const CASES: readonly [ExpectedCountingChecker, readonly Step[], Step, string][]
   ],
 ];
 
-describe('claims on what is counted', () => {
+describe('expectations with counting checkers', () => {
   test.each(CASES)('%s', (checker, right, wrong, reason) => {
     expect(evaluatedSteps(checker, right)).toMatchObject({ verdict: 'pass', reason: undefined });
     const broken = evaluatedSteps(checker, [...right, wrong]);
@@ -85,7 +85,7 @@ describe('claims on what is counted', () => {
     expect(broken.window.map(({ id }) => id)).toContain(right.length);
   });
 
-  test('of a counter, a wrong read is shown with the last right one and the changes since', () => {
+  test('a wrong counter read is shown with the last correct read and the changes since', () => {
     const broken = evaluatedSteps('counter', [
       ['add', 1, 1],
       ['read', null, 1],
@@ -97,12 +97,12 @@ describe('claims on what is counted', () => {
     expect(broken.window.map(({ id }) => id)).toEqual([3, 4, 5]);
   });
 
-  test('nothing answered is nothing judged', () => {
+  test('nothing is checked if no operation got a response', () => {
     for (const [checker] of CASES)
       expect(evaluatedSteps(checker, []), checker).toMatchObject({ verdict: 'fail', checked: 0 });
   });
 
-  test('only what is read when all others are done is a last look', () => {
+  test('a read is final only if all other operations have completed', () => {
     const changes = doing([
       ['add', 2, 2],
       ['dec', 3, 3],
@@ -115,7 +115,7 @@ describe('claims on what is counted', () => {
     });
     const wrong = evaluated('pn-counter', { app: changes, last: late(2) }, 'last');
     expect(wrong).toMatchObject({ verdict: 'fail', window: [{ client: 'last', id: 0 }] });
-    // The early read, which is wrong as well, is nobody's last look.
+    // The early read is also wrong, but it is not a final read.
     const early = evaluated(
       'pn-counter',
       { app: [...changes.slice(2), ...doing([['add', 1, 1]], 20)] },

@@ -1,4 +1,4 @@
-/** Histories of counted objects as text: what is left out, filled in and refused. */
+/** The counting checkers on text histories: what they ignore, infer and reject. */
 import { describe, expect, test } from 'vitest';
 import {
   type CountingHistoryOptions,
@@ -21,20 +21,20 @@ function check(text: string, name: CountingCheckerName, options: CountingHistory
 describe('queues', () => {
   const put = '{:type :ok, :f :enqueue, :value :a}{:type :ok, :f :enqueue, :value :b}';
 
-  test('a drain takes out all that it answers', () => {
+  test('a drain dequeues all the values that it returns', () => {
     const drained = `${put}{:type :ok, :f :drain, :value [:b :a]}`;
     expect(check(drained, 'total-queue')).toMatchObject({ 'valid?': true, 'ok-count': 2, lost: [] });
     const short = `${put}{:type :fail, :f :drain}{:type :ok, :f :drain, :value [:b]}`;
     expect(check(short, 'total-queue')).toMatchObject({ 'valid?': false, lost: ['a'], 'lost-count': 1 });
   });
 
-  test('of a drain that was never answered nobody knows what it took', () => {
+  test('a drain without a response may have dequeued anything', () => {
     const { reason, ...map } = check(`${put}{:type :info, :f :drain}`, 'total-queue') as { reason: string };
     expect(map).toMatchObject({ 'valid?': 'unknown' });
     expect(reason).toContain('never completed');
   });
 
-  test('a bag counts: what was put in twice may come out twice, and a third time is a duplicate', () => {
+  test('a value that was enqueued twice may be dequeued twice, and a third time is a duplicate', () => {
     const twice = '{:type :ok, :f :enqueue, :value 1}{:type :ok, :f :enqueue, :value 1}';
     const taken = '{:type :ok, :f :dequeue, :value 1}';
     expect(check(twice + taken, 'total-queue')).toMatchObject({ 'valid?': false, lost: [1] });
@@ -58,24 +58,24 @@ describe('sets', () => {
     expect(check(add(0, 1), 'set')).toMatchObject({ 'valid?': 'unknown', error: 'Set was never read' });
   });
 
-  test('stale elements are wrong only where it must be linearizable', () => {
+  test('stale elements fail only if linearizability is required', () => {
     const late = add(0, 1) + read([], 3e6) + read([1], 9e6);
     const stale = { stale: [1], 'stable-latencies': { 0: 2, 0.5: 2, 0.95: 2, 0.99: 2, 1: 2 } };
     expect(check(late, 'set-full')).toMatchObject({ 'valid?': true, ...stale });
     expect(check(late, 'set-full', { linearizable: true })).toMatchObject({ 'valid?': false, ...stale });
   });
 
-  test('an element that is there twice', () => {
+  test('a duplicate element is reported', () => {
     const twice = check(add(0, 1) + read([1, 1, 1], 2e6), 'set-full');
     expect(twice).toMatchObject({ 'valid?': false, 'duplicated-count': 1, duplicated: { 1: 3 } });
   });
 
-  test('what was removed is not lost, so nobody judges', () => {
+  test('a history with removals is not checked, because a removed element is not lost', () => {
     const removed = `${add(0, 1)}{"type":"ok","process":0,"f":"remove","value":1}\n${read([], 3e6)}`;
     expect(check(removed, 'set-full')).toMatchObject({ 'valid?': 'unknown', checked: 0 });
   });
 
-  test('independent keys are judged alone, and the worst counts', () => {
+  test('independent keys are checked separately, and the worst verdict is reported', () => {
     const keyed = [0, 1].map((key) => add(key, 5).replaceAll(':5', `:[${key},5]`)).join('');
     const reads =
       '{"type":"invoke","process":9,"f":"read","value":[0,null]}\n{"type":"ok","process":9,"f":"read","value":[0,[5]]}\n{"type":"invoke","process":9,"f":"read","value":[1,null]}\n{"type":"ok","process":9,"f":"read","value":[1,[]]}\n';
@@ -90,7 +90,7 @@ describe('long forks', () => {
   const read = (x: string, y: string, more = '') =>
     `{:type :ok, :f :txn, :process 9, :value [[:r 0 ${x}] [:r 1 ${y}]${more}]}\n`;
 
-  test('two reads that saw one write each', () => {
+  test('two reads that each saw only one of two writes form a long fork', () => {
     expect(check(write(0) + write(1) + read('1', 'nil') + read('1', '1'), 'long-fork')).toMatchObject({
       'valid?': true,
       'reads-count': 2,
@@ -112,17 +112,17 @@ describe('long forks', () => {
       read('1', '1') + read('1', '1', ' [:r 2 1]'),
       'exactly 2 keys',
     ],
-  ])('nobody knows where %s', (_, text, reason) => {
+  ])('the verdict is inconclusive if %s', (_, text, reason) => {
     const checked = check(text, 'long-fork');
     expect(checked).toMatchObject({ 'valid?': 'unknown', reason: expect.stringContaining(reason) });
   });
 
-  test('a group size that was asked for', () => {
+  test('an explicit group size is used', () => {
     expect(check(read('1', '1'), 'long-fork', { groupSize: 3 })).toMatchObject({ 'valid?': 'unknown' });
   });
 });
 
-test('a counter that is never answered may have been added to, and a failed one was not', () => {
+test('an add without a response may have changed the counter, and a failed add has not', () => {
   const history =
     '{:type :info, :f :add, :value 3}{:type :fail, :f :add, :value 7}{:type :ok, :f :read, :value 3}{:type :ok, :f :read, :value 0}{:type :ok, :f :read, :value 7}';
   expect(check(history, 'counter')).toMatchObject({
@@ -135,7 +135,7 @@ test('a counter that is never answered may have been added to, and a failed one 
   });
 });
 
-test('amounts that could come to too many sums are given up, and not by waiting', () => {
+test('the checker gives up quickly if there are too many possible sums', () => {
   const adds = Array.from(
     { length: 60 },
     (_, i) => `{:type :info, :f :add, :value ${(i * i * i * 7919 + i * 104_729 + 1_299_709) * 31}}`,
@@ -144,13 +144,13 @@ test('amounts that could come to too many sums are given up, and not by waiting'
   expect(result).toMatchObject({ 'valid?': 'unknown', 'final-reads': [1] });
 });
 
-test('a process that has several operations open is understood, as in histories without processes', () => {
+test('a process with several open operations is accepted, as in histories without processes', () => {
   const history =
     '{:type :invoke, :f :add, :value 1}{:type :invoke, :f :add, :value 2}{:type :ok, :f :add, :value 2}{:type :invoke, :f :read}{:type :ok, :f :read, :value [2]}';
   expect(check(history, 'set-full')).toMatchObject({ 'valid?': true, 'attempt-count': 2, 'never-read': [1] });
 });
 
-test('histories of something else are refused', () => {
+test('histories of another object type are rejected', () => {
   const writes = '{:type :ok, :f :write, :value 1}';
   expect(check(writes, 'counter')).toMatchObject({
     problems: [{ expected: 'operations of counter: add, inc, dec, read', received: 'write' }],

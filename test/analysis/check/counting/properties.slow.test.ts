@@ -1,6 +1,6 @@
 /**
- * The checkers that count against their definitions, over small histories that are right and wrong at random; and
- * against objects that really are atomic, which none of them may accuse.
+ * Compares the counting checkers with their definitions on small random histories, both correct and incorrect. Also
+ * checks that they pass all histories of atomic objects.
  */
 import { describe, expect, test } from 'vitest';
 import { type CountingOptions, checkCounting } from '../../../../src/analysis/check/counting.js';
@@ -26,7 +26,7 @@ type CountingCheckerName = Exclude<AnyName, DeliveryName | 'lag'>;
 interface Drawn {
   readonly f: string;
   readonly input: Json;
-  /** Drawn when it is answered: anything that such an object might say. */
+  /** Generates a random result, which can be anything that such an object might return. */
   readonly answer: () => Json;
 }
 
@@ -36,7 +36,7 @@ const said = (value: Json) => () => value;
 const some = (random: Random, of: number): Json[] =>
   Array.from({ length: of }, (_, i) => i).filter(() => random(3) > 0);
 
-/** Small numbers, so that what is drawn is often right by chance. */
+/** Numbers are small, so that a random result is often correct by chance. */
 const DRAWS: { readonly [name in CountingCheckerName]: Draw } = {
   queue: drawQueue,
   'total-queue': drawQueue,
@@ -97,7 +97,7 @@ function drawCounter(random: Random): Drawn {
     : { f: 'read', input: null, answer: () => random(6) };
 }
 
-/** Operations of a few processes that overlap; what is open at the end stays so. */
+/** Overlapping operations of a few processes. Operations that are open at the end never complete. */
 function historyOf(random: Random, draw: Draw): Operation[] {
   const history: Operation[] = [];
   const open = new Map<number, { readonly drawn: Drawn; readonly at: number }>();
@@ -150,11 +150,11 @@ describe('the definitions and the checkers', () => {
         expect.fail(`${verdict}, not ${expected}: ${JSON.stringify(history, null, 1)}`);
       expect(failures.length > 0).toBe(verdict === 'fail');
     }
-    // Neither answer is rare, so that one who always says the same would be found out.
+    // Both verdicts are common, so a checker with a constant verdict would be detected.
     expect(Math.min(counts.true, counts.false)).toBeGreaterThan(TRIED / 50);
   });
 
-  test('agree on what became of every element', () => {
+  test('agree on the outcome of every element', () => {
     const random = randomFrom(9);
     const fates = new Map<string, number>();
     for (let n = 0; n < TRIED; n++) {
@@ -179,8 +179,8 @@ describe('the definitions and the checkers', () => {
   });
 });
 
-/** The failures of a wrong history hold of their windows alone: less would not show it. */
-describe('what shows a failure', () => {
+/** The window of operations that is reported for a failure must be enough to show that failure. */
+describe('the counterexample', () => {
   const alone: readonly CountingCheckerName[] = [
     'queue',
     'set',
@@ -189,7 +189,7 @@ describe('what shows a failure', () => {
     'long-fork',
     'causal-reverse',
   ];
-  test.each(alone)('of %s is wrong by itself', (name) => {
+  test.each(alone)('of %s fails when checked alone', (name) => {
     const random = randomFrom(3);
     let tried = 0;
     for (let n = 0; n < TRIED / 3; n++) {
@@ -203,13 +203,13 @@ describe('what shows a failure', () => {
   });
 });
 
-describe('objects that are atomic', () => {
+describe('atomic objects', () => {
   const objects: readonly [CountingCheckerName, () => AtomicObject, readonly string[]][] = [
     ['queue', atomicSequence('unordered-queue', false), ['enqueue', 'dequeue']],
     ['set-full', atomicSet(false), ['add', 'read']],
     ['counter', () => atomicCounter(), ['add', 'inc', 'dec', 'read']],
   ];
-  test.each(objects)('are never accused by %s', (name, object, functions) => {
+  test.each(objects)('never fail %s', (name, object, functions) => {
     const random = randomFrom(5);
     const shape = { clients: 4, operations: 60, infoPercent: 10 };
     let [checked, accused] = [0, 0];

@@ -1,4 +1,4 @@
-/** The decision about unordered queues against trying all orders, and what is told of a wrong one. */
+/** Compares the checker for unordered queues with brute force, and tests its explanations. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { checkLinearizable } from '../../../../src/analysis/check/linearizability.js';
@@ -61,7 +61,7 @@ describe('a message that is delivered twice', () => {
       return { id, process: id, f, key: undefined, outcome: 'ok', ...what, ...times };
     });
 
-  test('is found among hundreds at once, with all who had it', () => {
+  test('is found among hundreds of concurrent operations, with all its receivers', () => {
     const { verdict, steps, failure } = checkLinearizable(
       [...both(0, 500), ...both(500, 501)],
       unorderedQueue(),
@@ -74,7 +74,7 @@ describe('a message that is delivered twice', () => {
     expect(failure?.window.map(({ id }) => id)).toEqual([0, 500, 1000]);
   });
 
-  test('is found at once beside equal values and an empty queue, too', () => {
+  test('is found quickly even with equal values and an empty queue', () => {
     const again = { ...both(0, 1)[0]!, id: 1200, start: 2400, end: 2401 };
     const empty = { ...both(1, 1)[0]!, id: 1201, start: 2402, end: 2403, output: null };
     const history = [...both(0, 500), ...both(500, 502), again, empty];
@@ -83,14 +83,14 @@ describe('a message that is delivered twice', () => {
     expect(steps).toBeLessThan(20_000);
   });
 
-  test('is right if it was sent twice', () => {
+  test('is correct if it was sent twice', () => {
     const again = { ...both(0, 1)[0]!, id: 500, start: 1000, end: 1001 };
     const later = both(501, 501);
     expect(checkLinearizable([...both(0, 500), again, ...later], unorderedQueue()).verdict).toBe('pass');
   });
 });
 
-test('the order before a violation is told at once, however many dequeues are unfinished', () => {
+test('the order before a violation is reported quickly, however many dequeues are unfinished', () => {
   const one = (id: number, f: string, value: number | null, outcome: 'ok' | 'info'): Operation => {
     const times = {
       start: 2 * id,

@@ -21,7 +21,7 @@ function decide({ operations, initial }: WildHistory, patterns: readonly Pattern
   return decideQueue(operations, initial, patterns, codes.codes);
 }
 
-/** What trying all orders says. */
+/** The verdict of the brute-force checker. */
 function isLegal({ operations, initial }: WildHistory): boolean {
   const model = queue();
   return isLinearizable(operations, model, model.initial(initial) as string);
@@ -32,7 +32,7 @@ function agrees(history: WildHistory, evaluate: typeof decide): boolean {
   return decision === undefined || (decision.kind === 'legal') === isLegal(history);
 }
 
-describe('the decision', () => {
+describe('the FIFO checker', () => {
   it('agrees with trying all orders', () => {
     const seen = { legal: 0, illegal: 0, undecided: 0 };
     fc.assert(
@@ -97,12 +97,12 @@ describe('the decision', () => {
     expect(seen.fail).toBeGreaterThan(40);
   });
 
-  it('leaves to the search what may have come from several enqueues', () => {
+  it('falls back to the search if a value may come from several enqueues', () => {
     const again = ops('enqueue 1 0-1', 'enqueue 1 2-3', 'dequeue 1 4-5');
     expect(decide({ operations: again, initial: [] })).toBeUndefined();
     expect(decide({ operations: again.slice(1), initial: [1] })).toBeUndefined();
     expect(checkLinearizable(again, queue()).verdict).toBe('pass');
-    // Nobody asks which of two it is that stays.
+    // It does not matter which of the two values stays in the queue.
     expect(decide({ operations: again.slice(0, 2), initial: [] })?.kind).toBe('legal');
   });
 
@@ -120,13 +120,13 @@ describe('the decision', () => {
 });
 
 describe('failures', () => {
-  it('names the earliest completion without explanation, and operations that have none by themselves', () => {
+  it('name the earliest unexplained completion, and operations that fail when checked alone', () => {
     let seen = 0;
     for (let seed = 0; seed < 2000; seed++) {
       const history = wildQueueHistory(seed);
       const { operations, initial } = history;
       const decision = decide(history);
-      // Where it is not clear who enqueued a value, only the search knows the earliest.
+      // If a value may come from several enqueues, only the search finds the earliest completion.
       if (decision?.kind !== 'illegal' || decision.latest !== undefined) continue;
       seen++;
       const { failure } = checkLinearizable(operations, queue(), { initial });
@@ -145,7 +145,7 @@ describe('failures', () => {
 
   const explain = (...lines: string[]) => checkLinearizable(ops(...lines), queue()).failure?.explanation;
 
-  it('of each kind are told', () => {
+  it('of each kind are explained', () => {
     expect(explain('dequeue 1 0-1')).toMatchInlineSnapshot(
       `"No order of the operations explains "dequeue 1" of process 0 (event 0) which completed at event 1. Nobody ever put 1 in."`,
     );
@@ -168,7 +168,7 @@ describe('failures', () => {
     );
   });
 
-  it('with unfinished operations are told', () => {
+  it('with unfinished operations are explained', () => {
     const one = 'dequeue ? 0-';
     const rest = ['enqueue 1 1-2', 'enqueue 2 3-4', 'enqueue 3 5-6', 'dequeue 3 7-8'];
     expect(explain(one, one.replace('0', '0.5'), ...rest)).toBeUndefined();
@@ -187,13 +187,13 @@ describe('many clients', () => {
   const many = { clients: 50, operations: 20_000, infoPercent: 5 };
   const busy = atomicHistory(many, randomFrom(3), atomicSequence('queue', true));
 
-  it('are judged without a search', () => {
+  it('are checked without a search', () => {
     expect(checkLinearizable(busy, queue())).toMatchObject({ verdict: 'pass', checked: 20_000, steps: 0 });
     const keyed = atomicHistory({ ...many, keys: 10 }, randomFrom(4), atomicSequence('queue', true));
     expect(checkLinearizable(keyed, queue())).toMatchObject({ verdict: 'pass', checked: 20_000, steps: 0 });
   });
 
-  it('one wrong answer near the end is found, and the order before it told', () => {
+  it('one wrong result near the end is found, and the order before it is reported', () => {
     const late = busy.findLast(({ start, output }) => start < 35_000 && output === null) as Operation;
     const early = busy.find(
       ({ f, outcome, output }) => f === 'dequeue' && outcome === 'ok' && output !== null,
@@ -219,7 +219,7 @@ describe('many clients', () => {
   });
 });
 
-/** An order that is legal, keeps to real time, and misses nothing that completed. */
+/** Checks that an order is legal, respects real time, and includes all completed operations. */
 function expectLegalOrder(
   { operations, initial }: WildHistory,
   order: readonly Operation[],

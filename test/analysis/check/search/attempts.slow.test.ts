@@ -23,7 +23,7 @@ function evaluate(operations: readonly Operation[], attemptFrom: number) {
 }
 
 describe('attempts to find an order quickly', () => {
-  it('save steps where the history is right', () => {
+  it('save steps on a correct history', () => {
     for (let seed = 0; seed < 6; seed++) {
       const operations = history(seed, 0);
       const [quick, plain] = [evaluate(operations, 4), evaluate(operations, Infinity)];
@@ -33,7 +33,7 @@ describe('attempts to find an order quickly', () => {
     }
   });
 
-  it('change nothing about what is said of a wrong one, and cost little', () => {
+  it('do not change the explanation of an incorrect history, and cost little', () => {
     let wrong = 0;
     for (let seed = 0; seed < 12; seed++) {
       const operations = history(seed, 8);

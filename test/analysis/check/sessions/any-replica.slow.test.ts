@@ -1,6 +1,6 @@
 /**
- * Replicas that each apply one log in its order, and clients who are answered by any of them: no session may be told
- * that its writes came out of order, whoever answered and whatever is known of that.
+ * Replicas apply one log in order, and any replica may serve a client. The checker must never report reordered writes,
+ * whichever replica responded and whether or not the history records it.
  */
 import { describe, expect, test } from 'vitest';
 import { checkHistoryGuarantee } from '../../../../src/analysis/check/check-history.js';
@@ -15,15 +15,15 @@ const SEEDS = 150;
 interface Store {
   /** Whether each replica applies writes in the order of the log; else the newest first. */
   readonly inOrder: boolean;
-  /** Which replica answers a session. */
+  /** Selects the replica that serves a session. */
   readonly answers: 'any' | 'the first';
-  /** What the history says of who answered. */
+  /** What the history records about the responding replica. */
   readonly told: 'nothing' | 'who answered' | 'who was asked';
 }
 
 type Write = readonly [key: Json, value: number];
 
-/** The history as text, as somebody else would record it. */
+/** The history as text, as an external tool would record it. */
 function historyOf(random: Random, { inOrder, answers, told }: Store, isList: boolean): string {
   const log: Write[] = [];
   const replicas = Array.from({ length: 3 }, () => new Set<Write>());
@@ -74,19 +74,19 @@ describe.each([
     (told) => {
       const store: Store = { inOrder: true, answers: 'any', told };
       expect([MW, WFR].map((guarantee) => accused(store, guarantee, isList))).toEqual([0, 0]);
-      // Reads do go back, and sessions miss what they wrote.
+      // Monotonic reads and read-your-writes are violated, as expected.
       expect(accused(store, MR, isList)).toBeGreaterThan(10);
       expect(accused(store, RYW, isList)).toBeGreaterThan(10);
     },
   );
 
-  test('replicas that apply the newest writes first are found out', () => {
+  test('replicas that apply the newest writes first are detected', () => {
     const store: Store = { inOrder: false, answers: 'the first', told: 'who answered' };
     expect(accused(store, MW, isList, SEEDS)).toBeGreaterThan(10);
     expect(accused(store, WFR, isList, SEEDS)).toBeGreaterThan(0);
   });
 
-  test('a session that stays with one replica reads forwards', () => {
+  test('a session that stays with one replica has monotonic reads', () => {
     expect(accused({ inOrder: true, answers: 'the first', told: 'nothing' }, MR, isList)).toBe(0);
   });
 });

@@ -1,11 +1,11 @@
-/** Small histories as text: one operation a line, each over before the next begins. */
+/** Small histories as text, with one operation per line and no overlap. */
 import type { Json, Operation, Outcome } from '../../../../src/analysis/history/history.js';
 
 const NAMES: Readonly<Record<string, string>> = { w: 'write', r: 'read', c: 'cas', a: 'append' };
 
 /**
- * `A w x 1`: session A writes 1 under x. `A r x 1`: it reads 1; `-` is nothing. `A c x 1 2`: it puts 2 in the place
- * of 1. `A a x 1`, `A r x [1,2]`: lists. `?` behind it: never answered; `!`: failed; `@n1`: who answered.
+ * `A w x 1`: session A writes 1 to x. `A r x 1`: it reads 1; `-` is no value. `A c x 1 2`: it replaces 1 by 2. `A a x
+ * 1` and `A r x [1,2]` use lists. Suffixes: `?` for no response, `!` for failed, `@n1` for the responding node.
  */
 export function history(...lines: readonly string[]): readonly Operation[] {
   return lines.map((line, id) => {

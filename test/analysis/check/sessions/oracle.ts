@@ -1,5 +1,5 @@
 /**
- * The definitions of the session guarantees, tried out: every order of the writes, one by one.
+ * A brute-force checker for the session guarantees, which tries every order of the writes.
  *
  * For histories of a few operations only, with written values that are all different. Shares nothing with the
  * checker: what a session wrote and read is looked up by values, and servers are sets of writes.
@@ -13,10 +13,10 @@ const isWrite = ({ f, outcome }: Operation) => f !== 'read' && outcome !== 'fail
 const written = ({ f, input }: Write): Json => (f === 'cas' ? (input as readonly Json[])[1]! : input);
 const sameKey = (a: Operation, b: Operation) => a.key === b.key;
 const sameSession = (a: Operation, b: Operation) => a.process === b.process;
-/** Acknowledged before the other began. */
+/** Whether one operation was acknowledged before the other began. */
 const before = (a: Operation, b: Operation) => a.outcome === 'ok' && a.end < b.start;
 
-/** What an answer shows: the last write only (`undefined`: the first value), or all of them in order. */
+/** The writes that a result shows: only the last (`undefined` for the initial value), or all of them in order. */
 type Shown = { readonly last: Write | undefined } | { readonly all: readonly Write[] };
 
 export function oracle(operations: readonly Operation[], isList: boolean) {
@@ -35,7 +35,7 @@ export function oracle(operations: readonly Operation[], isList: boolean) {
     return what === undefined ? [] : [{ read, what }];
   });
 
-  /** An order in which everything stands that is known whatever the guarantee. */
+  /** Whether an order respects all constraints that hold regardless of the guarantee. */
   const known = (place: (write: Write) => number): boolean => {
     const ordered = (a: Write | undefined, b: Write) => a === undefined || place(a) < place(b);
     const replaced = writes.every((each) => {
@@ -61,7 +61,7 @@ export function oracle(operations: readonly Operation[], isList: boolean) {
     );
   };
 
-  /** Whether the answer can have come from whoever has seen these writes. */
+  /** Whether a server that has seen these writes could have returned the result. */
   const explains = (
     read: Operation,
     what: Shown,
@@ -73,7 +73,7 @@ export function oracle(operations: readonly Operation[], isList: boolean) {
     return own.length === what.all.length && own.every((each, i) => each === what.all[i]);
   };
 
-  /** The same for the least that must have been seen: for registers, whatever came earlier may have been, too. */
+  /** Whether the result is possible for a server that has seen at least these writes. A register may hide earlier ones. */
   const sees = (read: Operation, what: Shown, must: readonly Write[], place: (write: Write) => number) => {
     if ('all' in what) return must.every((each) => each.key !== read.key || what.all.includes(each));
     return must.every(
@@ -108,7 +108,7 @@ export function oracle(operations: readonly Operation[], isList: boolean) {
             .flatMap(({ what }) => ('last' in what ? (what.last ?? []) : what.all));
     };
     if (!writes.every((each) => needs(each).every((a) => place(a) < place(each)))) return false;
-    // Each session asks one server, which grows.
+    // Each session uses one server, whose set of writes only grows.
     const servers = new Map<Json, Set<Write>>();
     return answers.every(({ read, what }) => {
       const has = servers.get(read.process) ?? new Set<Write>();
@@ -126,8 +126,8 @@ export function oracle(operations: readonly Operation[], isList: boolean) {
   const places = orders(writes).map((order) => (each: Write) => order.indexOf(each));
   return {
     /**
-     * `senseless`: what is known contradicts itself, or (of guarantees about servers) no servers that grow can have
-     * answered so, whatever they promise.
+     * `senseless` means that the history contradicts itself. For guarantees about servers, it also means that no
+     * servers with growing sets of writes could have returned these results.
      */
     verdict(guarantee: GuaranteeName): 'kept' | 'broken' | 'senseless' {
       const possible = places.filter((place) => known(place));

@@ -1,6 +1,5 @@
 /**
- * The checker of session guarantees against their definitions tried out, and against histories of objects that
- * really are atomic.
+ * Compares the checker for session guarantees with brute force, and runs it on histories of atomic objects.
  */
 import { describe, expect, test } from 'vitest';
 import { checkSessionGuarantee } from '../../../../src/analysis/check/session-guarantees.js';
@@ -18,15 +17,15 @@ import { atomicList } from '../atomic-objects.js';
 import { oracle } from './oracle.js';
 import { randomHistory } from './random.js';
 
-/** Each session asks one server. */
+/** Each session uses one server. */
 const server = ({ process }: Operation) => `the server of ${process}`;
 
 const invalid = (operations: readonly Operation[], guarantee: GuaranteeName, object: string) =>
   checkSessionGuarantee(operations, guarantee, { object, server }).verdict === 'fail';
 
 /**
- * Operations on servers that promise nothing but to grow: each session has its own, writes come to the others when
- * they like, and which of two comes first was drawn when they were made.
+ * Generates operations on servers that guarantee only that they never lose a write. Each session has its own server.
+ * Writes reach the other servers at random times, and their order is drawn when they are created.
  */
 function weakHistory(random: Random, isList: boolean): Operation[] {
   const keys = 2;
@@ -65,7 +64,7 @@ describe.each([
   });
 
   test.each(['monotonic-writes', 'writes-follow-reads'] as const)(
-    '%s: most of it, nothing else',
+    '%s: most violations are found, and there are no false ones',
     (guarantee) => {
       const { broken, kept } = compare(guarantee, weakHistory);
       expect(kept.told).toBe(0);
@@ -114,7 +113,7 @@ describe.each([
 ] as const)('linearizable %s', (_, object, create) => {
   const shape = { clients: 4, operations: 60, infoPercent: 10, keys: 3 };
 
-  test('never break any', () => {
+  test('never violate a guarantee', () => {
     for (let seed = 0; seed < effort(100, 400); seed++) {
       const operations = atomicHistory(shape, randomFrom(seed), create);
       for (const guarantee of GUARANTEE_NAMES)
@@ -128,7 +127,7 @@ describe.each([
     }
   });
 
-  test('with one wrong answer break some', () => {
+  test('violate some guarantee if one result is wrong', () => {
     const broken = new Map<GuaranteeName, number>(GUARANTEE_NAMES.map((guarantee) => [guarantee, 0]));
     for (let seed = 0; seed < 200; seed++) {
       const random = randomFrom(seed);

@@ -1,8 +1,8 @@
-/** Small random histories of registers and lists, most of which no store would show. */
+/** Small random histories of registers and lists, most of which no real store would produce. */
 import type { Json, Operation } from '../../../../src/analysis/history/history.js';
 import type { Random } from '../atomic.js';
 
-/** Operations of two or three sessions in a row; reads are answered with anything that was written before. */
+/** Sequential operations of two or three sessions. A read returns any value that was written earlier. */
 export function randomHistory(random: Random, isList: boolean): Operation[] {
   const keys = 1 + random(2);
   const sessions = 2 + random(2);
@@ -38,7 +38,7 @@ export function randomHistory(random: Random, isList: boolean): Operation[] {
   });
 }
 
-/** Most of what there is, most often in order. */
+/** A random list that contains most of the elements, usually in order. */
 function answer(known: readonly number[], random: Random): Json {
   const some = known.filter(() => random(5) > 0);
   return random(6) === 0 ? some.reverse() : some;

@@ -1,4 +1,4 @@
-/** Every anomaly by the smallest history that shows it, beside one that nearly does. */
+/** For each anomaly, the smallest history that shows it and a similar history that does not. */
 import { describe, expect, test } from 'vitest';
 import {
   ANOMALY_NAMES,
@@ -175,7 +175,7 @@ describe('each anomaly, and a history that nearly shows it', () => {
     });
   }
 
-  test('near misses are valid', () => {
+  test('near misses pass', () => {
     const verdicts = Object.entries(ANOMALIES).flatMap(([type, { nearly, asked = SERIALIZABLE, model }]) => {
       const result = (model === 'register' ? registers : lists)(nearly, asked);
       return result.verdict === 'pass' ? [] : [[type, found(result)]];
@@ -192,7 +192,7 @@ describe('registers', () => {
   test('every version comes after the initial one', () => {
     expect(found(registers(['x: y:1', 'x=1 y=1']))).toEqual(['G-single-item']);
   });
-  test('what failed or was replaced by its own transaction must not be seen', () => {
+  test('aborted and intermediate writes must not be read', () => {
     expect(found(registers(['fail| x=1', 'x:1']))).toEqual(['G1a']);
     expect(found(registers(['x=1 x=2', 'x:1']))).toEqual(['G1b']);
     expect(found(registers(['x=1 x=2', 'x:2']))).toEqual([]);
@@ -210,7 +210,7 @@ describe('registers', () => {
     const skew = ['@0-1| x=1 y=1', '@2-9| x=2 y=2', '@3-8| x:2 y:1'];
     expect(found(registers(skew, { levels: ['serializable'], assume }))).toEqual(['G-single-item']);
   });
-  test('whoever knows the true order of commits may say so', () => {
+  test('a known commit order can be supplied', () => {
     const history = transactionsOf(['x: y=2', 'x=3 y=4'], false);
     const evaluate = (ranks: readonly number[]) =>
       checkTransactions(
@@ -220,7 +220,7 @@ describe('registers', () => {
     expect(found(evaluate([1, 2]))).toEqual([]);
     expect(found(evaluate([2, 1]))).toEqual(['G-single-item']);
   });
-  test('a value that was written twice tells nothing', () => {
+  test('a value that was written twice proves nothing', () => {
     const result = registers(['x=1 y:1', 'y=1 x:1', 'x=1'], { levels: ['serializable'] });
     expect([result.verdict, result.types]).toEqual(['inconclusive', ['duplicate-writes']]);
     const lone = lists(['x+1', 'x+1', 'x:1,1'], { levels: ['serializable'] });
@@ -229,20 +229,20 @@ describe('registers', () => {
 });
 
 describe('verdicts', () => {
-  test('nothing to judge by is unknown', () => {
+  test('a history with nothing to check is inconclusive', () => {
     for (const texts of [[], ['x+1'], ['x:'], ['fail| x+1', 'y:']]) {
       expect(lists(texts).types).toEqual(['empty-transaction-graph']);
       expect(lists(texts).verdict).toBe('inconclusive');
     }
   });
-  test('only what was asked for decides, but all is told', () => {
+  test('only the requested level decides the verdict, but all anomalies are reported', () => {
     const texts = ['x: y+1', 'y: x+1'];
     const weak = lists(texts, { levels: ['snapshot-isolation'] });
     expect([weak.verdict, weak.types, weak.ruledOut]).toEqual(['pass', [], ['repeatable-read']]);
     expect(lists(texts, { anomalies: ['G2'] }).types).toEqual(['G2-item']);
     expect(lists(texts, { anomalies: ['G-single'] }).verdict).toBe('pass');
   });
-  test('what may have happened counts once it was seen', () => {
+  test('a transaction of unknown outcome counts once its write was read', () => {
     expect(found(lists(['info| x+1 y+1', 'x:1 y:']))).toEqual(['G-single-item']);
     expect(found(lists(['info| x+1 y+1', 'x: y:']))).toEqual([]);
   });
@@ -262,7 +262,7 @@ describe('verdicts', () => {
       'pass',
     );
   });
-  test('cycles are told in words', () => {
+  test('cycles are explained in words', () => {
     const [anomaly] = lists(['x+1 y+1', 'x:1 y:']).anomalies;
     expect(anomaly?.explanation).toBe(
       "T1 < T2, because T1 read y before any write, without T2's append of 1; T2 < T1, because T1 read T2's append of 1 to x: a cycle",
@@ -274,7 +274,7 @@ describe('verdicts', () => {
 });
 
 describe('levels', () => {
-  test('every level promises and is promised by what it should', () => {
+  test('each level implies, and is implied by, the expected levels', () => {
     expect(withWeaker(['strong-serializable']).size).toBe(LEVELS.length);
     expect(withStronger(['read-uncommitted']).size).toBe(LEVELS.length);
     expect(withWeaker(['repeatable-read']).has('snapshot-isolation')).toBe(false);

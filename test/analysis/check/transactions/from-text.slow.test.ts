@@ -1,4 +1,4 @@
-/** Histories of transactions as text: both formats, what is told of mistakes, and that nothing throws. */
+/** Transaction histories as text: both formats, error messages, and robustness against arbitrary input. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { elleJson } from '../../../../src/analysis/check/transactions/elle-json.js';
@@ -28,7 +28,7 @@ const complaints = (text: string, model: TransactionModel = 'list-append') => {
 };
 
 describe('text', () => {
-  test('write skew in EDN, as Elle would tell it', () => {
+  test('write skew in EDN is reported as Elle reports it', () => {
     const history = readHistory(EDN);
     expect(isOfTransactions(history)).toBe(true);
     const checked = evaluate(EDN);
@@ -47,7 +47,7 @@ describe('text', () => {
     ]);
   });
 
-  test('the same in JSON lines, of registers', () => {
+  test('write skew on registers is found in JSON lines', () => {
     const lines = [
       {
         process: 0,
@@ -72,12 +72,12 @@ describe('text', () => {
     expect(checked.kind === 'checked' && checked.result.types).toEqual(['G2-item']);
   });
 
-  test('single operations are no transactions', () => {
+  test('single operations are not accepted as transactions', () => {
     expect(isOfTransactions(readHistory('{:process 0, :type :ok, :f :append, :value 1}'))).toBe(false);
     expect(isOfTransactions(readHistory(''))).toBe(false);
   });
 
-  test('a process with two open transactions is told, and completions find theirs', () => {
+  test('a process with two open transactions is reported, and completions are matched correctly', () => {
     const text = `
 {:process 0, :type :invoke, :value [[:append :x 1]]}
 {:process 0, :type :invoke, :value [[:r :x nil]]}
@@ -103,7 +103,7 @@ describe('text', () => {
   });
 });
 
-describe('what a level implies, and what there was before', () => {
+describe('implications of levels, and initial values', () => {
   const line = (...steps: readonly unknown[]) => JSON.stringify({ process: 0, type: 'ok', value: steps });
   const registers = (texts: readonly string[], options: Partial<TransactionHistoryOptions> = {}) => {
     const checked = checkTransactionHistory(readHistory(texts.join('\n')), {
@@ -115,13 +115,13 @@ describe('what a level implies, and what there was before', () => {
   };
   const stale = [line(['w', 'z', 5]), line(['w', 'z', 6]), line(['r', 'z', 5])];
 
-  test('a process that reads what it had replaced breaks session order, not serializability', () => {
+  test('a process that reads a value that it overwrote violates session order, but not serializability', () => {
     const { verdict, ruledOut } = registers(stale);
     expect([verdict, ruledOut]).toEqual(['fail', ['strong-session-snapshot-isolation']]);
     expect(registers(stale, { levels: ['serializable'] }).verdict).toBe('pass');
   });
 
-  test('two that replaced what they had read cannot have read each other', () => {
+  test('two transactions that overwrote what they read cannot have read from each other', () => {
     const texts = [
       line(['r', 'y', 1], ['w', 'x', 1], ['w', 'y', 2]),
       line(['r', 'x', 1], ['r', 'y', 1]),
@@ -132,7 +132,7 @@ describe('what a level implies, and what there was before', () => {
   });
 
   test.each(['read-uncommitted', 'strong-serializable'] as const)(
-    'a value from nowhere breaks %s',
+    'reading a value that was never written violates %s',
     (level) => {
       const texts = [line(['w', 'x', 1]), line(['r', 'x', 1], ['r', 'y', 7])];
       const levels = [level];
@@ -143,7 +143,7 @@ describe('what a level implies, and what there was before', () => {
     },
   );
 
-  test('lists too', () => {
+  test('the same holds for lists', () => {
     const texts = [line(['append', 'x', 1]), line(['r', 'x', [9, 1]])];
     const lists = (options: Partial<TransactionHistoryOptions>) =>
       registers(texts, { model: 'list-append', ...options });
@@ -170,7 +170,7 @@ describe('nothing throws', () => {
     ),
   });
 
-  test.each(['list-append', 'rw-register'] as const)('histories of anything, as %s', (model) => {
+  test.each(['list-append', 'rw-register'] as const)('on arbitrary histories, as %s', (model) => {
     let checked = 0;
     fc.assert(
       fc.property(fc.array(event, { maxLength: 8 }), (events) => {

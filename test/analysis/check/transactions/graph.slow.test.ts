@@ -1,4 +1,4 @@
-/** Components, orders of time and shortest cycles against plain definitions; and long chains. */
+/** Compares components, real-time order and shortest cycles with their definitions, and tests long chains. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { components } from '../../../../src/analysis/check/components.js';
@@ -156,7 +156,7 @@ describe('large histories', () => {
     expect(result.anomalies[0]?.transactions).toHaveLength(length);
   });
 
-  test('too many anti-dependencies are left out, and that is told', () => {
+  test('anti-dependencies beyond the limit are omitted, and the omission is reported', () => {
     const readers = Array.from({ length: 2500 }, (_, id) => committed(id, [['r', 'x', null]]));
     const writers = Array.from({ length: 2500 }, (_, at) => committed(2500 + at, [['append', 'x', at]]));
     const result = checkTransactions([...readers, ...writers], {

@@ -1,4 +1,4 @@
-/** Small histories of bad stores against all serial orders: what has one must never be accused. */
+/** Compares the checker with brute force on small histories of faulty stores. A serializable history must never fail. */
 import { expect, test } from 'vitest';
 import type { Assumption } from '../../../../src/analysis/check/transactions/versions.js';
 import { checkTransactions } from '../../../../src/analysis/check/transactions.js';
@@ -36,7 +36,7 @@ function hasSerialOrder(history: readonly Transaction[], lists: boolean, inRealT
   }
 }
 
-/** The state after a transaction; `undefined` if it did not read what it says. */
+/** The state after a transaction; `undefined` if its reads do not match the state. */
 function execute(
   { outcome, steps }: Transaction,
   state: ReadonlyMap<string, readonly number[]>,
@@ -83,7 +83,7 @@ for (const [name, lists, inRealTime, assume, share] of [
   ['registers whose writes follow reads, serializable', false, false, ['wfr-keys'], 0.4],
   ['registers, strictly serializable', false, true, ['wfr-keys', 'linearizable-keys'], 0.8],
 ] as const) {
-  test(`${name}: nothing with a serial order is accused, most without one are found`, () => {
+  test(`${name}: serializable histories never fail, and most others do`, () => {
     const { serial, accused, other, found } = campaign(lists, inRealTime, assume);
     expect(serial).toBeGreaterThan(250);
     expect(other).toBeGreaterThan(100);

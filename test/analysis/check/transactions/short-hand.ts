@@ -1,6 +1,6 @@
 /**
  * Histories in short hand: `x+1` appends, `x=1` writes, `x:1,2` reads, `x:` reads nothing. Each transaction
- * is one text; words before a bar say more: `fail`, `info`, `p3` (process), `@2-5` (positions).
+ * is one string. Words before a bar are attributes: `fail`, `info`, `p3` (process), `@2-5` (positions).
  */
 import { expect } from 'vitest';
 import type { TransactionOptions, TransactionResult } from '../../../../src/analysis/check/transactions.js';
@@ -48,5 +48,5 @@ export const lists = (texts: readonly string[], asked: SearchInput = {}): Transa
 export const registers = (texts: readonly string[], asked: SearchInput = {}): TransactionResult =>
   checkTransactions(transactionsOf(texts, false), { model: 'rw-register', ...asked });
 
-/** All types that were found, asked for or not. */
+/** All anomaly types that were found, whether or not they were requested. */
 export const found = ({ counts }: TransactionResult): string[] => Object.keys(counts).sort();

@@ -1,6 +1,6 @@
 /**
- * A store of lists in memory that runs transactions one step at a time, as well or as badly as it is told:
- * what the checker must never accuse, and what it must find.
+ * An in-memory store of lists that runs transactions step by step, with configurable isolation and bugs. It generates
+ * histories that the checker must pass, and histories that it must fail.
  *
  * Registers are the last elements of the lists. Everything is drawn from one stream of numbers.
  */
@@ -8,19 +8,22 @@ import type { Json } from '../../../../src/analysis/history/history.js';
 import type { MicroOp, Transaction } from '../../../../src/analysis/history/transaction.js';
 
 export interface Store {
-  /** Where reads look: at what was committed when the transaction began, or is by now, or at everything. */
+  /**
+   * What reads see: the snapshot at the start of the transaction, the latest committed state, or uncommitted writes
+   * too.
+   */
   readonly reads: 'snapshot' | 'committed' | 'anything';
-  /** All steps at one instant. */
+  /** Whether all steps of a transaction run at one instant. */
   readonly serial?: boolean;
   /** A transaction that wrote what another committed since its snapshot fails. */
   readonly firstCommitterWins?: boolean;
   /** A transaction that would write what another one has written and not yet committed fails. */
   readonly locks?: boolean;
-  /** Writes are there at once, not only from the commit on. */
+  /** Whether writes are visible immediately, before the commit. */
   readonly inPlace?: boolean;
   /** How many commits a snapshot may lag behind. */
   readonly lag?: number;
-  /** The planted bugs: what failed stays, a write happens twice, an own write is not seen. */
+  /** The injected bugs: aborted writes persist, a write is applied twice, or a transaction misses its own write. */
   readonly bug?: 'keeps failed' | 'writes twice' | 'forgets own' | 'loses order';
 }
 

@@ -1,4 +1,4 @@
-/** Stores of known levels are never accused at them; weaker ones and those with planted bugs are found. */
+/** Stores always pass at their own isolation level. Weaker stores and stores with injected bugs are detected. */
 import { describe, expect, test } from 'vitest';
 import type { IsolationLevel } from '../../../../src/analysis/check/transactions/levels.js';
 import type { Assumption } from '../../../../src/analysis/check/transactions/versions.js';
@@ -38,7 +38,7 @@ const COMMITTED: Store = { reads: 'committed', locks: true };
 const UNCOMMITTED: Store = { reads: 'anything', locks: true, inPlace: true };
 const ALL_KEYS: readonly Assumption[] = ['wfr-keys', 'sequential-keys', 'linearizable-keys'];
 
-describe('a store is never accused at its own level', () => {
+describe('a store always passes at its own level', () => {
   for (const [name, store, level, assume] of [
     ['serial', SERIAL, 'strong-serializable', ALL_KEYS],
     ['snapshot isolation', SNAPSHOT, 'strong-snapshot-isolation', ['wfr-keys']],
@@ -56,7 +56,7 @@ describe('a store is never accused at its own level', () => {
   }
 });
 
-describe('what is weaker is found out', () => {
+describe('weaker isolation is detected', () => {
   const foundIn = (store: Store, lists = true, level: IsolationLevel = 'strong-serializable') =>
     evaluate(store, lists, level).types;
   const OFTEN = RUNS / 5;
@@ -67,25 +67,25 @@ describe('what is weaker is found out', () => {
     expect(Object.keys(types)).toEqual(['G2-item']);
     expect(Object.keys(foundIn(SNAPSHOT, false, 'serializable'))).toEqual(['G2-item']);
   });
-  test('snapshots that lag break real time and nothing else', () => {
+  test('lagging snapshots violate only real-time order', () => {
     const types = foundIn({ ...SNAPSHOT, lag: 5 }, true, 'strong-snapshot-isolation');
     expect(types['G-single-item-realtime']).toBeGreaterThan(OFTEN);
     expect(types['G-single-item']).toBeUndefined();
   });
-  test('read committed shows read skew, lost updates and reads that do not repeat', () => {
+  test('read committed shows read skew, lost updates and non-repeatable reads', () => {
     const types = foundIn(COMMITTED);
     for (const type of ['G-single-item', 'internal'])
       expect([type, (types[type] ?? 0) > OFTEN]).toEqual([type, true]);
     expect([types.G0, types.G1a, types.G1b, types.G1c]).toEqual([undefined, undefined, undefined, undefined]);
   });
-  test('read uncommitted shows what failed and what was not done yet', () => {
+  test('read uncommitted shows aborted and intermediate reads', () => {
     const types = foundIn(UNCOMMITTED);
     for (const type of ['G1a', 'G1b', 'G1c']) expect([type, (types[type] ?? 0) > 5]).toEqual([type, true]);
     expect(types.G0).toBeUndefined();
   });
 });
 
-describe('planted bugs are named', () => {
+describe('injected bugs are identified', () => {
   for (const [name, store, type, least] of [
     ['the first committer does not win', { reads: 'snapshot' }, 'lost-update', 20],
     ['writes without locks, in place', { reads: 'anything', inPlace: true }, 'G0', 50],

@@ -3,12 +3,12 @@
  * solved numerically. Steady states by elimination without subtractions (GTH), transient ones by integration.
  */
 
-/** States are any JSON value. Leads to other states with rates. */
+/** Returns the transitions from a state, with their rates. A state is any JSON value. */
 export type Step<S> = (state: S) => readonly (readonly [S, number])[];
 
 export interface Chain<S> {
   readonly states: readonly S[];
-  /** rates[i] leads from state i. */
+  /** rates[i] holds the transition rates out of state i. */
   readonly rates: readonly (readonly { readonly to: number; readonly rate: number }[])[];
 }
 

@@ -1,4 +1,4 @@
-/** Orders of service, against chains of classes and a small simulation of its own. */
+/** Compares the formulas for queue disciplines with multi-class Markov chains and a small independent simulation. */
 import { describe, expect, test } from 'vitest';
 import {
   allenCunneen,
@@ -28,7 +28,7 @@ describe('priorities', () => {
   const slow = { name: 'slow', rate: 0.1, service: exponential(1.5), priority: 2 };
 
   test('one server, not preemptive: the chain of two classes', () => {
-    // State: waiting of each class, and the class in service (0: nobody).
+    // State: the number waiting in each class, and the class in service (0 if the server is idle).
     const start = (a: number, b: number): readonly [number, number, number] =>
       a > 0 ? [a - 1, b, 1] : b > 0 ? [a, b - 1, 2] : [0, 0, 0];
     const step: Step<readonly [number, number, number]> = ([a, b, now]) => {
@@ -47,7 +47,7 @@ describe('priorities', () => {
     const waiting = (k: 0 | 1) => average([0, 0, 0], step, (state) => state[k]);
     expectClose(statistic(theory, 'queue length', { of: 'fast' }), waiting(0), 1e-8);
     expectClose(statistic(theory, 'queue length', { of: 'slow' }), waiting(1), 1e-8);
-    // Swapped classes are found out.
+    // Negative control: swapped classes are detected.
     const swapped = priorities({
       classes: [{ ...fast, priority: 3 }, slow],
       servers: 1,
@@ -77,12 +77,12 @@ describe('priorities', () => {
     );
   });
 
-  test('several servers of one exponential service, both ways', () => {
+  test('several servers with equal exponential service, with and without preemption', () => {
     const classes = [
       { name: 'a', rate: 0.5, service: exponential(1), priority: 1 },
       { name: 'b', rate: 0.4, service: exponential(1), priority: 2 },
     ];
-    // Not preemptive: waiting of each, and busy servers; who is in service does not matter.
+    // Without preemption, the state is the number waiting in each class and the number of busy servers.
     const finite: Step<readonly [number, number, number]> = ([a, b, busy]) =>
       busy < 3
         ? [
@@ -124,7 +124,7 @@ describe('priorities', () => {
     );
   });
 
-  test('one class is first come first served; classes of one number are one line', () => {
+  test('one class is first come first served, and classes of equal priority share a queue', () => {
     const service: Distribution = { kind: 'uniform', low: 0, high: 2 };
     const fifo = mg1({ arrivals: 0.6, service }, []);
     const one = priorities({
@@ -153,13 +153,13 @@ describe('priorities', () => {
     expectClose(sum(one), sum(other), 1e-12);
   });
 
-  test('nothing is claimed for several servers of different services', () => {
+  test('there is no prediction for several servers with different service times', () => {
     expect(priorities({ classes: [fast, slow], servers: 2, preemptive: false })).toBeUndefined();
   });
 });
 
 describe('processor sharing and infinitely many servers', () => {
-  test('one server: mean of M/M/1 whatever the service; a size waits in proportion', () => {
+  test('one server: the mean is that of M/M/1 for any service distribution, and waits are proportional to size', () => {
     for (const service of [exponential(1), { kind: 'constant', value: 1 } as const]) {
       const theory = processorSharing({ arrivals: 0.8, service, servers: 1 }, [{ name: 'small', size: 0.1 }]);
       expectClose(statistic(theory, 'sojourn'), 5, 1e-12);
@@ -190,7 +190,7 @@ describe('processor sharing and infinitely many servers', () => {
     );
   });
 
-  test('M/G/inf: a service is all there is', () => {
+  test('M/G/inf: the sojourn time equals the service time', () => {
     const theory = infiniteServers({ arrivals: 4, service: exponential(2) }, [0.99]);
     expectClose(statistic(theory, 'in system'), 8, 1e-15);
     expectClose(statistic(theory, 'sojourn', { quantile: 0.99 }), 2 * Math.log(100), 1e-13);
@@ -198,7 +198,7 @@ describe('processor sharing and infinitely many servers', () => {
 });
 
 describe('shortest remaining service first', () => {
-  test('published: M/M/1 at 90 % stays 3.55 services, not 10', () => {
+  test('published: the mean sojourn of M/M/1 at 90 % is 3.55 service times, not 10', () => {
     // M. Harchol-Balter, Performance Modeling and Design of Computer Systems (2013), §33.
     expect(statistic(srpt({ arrivals: 0.9, service: exponential(1) }) as Steady, 'sojourn')).toBeCloseTo(
       3.55,
@@ -266,11 +266,11 @@ describe('shortest remaining service first', () => {
     const uniform: Distribution = { kind: 'uniform', low: 0, high: 2 };
     const off = (theory: Steady) => Math.abs(statistic(theory, 'sojourn') - mean) / error;
     expect(off(srpt({ arrivals: 0.7, service: uniform }) as Steady)).toBeLessThan(3.29);
-    expect(off(srpt({ arrivals: 0.7, service: exponential(1) }) as Steady)).toBeGreaterThan(3.29); // what is wrong fails
+    expect(off(srpt({ arrivals: 0.7, service: exponential(1) }) as Steady)).toBeGreaterThan(3.29); // negative control
     expect(off(mg1({ arrivals: 0.7, service: uniform }, []))).toBeGreaterThan(3.29);
   });
 
-  test('nothing is claimed for sizes in lumps', () => {
+  test('there is no prediction for discrete sizes', () => {
     const two: Distribution = {
       kind: 'mixture',
       branches: [

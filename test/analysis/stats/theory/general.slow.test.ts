@@ -86,7 +86,7 @@ describe('M/G/1', () => {
       expectClose(survival(starts, finish, statistic(theory, 'wait', { quantile })), 1 - quantile, 1e-8);
   });
 
-  test('published: the Pollaczek-Khinchine mean of a lognormal service; a wrong one is found out', () => {
+  test('published: the Pollaczek-Khinchine mean for lognormal service; a wrong formula is detected', () => {
     // E S = e^(1/2), E S² = e² for mu = 0, sigma = 1.
     const arrivals = 0.5 / Math.exp(0.5);
     const theory = mg1({ arrivals, service: { kind: 'lognormal', mu: 0, sigma: 1 } }, QUANTILES);
@@ -120,7 +120,7 @@ describe('M/D/c', () => {
     }
   });
 
-  test('heavy traffic keeps its digits', () => {
+  test('precision is kept in heavy traffic', () => {
     for (const load of [0.99, 0.999, 0.9999])
       expectClose(
         statistic(mdc({ arrivals: load, service: 1, servers: 1 }, []), 'wait'),
@@ -207,7 +207,7 @@ describe('M/D/c', () => {
     }
   });
 
-  test('any servers and load: in bounds, in order, by Little’s law', () => {
+  test('for any servers and load, results are in bounds, ordered, and obey Little’s law', () => {
     fc.assert(
       fc.property(
         fc.oneof(fc.integer({ min: 1, max: 40 }), fc.constantFrom(100, 1000)),
@@ -217,7 +217,7 @@ describe('M/D/c', () => {
           const theory = mdc(station, [0.5, 0.99]);
           const markov = mmc(station, []);
           expectClose(statistic(theory, 'queue length'), statistic(theory, 'wait') * station.arrivals, 1e-12);
-          expect(statistic(theory, 'wait')).toBeLessThanOrEqual(statistic(markov, 'wait')); // both may be below any double
+          expect(statistic(theory, 'wait')).toBeLessThanOrEqual(statistic(markov, 'wait')); // both may underflow to 0
           expect(statistic(theory, 'wait probability')).toBeLessThanOrEqual(
             statistic(markov, 'wait probability') + 1e-12,
           );
@@ -320,7 +320,7 @@ describe('Laplace transforms', () => {
     }
   });
 
-  test('of mixtures, term by term; small s keeps its digits', () => {
+  test('of mixtures are computed term by term, and keep their precision for small s', () => {
     const mixture: Distribution = {
       kind: 'mixture',
       branches: [

@@ -1,9 +1,9 @@
-/** k-staleness: the figures of the paper, quorums that meet, and a count of all pairs of quorums. */
+/** k-staleness: the values in the paper, overlapping quorums, and an enumeration of all pairs of quorums. */
 import { describe, expect, test } from 'vitest';
 import { kStaleness, missProbability, monotonicReads } from '../../../../src/analysis/stats/theory.js';
 
 // Bailis et al., PVLDB 5(8), 2012, §3.1: "within 2 versions is .5…, within 3 .703…, within 5 > .868, 10 > .98".
-test('the figures of the paper', () => {
+test('matches the values in the paper', () => {
   const within = (k: number) => kStaleness({ replicas: 3, r: 1, w: 1, k });
   expect(within(2)).toBeCloseTo(5 / 9, 12);
   expect(within(3)).toBeCloseTo(19 / 27, 12);
@@ -45,7 +45,7 @@ describe('by counting', () => {
   });
 });
 
-test('quorums that meet miss nothing, and no version is none', () => {
+test('overlapping quorums miss no write, and zero versions give probability zero', () => {
   expect(kStaleness({ replicas: 3, r: 2, w: 2, k: 1 })).toBe(1);
   expect(kStaleness({ replicas: 3, r: 2, w: 1, k: 0 })).toBe(0);
   expect(monotonicReads({ replicas: 3, r: 2, w: 2, writes: 0 })).toBe(1);

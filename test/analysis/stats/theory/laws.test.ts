@@ -61,7 +61,7 @@ describe('Universal Scalability Law', () => {
     );
   });
 
-  test('no other coefficients near the fit leave less', () => {
+  test('no nearby coefficients have a smaller residual', () => {
     const next = createStreams('usl').named('noise');
     const points = pointsOf(1000, 0.05, 0.001, () => 0.05 * (next() - 0.5));
     const { coefficients } = fitUsl(points);
@@ -103,7 +103,7 @@ describe('Universal Scalability Law', () => {
     return isStable(theory) ? (theory.warnings ?? []) : [];
   };
 
-  test('says when points do not follow it, and not when they do', () => {
+  test('a poor fit is reported, and a good one is not', () => {
     expect(warningsOf(pointsOf(1000, 0.05, 0.001))).toEqual([]);
     const wild = [5, 90, 10, 80, 5, 100, 2, 60, 30].map((throughput, i) => ({
       concurrency: i + 1,

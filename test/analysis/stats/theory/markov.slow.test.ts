@@ -25,7 +25,7 @@ const follow =
     return place > 0 ? [[place - 1, servers / service]] : [[-1, 1 / service]];
   };
 
-/** P(wait > t) and P(sojourn > t) of who finds n with the weights given. */
+/** P(wait > t) and P(sojourn > t) for an arrival that finds n customers with the given weights. */
 function tails(found: readonly number[], service: number, servers: number) {
   const starts = found.map((p, n) => [Math.max(0, n - servers + 1), p] as const);
   return {
@@ -76,7 +76,7 @@ describe('M/M/c/K', () => {
     });
   }
 
-  test('with much room it is M/M/c; a queue that counts from the wrong place is found out', () => {
+  test('with a large capacity it is M/M/c; an off-by-one capacity is detected', () => {
     const station = { arrivals: 1.6, service: 1, servers: 2 };
     const open = mmc(station, QUANTILES);
     const roomy = mmck({ ...station, capacity: 400 }, QUANTILES);
@@ -120,7 +120,7 @@ describe('M/M/c//N', () => {
       );
       expectClose(statistic(theory, 'sojourn'), mean((n) => n) / throughput);
       expectClose(statistic(theory, 'wait'), mean((n) => Math.max(0, n - servers)) / throughput);
-      // What those who come find, weighted by how often they come from each state.
+      // The state that an arrival finds, weighted by the arrival rate in each state.
       const chain = explore(0, step(customers));
       const p = steady(chain);
       const found: number[] = [];
@@ -159,7 +159,7 @@ describe('M/M/c+M', () => {
       expectClose(statistic(theory, 'wait of all'), queue / enter);
       expectClose(statistic(theory, 'abandonment'), queue / patience / enter);
       expectClose(statistic(theory, 'throughput'), mean((n) => Math.min(n, servers)) / service);
-      // A customer who waits: those before it are served or leave, and so may it.
+      // Follows a waiting customer. Customers ahead are served or abandon, and this one may abandon too.
       const found = steady(explore(0, step)).slice(0, capacity);
       const starts = found.map((p, n) => [Math.max(0, n - servers + 1), p] as const);
       const waiting: Step<number> = (place) =>
@@ -169,7 +169,7 @@ describe('M/M/c+M', () => {
               [place - 1, servers / service + (place - 1) / patience],
               [-1, 1 / patience],
             ];
-      // Who left goes round for ever, so that survival is not yet being served.
+      // A customer who abandoned loops in a non-absorbing state, so survival means not having been served.
       const unserved: Step<number> = (place) =>
         place === 0 ? [] : place === -1 ? [[-2, 1]] : place === -2 ? [[-1, 1]] : waiting(place);
       const served = 1 - statistic(theory, 'abandonment');
@@ -182,7 +182,7 @@ describe('M/M/c+M', () => {
     });
   }
 
-  test('the mean wait of the served is that of its percentiles', () => {
+  test('the mean wait of served customers is consistent with its percentiles', () => {
     const grid = Array.from({ length: 2000 }, (_, i) => (i + 0.5) / 2000);
     const theory = erlangA(
       { arrivals: 2.2, service: 1, servers: 2, patience: 1.5, capacity: Infinity },
@@ -192,7 +192,7 @@ describe('M/M/c+M', () => {
     expectClose(mean, statistic(theory, 'wait'), 1e-3);
   });
 
-  test('with endless patience it is M/M/c, with none Erlang’s loss', () => {
+  test('with infinite patience it is M/M/c, and with zero patience Erlang’s loss system', () => {
     const station = { arrivals: 8, service: 1, servers: 10, capacity: Infinity };
     const patient = erlangA({ ...station, patience: 1e9 }, [0.99]);
     const open = mmc(station, [0.99]);
@@ -215,7 +215,7 @@ describe('M/M/c+M', () => {
       { arrivals: 10_100, service: 1, servers: 10_000, patience: 10, capacity: Infinity },
       [0.99],
     );
-    // Fluid limit: a hundred too many leave, so a thousand wait.
+    // Fluid limit: an excess of a hundred customers must abandon, so a thousand wait.
     expectClose(statistic(theory, 'queue length'), 1000, 0.02);
     expect(statistic(theory, 'wait', { quantile: 0.99 })).toBeGreaterThan(statistic(theory, 'wait'));
   });
@@ -253,7 +253,7 @@ describe('retrials', () => {
         );
       });
 
-  test('a constant rate that is too slow has no steady state though the server would', () => {
+  test('a constant retry rate that is too low has no steady state, even if the server has spare capacity', () => {
     expect(retrial({ arrivals: 0.5, service: 1, retry: 2, orbit: 'first' })).toHaveProperty('unstable');
     expect(retrial({ arrivals: 0.5, service: 1, retry: 1.9, orbit: 'first' })).not.toHaveProperty('unstable');
     expect(retrial({ arrivals: 0.5, service: 1, retry: 2, orbit: 'each' })).not.toHaveProperty('unstable');
@@ -270,14 +270,14 @@ describe('batches', () => {
     ];
   const exponential = { kind: 'exponential', mean: 1 } as const;
 
-  test('of three: means, and percentiles of who is first, second or third of them', () => {
+  test('of three: means, and percentiles over the first, second and third customer', () => {
     const theory = batches({ arrivals: 0.2, service: exponential, sizes: equalBatches(3) }, QUANTILES);
     const chain = chainOf(0.2, [0, 0, 0, 1]);
     expectClose(
       statistic(theory, 'in system'),
       average(0, chain, (n) => n),
     );
-    // The first of three waits if somebody is there, the others always.
+    // The first of the three waits only if the server is busy. The others always wait.
     const busy = average(0, chain, (n) => (n > 0 ? 1 : 0));
     expectClose(statistic(theory, 'wait probability'), (busy + 2) / 3);
     const explored = explore(0, chain);
@@ -301,13 +301,13 @@ describe('batches', () => {
     );
   });
 
-  test('of one are M/M/1; of general service, the mean that Pollaczek and Khinchine give batches as one', () => {
+  test('of one are M/M/1; with general service, the mean is that of Pollaczek-Khinchine for whole batches', () => {
     const one = batches({ arrivals: 0.7, service: exponential, sizes: equalBatches(1) }, QUANTILES);
     const markov = mmc({ arrivals: 0.7, service: 1, servers: 1 }, QUANTILES);
     expectClose(statistic(one, 'wait'), statistic(markov, 'wait'), 1e-12);
     for (const quantile of QUANTILES)
       expectClose(statistic(one, 'sojourn', { quantile }), statistic(markov, 'sojourn', { quantile }), 1e-11);
-    // Batches of two services of constant length are customers of twice that; the second waits one service more.
+    // A batch of two constant services acts as one customer of twice the length. The second waits one service longer.
     const constant = { kind: 'constant', value: 1 } as const;
     const two = batches({ arrivals: 0.3, service: constant, sizes: equalBatches(2) }, []);
     const whole = mg1({ arrivals: 0.3, service: { kind: 'constant', value: 2 } }, []);

@@ -1,8 +1,8 @@
-/** Looks figures up in a theory, and compares to so many digits. Knows no formula. */
+/** Looks up statistics in a theory's result and compares them to a given precision. It contains no formulas. */
 import { expect } from 'vitest';
 import { isStable, type Steady } from '../../../../src/analysis/stats/theory.js';
 
-/** A figure in seconds, or as it is; fails if there is none. */
+/** A statistic, converted to seconds if it is a time. Fails if it is missing. */
 export function statistic(
   theory: Steady,
   metric: string,

@@ -4,7 +4,7 @@ import { erlangB, erlangC, isStable, mmc } from '../../../../src/analysis/stats/
 import { average, explore, steady, survival } from './chain.js';
 import { expectClose, relativeError, statistic } from './metrics.js';
 
-/** Long enough that the rest is below 1e-13 at the loads used here. */
+/** The chain is long enough that the truncated probability is below 1e-13 at the loads used here. */
 const LONGEST = 400;
 const step =
   (arrivals: number, rate: number, servers: number, longest = LONGEST) =>
@@ -65,7 +65,7 @@ for (const station of STATIONS) {
   });
 }
 
-test('the oracle tells a wrong formula from a right one', () => {
+test('the oracle distinguishes a wrong formula from a correct one', () => {
   const truth = average(0, step(1.6, 1, 2), (n) => n);
   const asIfOneFastServer = 0.8 / (1 - 0.8);
   expect(relativeError(asIfOneFastServer, truth)).toBeGreaterThan(0.05);
@@ -93,7 +93,7 @@ test('one server: the textbook forms, and percentiles of an exponential sojourn'
   expectClose(statistic(theory, 'queue length'), 8.1, 1e-13);
 });
 
-test('ten thousand servers at 99.99 % neither overflow nor lose Little’s law', () => {
+test('ten thousand servers at 99.99 % do not overflow, and obey Little’s law', () => {
   const station = { arrivals: 9999, service: 1, servers: 10_000 };
   const theory = mmc(station, [0.5, 0.999]);
   const wait = statistic(theory, 'wait');
@@ -104,13 +104,13 @@ test('ten thousand servers at 99.99 % neither overflow nor lose Little’s law',
   );
 });
 
-test('a load that does not fit has no steady state, and says why', () => {
+test('an overloaded queue has no steady state, and the reason is given', () => {
   const theory = mmc({ arrivals: 2, service: 1, servers: 2 }, []);
   expect(isStable(theory)).toBe(false);
   expect(theory).toMatchObject({ unstable: expect.stringMatching(/more than 2 servers/) });
 });
 
-test('properties: more servers wait less, percentiles ascend and their tail is what they say', () => {
+test('properties: more servers reduce waits, and percentiles ascend and match their tail probabilities', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 60 }),

@@ -14,7 +14,7 @@ import { average, type Step } from './chain.js';
 import { expectClose, relativeError, statistic } from './metrics.js';
 
 describe('Jackson networks', () => {
-  test('one station is M/M/c; with feedback it only has more to do', () => {
+  test('one station is M/M/c, and feedback only increases its load', () => {
     const station = { name: 'a', arrivals: 1.6, service: 1, servers: 2 };
     const markov = mmc(station, []);
     expectClose(statistic(jackson([station], []), 'sojourn'), statistic(markov, 'sojourn'), 1e-13);
@@ -55,7 +55,7 @@ describe('Jackson networks', () => {
     expectClose(statistic(theory, 'in system'), statistic(theory, 'sojourn') * 0.3, 1e-12);
   });
 
-  test('a station that is too slow is named, and so is a circle without an end', () => {
+  test('an overloaded station is reported, and so is a cycle without an exit', () => {
     const stations = [
       { name: 'a', arrivals: 1, service: 0.1, servers: 1 },
       { name: 'b', arrivals: 0, service: 0.9, servers: 1 },
@@ -143,7 +143,7 @@ describe('closed networks', () => {
       ),
       { numRuns: 40, seed: 4 },
     );
-    expect(relativeError(textbook([1, 2], 5, 0), textbook([1, 2], 5, 1))).toBeGreaterThan(0.01); // told apart
+    expect(relativeError(textbook([1, 2], 5, 0), textbook([1, 2], 5, 1))).toBeGreaterThan(0.01); // negative control
   });
 
   test('published: Lazowska et al., Quantitative System Performance (1984), §6.4', () => {
@@ -172,7 +172,7 @@ describe('load balancing', () => {
     }
   });
 
-  test('its percentiles belong to its mean', () => {
+  test('its percentiles are consistent with its mean', () => {
     const grid = Array.from({ length: 1000 }, (_, i) => (i + 0.5) / 1000);
     const theory = powerOfChoices({ arrivals: 0.9, service: 1, choices: 2 }, grid);
     const mean = grid.reduce((sum, quantile) => sum + statistic(theory, 'sojourn', { quantile }), 0) / 1000;
@@ -218,7 +218,7 @@ describe('fan-out', () => {
       [queues.map((n) => n + 1), queues.some((n) => n >= longest) ? 0 : arrivals],
       ...queues.map((n, i) => [queues.map((m, j) => (i === j ? m - 1 : m)), n > 0 ? 1 : 0] as const),
     ];
-    // A request is there until its last part is done.
+    // A request stays in the system until its last part is done.
     const start = Array<number>(branches).fill(0);
     return average(start, step, (queues) => Math.max(...queues)) / arrivals;
   };
@@ -231,7 +231,7 @@ describe('fan-out', () => {
     );
   });
 
-  test('fork-join of three is near, of one M/M/1', () => {
+  test('fork-join of three is a close approximation, and of one is M/M/1', () => {
     const three = forkJoin({ arrivals: 0.2, service: 1, branches: 3 });
     expect(three).toMatchObject({ exact: false });
     expectClose(statistic(three, 'sojourn'), joined(3, 9, 0.2), 0.02);

@@ -24,7 +24,7 @@ describe('percentiles of the time through', () => {
     for (const q of QUANTILES) expectClose(through(q), erlang(q), 1e-8);
   });
 
-  test('two unequal queues, after which some leave and some go on', () => {
+  test('two unequal queues, where some customers leave after the first', () => {
     // Rates 1 and 1/4: P(T > t) of both together is (e^(-t/4) - e^(-t) / 4) / (3/4).
     const [first, second] = [one(1, 0.5), one(0.25, 2)];
     const through = quantilesThrough([
@@ -35,7 +35,7 @@ describe('percentiles of the time through', () => {
     for (const q of QUANTILES) expectClose(tail(through(q)), 1 - q, 1e-9);
   });
 
-  test('several servers in the middle are not known: there, people overtake', () => {
+  test('several servers in the middle are unknown, because customers can overtake there', () => {
     const stops = [one(1, 0.5), one(1, 1.5, 2), one(1, 0.5)];
     expect(quantilesThrough([{ weight: 1, stops }])).toBeUndefined();
     expect(quantilesThrough([{ weight: 1, stops: stops.slice(1) }])).toBeDefined();

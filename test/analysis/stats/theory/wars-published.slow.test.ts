@@ -1,11 +1,12 @@
 /**
- * The WARS model beside table 4 of Bailis et al., PVLDB 5(8), 2012: latencies, and what their t-visibility is.
+ * Compares the WARS model with table 4 of Bailis et al., PVLDB 5(8), 2012: latencies and t-visibility.
  *
  * Their simulator draws 50,000 new trials for each t, in steps of 0.01, 0.1 or 1 ms, and takes the first t at which
- * 99.9 % of them are consistent. The share of the others scatters by 14 %, so the first of many steps comes early: their
- * figures lie below the quantile, and where such a first step should lie. Both are tested, at 1 in 1000 for each entry.
+ * 99.9 % of them are consistent. The share of inconsistent trials varies by 14 %, so the first passing step tends to be
+ * early. The tests check that the published values lie below the quantile, and within the expected range of that first
+ * step, at level 0.001 for each entry.
  *
- * The fits are read where they lie, beside the repository; where they are not, there is nothing to test.
+ * The fitted distributions are read from outside the repository. The tests are skipped if they are absent.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -30,7 +31,7 @@ function fitted(config: string, leg: string): Distribution {
   };
 }
 
-/** Drawn once, however many tests look at it. */
+/** The trials are drawn once and shared by all tests. */
 function model(config: string, r: number, w: number): WarsResult {
   const key = `${config} ${r} ${w}`;
   const of = config === 'WAN' ? 'LNKD-DISK' : config;
@@ -52,7 +53,7 @@ const ENTRIES = [
   ['WAN', 1, 1, 3.4, 55.12, 113, 1],
 ] as const;
 
-/** P(at most 50 of 50,000 trials are stale), if each is with this chance; they are rare. */
+/** P(at most 50 of 50,000 trials are stale), given the small probability that one trial is stale. */
 function passes(stale: number): number {
   const mean = 50_000 * stale;
   let [term, sum] = [exp(-mean), 0];
@@ -63,7 +64,7 @@ function passes(stale: number): number {
   return sum;
 }
 
-/** Between which steps the first that passes lies, with all but this doubt on either side. */
+/** The range of the first passing step, with this error probability on either side. */
 function firstStep(stale: (t: number) => number, step: number, doubt: number): readonly [number, number] {
   let [none, low] = [1, 0];
   for (let t = 0; ; t += step) {
@@ -76,7 +77,7 @@ function firstStep(stale: (t: number) => number, step: number, doubt: number): r
 describe.skipIf(!existsSync(TABLE))('table 4', () => {
   test.each(ENTRIES)('%s, R = %i, W = %i', (config, r, w, read, write, t, step) => {
     const { readLatency, writeLatency, visibility, consistentAt } = model(config, r, w);
-    // Of theirs, 1,000 of a million trials lie beyond; of ours, 300 of 300,000. 6.3 %: 3.3 standard errors of the two.
+    // 1,000 of their million trials and 300 of our 300,000 lie beyond p99.9. 6.3 % is 3.3 combined standard errors.
     const beyond = (latency: (q: number) => { readonly value: number }, published: number) =>
       [0.001 * exp(-0.21), 0.001 * exp(0.21)].map((p) => latency(1 - p).value - published);
     for (const [latency, published] of [
@@ -92,11 +93,11 @@ describe.skipIf(!existsSync(TABLE))('table 4', () => {
     const [low, high] = firstStep((at) => 1 - consistentAt(at).value, step, 0.0005);
     expect(t).toBeGreaterThanOrEqual(low);
     expect(t).toBeLessThanOrEqual(high);
-    // The quantile itself lies beyond, and is told from theirs.
+    // The true quantile is significantly larger than the published value.
     expect(visibility(0.999).value).toBeGreaterThan(t);
   });
 
-  test('another leg is told apart: W without its heavy tail', () => {
+  test('negative control: W without its heavy tail is detected', () => {
     const fast = fitted('LNKD-DISK', 'A=R=S');
     const slow: Distribution = { kind: 'exponential', mean: 1 / 0.183 };
     const legs = { write: slow, ack: fast, read: fast, response: fast };
@@ -110,10 +111,10 @@ describe.skipIf(!existsSync(TABLE))('table 4', () => {
     ['LNKD-SSD', 0.975, 1],
     ['LNKD-DISK', 0.439, 0.925],
     ['YMMR', 0.893, 0.939],
-  ])('%s at once and after 10 ms', (config, atOnce, soon) => {
+  ])('%s immediately and after 10 ms', (config, atOnce, soon) => {
     const { consistentAt } = model(config, 1, 1);
     const four = 4 * Math.sqrt((atOnce * (1 - atOnce)) / 10_000) + 0.0005;
-    const slack = config === 'YMMR' ? 0.007 : four; // its W, as above
+    const slack = config === 'YMMR' ? 0.007 : four; // its W has a different shape; see above
     expect(Math.abs(consistentAt(0).value - atOnce)).toBeLessThan(slack);
     expect(Math.abs(consistentAt(10).value - soon)).toBeLessThan(slack);
     expect(Math.abs(consistentAt(3).value - atOnce)).toBeGreaterThan(slack);

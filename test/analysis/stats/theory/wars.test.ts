@@ -1,5 +1,5 @@
 /**
- * The WARS model: closed forms where there are some, the figures of the paper's own formula, and laws.
+ * Tests the WARS model against closed forms, the values of the paper's formula, and general properties.
  *
  * Trials are drawn with fixed seeds; a share is compared at four standard errors (6 in 100,000 by chance).
  */
@@ -50,14 +50,14 @@ describe('closed forms', () => {
     expect([readLatency(0.5), writeLatency(0.5), visibility(0.5)].map(({ value }) => value)).toEqual([
       5, 6, 0,
     ]);
-    // §5.6: beside one replica, the others 75 away. With R = 2 somebody is asked who is away.
+    // §5.6: one replica is local and the others are 75 away. With R = 2, a read must wait for a remote replica.
     const wan = wars({ ...base, ...legs, r: 2, w: 2, remote: 75, trials: 100 });
     expect([wan.readLatency(0.5), wan.writeLatency(0.5)].map(({ value }) => value)).toEqual([155, 156]);
   });
 });
 
-// 100 experiments of 95 % intervals each: of figures that closed forms know, fewer than 88 covered is one in 1000.
-test('intervals hold the truth as often as they say', () => {
+// 100 experiments with 95 % intervals for values with closed forms. Fewer than 88 covered has probability 0.001.
+test('intervals cover the true value at the stated rate', () => {
   let [shares, times, shifted] = [0, 0, 0];
   for (let seed = 1; seed <= 100; seed++) {
     const { consistentAt, writeLatency } = wars({ ...base, trials: 2000, seed: String(seed), w: 3 });
@@ -73,7 +73,7 @@ test('intervals hold the truth as often as they say', () => {
   expect(shifted).toBeLessThan(30);
 });
 
-test('quorums that meet see every write at once, and others do not', () => {
+test('overlapping quorums see every write immediately, and others do not', () => {
   const legs = { ack: exponential(1), read: exponential(1), response: exponential(1), trials: 5000 };
   for (const [r, w] of [
     [1, 3],
@@ -89,7 +89,7 @@ test('quorums that meet see every write at once, and others do not', () => {
     expect(wars({ ...base, ...legs, r, w }).consistentAt(0).value).toBeLessThan(0.98);
 });
 
-test('larger quorums wait longer and see more; the same seed gives the same', () => {
+test('larger quorums are slower and more consistent; the same seed gives the same result', () => {
   const legs = { ...base, ack: exponential(1), read: exponential(1), response: exponential(1), trials: 5000 };
   const of = (r: number, w: number) => wars({ ...legs, r, w });
   expect(of(2, 1).readLatency(0.99).value).toBeGreaterThan(of(1, 1).readLatency(0.99).value);
@@ -99,7 +99,7 @@ test('larger quorums wait longer and see more; the same seed gives the same', ()
   expect(wars({ ...legs, seed: '2' }).consistentAt(1)).not.toEqual(of(1, 1).consistentAt(1));
 });
 
-// The table of fits is read where it lies, beside the repository; where it is not, there is nothing to test.
+// The table of fits is read from outside the repository. The test is skipped if it is absent.
 const TABLE = new URL('../../../../../shared/conformance/distributions_table3.csv', import.meta.url);
 test.skipIf(!existsSync(TABLE))('the scenarios have the delays of the table', () => {
   const [, ...rows] = readFileSync(TABLE, 'utf8')
