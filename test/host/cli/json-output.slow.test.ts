@@ -98,13 +98,13 @@ test.each<[string, string, readonly string[], readonly string[]]>([
     'sweep',
     'a sweep into overload',
     ['sweep', 'calm.yaml', '--set', 'clients.users.arrivals=poisson(20/s),poisson(900/s)', ...run],
-    ['"not answered"', 'at_least_ms'],
+    ['"failed"', 'at_least_ms'],
   ],
   [
     'comparison',
     'a comparison with one that refuses',
     ['compare', 'calm.yaml', 'crowded.yaml', ...run],
-    ['"b_missing":"not answered"', 'b_at_least_ms', '"b_succeeded":0.'],
+    ['"b_missing":"failed"', 'b_at_least_ms', '"b_succeeded":0.'],
   ],
   [
     'sizing',
@@ -113,7 +113,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
       ...['size', 'crowded.yaml', '--vary', 'nodes.shop.params.servers=1..40'],
       ...['--slo', 'p90(users) < 100ms', '--runs', '5', ...run],
     ],
-    ['"missing":"not answered"', 'at_least_ms'],
+    ['"missing":"failed"', 'at_least_ms'],
   ],
   ['hunt', 'a hunt that finds something', ['hunt', 'behind.yaml', '--runs', '3', ...run], ['"minimal":{']],
   [

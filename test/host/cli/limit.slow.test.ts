@@ -71,7 +71,7 @@ test('a closed loop holds (R + Z) / S clients', () => {
     '--slo',
     'mean(users) < 55ms',
   );
-  expect(found.said).toContain('holds 15 clients');
+  expect(found.said).toContain('sustains 15 clients');
   expect(found.overloads.map(({ load, p99, after }) => [load, Math.round(p99.value! / 10), after])).toEqual([
     [18, 8, 'recovers'],
     [30, 20, 'recovers'],
@@ -88,7 +88,7 @@ test('without an SLO the limit is below the capacity, and retries turn an overlo
   expectJustBelow(found.answer?.number, 100, 0.2);
   expect(found.overloads[1]).toMatchObject({
     after: 'collapses',
-    why: expect.stringMatching(/^0 % answered/),
+    why: expect.stringMatching(/^0 % succeeded/),
   });
 });
 
@@ -160,7 +160,7 @@ test.runIf(effort(0, 1))(
     const text = station('servers: unlimited, service: 500ms', 'arrivals: poisson(7000/s)');
     const found = limit(text, '--slo', 'mean(users) < 1s', '--runs', '2', '--confidence', '70%');
     expect(found).toMatchObject({ status: 0, nextCheaper: null, resources: [], overloads: [] });
-    expect(found.said).toContain('holds at least');
+    expect(found.said).toContain('sustains at least');
   },
 );
 

@@ -153,7 +153,7 @@ test('limit does not call a resource the next one if it only waits for the bottl
 test('a percentile of a measure says how many values it needs', () => {
   const observedOf = (rate: number) =>
     result.parse(ask('run', queue(rate, 'p95(jobs.done) < 1s')).json).expectations[0]!;
-  expect(observedOf(9).observed).toMatch(/too few figures \(\d+\) for p95, which needs 100/);
+  expect(observedOf(9).observed).toMatch(/too few samples \(\d+\) for p95, which needs 100/);
   expect(observedOf(11).verdict).toBe('pass');
 });
 
@@ -168,7 +168,7 @@ function compareWith(other: string) {
 test('compare judges both designs against a bound on a measure that only one states', () => {
   const slower = queue(15, 'p50(users) < 1s').replace('compute 100ms', 'compute 400ms');
   const { said, b, rows, status } = compareWith(slower.replace('count: 2', 'count: 8'));
-  expect(said).toMatch(/Answer - p90\(jobs.done\) < 300ms holds in A and fails in B\. B, .* has the higher/);
+  expect(said).toMatch(/Answer - p90\(jobs.done\) < 300ms passes in A and fails in B\. B, .* has the higher/);
   expect(rows.find(({ metric }) => metric === 'p90(jobs.done)')?.pairs).toHaveLength(3);
   expect(said).toContain('B does not expect p90(jobs.done) < 300ms');
   expect(said).not.toContain('Not evaluated');
@@ -192,7 +192,7 @@ test('size: a candidate that violates a correctness expectation fails', () => {
   expect(size(replicas(''), ...args).answer?.number).toBe(3);
   const found = size(replicas('expect: [ read-your-writes(users) ]'), ...args);
   expect(found.answer?.number).toBe(1);
-  expect(found.said).toContain('2, the next larger, fails: read-your-writes(users): ');
+  expect(found.said).toContain('2, the next larger value, fails: read-your-writes(users): ');
 });
 
 test('size: the answer names an expectation that has no verdict', () => {
@@ -295,9 +295,9 @@ test('the chart of a comparison shows the bound', async () => {
 });
 
 test('a witness stands under its own expectation', () => {
-  const sections = report(replicas('expect: [ p50(users) < 1ms ]\njudge: [ read-your-writes(users) ]')).split(
-    '\n## ',
-  );
+  const sections = report(
+    replicas('expect: [ p50(users) < 1ms ]\nobserve: [ read-your-writes(users) ]'),
+  ).split('\n## ');
   const shown = (title: string) =>
     sections.find((each) => each.startsWith(title))!.includes('No order of these');
   expect(shown('Failure: p50(users)')).toBe(false);

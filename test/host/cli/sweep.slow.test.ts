@@ -121,7 +121,7 @@ describe('a sweep', () => {
       // As if the power had failed in the middle of a line.
       appendFileSync(join(folderOf('out')!, 'points.jsonl'), '{"at":[0,0],"verdict":"val');
       const resumed = foretell(...GRID, '--jobs', '2', '--resume');
-      expect(resumed.stderr, told).toContain('the last point was not stored whole');
+      expect(resumed.stderr, told).toContain('the last point was saved incompletely');
       if (kept > 0) expect(resumed.stderr, told).toContain(`${kept} of 10 points already completed`);
       expect(resumed.stdout, told).toBe(whole.stdout);
       const again = foretell(...GRID, '--jobs', '2', '--resume'); // nothing is left to do
@@ -205,7 +205,7 @@ test('compare pairs the runs of two designs, whatever the number of jobs', () =>
   expect(compare('--jobs', '2')).toEqual(one);
   expect(one).toMatchObject({ status: 0, stderr: '' });
   const { a, b, rows } = JSON.parse(one.stdout);
-  expect([a.name, b.name, b.settings]).toEqual(['as it is', 'servers 2', ['nodes.server.params.servers=2']]);
+  expect([a.name, b.name, b.settings]).toEqual(['baseline', 'servers 2', ['nodes.server.params.servers=2']]);
   expect(rows.find(({ metric }: { metric: string }) => metric === 'latency mean')).toMatchObject({
     verdict: 'lower',
   });
@@ -310,9 +310,9 @@ sweep:
       ['pass', 'pass'],
     ]);
     const csv = readFileSync(join(DIR, result.files.informational!), 'utf8').split('\n');
-    expect(csv[0]).toBe('mode,condition,claim,finding,seed,against,runs,judged,observed');
+    expect(csv[0]).toBe('mode,condition,expectation,finding,seed,against,runs,checked,observed');
     expect(csv[1]).toMatch(
-      /^reads anywhere,healthy,linearizable\(app\),violated,1,2,2,\d+,violated in 2 of 2 runs$/,
+      /^reads anywhere,healthy,linearizable\(app\),fail,1,2,2,\d+,violated in 2 of 2 runs$/,
     );
   });
 

@@ -172,8 +172,8 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
 
   test.each([
     ['a model', linkTo(SHOP.replace('service', './mine.js')), '#problems', 'runs no code'],
-    ['words', linkTo(`${SHOP}plugins: [./mine.js]`), '#status', 'Refused: the plugins ./mine.js'],
-    ['many nodes', linkTo(SHOP.replace('db: {', 'db: { count: 2001,')), '#status', 'asks for 2,003 nodes'],
+    ['words', linkTo(`${SHOP}plugins: [./mine.js]`), '#status', 'plugins ./mine.js cannot be loaded'],
+    ['many nodes', linkTo(SHOP.replace('db: {', 'db: { count: 2001,')), '#status', 'has 2,003 nodes'],
     ['a long run', linkTo(SHOP.replace('4s', '10h')), '#status', 'events in a run'],
     [
       'a data file',

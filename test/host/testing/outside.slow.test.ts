@@ -77,13 +77,13 @@ describe('scenario files as tests', () => {
 
   test('pass where each expectation holds', () => {
     expect(output).toMatch(/✓ files\.test\.ts > A good one > linearizable\(app\)/);
-    expect(output).toMatch(/✓ files\.test\.ts > A good one > every rule held/);
+    expect(output).toMatch(/✓ files\.test\.ts > A good one > no rule was violated/);
   });
 
   test('fail one by one, each with its explanation', () => {
     expect(output).toMatch(/× files\.test\.ts > A bad one > linearizable\(app\)/);
     expect(output).toMatch(/✓ files\.test\.ts > A bad one > p90\(app\) < 10s/);
-    expect(output).toMatch(/× files\.test\.ts > A bad one > every rule held/);
+    expect(output).toMatch(/× files\.test\.ts > A bad one > no rule was violated/);
     expect(output).toMatch(/Error: linearizable\(app\) does not hold: a stale read/);
     expect(output).toMatch(
       /fault "partition isolate\(store\) at 2s for 100ms" affected nothing \(seeds 5, 6\)/,
