@@ -32,7 +32,7 @@ const row = (result: Result, metric: string, parts: Partial<Row> = {}) =>
 describe('verdict', () => {
   const good = (seed: string) => record(seed, many(1000), { faults: [fault(1)] });
 
-  test('is valid only if nothing went wrong', () => {
+  test('passes only if nothing went wrong', () => {
     const result = aggregated(scenario([linearizable, p99]), ['1', '2'].map(good)).result();
     expect(result).toMatchObject({
       verdict: 'pass',
@@ -43,7 +43,7 @@ describe('verdict', () => {
     expect(result.expectations.map(({ verdict }) => verdict)).toEqual(['pass', 'pass']);
   });
 
-  test('a broken rule is invalid even if no expectation asks', () => {
+  test('a broken rule fails even if no expectation names it', () => {
     const bad = { ...good('2'), violations: [violation(), violation({ at: 300 * MS })] };
     const result = aggregated(scenario([p99]), [good('1'), bad, { ...bad, seed: '3' }]).result();
     expect(result.verdict).toBe('fail');
@@ -52,7 +52,7 @@ describe('verdict', () => {
     ]);
   });
 
-  test('a broken rule that an expectation asks for is told once', () => {
+  test('a broken rule that an expectation names is reported once', () => {
     const rules = [{ group: 'db', rule: 'log matching', checked: 9 }];
     const bad = { ...good('1'), violations: [violation()], rules };
     const result = aggregated(scenario([invariantOf(undefined)]), [bad]).result();
@@ -61,7 +61,7 @@ describe('verdict', () => {
     ]);
   });
 
-  test('a fault that touched nothing in any run is invalid, naming fault and seeds', () => {
+  test('a fault that affected nothing in any run fails, and the fault and seeds are named', () => {
     const idle = { ...good('2'), faults: [fault(0, { unit: 'matching nodes' })] };
     const result = aggregated(scenario(), [good('1'), idle]).result();
     expect(result.verdict).toBe('fail');
@@ -71,7 +71,7 @@ describe('verdict', () => {
     ]);
   });
 
-  test('an exception comes first, and a fault whose time never came is not idle', () => {
+  test('an exception is reported first, and a fault that never started is not reported as ineffective', () => {
     const thrown = violation({ rule: 'no-exception', explanation: 'db/2 threw Error: x at kv.js:7' });
     const missed = fault(0, { from: 900 * MS, to: 900 * MS, nodes: [], notReached: true });
     const bad = { ...good('1'), violations: [violation(), thrown], faults: [missed] };
@@ -81,7 +81,7 @@ describe('verdict', () => {
     expect(result.faults[0]).toMatchObject({ affected: 0, idleSeeds: [] });
   });
 
-  test('a run that was stopped is unknown, unless something is worse', () => {
+  test('a stopped run is inconclusive, unless something failed', () => {
     const stopped = { ...good('1'), stopped: 'more than 500 events', endedAt: 500 * MS };
     const result = aggregated(scenario([p99]), [stopped]).result();
     expect(result).toMatchObject({
@@ -94,7 +94,7 @@ describe('verdict', () => {
     expect(worse.reasons[0]).toMatch(/^db\.log matching/);
   });
 
-  test('rules that no run put to the test are named, and fail if expected by name', () => {
+  test('rules that no run exercised are listed, and fail if an expectation names them', () => {
     const rules = (untested: number) => [
       { group: 'db', rule: 'log matching', checked: 9 },
       { group: 'db', rule: 'leader completeness', checked: untested },
@@ -113,7 +113,7 @@ describe('verdict', () => {
     expect(named.reasons[0]).toContain('nothing was checked: db.leader completeness was never checked');
   });
 
-  test('no runs are our own bug', () => {
+  test('aggregating zero runs is an internal error', () => {
     expect(() => aggregated(scenario(), []).result()).toThrow(/at least one run/);
   });
 });
@@ -126,7 +126,7 @@ describe('expectations over runs', () => {
         ? { verdict: 'fail', checked: length, explanation: 'a stale read', window: [2] }
         : content(operations, object);
 
-  test('one broken history in many breaks them all, and its seed is named', () => {
+  test('one failing history among many fails the expectation, and its seed is named', () => {
     const runs = ['1', '2', '3'].map((seed, i) => record(seed, many(100 + i)));
     const result = aggregated(scenario([linearizable]), runs, brokenIn(101)).result();
     expect(result.expectations).toEqual([
@@ -150,7 +150,7 @@ describe('expectations over runs', () => {
     expect(result.reasons[0]).toContain('nothing was checked: app performed no operations');
   });
 
-  test('a bound is judged on merged metrics: runs too small alone suffice together', () => {
+  test('a bound is checked on merged metrics, so runs that are too small alone suffice together', () => {
     const runs = ['1', '2', '3', '4', '5'].map((seed) => record(seed, many(200)));
     const alone = aggregated(scenario([p99]), runs.slice(0, 1)).result();
     const together = aggregated(scenario([p99]), runs).result();
@@ -164,7 +164,7 @@ describe('expectations over runs', () => {
     });
   });
 
-  test('pooled is not averaged: the negative control', () => {
+  test('negative control: pooled quantiles differ from averaged ones', () => {
     // 2 % of one run's operations take 1 s, none of the other nine do: 0.2 % in all, so the pooled p99 is 1 ms.
     const slow = record(
       '1',
@@ -179,7 +179,7 @@ describe('expectations over runs', () => {
     expect(mean(each)).toBeGreaterThan(50); // what averaging percentiles would have judged: broken
   });
 
-  test('a broken bound names the runs that break it alone, and shows how sure it is', () => {
+  test('a violated bound names the runs that violate it alone, and shows its confidence interval', () => {
     // 2 % of each run's operations are slow; over all runs, 60 ms is what 1 % exceed, in four runs of eight.
     const runs = [40, 58, 59, 60, 61, 62, 63, 64].map((took, i) =>
       record(
@@ -200,7 +200,7 @@ describe('expectations over runs', () => {
     expect(ciLow!).toBeLessThan(exact!);
   });
 
-  test('how sure a percentile is cannot be told where it comes from one run alone', () => {
+  test('a percentile has no confidence interval if a single run determines it', () => {
     const runs = [40, 60, 65].map((took, i) =>
       record(
         `${i + 1}`,
@@ -244,7 +244,7 @@ describe('rows', () => {
   ];
   const result = aggregated(scenario(), runs).result();
 
-  test('carry quantiles that the sample can, and null for those it cannot', () => {
+  test('have the quantiles that the sample size supports, and null for the others', () => {
     expect(row(result, 'latency', { operation: 'write', quantile: 0.9 })).toMatchObject({
       value: 3,
       unit: 'ms',
@@ -259,8 +259,8 @@ describe('rows', () => {
     });
   });
 
-  test('have an interval of a quantile that no run alone can carry', () => {
-    // 500 writes over both runs carry a p99; 200 and 300 alone do not.
+  test('have an interval for a quantile that no single run supports', () => {
+    // The 500 writes of both runs are enough for a p99; 200 or 300 are not.
     const p99OfWrites = row(result, 'latency', { operation: 'write', quantile: 0.99 });
     expect(p99OfWrites).toMatchObject({ value: 3, ciLow: 3, ciHigh: 3 });
   });
@@ -286,7 +286,7 @@ describe('rows', () => {
     expect(row(result, 'elections', { of: 'db' })).toMatchObject({ value: 1.5, ciLow: 0 });
   });
 
-  test('say how long clients waited for an error, if there was any', () => {
+  test('report the latency of errors, if there were any', () => {
     const failing = many(1000, (i) => (i < 600 ? { took: i < 590 ? 20 : 80, outcome: 'fail' } : {}));
     const { rows } = aggregated(scenario(), [record('1', failing)]).result();
     const told = rows.filter(({ metric, operation }) => metric === 'failure latency' && operation === 'all');
@@ -297,7 +297,7 @@ describe('rows', () => {
     expect(result.rows.filter(({ metric }) => metric === 'failure latency')).toEqual([]);
   });
 
-  test('of a single run have an interval where its parts tell one, and none where they are too few', () => {
+  test('of a single run have an interval only if the run has enough batches', () => {
     const [one] = runs;
     const single = aggregated(scenario(), [one!]).result();
     const mean = row(single, 'latency mean');
@@ -364,7 +364,7 @@ describe('the run to show', () => {
       seed: '2',
       why: 'the one with the longest outage',
     });
-    // The negative control: without a fault such a gap is chance.
+    // Negative control: without a fault, such a gap is random.
     const calm = [waits('1', 20, []), waits('2', 90, [])];
     expect(aggregated(unbounded, calm).runToShow()).toEqual({ seed: '1', why: 'the first' });
   });

@@ -22,7 +22,7 @@ function next(state: State, ctx: Ctx): void {
   ctx.meter(SPOOL).queued(state.waiting);
 }
 
-/** Confirms each job at once, and prints one after the other. */
+/** Acknowledges each job immediately, then prints the jobs one at a time. */
 const printer: AnyModel = {
   ...{ name: 'printer', about: '', source: '', leavesOut: '' },
   params: { print: delay('100ms', 'time for a job') },

@@ -1,7 +1,7 @@
 /**
- * Comparison: pairs by seed, intervals of their differences, and what common random numbers buy.
+ * Comparison of variants: runs paired by seed, intervals of their differences, and the benefit of common random numbers.
  *
- * Runs are made up: run i of both sides shares its luck, which is most of what runs differ by.
+ * The runs are synthetic. Run i of both sides has the same noise, which accounts for most of the variance.
  */
 import { expect, test } from 'vitest';
 import { createComparison } from '../../src/experiment/compare.js';
@@ -23,9 +23,9 @@ interface Sides {
   readonly runs?: number;
   readonly untilCi?: number;
   readonly second?: typeof base;
-  /** Every so many operations of a side are refused; 0: none. */
+  /** Every n-th operation of a side is refused. 0 refuses none. */
   readonly refused?: readonly [number, number];
-  /** Operations of a run, 50 unless told. */
+  /** The number of operations per run, 50 by default. */
   readonly sizes?: number;
 }
 
@@ -52,7 +52,7 @@ function compare({
     );
     return { kind: 'finished', seed, summary: summarise(scenarios[side], own, content), span: undefined };
   };
-  // Until there are enough.
+  // Adds runs until there are enough.
   seedsOf('1', runs).some((seed) => comparison.take([outcomeOf(0, seed), outcomeOf(1, seed)]));
   return comparison;
 }
@@ -68,7 +68,7 @@ const shared: Sides = {
 };
 const apart: Sides = { took: (side, seed) => 20 + 4 * luckOf(seed, side ? 'b' : 'a') + 0.5 * side };
 
-test('shared luck makes a small difference show; with luck of their own the same one does not', () => {
+test('common random numbers reveal a small difference that independent runs do not', () => {
   const [paired, unpaired] = [rowOf(shared), rowOf(apart)];
   expect(paired).toMatchObject({ verdict: 'higher', unit: 'ms' });
   expect(paired.difference).toBeCloseTo(0.5, 0);
@@ -77,7 +77,7 @@ test('shared luck makes a small difference show; with luck of their own the same
 });
 
 /** 95 % intervals of the difference, over 200 experiments: within 2.6 standard errors, 91 % to 99 %. */
-test('the interval holds the true difference as often as it says', () => {
+test('the interval contains the true difference at its stated confidence level', () => {
   let held = 0;
   for (let i = 0; i < 200; i++) {
     const took: Sides['took'] = (side, seed) =>
@@ -90,7 +90,7 @@ test('the interval holds the true difference as often as it says', () => {
   expect(held / 200).toBeLessThan(0.99);
 });
 
-test('twins do not differ, in any row', () => {
+test('identical variants do not differ in any row', () => {
   const { rows, results } = compare({ took: (_, seed) => 20 + luckOf(seed) }).result();
   expect(results[0].rows).toEqual(results[1].rows);
   for (const row of rows) expect(row.verdict).toMatch(/no difference shown|too few/);
@@ -127,7 +127,7 @@ test('what only one side has is shown with null for the other', () => {
     expect(row).toMatchObject({ a: null, difference: null, verdict: 'too few', pairs: [] });
 });
 
-test('a percentile that one side did not answer is higher than one that it did', () => {
+test('a percentile that falls among failed operations ranks higher than a measured one', () => {
   const p90 = (refused: readonly [number, number], runs = 20) =>
     compare({ took: () => 10, refused, runs })
       .result()

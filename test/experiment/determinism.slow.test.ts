@@ -1,4 +1,4 @@
-/** Determinism: what is the same is called the same, and every way not to be is named at the first event it shows. */
+/** The determinism check accepts identical runs, and reports each kind of nondeterminism at the first differing event. */
 import { describe, expect, test } from 'vitest';
 import { determinismText } from '../../reports/pages/determinism-page.js';
 import type { EventDifference } from '../../src/analysis/results/determinism.js';
@@ -13,7 +13,7 @@ import { chaos, models as raft } from '../models/consensus/raft-scenarios.js';
 import { MS, nodeGroup, S, scenario } from '../support/scenario.js';
 import { type Ctx, modelOf } from '../support/world.js';
 
-/** What no model may use, found by its name so that nobody takes this for an example. */
+/** A function that models must not use. It is looked up by name so that this is not copied as an example. */
 const chance = Reflect.get(Math, 'random') as () => number;
 
 type Handlers = Parameters<typeof modelOf>[0];
@@ -56,7 +56,7 @@ function difference(model: AnyModel): EventDifference {
 const tenth = { at: 100 * MS, text: 'timer tick of db/2' };
 
 describe('runs are the same', () => {
-  test('of Raft under everything at once: once more, from the other queue, and with everything frozen', () => {
+  test('for Raft under all faults: when repeated, with the other event queue, and with freezing', () => {
     const result = compareRuns(chaos({ reads: 'lease' }), raft(), '2', {
       against: ['again', 'heap', 'freeze'],
     });
@@ -66,7 +66,7 @@ describe('runs are the same', () => {
     expect(result.eventsKept).toBe(result.events);
   });
 
-  test('of a model that draws from its own stream, and of one that does nothing', () => {
+  test('for a model that draws from its own stream, and for one that does nothing', () => {
     const drawing = ticking((_state, ctx) => ctx.after(ctx.random() * MS, { kind: 'odd' }));
     expect(compareRuns(three, models(drawing), '1').same).toBe(true);
     expect(compareRuns(three, models(modelOf({})), '1')).toMatchObject({ same: true, events: 0 });
@@ -74,7 +74,7 @@ describe('runs are the same', () => {
 });
 
 describe('the first event that differs', () => {
-  test('in its time: a delay by chance, and where it was drawn', () => {
+  test('in its time: a random delay, reported with the place where it was drawn', () => {
     const odd = ticking((_state, ctx) => ctx.after(1 + Math.floor(chance() * 9e5), { kind: 'odd' }));
     const { differs, first, second } = difference(odd);
     expect(differs).toEqual(['time']);
@@ -83,7 +83,7 @@ describe('the first event that differs', () => {
     expect(second).toMatchObject({ text: 'odd of db/2 to itself', by: tenth });
   });
 
-  test('in its time: a timer by chance', () => {
+  test('in its time: a random timer', () => {
     const odd = ticking((_state, ctx) => ctx.setTimer({ kind: 'odd' }, 1 + Math.floor(chance() * 9e5)));
     expect(difference(odd)).toMatchObject({
       differs: ['time'],
@@ -91,7 +91,7 @@ describe('the first event that differs', () => {
     });
   });
 
-  test('in what its message says, although nothing comes of it', () => {
+  test('in its message contents, even if they have no effect', () => {
     const { differs, first, before } = difference(
       ticking((_state, ctx) => ctx.send(2, { kind: 'odd', of: { deep: [chance()] } })),
     );
@@ -100,7 +100,7 @@ describe('the first event that differs', () => {
     expect(before!.number).toBe(first!.number - 1);
   });
 
-  test('in what happens: a variable of the module that outlives a run', () => {
+  test('in its kind: a module variable that outlives a run', () => {
     let runs = 0;
     const model = ticking((state, ctx) => {
       if (state.ticks === 10) runs += 1;
@@ -112,7 +112,7 @@ describe('the first event that differs', () => {
     expect(found.second).toMatchObject({ text: 'delivery of other from db/2 to db/1', by: tenth });
   });
 
-  test('in whom it befalls: the order of a map that the runs share', () => {
+  test('in its node: the order of a map that the runs share', () => {
     const recent = new Map([
       [0, 'db/1'],
       [2, 'db/3'],
@@ -130,7 +130,7 @@ describe('the first event that differs', () => {
     expect(found.second!.text).toBe('delivery of odd from db/2 to db/3');
   });
 
-  test('in being there at all: an exception in one of the runs, which is told', () => {
+  test('by being absent: an exception in one run, which is reported', () => {
     let runs = 0;
     const second = () =>
       ticking((state) => {
@@ -166,14 +166,14 @@ describe('the first event that differs', () => {
   });
 });
 
-describe('what events do not show', () => {
+describe('a difference that events do not show', () => {
   const partOf = (odd: (state: { ticks: number }, ctx: Ctx) => void) => {
     const { same, comparisons } = compareRuns(three, models(ticking(odd)), '1');
     expect(same).toBe(false);
     return comparisons[0]!.difference;
   };
 
-  test('is told by what the runs leave behind', () => {
+  test('is detected from the final results of the runs', () => {
     expect(partOf((_state, ctx) => ctx.count('lucky', chance()))).toMatchObject({
       kind: 'record',
       part: 'counters',
@@ -215,7 +215,7 @@ describe('what events do not show', () => {
   });
 });
 
-test('a model that changes what it has sent is deterministic, and told of when everything is frozen', () => {
+test('a model that mutates a sent message is deterministic, and is reported when messages are frozen', () => {
   const model = ticking((state, ctx) => {
     const message = { kind: 'odd', ticks: state.ticks };
     ctx.send(0, message);
@@ -238,7 +238,7 @@ describe('beyond the events that are kept', () => {
   const run = (model: AnyModel, eventsKeptMax: number) =>
     compareRuns(long, models(model), '1', { against: ['again'], eventsKeptMax });
 
-  test('the stretch of a thousand is told in which the runs part', () => {
+  test('the block of a thousand events in which the runs diverge is reported', () => {
     const exact = run(luckyAt(500), 100_000).comparisons[0]!.difference as EventDifference;
     expect(exact.kind).toBe('event');
     for (const kept of [0, 1, 999, 1000, 2345]) {
@@ -252,7 +252,7 @@ describe('beyond the events that are kept', () => {
     }
   });
 
-  test('what differs before is exact, and what does not differ is the same', () => {
+  test('an earlier difference is located exactly, and identical runs still match', () => {
     expect(run(luckyAt(50), 1000).comparisons[0]!.difference).toMatchObject({
       kind: 'event',
       differs: ['time'],
@@ -265,7 +265,7 @@ describe('beyond the events that are kept', () => {
   });
 });
 
-test('in words, in 80 columns', () => {
+test('the report fits in 80 columns', () => {
   const model = ticking((state, ctx) => {
     if (state.ticks === 10) ctx.send(2, { kind: 'odd', luck: chance() });
   });
@@ -290,7 +290,7 @@ Repeated run
 `);
 });
 
-test('a fingerprint tells whatever is not the same, and comes to an end', () => {
+test('a fingerprint distinguishes different values and always terminates', () => {
   const values = [
     undefined,
     0,

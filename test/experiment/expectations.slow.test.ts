@@ -1,4 +1,4 @@
-/** Expectations of sessions, progress and convergence in simulated runs: kept where they must be, and broken. */
+/** Session, progress and convergence expectations pass and fail where they should in simulated runs. */
 import { describe, expect, test } from 'vitest';
 import type { Evaluation } from '../../src/analysis/check/evaluation.js';
 import { GUARANTEE_NAMES } from '../../src/analysis/history/guarantee-names.js';
@@ -21,7 +21,7 @@ interface Parts {
 
 const SESSIONS = GUARANTEE_NAMES.map((name) => `${name}(app)`);
 
-/** Three Raft nodes for six seconds, and four clients that ask one thing after the other. */
+/** Three Raft nodes for six seconds, and four closed-loop clients. */
 function raft({
   params = '',
   operations,
@@ -94,7 +94,7 @@ describe('session guarantees', () => {
     },
   );
 
-  test('a hunt is told of them too, with the instant by which they were broken', () => {
+  test('a hunt also reports violations, with the time by which they occurred', () => {
     const { failures } = runCase(raft({ params: 'reads: stale', route: 'random', faults }), models);
     expect(failures.map(({ signature }) => signature)).toEqual([
       'read-your-writes(app)',
@@ -107,12 +107,12 @@ describe('session guarantees', () => {
 describe('progress', () => {
   const expectations = ['progress(app) within 1s'];
 
-  test('a majority that is back goes on; a minority may stay down', () => {
+  test('progress resumes when a majority is back, even if a minority stays down', () => {
     const healed = ['at: 1s, for: 1s, crash: "random(db, 2)"', 'at: 2.5s, crash: random(db)'];
     expect(verdicts(raft({ expect: expectations, faults: healed }))).toEqual(['pass']);
   });
 
-  test('a majority that stays down answers nobody', () => {
+  test('no operation succeeds while a majority stays down', () => {
     const scenario = raft({
       expect: expectations,
       faults: ['at: 1s, for: 1s, crash: db/1', 'at: 2.5s, crash: "random(db, 2)"'],
@@ -128,7 +128,7 @@ describe('progress', () => {
   });
 });
 
-describe('the story of a failure', () => {
+describe('the explanation of a failure', () => {
   /** Over one run. */
   function failure(scenario: Scenario) {
     const experiment = createExperiment(scenario, models, {
@@ -141,7 +141,7 @@ describe('the story of a failure', () => {
     return report.detail;
   }
 
-  test('of a session names what it was told, and shows when', () => {
+  test('of a session guarantee names the responses and shows their times', () => {
     const detail = failure(raft({ params: 'reads: stale', route: 'random' }));
     expect(detail.failure!.title).toMatch(/^read-your-writes\(app\)/);
     expect(detail.failure!.explanation).toMatch(
@@ -151,7 +151,7 @@ describe('the story of a failure', () => {
     expect(detail.window!.messages).not.toEqual([]);
   });
 
-  test('of nobody who is answered says what was going on by then', () => {
+  test('of progress lists the faults that were active', () => {
     const faults = ['at: 1s, for: 1s, crash: db/1', 'at: 2.5s, crash: "random(db, 2)"'];
     const detail = failure(raft({ expect: ['progress(app) within 1s'], faults }));
     expect(detail.failure).toMatchObject({ title: 'progress(app) within 1s' });
@@ -173,12 +173,12 @@ describe('convergence', () => {
   const expectations = ['converges(db) within 500ms'];
   const cut = (until: string) => [`at: 1s, for: ${until}, partition: isolate(follower(db))`];
 
-  test('replicas that can talk again hold the same', () => {
+  test('replicas converge once they can communicate again', () => {
     const [evaluation] = evaluations(raft({ expect: expectations, faults: cut('2s'), until: '4s' }));
     expect(evaluation).toMatchObject({ verdict: 'pass', checked: 3 });
   });
 
-  test('one that was cut off until shortly before the end has no time for it', () => {
+  test('a replica that is partitioned until shortly before the end has no time to converge', () => {
     const late = { faults: cut('4.9s'), until: '4s' };
     expect(evaluations(raft({ ...late, expect: ['converges(db) within 1ms'] }))).toMatchObject([
       { verdict: 'fail', checked: 3 },
@@ -198,7 +198,7 @@ describe('convergence', () => {
     },
   );
 
-  test('a server that was removed, and is told no more, holds no copy; nor does a spare one', () => {
+  test('removed and spare servers do not count as replicas', () => {
     const faults = ['at: 1s, request: leader(db), f: change-membership, nodes: [db/1, db/2]'];
     const removed = raft({ expect: expectations, faults, until: '4s' });
     for (const seed of ['1', '2', '3'])
@@ -207,7 +207,7 @@ describe('convergence', () => {
     expect(evaluations(spare)).toMatchObject([{ verdict: 'pass', checked: 2 }]);
   });
 
-  test('what a fault had delayed comes late, and counts from then on', () => {
+  test('messages that a fault delayed count from their arrival', () => {
     const faults = ['at: 3s, for: 500ms, degrade: db, bandwidth: 400B/s'];
     const scenario = raft({ expect: expectations, faults, until: '4s' });
     const { record } = simulate(scenario, models, { seed: '1' });
@@ -215,7 +215,7 @@ describe('convergence', () => {
     expect(runCase(scenario, models).failures).toEqual([]);
   });
 
-  test('a sync that a full disk swallowed is waited for until the node starts again', () => {
+  test('a sync that a full disk lost stays pending until the node restarts', () => {
     const full = 'at: 2s, for: 500ms, disk: db/2, full: true';
     const scenario = (faults: readonly string[]) =>
       raft({ expect: ['converges(db) within 1s'], faults, until: '4s' });
@@ -224,7 +224,7 @@ describe('convergence', () => {
     expect(evaluations(scenario([full, again]))).toMatchObject([{ verdict: 'pass', checked: 3 }]);
   });
 
-  test('looking changes nothing of what happens', () => {
+  test('checking convergence does not affect the run', () => {
     const options = { seed: '1' };
     const plain = simulate(raft({ expect: [], faults: cut('2s') }), models, options).record;
     const looked = simulate(raft({ expect: expectations, faults: cut('2s') }), models, options).record;

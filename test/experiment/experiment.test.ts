@@ -48,14 +48,14 @@ function concluded(arriving: readonly RunOutcome[]): string {
   return JSON.stringify(experiment.conclude());
 }
 
-test('runs are added up in the order of seeds, and those that never came are passed over', () => {
+test('runs are aggregated in seed order, and missing runs are skipped', () => {
   const few = ['2', '3', '6'].map((seed) => outcomes[seeds.indexOf(seed)]!);
   expect(JSON.parse(concluded(few)).result.seeds).toEqual(['2', '3', '6']);
   expect(() => concluded(few.toReversed())).toThrow('arrives in order');
   expect(() => concluded([few[0]!, few[0]!])).toThrow('arrives in order');
 });
 
-test('a lost run is a reason to doubt, and no part of the figures', () => {
+test('a lost run makes the result inconclusive and is excluded from the metrics', () => {
   const { result } = JSON.parse(concluded(outcomes));
   expect(result.seeds).toEqual(seeds.filter((seed) => seed !== LOST));
   expect(result.reasons).toContain('lost: it was dropped (seed 4)');
@@ -70,14 +70,14 @@ test('a lost run is a reason to doubt, and no part of the figures', () => {
   ).toBe('inconclusive');
 });
 
-test('the outcome of a run survives the way between threads', () => {
+test('the outcome of a run can be passed between threads unchanged', () => {
   const cloned = structuredClone(outcomes);
   expect(cloned).toEqual(outcomes);
   expect(concluded(cloned)).toBe(concluded(outcomes));
   expect(outcomes.some((each) => each.kind === 'finished' && each.span !== undefined)).toBe(true);
 });
 
-test('every scenario of the gallery survives the way between threads', () => {
+test('every scenario of the gallery can be passed between threads unchanged', () => {
   const files = readdirSync(SCENARIOS, { recursive: true, encoding: 'utf8' }).filter((each) =>
     /(?<!draft)\.yaml$/.test(each),
   );

@@ -1,4 +1,4 @@
-/** What is judged and not demanded: told of all runs, and without a say in whether they are valid. */
+/** Expectations under `observe:` are reported for all runs, but do not affect the verdict. */
 import { describe, expect, test } from 'vitest';
 import type { LinearizabilityCheck } from '../../src/analysis/check/evaluation.js';
 import type { Disturbance } from '../../src/analysis/check/recovery.js';
@@ -11,7 +11,7 @@ import { aggregated, bound, content, many, record, scenario, violation } from '.
 const linearizable: Expectation = { kind: 'linearizable', text: 'linearizable(app)', client: 'app' };
 const slow = bound('max(app) < 4ms', { kind: 'max' }, '<', 4e6);
 
-/** Finds the first two operations wrong where one of the run's took 7 ms. */
+/** Rejects the first two operations if any operation of the run took 7 ms. */
 const wrongAt7: LinearizabilityCheck = (operations) => {
   const isWrong = operations.some(({ start, completedAt = 0 }) => completedAt - start === 7e6);
   return {
@@ -34,7 +34,7 @@ const found = (of: ReturnType<typeof scenario>, records: ReturnType<typeof runs>
   aggregated(of, records, check).result();
 
 describe('over all runs', () => {
-  test('what no run breaks holds', () => {
+  test('an observation that no run violates holds', () => {
     const { verdict, informational } = found(evaluating(linearizable), runs(1, 2, 3));
     expect(verdict).toBe('pass');
     expect(informational).toEqual([
@@ -48,7 +48,7 @@ describe('over all runs', () => {
     ]);
   });
 
-  test('control: what one run breaks is violated, with its seed, and the experiment stays valid', () => {
+  test('control: a violation in one run is reported with its seed, and the experiment still passes', () => {
     const { verdict, reasons, informational } = found(evaluating(linearizable), runs(1, 7, 7));
     expect({ verdict, reasons }).toEqual({ verdict: 'pass', reasons: [] });
     expect(informational).toMatchObject([
@@ -58,7 +58,7 @@ describe('over all runs', () => {
     expect(demanded).toMatchObject({ verdict: 'fail', informational: [] }); // the same, but expected
   });
 
-  test('what found nothing to judge is not asked, and is no reason to be invalid', () => {
+  test('an observation with nothing to check does not fail the experiment', () => {
     const { verdict, informational } = found(
       evaluating(linearizable, slow),
       runs().concat([record('1', [])]),
@@ -75,7 +75,7 @@ describe('over all runs', () => {
     ]);
   });
 
-  test('runs in which there was nothing to judge are set aside', () => {
+  test('runs with nothing to check are excluded', () => {
     const some = [...runs(1), record('9', [])];
     expect(found(evaluating(linearizable), some).informational).toMatchObject([
       { finding: 'pass', checked: 20 },
@@ -86,7 +86,7 @@ describe('over all runs', () => {
     ]);
   });
 
-  test('without a fault there is nothing to recover from, but a run that is too short leaves it unknown', () => {
+  test('recovery does not apply without a fault, and is inconclusive if the run is too short', () => {
     const recovers: Expectation = { kind: 'recovers', text: 'recovers(app)', client: 'app', within: 1e9 };
     const of = evaluating(recovers);
     const [run] = runs(1);
@@ -100,7 +100,7 @@ describe('over all runs', () => {
     expect(foundWith(late)).toMatchObject([{ finding: 'inconclusive', seeds: ['1'] }]);
   });
 
-  test('a checker that crashes leaves it unknown', () => {
+  test('a checker that crashes makes the observation inconclusive', () => {
     const crash: LinearizabilityCheck = () => {
       throw new Error('out of room');
     };
@@ -109,14 +109,14 @@ describe('over all runs', () => {
     expect(informational).toMatchObject([{ finding: 'inconclusive', seeds: ['1'] }]);
   });
 
-  test('bounds are judged on all runs together', () => {
+  test('bounds are checked on all runs together', () => {
     expect(found(evaluating(slow), runs(1, 3), content).informational).toMatchObject([{ finding: 'pass' }]);
     expect(found(evaluating(slow), runs(1, 9), content).informational).toMatchObject([
       { finding: 'fail', seeds: ['2'] },
     ]);
   });
 
-  test('a rule that is judged does not make a run invalid when it breaks; any other does', () => {
+  test('breaking an observed rule does not fail the run, but breaking any other rule does', () => {
     const rule: Expectation = { kind: 'invariant', text: 'invariant(db)', group: 'db', rule: undefined };
     const broken = [
       record('1', many(5), {
@@ -152,7 +152,7 @@ test('a point of a sweep names the command that shows a violation', () => {
   ]);
 });
 
-test('a point of a sweep names no command where the finding is unknown', () => {
+test('a point of a sweep names no command if the observation is inconclusive', () => {
   const of = evaluating(linearizable);
   const crash: LinearizabilityCheck = () => {
     throw new Error('out of room');

@@ -1,8 +1,8 @@
-/** Bounds on times and queues are judged as of the long run: runs that grow or are too short prove little. */
+/** Bounds on times and queues refer to the steady state, so runs with a growing backlog or too short a duration prove little. */
 import { describe, expect, test } from 'vitest';
 import { parsed, type QueueText, queueText, resultOf } from './queues.js';
 
-/** A verdict and what is told of it, by the text of each expectation. */
+/** The verdict and explanation of each expectation, keyed by its text. */
 function evaluated(of: QueueText, ...expected: readonly string[]) {
   const more = `expect: [ ${expected.map((text) => `"${text}"`).join(', ')} ]`;
   const { expectations, reasons } = resultOf(parsed(queueText({ warmUp: '0s', more, ...of })), 1);
@@ -11,7 +11,7 @@ function evaluated(of: QueueText, ...expected: readonly string[]) {
 
 describe('a backlog that grows', () => {
   const grows = { duration: '10s', arrivals: 'poisson(1300/s)' };
-  test('keeps no bound from above, however far it is', () => {
+  test('satisfies no upper bound, however high', () => {
     const { verdicts, expectations, reasons } = evaluated(
       grows,
       'mean(users) < 1h',
@@ -22,7 +22,7 @@ describe('a backlog that grows', () => {
     expect(reasons[0]).toMatch(/ so far, but the backlog of server grows without bound$/);
   });
 
-  test('control: it keeps others, and a busy queue that does not grow keeps such a bound', () => {
+  test('control: other bounds still pass, and a busy but stable queue satisfies the upper bound', () => {
     expect(evaluated(grows, 'mean(users) > 100ms', 'utilisation(server) > 95%').verdicts).toEqual([
       'pass',
       'pass',
@@ -36,14 +36,14 @@ describe('a backlog that grows', () => {
 describe('a run that is too short', () => {
   // 46 ms in the long run, and anything from 15 to 60 ms in three seconds.
   const busy = { duration: '3s', arrivals: 'poisson(900/s)' };
-  test('leaves a bound near its figure open, with what it may be', () => {
+  test('is inconclusive for a bound near its value, and reports the possible range', () => {
     const { verdicts, expectations, reasons } = evaluated(busy, 'p99(users) < 50ms', 'p99(users) > 40ms');
     expect(verdicts).toEqual(['inconclusive', 'inconclusive']);
     expect(expectations[0]!.observed).toMatch(/ms, runs too short$/);
     expect(reasons[0]).toMatch(/, but the runs are too short; the steady-state value may be .* to .*$/);
   });
 
-  test('control: it decides those far from it, and a long one decides all', () => {
+  test('control: it decides distant bounds, and a long run decides all', () => {
     expect(evaluated(busy, 'p99(users) < 10s', 'p99(users) < 1ms').verdicts).toEqual(['pass', 'fail']);
     const long = { ...busy, duration: '300s' };
     expect(evaluated(long, 'p99(users) < 60ms', 'p99(users) > 35ms').verdicts).toEqual(['pass', 'pass']);

@@ -1,4 +1,4 @@
-/** Ten thousand nodes: what a page cannot show is left out, what matters stays, and how many there are is said. */
+/** Reports of ten thousand nodes omit what a page cannot show, keep the relevant nodes, and state the total. */
 import { describe, expect, test } from 'vitest';
 import { chooseLifelines } from '../../src/experiment/detail/lifelines.js';
 import { seriesRows } from '../../src/experiment/detail/series.js';
@@ -23,13 +23,13 @@ describe('series', () => {
     return { nodes: new Set(rows.series.map(({ node }) => node)), tracked: rows.nodesTracked };
   };
 
-  test('are kept of a hundred nodes, and the others are counted', () => {
+  test('are kept for a hundred nodes, and the others are counted', () => {
     const { nodes, tracked } = nodesOf({});
     expect(nodes.size).toBe(100);
     expect(tracked).toBe(NODES);
   });
 
-  test('are kept of the nodes that broke a rule, were in charge or were hit', () => {
+  test('are kept for the nodes that broke a rule, were leader or were affected by a fault', () => {
     const all = series.map(({ node }) => node);
     const led = { node: 'peer/7777', series: 'role', at: 5, value: 'leader' };
     const { nodes } = nodesOf({
@@ -42,7 +42,7 @@ describe('series', () => {
     expect(nodes).not.toContain('client/1');
   });
 
-  test('are drawn of fewer still, and the chart says so', () => {
+  test('are charted for even fewer nodes, and the chart says so', () => {
     const empty = emptyRun();
     const rows = seriesRows(record('1', [], { series, faults: [] }));
     const data = { ...empty, detail: { ...empty.detail, ...rows } };
@@ -63,7 +63,7 @@ describe('lifelines', () => {
     expect(chooseLifelines(5, [3], trace())).toEqual([0, 1, 2, 3, 4]);
   });
 
-  test('are the nodes that it is about and those they talk to most', () => {
+  test('are the nodes involved and their most frequent peers', () => {
     const busy = trace([9000, 17], [9000, 17], [42, 9000], [9000, NODES + 3], [5, 6], [6, 5], [5, 6]);
     const chosen = chooseLifelines(NODES, [9000], busy);
     expect(chosen).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 17, 42, 9000]);
@@ -77,7 +77,7 @@ describe('lifelines', () => {
     expect(chosen).not.toContain(5006);
   });
 
-  test('without anything to be about are the first ones', () => {
+  test('are the first nodes if no node is involved', () => {
     expect(chooseLifelines(NODES, [], trace([50, 60]))).toEqual(Array.from({ length: 12 }, (_, i) => i));
   });
 });
@@ -91,7 +91,7 @@ describe('a trace that fills up', () => {
   };
   const span = { from: 0, to: 100 * MS, why: 'a test', operations: [], focus: [], leadsUp: false };
 
-  test('ends the window where it ends, since it knows nothing of what came after', () => {
+  test('ends the window at its last message', () => {
     const rows = windowRows(span, full(), ['a', 'b'], 1)!;
     expect(rows.to_s).toBeCloseTo(0.019999, 9);
     expect(rows.nodes).toEqual(['a']);
@@ -99,7 +99,7 @@ describe('a trace that fills up', () => {
     expect(windowRows(span, enough, ['a', 'b'], 2)!.to_s).toBe(0.1);
   });
 
-  test('is tried again on the later half of a window that leads up to something', () => {
+  test('is retried on the later half of a window that leads up to a failure', () => {
     expect(secondHalf({ ...span, from: 20 })).toMatchObject({ from: 50_000_010, to: 100 * MS });
   });
 });

@@ -1,4 +1,4 @@
-/** When the means are known closely enough, by seed order alone. */
+/** The stopping rule for the precision of means, which depends only on the order of seeds. */
 import { expect, test } from 'vitest';
 import { precisionOfStations, RUNS_MIN, watchPrecision } from '../../src/experiment/precision.js';
 import { summarise } from '../../src/experiment/summary.js';
@@ -7,7 +7,7 @@ import { clientGroup, content, many, record, scenario } from './runs.js';
 const two = scenario([], { clients: [clientGroup('app'), clientGroup('other')] });
 const one = scenario();
 
-/** A run whose mean latency is so many ms. */
+/** A run with the given mean latency in ms. */
 const runOf = (of: typeof one, took: number) =>
   summarise(
     of,
@@ -18,7 +18,7 @@ const runOf = (of: typeof one, took: number) =>
     content,
   );
 
-test('nothing is decided by a few runs, though they all agree', () => {
+test('a few runs are never enough, even if they all agree', () => {
   const watch = watchPrecision(one, 0.01);
   for (let runs = 1; runs <= RUNS_MIN; runs++) {
     watch.add(runOf(one, 5));
@@ -27,7 +27,7 @@ test('nothing is decided by a few runs, though they all agree', () => {
   expect(watch.statistics).toEqual([{ what: 'mean latency of app', relative: 0 }]);
 });
 
-test('runs that differ take more of them, and the half-width is that of the mean', () => {
+test('runs with more variance need more runs, and the half-width is that of the mean', () => {
   const watch = watchPrecision(one, 0.02);
   let runs = 0;
   for (; runs < 1000 && !watch.met; runs++) watch.add(runOf(one, runs % 2 === 0 ? 4 : 6));
@@ -38,7 +38,7 @@ test('runs that differ take more of them, and the half-width is that of the mean
   expect(watch.statistics[0]!.relative).toBeGreaterThan(0.0195);
 });
 
-test('every group decides, and one of which nothing is known is never known closely', () => {
+test('every group must reach the precision, and a group without data never does', () => {
   const watch = watchPrecision(two, 0.5);
   for (let runs = 0; runs < 50; runs++) watch.add(runOf(two, 5));
   expect(watch.met).toBe(false);
@@ -48,7 +48,7 @@ test('every group decides, and one of which nothing is known is never known clos
   ]);
 });
 
-test('where there is nothing to be precise about, nothing is met', () => {
+test('the precision is not reached if there is no metric to estimate', () => {
   const watch = watchPrecision(scenario([], { clients: [] }), 0.5);
   for (let runs = 0; runs < 50; runs++) watch.add(runOf(scenario([], { clients: [] }), 5));
   expect(watch.met).toBe(false);

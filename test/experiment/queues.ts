@@ -1,4 +1,4 @@
-/** Scenarios of one station as text, for tests that lay simulations beside theory. */
+/** Scenario texts with one station, for tests that compare simulations with theory. */
 import { builtinModels } from '../../models/index.js';
 import type { ReportData, Result, Row } from '../../src/analysis/results/result.js';
 import { CURVE_QUANTILES } from '../../src/experiment/aggregate/statistics.js';

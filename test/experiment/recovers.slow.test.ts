@@ -1,4 +1,4 @@
-/** Whether a system comes back after its last fault or peak of load: held against the same seed without them. */
+/** Recovery after the last fault or load peak is checked against a run of the same seed without them. */
 import { describe, expect, test } from 'vitest';
 import { runCase } from '../../src/experiment/hunt/case.js';
 import { generateScenario } from '../../src/experiment/hunt/generate.js';
@@ -20,7 +20,7 @@ interface Parts {
 const SLOW = '{ at: 5s, for: 3s, slow: api, by: 4 }';
 const EXPECTATION = 'recovers(users) within 8s';
 
-/** Four servers at 60 % of what they can do, whose clients try again without a limit to it. */
+/** Four servers at 60 % utilisation, whose clients retry without a budget. */
 function storm(parts: Parts = {}): Scenario {
   const text = `
 duration: ${parts.duration ?? '24s'}
@@ -61,17 +61,17 @@ describe('a retry storm', () => {
     ['a budget', 'attempts: 4\n    budget: share(10%)'],
     ['a breaker', "attempts: 4\n    breaker: 'share(50%, open=2s)'"],
     ['no retries', 'attempts: 1'],
-  ])('is over with %s', (_, clients) => {
+  ])('ends with %s', (_, clients) => {
     expect(evaluated({ clients })).toMatchObject({ verdict: 'pass' });
   });
 
-  test('is found by hunts as well, and told where it is only judged', () => {
+  test('is also found by hunts, and reported if it is only observed', () => {
     const [failure] = runCase(storm(), models).failures;
     expect(failure).toMatchObject({ signature: EXPECTATION });
     expect(evaluated({ expectations: `observe: ['${EXPECTATION}']` }).verdict).toBe('fail');
   });
 
-  test('can show in every case that a hunt draws: faults end early enough', () => {
+  test('can appear in every generated case, because faults end early enough', () => {
     const calm = storm({ faults: '' });
     const cases = { variants: [calm], hunting: huntingOf(calm) };
     const ends = Array.from({ length: 40 }, (_, seed) =>
@@ -81,7 +81,7 @@ describe('a retry storm', () => {
     expect(Math.max(...ends)).toBeLessThanOrEqual(10e9);
   });
 
-  test('may come of a peak of load, of the same clients or of others', () => {
+  test('can be caused by a load peak of the same or other clients', () => {
     const peak = 'profile(0s 240/s, 5s 240/s, 5001ms 900/s, 8s 900/s, 8001ms 240/s)';
     expect(evaluated({ faults: '', arrivals: peak }).reason).toMatch(
       /after the last load peak \(users, ended at 8\.001 s\) and later/,
@@ -93,20 +93,20 @@ describe('a retry storm', () => {
 });
 
 describe('inconclusive', () => {
-  test('where nothing happened', () => {
+  test('if there was no fault or peak', () => {
     expect(evaluated({ faults: '' })).toMatchObject({
       verdict: 'inconclusive',
       reason: 'no fault and no peak of load, so nothing to recover from',
     });
   });
 
-  test('where the run ends too soon: then how long it would have to be', () => {
+  test('if the run ends too soon, and the required duration is reported', () => {
     expect(evaluated({ duration: '12s' }).reason).toMatch(
       /^the run ends sooner than 8\.00 s after .*; a run of 20 s would tell$/,
     );
   });
 
-  test('of few operations, which a hunt does not take for a failure to judge', () => {
+  test('if there are few operations, which a hunt does not treat as a checker failure', () => {
     const few = { arrivals: 'poisson(10/s)' };
     expect(evaluated(few)).toMatchObject({ verdict: 'inconclusive', checked: 0 });
     expect(evaluated(few).reason).toMatch(
@@ -116,7 +116,7 @@ describe('inconclusive', () => {
   });
 });
 
-test('who is busy but was hardly disturbed is back, whatever the seed', () => {
+test('a busy system that was barely disturbed recovers for every seed', () => {
   const hardly = {
     arrivals: 'poisson(350/s)',
     clients: 'attempts: 1',
@@ -126,7 +126,7 @@ test('who is busy but was hardly disturbed is back, whatever the seed', () => {
   expect(seeds.map((seed) => evaluated(hardly, seed).verdict)).toEqual(seeds.map(() => 'pass'));
 });
 
-test('asking for it changes nothing in the run', () => {
+test('checking recovery does not affect the run', () => {
   const digest = (expectations: string) => runOne(storm({ expectations }), models, '1').summary.digest;
   expect(digest(`expect: ['${EXPECTATION}']`)).toBe(digest(''));
 });

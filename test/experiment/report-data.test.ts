@@ -39,7 +39,7 @@ const failingAt =
   (operations) => ({ verdict: 'fail', checked: operations.length, explanation: 'a stale read', window });
 
 describe('charts', () => {
-  test('latency over time, per window and quantile that the window can carry', () => {
+  test('latency over time has the quantiles that each window has enough samples for', () => {
     const { latencyOverTime } = reported(
       record(
         '1',
@@ -61,7 +61,7 @@ describe('charts', () => {
     expect(all.at(-1)).toMatchObject({ time_s: 0.88, latency_ms: 9 });
   });
 
-  test('a window without answers has what its latency is at least', () => {
+  test('a window without responses shows a lower bound on latency', () => {
     const { latencyOverTime, latencyPercentiles } = reported(
       record(
         '1',
@@ -78,7 +78,7 @@ describe('charts', () => {
     );
   });
 
-  test('throughput over time shows silence as zero, and only outcomes that were', () => {
+  test('throughput over time shows idle windows as zero, and only outcomes that occurred', () => {
     const { throughputOverTime } = reported(
       record(
         '1',
@@ -101,7 +101,7 @@ describe('charts', () => {
       ),
     );
     const all = latencyPercentiles.filter(({ operation }) => operation === 'all');
-    // 1,000 operations carry 5 beyond p99.5, and not 5 beyond p99.6.
+    // Of 1,000 operations, 5 lie beyond p99.5 but fewer beyond p99.6.
     expect(all.at(-1)!.quantile).toBe(0.995);
     const latencies = all.map(({ latency_ms }) => latency_ms);
     expect(latencies).toEqual(latencies.toSorted((a, b) => a - b));
@@ -171,7 +171,7 @@ describe('series', () => {
     ]);
   });
 
-  test('that change all the time are thinned to what can be seen, keeping what lasts', () => {
+  test('that change constantly are downsampled, keeping long-lasting values', () => {
     const busy = Array.from({ length: 5000 }, (_, i) => point(i / 10, i));
     const { detail } = reported(record('1', [], { series: [...busy, point(600, 'long')] }));
     expect(detail.series.length).toBeLessThanOrEqual(2001);
@@ -179,12 +179,12 @@ describe('series', () => {
   });
 });
 
-describe('the story of a failure', () => {
+describe('the explanation of a failure', () => {
   test('is absent if there is none', () => {
     expect(reported(record('1', many(10)), [linearizable]).detail.failure).toBeUndefined();
   });
 
-  test('tells of the history first, with its operations and the command to see it again', () => {
+  test('describes a history violation first, with its operations and the command to reproduce it', () => {
     const run = record('it/2', many(10), { violations: [violation()] });
     expect(reported(run, [linearizable], failingAt(3, 4)).detail.failure).toEqual({
       title: 'linearizable(app)',
@@ -196,7 +196,7 @@ describe('the story of a failure', () => {
     });
   });
 
-  test('else of a broken rule, an idle fault, a bound', () => {
+  test('otherwise describes a broken rule, an ineffective fault or a bound', () => {
     const timeline = (parts: Partial<RunRecord>, expect: readonly Expectation[] = []) =>
       reported(record('1', many(10), parts), expect).detail.failure!;
     expect(timeline({ violations: [violation()] }).title).toBe('db.log matching violated on db/2 at 0.25 s');

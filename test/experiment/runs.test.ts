@@ -1,4 +1,4 @@
-/** The loop over seeds: each run once, outcomes in order whoever ends first, and an end when there are enough. */
+/** The loop over seeds runs each seed once, yields outcomes in seed order, and stops when there are enough. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { FinishedRun, Point } from '../../src/experiment/run-one.js';
@@ -15,7 +15,7 @@ const turns = async (count: number) => {
   for (let i = 0; i < count; i++) await Promise.resolve();
 };
 
-/** Runs that take as many turns as they are told; notes which began, and how many were under way at once. */
+/** Fake runs that take a given number of turns. Records which runs began and how many ran concurrently. */
 function executorOf(atOnce: number, ticks: (seed: string) => number) {
   const seen = { begun: [] as string[], underWay: 0, most: 0 };
   const executor: Executor = {
@@ -34,7 +34,7 @@ function executorOf(atOnce: number, ticks: (seed: string) => number) {
 
 const delays = fc.array(fc.integer({ min: 0, max: 20 }), { maxLength: 30 });
 
-test('runs begin and are handed out in the order of seeds, until the reader has enough', async () => {
+test('runs start and are yielded in seed order, until the consumer has enough', async () => {
   await fc.assert(
     fc.asyncProperty(
       delays,
@@ -59,14 +59,14 @@ test('runs begin and are handed out in the order of seeds, until the reader has 
   );
 });
 
-test('control: in the order in which they end, other runs would count', async () => {
+test('control: in completion order, different runs would count', async () => {
   const ended: string[] = [];
   const { executor } = executorOf(2, (seed) => (seed === '1' ? 9 : 1));
   await Promise.all(jobsOf(['1', '2']).map(async (job) => ended.push((await executor.run(job)).seed)));
   expect(ended).toEqual(['2', '1']);
 });
 
-test('nobody runs further ahead of the oldest run than outcomes may wait', async () => {
+test('no run starts further ahead of the oldest run than the outcome buffer allows', async () => {
   let release = () => {};
   const stuck = new Promise<void>((resolve) => {
     release = resolve;
@@ -86,7 +86,7 @@ test('nobody runs further ahead of the oldest run than outcomes may wait', async
   expect((await listOf(runs)).length).toBe(seeds.length - 1);
 });
 
-test('jobs are asked for when there is room, so they may follow from what has come out', async () => {
+test('jobs are requested only when there is room, so they can depend on earlier outcomes', async () => {
   let last = 0;
   const jobs = function* () {
     while (last < 20) yield { point, seed: String(last) };
@@ -97,7 +97,7 @@ test('jobs are asked for when there is room, so they may follow from what has co
   expect([...new Set(seen.begun)]).toEqual(['0', '5', '10', '15']);
 });
 
-test('stopping ends no run that is under way and begins none', async () => {
+test('stopping lets running runs finish and starts no new ones', async () => {
   const { seen, executor } = executorOf(3, () => 5);
   const runner = runnerOf(executor);
   const taken: string[] = [];
@@ -112,7 +112,7 @@ test('stopping ends no run that is under way and begins none', async () => {
   expect(taken.length).toBeLessThan(50);
 });
 
-test('in this thread too it can be stopped between two runs', async () => {
+test('runs in the main thread can also be stopped between two runs', async () => {
   const scenario = parsed(queueText({ duration: '1s', warmUp: '0s' }));
   const queue: Point = {
     name: 'queue',
@@ -130,7 +130,7 @@ test('in this thread too it can be stopped between two runs', async () => {
   expect(runs.length).toBeLessThan(1e5);
 });
 
-test('an error of our own names its seed, unless there were enough before', async () => {
+test('an internal error names its seed, unless enough runs completed before it', async () => {
   const { executor } = executorOf(4, () => 3);
   const broken: Executor = {
     ...executor,
@@ -150,7 +150,7 @@ test('an error of our own names its seed, unless there were enough before', asyn
   expect(taken).toEqual(['1', '2']);
 });
 
-test('a lost run is told with its point and seed, and handed out', async () => {
+test('a lost run is reported with its point and seed, and is yielded', async () => {
   const runner = runnerOf({
     atOnce: 1,
     run: async ({ seed }) => ({ kind: 'lost', seed, why: 'exit code 3, twice' }),

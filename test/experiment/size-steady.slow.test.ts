@@ -1,4 +1,4 @@
-/** Sizes of simulated queues: none whose backlog grows, and none judged by runs that end before it has settled. */
+/** Sizing of simulated queues rejects values whose backlog grows, and does not rely on runs that end before steady state. */
 import { describe, expect, test } from 'vitest';
 import { runOne } from '../../src/experiment/run-one.js';
 import { seedsOf } from '../../src/experiment/simulate.js';
@@ -9,7 +9,7 @@ import type { Scenario } from '../../src/scenario/scenario.js';
 import { models, parsed, type QueueText, queueText } from './queues.js';
 
 interface SearchInput {
-  /** What the scenario is at a number. */
+  /** The scenario for a given value. */
   readonly at: (number: number) => QueueText;
   readonly range: readonly [from: number, to: number];
   readonly slo: string;
@@ -52,8 +52,8 @@ const servers = (rate: number) => (count: number) => ({
 const at = ({ steps }: SizingOutcome, number: number) => steps.find((step) => step.number === number);
 
 describe('a value whose backlog grows', () => {
-  // Five seconds are not enough for anybody to wait as long as allowed, though more comes than is served.
-  test.each([true, false])('is no size, however long one may wait (load stated: %s)', async (stated) => {
+  // In five seconds no request exceeds the allowed wait, although arrivals exceed the capacity.
+  test.each([true, false])('is rejected, however long the allowed wait (load stated: %s)', async (stated) => {
     const found = await size({ at: servers(345), range: [2, 6], slo: 'mean(users) < 10s', stated });
     expect([found.answer?.number, found.nextCheaper?.number]).toEqual([4, 3]);
     expect(found.nextCheaper).toMatchObject({
@@ -66,19 +66,19 @@ describe('a value whose backlog grows', () => {
     expect(found.nextCheaper!.confidenceReached).toBeGreaterThan(0.99);
   });
 
-  test('is found out by two runs where far more comes than is served, and by no fewer than five where it is close', async () => {
+  test('is detected in two runs under heavy overload, and in at least five under slight overload', async () => {
     const found = await size({ at: servers(345), range: [1, 4], slo: 'mean(users) < 10s', stated: false });
     expect([1, 3].map((count) => at(found, count)!.runs)).toEqual([2, 5]);
   });
 
-  test('fails a claim on something else as well, whose figure is told', async () => {
+  test('also fails an expectation on another metric, whose value is reported', async () => {
     const found = await size({ at: servers(345), range: [3, 4], slo: 'availability(users) > 90%' });
     expect(found.answer?.number).toBe(4);
     expect(at(found, 3)).toMatchObject({ verdict: 'fail', value: 1 });
     expect(at(found, 3)!.observed).toMatch(/^100 %.*, but the backlog of server grows without bound$/);
   });
 
-  test('is not what a busy queue is', async () => {
+  test('is distinguished from a busy but stable queue', async () => {
     for (const stated of [true, false]) {
       const found = await size({ at: servers(285), range: [3, 4], slo: 'mean(users) < 10s', stated });
       expect(found.answer).toMatchObject({ number: 3, verdict: 'pass' });
@@ -99,13 +99,13 @@ describe('runs that end before queues have settled', () => {
     );
   });
 
-  test('are long enough where queues are short, and nothing is said', async () => {
+  test('are not lengthened if queues are short, and no note is printed', async () => {
     const found = await size({ at: rates, range: [20, 50], slo: 'mean(users) < 300ms', goal: 'largest' });
     expect(found).toMatchObject({ answer: { number: 50 }, notes: [] });
     expect(found.steps.every((step) => !('duration_s' in step))).toBe(true);
   });
 
-  test('leave a value undecided where no run that can be waited for would do', async () => {
+  test('leave a value undecided if the required run would take too long', async () => {
     const found = await size({ at: () => rates(99.9), range: [1, 2], slo: 'mean(users) < 100s' });
     expect(found).toMatchObject({ answer: null, undecided: true });
     expect(found.steps[0]).toMatchObject({ value: null, missing: 'too short', confidenceReached: null });

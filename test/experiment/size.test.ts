@@ -1,4 +1,4 @@
-/** Sizing from made-up runs whose latency follows from the value: the answer, the search, and what is told of it. */
+/** Sizing with synthetic runs whose latency depends on the value: the answer, the search and the report. */
 import { expect, test } from 'vitest';
 import { seedsOf } from '../../src/experiment/simulate.js';
 import type { SizingOutcome } from '../../src/experiment/size/outcome.js';
@@ -50,7 +50,7 @@ function size(
   });
 }
 
-test('the smallest that meets, why the next cheaper one does not, and everything that was tried', async () => {
+test('reports the smallest passing value, why the next smaller one fails, and all values tried', async () => {
   const {
     answer,
     nextCheaper,
@@ -70,20 +70,20 @@ test('the smallest that meets, why the next cheaper one does not, and everything
   expect(steps[0]).toMatchObject({ number: 1, verdict: 'fail' });
 });
 
-test('the largest that meets, where more is worse', async () => {
+test('finds the largest passing value if larger values are worse', async () => {
   const { answer, nextCheaper, goal } = await size({ took: (n) => n / 2 + 0.3 });
   expect(goal).toBe('largest');
   expect(answer).toMatchObject({ number: 19, verdict: 'pass' });
   expect(nextCheaper).toMatchObject({ number: 20, verdict: 'fail' });
 });
 
-test('an interrupted search tells what was tried, and no answer', async () => {
+test('an interrupted search reports the values tried, and no answer', async () => {
   const found = await size({ took: (n) => 100 / n }, { runsOf: async function* () {} });
   expect(found).toMatchObject({ interrupted: true, answer: null, steps: [] });
   expect((await size({ took: (n) => 100 / n })).interrupted).toBe(false);
 });
 
-test('with several bounds, figures are those of the one that decides', async () => {
+test('with several bounds, the metrics of the deciding bound are reported', async () => {
   const service = { took: () => 5, failing: (n: number) => (n < 7 ? 0.5 : 0) };
   const { answer, nextCheaper, unit, bound: limit } = await size(service, {}, [rarely, below10]);
   expect([answer?.number, nextCheaper?.number, unit, limit]).toEqual([7, 6, 'ratio', 0.2]);
@@ -93,21 +93,21 @@ test('with several bounds, figures are those of the one that decides', async () 
   );
 });
 
-test('none that meets, and none that could be told', async () => {
+test('there is no answer if no value passes or none can be decided', async () => {
   const none = await size({ took: () => 50 });
   expect(none).toMatchObject({ answer: null, nextCheaper: null, undecided: false });
   expect(none.steps.every(({ verdict }) => verdict === 'fail')).toBe(true);
   expect(await size({ took: () => 10 })).toMatchObject({ answer: null, undecided: true });
 });
 
-test('a response that is not monotone is told', async () => {
+test('a response that is not monotone is reported', async () => {
   const { notes } = await size({ took: (n) => ((n > 4 && n < 9) || n > 40 ? 5 : 20) }, { goal: 'smallest' });
   expect(notes).toEqual([
     expect.stringMatching(/^8 servers passes although \d+ servers fails, so the result is not/),
   ]);
 });
 
-test('a size that answers too few is none, however fast it answers them', async () => {
+test('a size with too few successes is rejected, however low their latency', async () => {
   const { answer, nextCheaper } = await size({ took: () => 5, failing: (n) => (n < 20 ? 0.25 : 0) });
   expect([answer?.number, nextCheaper?.observed]).toEqual([
     20,

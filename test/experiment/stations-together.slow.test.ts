@@ -1,11 +1,11 @@
-/** What is told of stations: of whom the figures are, which means exist, and waits by operation. */
+/** Station metrics: which nodes they cover, which means exist, and waits by operation. */
 import { describe, expect, test } from 'vitest';
 import { summaryTables } from '../../reports/pages/summary.js';
 import { writeTerminal } from '../../reports/pages/terminal.js';
 import { effort } from '../support/effort.js';
 import { parsed, type QueueText, queueText, resultOf, rowIn } from './queues.js';
 
-/** Figures as the terminal prints them, in ms where they are times. */
+/** Metrics as the terminal prints them, with times in ms. */
 function printed(of: QueueText): { readonly text: string; readonly statistic: (name: string) => number } {
   const result = resultOf(parsed(queueText(of)), 2);
   const blocks = summaryTables({ result, measures: [], theories: [] });
@@ -20,7 +20,7 @@ function printed(of: QueueText): { readonly text: string; readonly statistic: (n
   return { text, statistic: metric };
 }
 
-describe('L = lambda W holds on the printed figures of four nodes together', () => {
+describe('L = lambda W holds for the printed metrics of four nodes together', () => {
   const group = {
     count: 4,
     clients: ', balance: random',
@@ -51,7 +51,7 @@ describe('L = lambda W holds on the printed figures of four nodes together', () 
   });
 });
 
-test('the busiest node is told of where nodes differ', () => {
+test('the busiest node is reported if nodes differ', () => {
   const group = { count: 4, arrivals: 'poisson(700/s)' };
   expect(printed({ ...group, clients: ', balance: random' }).text).not.toContain('busiest');
   // One client that sticks to one of the nodes.
@@ -59,7 +59,7 @@ test('the busiest node is told of where nodes differ', () => {
   expect(uneven.statistic('in busiest node')).toBeCloseTo(uneven.statistic('in system'), 1);
 });
 
-test('the utilisation at the peak is told where the load changes', () => {
+test('the peak utilisation is reported if the load changes', () => {
   const peak = (arrivals: string) => {
     const { rows } = resultOf(parsed(queueText({ arrivals, duration: '60s' })), 1);
     return rowIn(rows, 'utilisation at peak', 'server')?.value;
@@ -71,11 +71,11 @@ test('the utilisation at the peak is told where the load changes', () => {
   expect(peak('poisson(100/s)')).toBeUndefined();
 });
 
-describe('figures that cannot be told', () => {
+describe('metrics that cannot be estimated', () => {
   const linesOf = (of: QueueText) =>
     printed({ warmUp: '0s', operations: 'a: 50%, b: 50%', ...of }).text.split('\n');
 
-  test('share a line, and leave those that can', () => {
+  test('share one line, and do not affect the others', () => {
     const lines = linesOf({ duration: '5s', arrivals: 'poisson(1500/s)' });
     expect(lines.filter((line) => line.includes('other metrics'))).toEqual([
       expect.stringMatching(/^ +all other metrics +growing$/),
@@ -83,7 +83,7 @@ describe('figures that cannot be told', () => {
     expect(lines.some((line) => /utilisation +9\d/.test(line))).toBe(true);
   });
 
-  test('have a line each where theory stands beside them, and where all can be told', () => {
+  test('have a line each if theory is shown, or if all can be estimated', () => {
     const short = linesOf({ duration: '2s', arrivals: 'poisson(900/s)' });
     expect(short.filter((line) => /^ +sojourn (mean|p50|p90|p99) +too short +\d/.test(line))).toHaveLength(4);
     expect(linesOf({ arrivals: 'poisson(300/s)' }).join('')).not.toContain('other metrics');
@@ -94,7 +94,7 @@ describe('a mean that does not exist', () => {
   const of = (service: string, more = '') =>
     resultOf(parsed(queueText({ station: `service: "${service}"`, more })), 5);
 
-  test('has no figure: the mean wait behind service times without a variance', () => {
+  test('has no value: the mean wait for service times with infinite variance', () => {
     const { rows, expectations } = of(
       'pareto(min=300us, shape=1.5)',
       'expect: [ mean(server.wait) < 1h, queue(server) < 1000000, p50(server.wait) < 1h ]',
@@ -105,7 +105,7 @@ describe('a mean that does not exist', () => {
     expect(expectations.map(({ verdict }) => verdict)).toEqual(['fail', 'fail', 'pass']);
   });
 
-  test('control: one that exists has a figure, and an interval only with a variance of its own', () => {
+  test('control: a finite mean has a value, and an interval only if its variance is finite', () => {
     const heavy = rowIn(of('pareto(min=300us, shape=2.5)').rows, 'wait', 'server')!;
     expect(heavy.value).toBeGreaterThan(0);
     expect(heavy.ciLow).toBeNull();
@@ -115,7 +115,7 @@ describe('a mean that does not exist', () => {
 });
 
 describe('waits by operation', () => {
-  test('are known where clients do several things, in whatever order they are served', () => {
+  test('are reported if clients have several operations, for any service order', () => {
     const text = { operations: 'short: 50%, long: 50%', more: 'expect: [ mean(server.wait.short) < 1s ]' };
     const { rows, expectations } = resultOf(parsed(queueText(text)), 2);
     expect(expectations[0]!.verdict).toBe('pass');
@@ -126,7 +126,7 @@ describe('waits by operation', () => {
     expect(Math.max(short!, long!)).toBeGreaterThan(all!);
   });
 
-  test('of processes, too, whose work goes on after other messages', () => {
+  test('are also reported for processes whose work continues after other messages', () => {
     const text = queueText({ operations: 'short: 50%, long: 50%' })
       .replace('queueing/station', 'service')
       .replace(

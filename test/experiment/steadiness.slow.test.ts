@@ -1,4 +1,4 @@
-/** What is said of runs that are too short, of queues that grow, and of scenarios that change by design. */
+/** Reports on runs that are too short, queues that grow, and scenarios that change by design. */
 import { describe, expect, test } from 'vitest';
 import { runOne } from '../../src/experiment/run-one.js';
 import { changeOf } from '../../src/experiment/steadiness/constant-load.js';
@@ -30,7 +30,7 @@ describe('a run', () => {
     expect(measured.kind).toBe('too short');
   });
 
-  test('that is too short has no latencies, and rows say why; rates it has', () => {
+  test('that is too short has rates but no latencies, and its rows say why', () => {
     const result = resultOf(parsed(queueText({ ...SHORT, arrivals: 'poisson(900/s)' })), 1);
     expect(result.steadiness).toMatchObject({ kind: 'too short', needs_s: 240 });
     expect(result.steadiness.text).toContain('--set duration=240s');
@@ -75,12 +75,12 @@ describe('a backlog', () => {
       expect(found({ station, arrivals, clients: ', count: 20' }, { stated }).kind).toBe('steady');
   });
 
-  test('does not grow while customers who wait for an answer gather, nor one that has an end', () => {
+  test('does not grow if the clients are a closed loop or the queue is bounded', () => {
     const gathering = { arrivals: 'closed(think=exponential(20s))', clients: ', count: 30000' };
     const lossy = { latency: '0ms, loss: 0.01%', arrivals: 'poisson(1500/s)' };
     const limited = { ...lossy, station: 'service: exponential(1ms), queueLimit: 100000' };
     for (const text of [gathering, limited]) expect(found(text).kind).toBe('too short');
-    // The control: nothing is stated of either but that it has an end.
+    // Control: in both cases the only thing stated is that the backlog is bounded.
     expect(found(lossy)).toMatchObject({ kind: 'growing', certain: false });
   });
 
@@ -90,7 +90,7 @@ describe('a backlog', () => {
     expect(found({ ...text, clients: ', balance: random' }).kind).toBe('steady');
   });
 
-  test('of those who wait longest spares who goes first', () => {
+  test('of a low-priority class does not affect the high-priority class', () => {
     const station = 'service: exponential(1ms), discipline: priority, priorities: [ urgent ]';
     const text = { ...SHORT, station, arrivals: 'poisson(1500/s)', operations: 'urgent: 30%, other: 70%' };
     const { rows } = resultOf(parsed(queueText(text)), 2);
@@ -102,7 +102,7 @@ describe('a backlog', () => {
     expect(rowIn(rows, 'latency mean', 'users', { operation: 'other' })!.missing).toBe('growing');
   });
 
-  test('that grows leaves no times, and is told with its size', () => {
+  test('that grows suppresses the times, and is reported with its size', () => {
     const result = resultOf(parsed(queueText({ ...SHORT, arrivals: 'poisson(1500/s)' })), 2);
     expect(result.steadiness).toMatchObject({ kind: 'growing' });
     expect(result.steadiness.text).toMatch(
@@ -119,7 +119,7 @@ describe('a station that begins empty', () => {
     arrivals: 'poisson(50/s)',
   };
   const rowsOf = (more: QueueText) => resultOf(parsed(queueText({ ...text, ...more })), 2).rows;
-  test('is told how long customers stay, but not how many there are, before it is full', () => {
+  test('reports the sojourn time but not the number of customers until it has filled', () => {
     const rows = rowsOf({});
     expect(rowIn(rows, 'sojourn', 'server')!.value).toBeGreaterThan(3500);
     for (const metric of ['in system', 'throughput'])
@@ -133,7 +133,7 @@ describe('a station that begins empty', () => {
   });
 });
 
-test('clients are not told of queues that their requests never come to', () => {
+test('clients get no warning about queues that their requests never reach', () => {
   const other = 'busy: { model: queueing/station, params: { service: exponential(1ms) } }';
   const more =
     '  others: { target: busy, arrivals: "poisson(950/s)", operations: { request: 100% }, timeout: 1000s }';
@@ -148,13 +148,13 @@ test('clients are not told of queues that their requests never come to', () => {
 
 describe('a scenario that changes by design', () => {
   const change = (clients: string) => changeOf(parsed(queueText({ clients })))?.why;
-  test('is told by what changes', () => {
+  test('is reported with the reason for the change', () => {
     expect(change('')).toBeUndefined();
     expect(change(', from: 10s')).toBe('the clients users start late');
     expect(change(', until: 10s')).toBe('the clients users stop early');
   });
 
-  test('tells all the same of a backlog that grows at its end, and not of one that a fault left', () => {
+  test('still reports a backlog that grows at its end, but not one that a fault left', () => {
     const steps = (rate: number) => ({
       duration: '20s',
       warmUp: '0s',
@@ -168,7 +168,7 @@ describe('a scenario that changes by design', () => {
     expect(found(fault('')).kind).toBe('growing');
   });
 
-  test('has figures of its runs, without an interval from one', () => {
+  test('has metrics, but no interval from a single run', () => {
     const result = resultOf(
       parsed(queueText({ ...SHORT, clients: ', until: 9s', arrivals: 'poisson(900/s)' })),
       1,
@@ -181,7 +181,7 @@ describe('a scenario that changes by design', () => {
   });
 });
 
-test('of runs that are only compared with others as short, nothing is said', () => {
+test('there is no warning for short runs that are only compared with equally short ones', () => {
   expect(ANY_LENGTH.worth('users')).toMatchObject({ growing: false, independent: undefined });
 });
 

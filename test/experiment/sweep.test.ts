@@ -1,4 +1,4 @@
-/** Grids, their names, and what points come to together. */
+/** Sweep grids, their labels, and the combined verdict of their points. */
 import { describe, expect, test } from 'vitest';
 import type { SweepPoint } from '../../src/analysis/results/sweep.js';
 import type { RunOutcome } from '../../src/experiment/run-one.js';
@@ -72,7 +72,7 @@ const point = (
   rows: [],
 });
 
-test('points that were not done leave the verdict unknown at best', () => {
+test('unfinished points make the verdict inconclusive at best', () => {
   const parts = { scenario: 's', question: '?', version: '0', file: 's.yaml', rerun: '', parameters };
   const seeds = ['1', '2', '3'];
   const grid = listedPoints(parameters).map((index) => placeOf(parameters, index));
@@ -86,7 +86,7 @@ test('points that were not done leave the verdict unknown at best', () => {
   expect(sweepResult({ ...parts, seeds, points: bad }).digest).toBe(whole.digest);
 });
 
-test('a large sweep lists a coarser grid, and judges all points', () => {
+test('a large sweep lists a coarser grid, but checks all points', () => {
   const values = Array.from({ length: 101 }, (_, i) => `${i + 1}`);
   const large = parametersOf(['a', 'b'].map((path) => ({ path, values })));
   const points = Array.from({ length: 101 * 101 }, (_, i) => point(placeOf(large, i), 'pass', ['1']));
@@ -124,7 +124,7 @@ describe('a point', () => {
     return runs;
   };
 
-  test('a lost run leaves it unknown, and is named with its seed', () => {
+  test('a lost run makes the point inconclusive, and is named with its seed', () => {
     const {
       verdict,
       reasons,
@@ -148,7 +148,7 @@ describe('a point', () => {
     expect(result.digest).toMatch(/^[0-9a-f]{16}$/);
   });
 
-  test('runs end when the means are known, or are said to have been too few', () => {
+  test('runs stop when the means are precise enough, or are reported as too few', () => {
     const steady = Array.from({ length: 30 }, (_, i) => outcome(String(i + 1)));
     const wild = steady.map(({ seed }, i) => outcome(seed, i % 2 === 0 ? 1 : 9));
     expect(pointOf(steady, 0.01).result([0]).seeds.length).toBe(10);

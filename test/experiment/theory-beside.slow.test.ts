@@ -1,6 +1,6 @@
 /**
- * Closed forms beside scenarios of several nodes: dispatchers, fan-out, copies, retrials, networks and refusals. That
- * simulation and theory agree where the form is exact, and that it is said where it is not.
+ * Closed forms for scenarios of several nodes: dispatchers, fan-out, copies, retrials, networks and refusals.
+ * Simulation and theory agree where the form is exact, and approximations are labelled.
  */
 import { describe, expect, test } from 'vitest';
 import { NO_ROOM } from '../../src/analysis/metrics/metrics.js';
@@ -38,7 +38,7 @@ const fan = (leaves: number, station: string, params = '') =>
   `lb: { model: queueing/fork-join, params: { upstream: api ${params} } }
   api: { model: queueing/station, count: ${leaves}, params: { ${station} } }`;
 
-describe('an exact form agrees with the simulation, at a level of 0.001 for each figure', () => {
+describe('an exact form agrees with the simulation, at a level of 0.001 for each metric', () => {
   test.each([
     ['M/M/1', dispatcher('balance: random', 4), 'poisson(2400/s)', 'sojourn', 'api'],
     ['GI/M/1', dispatcher('balance: round-robin', 4), 'poisson(2400/s)', 'sojourn', 'api'],
@@ -68,13 +68,13 @@ describe('an exact form agrees with the simulation, at a level of 0.001 for each
     expect(rows.some((row) => row.metric === metric && row.of === of)).toBe(true);
     expect(rows.filter(disagree)).toEqual([]);
     expect(rows.every((row) => row.theory_is === 'exact')).toBe(true);
-    // Control: a tenth more is told from it.
+    // Control: a value 10 % higher is rejected.
     const main = rows.find((row) => row.metric === metric && row.of === of)!;
     expect(disagree({ ...main, theory: 1.3 * main.theory! })).toBe(true);
   });
 });
 
-test('nothing is claimed of a dispatcher that waits for connections or asks again', () => {
+test('no theory is shown for a dispatcher that waits for connections or retries', () => {
   const theories = (calls: string) => {
     const nodes = dispatcher('balance: random', 4).replace(
       'params: {',
@@ -98,7 +98,7 @@ test('the power of two choices is a limit, and near for twenty servers', () => {
   expect(Math.abs(row.theory! / row.value! - 1)).toBeLessThan(0.1);
 });
 
-test('who comes back is not dropped, and has waited since the first try', () => {
+test('a customer who retries is not dropped, and the wait counts from the first try', () => {
   const station = (retries: string) =>
     `api: { model: queueing/station, params: { queueLimit: 0, ${retries}, service: exponential(1ms) } }`;
   const { rows } = results(
@@ -115,7 +115,7 @@ test('who comes back is not dropped, and has waited since the first try', () => 
   expect(rowIn(without, NO_ROOM, 'api')).toBeUndefined();
 });
 
-test('percentiles of clients count those who were refused, in theory as measured', () => {
+test('client percentiles include refused requests, both in theory and as measured', () => {
   const nodes =
     'api: { model: queueing/station, params: { servers: 2, queueLimit: 1, service: exponential(1ms) } }';
   const data = results(parsed(file(nodes, 'api', 'poisson(1500/s)')), RUNS);
@@ -125,7 +125,7 @@ test('percentiles of clients count those who were refused, in theory as measured
   expect(refused.theory).toBeLessThan(0.5);
   const at = (quantile: number) => rowIn(rows, 'latency', 'users', { quantile })!;
   expect(disagree(at(0.5))).toBe(false);
-  // Of those alone who were served, the median is another.
+  // The median of only the served requests is different.
   expect(disagree({ ...at(0.5), theory: rowIn(rows, 'sojourn', 'api', { quantile: 0.5 })!.theory! })).toBe(
     true,
   );
@@ -133,7 +133,7 @@ test('percentiles of clients count those who were refused, in theory as measured
   expect(at(0.99).theory).toBeUndefined();
 });
 
-test('clients see the way through two queues, its percentiles included', () => {
+test('client latency covers the path through two queues, including its percentiles', () => {
   const nodes = `web: { model: queueing/station, params: { service: exponential(1ms), next: { disk: 100% } } }
   disk: { model: queueing/station, params: { service: exponential(0.5ms) } }`;
   const data = results(

@@ -1,5 +1,5 @@
 /**
- * Theory beside the simulation: where a scenario has a closed form, that it agrees, and that nothing is claimed
+ * Where a scenario has a closed form, the simulation agrees with it. No theoretical value is shown
  * where the assumptions do not hold.
  */
 import { describe, expect, test } from 'vitest';
@@ -12,7 +12,7 @@ const RUNS = 10;
 /** From a 95 % interval of ten runs to one of 99.9 %: Student's t with 9 degrees of freedom, 4.781 / 2.262. */
 const WIDER = 2.114;
 
-/** How many 99.9 % half-widths the figure is off; an interval that is a point has to hit. */
+/** The error of the metric in 99.9 % half-widths. An interval of zero width must match exactly. */
 function off({ value, ciLow, ciHigh }: Row, theory: number): number {
   const half = Math.max(ciHigh! - value!, value! - ciLow!);
   const apart = Math.abs(theory - value!);
@@ -51,7 +51,7 @@ const QUEUES: readonly (readonly [string, QueueText])[] = [
   ],
 ];
 
-describe('figures of a simulated queue are those of its closed form, at a level of 0.001 each', () => {
+describe('metrics of a simulated queue match its closed form, at a level of 0.001 each', () => {
   test.each(QUEUES)('%s %j', (name, text) => {
     const { result, theories } = results(parsed(queueText(text)), RUNS);
     expect(theories).toMatchObject([{ of: 'server', name }]);
@@ -60,7 +60,7 @@ describe('figures of a simulated queue are those of its closed form, at a level 
     for (const row of known) expect([row, off(row, row.theory!) < 1]).toEqual([row, true]);
   });
 
-  test('by class, where some go before others', () => {
+  test('by class, with priorities', () => {
     const text = {
       station: 'discipline: priority, priorities: [gold, silver], service: exponential(1ms)',
       operations: 'gold: 30%, silver: 70%',
@@ -75,7 +75,7 @@ describe('figures of a simulated queue are those of its closed form, at a level 
     for (const row of [gold!, silver!]) expect(off(row, row.theory!)).toBeLessThan(1);
   });
 
-  test('control: not those of a queue with a little more work', () => {
+  test('control: they do not match a queue with slightly more work', () => {
     const { result } = results(parsed(queueText({ station: 'service: exponential(1.1ms)' })), RUNS);
     const claimed = theoryOf(parsed(queueText({})), models, ROW_QUANTILES);
     const rows = result.rows.flatMap((row) => {
@@ -130,7 +130,7 @@ describe('networks', () => {
 const OTHERS =
   ' }\n  others: { target: server, priority: 1, arrivals: poisson(50/s), operations: { request: 100% }';
 
-describe('nothing is claimed', () => {
+describe('no theory is shown', () => {
   const nothing = (text: QueueText) => theoryOf(parsed(queueText(text)), models, ROW_QUANTILES).theories;
   test.each([
     ['under faults', { more: 'faults: [ { at: 5s, for: 1s, crash: server/1 } ]\n' }],
@@ -153,13 +153,13 @@ describe('nothing is claimed', () => {
     expect(nothing(text)).toEqual([]);
   });
 
-  test('control: of the same queue without any of it, something is', () => {
+  test('control: the same queue without these features has a theory', () => {
     expect(nothing({})).toHaveLength(1);
     expect(nothing({ count: 2, clients: ', balance: random' })).toHaveLength(1);
     expect(nothing({ clients: OTHERS })).toHaveLength(1);
   });
 
-  test('of percentiles that lie beyond the patience of clients, and of their mean', () => {
+  test('for percentiles beyond the client timeout, or for the mean', () => {
     const patient = theoryOf(parsed(queueText({})), models, ROW_QUANTILES);
     const hasty = theoryOf(
       parsed(queueText({}).replace('timeout: 1000s', 'timeout: 10ms')),
@@ -168,7 +168,7 @@ describe('nothing is claimed', () => {
     );
     const row = { metric: 'latency', of: 'users', operation: 'all', quantile: 0.5 };
     expect(patient.predict(row)).toBeCloseTo(Math.log(2) / 0.3, 9);
-    // Who times out is slower than whoever is answered: that leaves the median alone, and not the 99th percentile.
+    // Timeouts rank as slower than all successes. That changes the 99th percentile but not the median.
     expect(hasty.predict(row)).toBeCloseTo(Math.log(2) / 0.3, 9);
     for (const [theory, known] of [
       [patient, true],
@@ -182,7 +182,7 @@ describe('nothing is claimed', () => {
   });
 });
 
-test('clients see the time in the station and the way there and back', () => {
+test('client latency is the time in the station plus the network round trip', () => {
   const claimed = theoryOf(parsed(queueText({ latency: '3ms' })), models, ROW_QUANTILES);
   const name = { of: 'users', operation: 'all' };
   expect(claimed.predict({ metric: 'latency mean', ...name })).toBeCloseTo(6 + 1 / 0.3, 9);
@@ -192,7 +192,7 @@ test('clients see the time in the station and the way there and back', () => {
   );
 });
 
-test('nodes that share the clients at random are queues of their own', () => {
+test('nodes that share the clients at random are independent queues', () => {
   const text = queueText({ count: 2, clients: ', balance: random', arrivals: 'poisson(1400/s)' });
   const claimed = theoryOf(parsed(text), models, ROW_QUANTILES);
   const of = (metric: string) => claimed.predict({ metric, of: 'server', operation: 'all' });

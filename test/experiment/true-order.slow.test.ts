@@ -1,4 +1,4 @@
-/** Runs of our own: the order of versions is told by the models, and verdicts name node, staleness and fault. */
+/** In simulated runs the models report the version order, and verdicts name the node, the staleness and the fault. */
 import { describe, expect, test } from 'vitest';
 import { checkSequential } from '../../src/analysis/check/sequential.js';
 import { loadScenario, matchers, runScenario } from '../../src/host/testing/index.js';
@@ -17,7 +17,7 @@ const messageOf = (assertion: () => void): string => {
 };
 
 describe('reads from any follower', () => {
-  test('are stale, by so much, and it is said who answered and what had befallen it', () => {
+  test('are stale, and the staleness, the responding node and its faults are reported', () => {
     const told = messageOf(() => expect(stale).toSatisfy('staleness(app) < 10ms'));
     expect(told).toMatch(
       /is stale by [\d.]+ (?:ms|s) \(\d+ versions?\).* The response came from db\/1, cut off since 5 s\./,
@@ -27,7 +27,7 @@ describe('reads from any follower', () => {
     expect(stale).toSatisfy('staleness(app) < 1000 versions');
   });
 
-  test('are not causal, and other claims say how stale they were', () => {
+  test('are not causal, and other expectations report their staleness', () => {
     expect(stale).not.toSatisfy('causal(app)');
     expect(messageOf(() => expect(stale).toSatisfy('monotonic-reads(app)'))).toMatch(
       /was stale by .* answered by db/,
@@ -41,7 +41,7 @@ describe('Raft', () => {
       expect(raft).toSatisfy(expectation);
   });
 
-  test('a changed answer is found out', () => {
+  test('an altered response is detected', () => {
     const operations = raft.record.clients[0]!.operations;
     const at = operations.findLastIndex(
       ({ f, outcome, output }) => f === 'read' && outcome === 'ok' && output !== null,
@@ -50,7 +50,7 @@ describe('Raft', () => {
     expect(checkSequential(changed, { object: 'cas-register' }).verdict).toBe('fail');
   });
 
-  test('nobody is told of the order of versions where nobody asks, and the run is the same', () => {
+  test('the version order is recorded only if an expectation needs it, and does not affect the run', () => {
     const quiet = runScenario({ ...raft, scenario: { ...raft.scenario, expect: [] } });
     expect(raft.record.orders.map(({ group }) => group)).toEqual(['db']);
     expect(quiet.record.orders).toEqual([]);

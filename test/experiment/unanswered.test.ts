@@ -1,4 +1,4 @@
-/** Clients that never get an answer fail the run, and are told why; rates are those of the time in which clients ask. */
+/** Clients that never succeed fail the run, with an explanation. Rates cover only the time in which clients send. */
 import { describe, expect, test } from 'vitest';
 import { summary } from '../../reports/pages/run-page.js';
 import { parsed, results, rowIn } from './queues.js';
@@ -15,7 +15,7 @@ ${more}`),
     1,
   );
 
-describe('clients that never get an answer', () => {
+describe('clients that never succeed', () => {
   const hasty = 'timeout: 50ms';
   const reason = 'no operation of app succeeded: all 499 operations timed out after 50.0 ms';
 
@@ -24,15 +24,15 @@ describe('clients that never get an answer', () => {
     expect(reported('timeout: 150ms').result).toMatchObject({ verdict: 'pass', reasons: [] });
   });
 
-  test('are told beside an expectation that fails, and not where that was expected', () => {
+  test('are reported along with a failed expectation, unless their failure was expected', () => {
     const failing = reported(hasty, 'expect: [ p99(app) < 200ms ]').result;
     expect(failing.reasons).toEqual([expect.stringMatching(/^p99\(app\) < 200ms: observed over/), reason]);
     expect(reported(hasty, 'expect: [ errors(app) > 99% ]').result).toMatchObject({ verdict: 'pass' });
-    // That somebody else is well says nothing of them.
+    // The success of another group does not excuse them.
     expect(reported(hasty, 'expect: [ p99(shop) < 200ms ]').result.reasons).toEqual([reason]);
   });
 
-  test('are told what they were told', () => {
+  test('are reported with the errors that they received', () => {
     const { result } = reported('timeout: 1s', 'faults: [ { at: 0s, fail: shop } ]');
     expect(result.reasons).toEqual([
       'no operation of app succeeded: all 499 operations failed (internal error)',
@@ -40,14 +40,14 @@ describe('clients that never get an answer', () => {
   });
 });
 
-test('a rate is that of the time in which clients ask', () => {
+test('a rate covers only the time in which clients send requests', () => {
   const rate = (client: string) => rowIn(reported(client).result.rows, 'throughput', 'app')!.value;
   // One every 20 ms, the first of them 20 ms after the beginning. The last four responses arrive after the end.
   expect(rate('timeout: 1s')).toBeCloseTo(495 / 10, 5);
   expect(rate('from: 4s, until: 6s')).toBeCloseTo(95 / 2, 5);
 });
 
-test('a percentile that more than its rest has failed does not exist', () => {
+test('a percentile is undefined if it falls among the failed operations', () => {
   const faults = 'faults: [ { at: 1s, for: 1s, fail: shop } ]';
   const { expectations } = reported('timeout: 1s', `${faults}\nexpect: [ p99(app) < 200ms ]`).result;
   expect(expectations[0]!.observed).toBe(
@@ -55,7 +55,7 @@ test('a percentile that more than its rest has failed does not exist', () => {
   );
 });
 
-test('lines that a terminal has no room for are where they can be found', () => {
+test('lines that do not fit the terminal can be found elsewhere', () => {
   const data = reported('timeout: 1s');
   const one = { verdict: 'pass', observed: '', checked: 1, seeds: [] } as const;
   const expectations = Array.from({ length: 500 }, (_, i) => ({ text: `expectation ${i}`, ...one }));

@@ -1,4 +1,4 @@
-/** Runs without a history: the same events and the same figures as with one, and nothing kept. */
+/** A run without a history has the same events and metrics as a run with one, and stores no operations. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
@@ -23,7 +23,7 @@ const keeping = (scenario: Scenario, history: boolean): Scenario => ({
   clients: scenario.clients.map((group) => ({ ...group, history })),
 });
 
-/** Faults included: what is during faults must not depend on when it is found out. */
+/** Includes faults, because attributing an operation to a fault must not depend on when that is computed. */
 test.each(['examples/frontend.yaml', 'consensus/raft-leader-partition.yaml', 'examples/station.yaml'])(
   '%s comes to the same with and without a history',
   (file) => {

@@ -1,4 +1,4 @@
-/** The end of the warm-up as pilot runs find it: one cut for all, which takes the empty beginning away and no more. */
+/** Pilot runs determine one warm-up for all runs, which removes the initial transient and no more. */
 import { describe, expect, test } from 'vitest';
 import { runJob, runOne } from '../../src/experiment/run-one.js';
 import { needsPilots, PILOTS, pilot, settleWarmUp, withWarmUp } from '../../src/experiment/warm-up.js';
@@ -15,7 +15,7 @@ describe('MSER-5', () => {
   });
 
   test('cuts the beginning of a closed system in which all start at once', () => {
-    // 200 clients ask in the first instant; it takes seconds until their requests are spread over time.
+    // 200 clients send in the first instant. It takes seconds until their requests are spread over time.
     const text = (warmUp: string) =>
       queueText({
         station: 'servers: 4, service: exponential(20ms)',
@@ -66,14 +66,14 @@ describe('a number of operations', () => {
     expect(ok).toBeLessThan(500 * 20 - 1500);
   });
 
-  test('that never come leaves the result unknown', () => {
+  test('that is never reached makes the result inconclusive', () => {
     const scenario = settled(queueText({ warmUp: '1000000 operations' }));
     expect(scenario.warmUpBy).toMatchObject({ found: 'too few' });
     expect(results(scenario, 1).result.verdict).toBe('inconclusive');
   });
 });
 
-test('pilots come before runs: a scenario that needs them gives nothing else, and no run counts before', () => {
+test('a scenario that needs pilot runs schedules only those first, and counts no run before them', () => {
   const scenario = parsed(queueText({ warmUp: 'mser-5' }));
   expect(needsPilots(scenario)).toBe(true);
   expect(runJob({ scenario, models }, '1').kind).toBe('pilot');
@@ -81,7 +81,7 @@ test('pilots come before runs: a scenario that needs them gives nothing else, an
   expect(runJob({ scenario: withWarmUp(scenario, models, SEEDS), models }, '1').kind).toBe('finished');
 });
 
-test('a warm-up that is given needs none, and no row says it again', () => {
+test('an explicit warm-up needs no pilot runs, and no row repeats it', () => {
   const scenario = parsed(queueText({}));
   expect(withWarmUp(scenario, models, SEEDS)).toBe(scenario);
   expect(rowIn(results(scenario, 1).result.rows, 'warm-up', 'run')).toBeUndefined();

@@ -25,7 +25,7 @@ function sourceOf({ scenario }: System) {
   return openScenario(file);
 }
 
-/** What `foretell limit` answers without options. */
+/** The result of `foretell limit` without options. */
 async function limitOf(system: System) {
   const source = sourceOf(system);
   const { slo, expected, unevaluated } = await requirementsOf(source, { confidence: 0.95 });

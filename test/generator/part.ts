@@ -12,7 +12,7 @@ export interface Site {
   readonly capacity: number;
   /** The time that the network adds to a call. */
   readonly roundTrip: number;
-  /** Draws a whole number, including both ends. */
+  /** Draws a random integer from an inclusive range. */
   between(least: number, most: number): number;
 }
 
@@ -25,11 +25,11 @@ export interface Next {
 export interface Built {
   /** Entries of `nodes`. The group `site.name` takes the operation `write`, and is needed for it. */
   readonly nodes: Readonly<Record<string, object>>;
-  /** The time until it answers a request that never waits. */
+  /** The response time of a request that never waits. */
   readonly latency: number;
   /** The resource that saturates at `site.capacity`, as results name it. */
   readonly resource?: { readonly group: string; readonly resource: string };
-  /** Measures of the time until work is done, for work that goes on after the answer. */
+  /** Measures of the time until completion, for work that continues after the response. */
   readonly delays?: readonly string[];
   /** Entries of `network.links`. */
   readonly links?: readonly object[];

@@ -1,4 +1,4 @@
-/** A fault: nodes hear nobody, and are heard. */
+/** A fault that makes nodes receive no messages while they can still send. */
 import { defineKeyword, generateTargets, hitsNodes, ids, type OnNodes } from '../../src/plugin.js';
 
 interface Deaf extends OnNodes {

@@ -1,4 +1,4 @@
-/** A distribution, an expectation and a fault from outside, one file each: run, hunted, made smaller, printed. */
+/** A custom distribution, expectation and fault, one file each, can be run, hunted, shrunk and printed. */
 
 import { expect, test } from 'vitest';
 import { builtinFamilies } from '../../models/index.js';
@@ -40,7 +40,7 @@ const read = (text: string) => {
 };
 const { scenario, hunt } = read(TEXT);
 
-test('are run and judged', () => {
+test('custom keywords are run and checked', () => {
   const { summary } = runOne(scenario, models, '1');
   expect(summary.evaluations[0]).toMatchObject({
     verdict: 'fail',
@@ -48,12 +48,12 @@ test('are run and judged', () => {
   });
   expect(summary.faults[0]).toMatchObject({ kind: 'deaf', unit: 'messages not heard' });
   expect(summary.faults[0]!.affected).toBeGreaterThan(100);
-  // Without the fault everybody is answered.
+  // Without the fault every request succeeds.
   const { summary: calm } = runOne({ ...scenario, faults: [] }, models, '1');
   expect(calm.evaluations[0]!.verdict).toBe('pass');
 });
 
-test('are printed, and cross threads by their names', () => {
+test('custom keywords are printed, and are passed between threads by name', () => {
   const printed = printScenario(scenario, models);
   expect(printed).toContain('{ at: 1s, for: 3s, deaf: db }');
   expect(printed).toContain('latency: 1ms + rising(3ms)');
@@ -62,7 +62,7 @@ test('are printed, and cross threads by their names', () => {
   expect(withKeywords(sent, keywordsOf(families))).toEqual(scenario);
 });
 
-test('are drawn by hunts, and made simpler', () => {
+test('custom keywords are generated and shrunk by hunts', () => {
   const cases = createCases([{ ...scenario, faults: [] }], hunt, models);
   const drawn = Array.from({ length: 20 }, (_, i) => generateScenario(cases, models, String(i + 1)));
   const failing = drawn.find(
@@ -76,7 +76,7 @@ test('are drawn by hunts, and made simpler', () => {
   expect(minimal.faults.length).toBeLessThanOrEqual(1);
 });
 
-test('control: whoever does not bring them along is told', () => {
+test('control: using them without the plugin is an error', () => {
   const parsed = parseScenario(TEXT, { file: 'own.yaml', models, readFile: () => undefined });
   expect(parsed.ok).toBe(false);
   const told = parsed.ok ? [] : parsed.problems.map(({ received }) => received);

@@ -1,4 +1,4 @@
-/** An expectation: clients are never refused more often than so many times. */
+/** An expectation that clients are refused at most a given number of times. */
 import {
   defineKeyword,
   type ExpectationData,

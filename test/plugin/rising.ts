@@ -1,4 +1,4 @@
-/** A distribution: the longer, the likelier. */
+/** A distribution in which longer durations are more likely. */
 import { defineKeyword, plainKeyword } from '../../src/plugin.js';
 
 export default defineKeyword(

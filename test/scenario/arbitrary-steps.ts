@@ -1,11 +1,11 @@
-/** Arbitrary steps of a service next to a group `db`, as a scenario may have them. */
+/** Generates arbitrary valid steps for a service that can call a group `db`. */
 import * as fc from 'fast-check';
 import type { Distribution } from '../../src/language/distributions/index.js';
 import type { Step } from '../../src/sim/steps/index.js';
 
 export const word = fc.stringMatching(/^[a-z][a-z0-9_-]{0,7}$/).filter((name) => name !== 'other');
 
-/** An `if` looks at the call before it. */
+/** An `if` branches on the preceding call. */
 const looking = ([kind, steps]: readonly [string, readonly Step[]]) =>
   ({
     kind: 'in order',

@@ -1,6 +1,6 @@
 /**
- * Arbitrary scenarios, with everything that a scenario file can say but what needs a data file. Made from the example and the
- * tiny models beside it.
+ * Generates arbitrary scenarios with every feature that needs no data file. They are built from the example and the
+ * tiny models in this folder.
  */
 import * as fc from 'fast-check';
 import { parseScenario } from '../../src/host/builtin.js';
@@ -173,7 +173,7 @@ const arrivals: fc.Arbitrary<Arrivals> = fc.oneof(
     .map(([of, mean]): Arrivals => ({ kind: 'batches', of, size: { kind: 'geometric', mean } })),
 );
 
-/** Parameters of the balancer that are sections, or may be unlimited. */
+/** Parameters of the balancer that are mappings, or may be unlimited. */
 const sections: fc.Arbitrary<Readonly<Record<string, ParamSetting>>> = fc.record(
   {
     room: fc.constantFrom(Infinity, 7),

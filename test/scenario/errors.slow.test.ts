@@ -1,7 +1,7 @@
 /**
- * What people read when a scenario file is wrong: every file in `test/golden/scenario-bad/`, and some that are too large to keep.
+ * The error messages for every file in `test/golden/scenario-bad/`, and for some files that are too large to commit.
  *
- * The golden file is made to be read. To renew it: `npx vitest run … -u`, then read the difference.
+ * Review the golden file by reading it. To update it, run `npx vitest run … -u` and read the diff.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -47,12 +47,12 @@ const messages = inputs.map(([name, text]) => {
   return [name, result, result.ok ? '' : formatProblems(result.problems, text)] as const;
 });
 
-test('every message is as it was read and approved', async () => {
+test('every message matches the golden file', async () => {
   const all = messages.map(([name, , text]) => `${`--- ${name} `.padEnd(80, '-')}\n${text}`).join('\n');
   await expect(all).toMatchFileSnapshot('../golden/scenario-errors.txt');
 });
 
-test.each(messages)('%s is refused, with everything that a reader needs', (_, result, text) => {
+test.each(messages)('%s is rejected with a complete error message', (_, result, text) => {
   expect(result.ok).toBe(false);
   if (result.ok) return;
   expect(result.problems.length).toBeGreaterThan(0);
@@ -74,7 +74,7 @@ test('problems are sorted by position', () => {
   }
 });
 
-test('control: a sound file has no message', () => {
+test('control: a correct file has no message', () => {
   const result = parseScenario('nodes: { db: { model: consensus/raft } }', { file: 'x', models, readFile });
   expect(result).toMatchObject({ ok: true });
 });

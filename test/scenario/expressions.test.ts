@@ -1,4 +1,4 @@
-/** Every form of expression, read to data; and where in the expression a problem is. */
+/** Every form of expression parses to data, and errors have a position within the expression. */
 import { expect, test } from 'vitest';
 import { parseArrivals } from '../../src/language/arrivals/index.js';
 import {

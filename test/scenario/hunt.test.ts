@@ -1,4 +1,4 @@
-/** The section `hunt`: what it says, what is filled in, and that running a file takes no notice of it. */
+/** The `hunt` key of a scenario: its settings, its defaults, and that `run` ignores it. */
 
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/host/builtin.js';
@@ -33,7 +33,7 @@ function read(section: string, settings: readonly Setting[] = []) {
   return parsed;
 }
 
-/** Paths of what is wrong. */
+/** The paths of the errors. */
 function wrong(section: string): readonly string[] {
   const parsed = parse(`${FILE}${section}`);
   return parsed.ok ? [] : parsed.problems.map(({ path }) => path);
@@ -51,7 +51,7 @@ const BY_DEFAULT = {
   sometimes: [],
 };
 
-test.each(['', 'hunt:\n', 'hunt: {}\n'])('everything is varied where a file does not say: %j', (section) => {
+test.each(['', 'hunt:\n', 'hunt: {}\n'])('everything is varied by default: %j', (section) => {
   expect(read(section).hunt).toEqual(BY_DEFAULT);
 });
 
@@ -106,13 +106,13 @@ test.each([
   expect(read(`hunt:\n  ${line}\n`).hunt).toEqual({ ...BY_DEFAULT, ...said });
 });
 
-test('what is asked for may come about with a varied value alone', () => {
+test('a required condition may be reachable only with a varied value', () => {
   const asked = '  sometimes: ["db: a lease is over"]\n';
   expect(wrong(`hunt:\n${asked}`)).toEqual(['hunt.sometimes[0]']);
   expect(wrong(`hunt:\n  vary: { nodes.db.params.reads: [log, lease] }\n${asked}`)).toEqual([]);
 });
 
-test('with settings the section is read, too, and its values are left to whoever sets them', () => {
+test('the hunt key is also parsed when settings are given, and its values are not applied', () => {
   const section =
     'hunt:\n  vary: { nodes.db.params.reads: [log, lease] }\n  sometimes: ["db: a lease is over"]\n';
   const setting = { path: 'nodes.db.params.reads', value: 'log' };
@@ -125,7 +125,7 @@ test('targets and kinds come in the order of the file and of the vocabulary', ()
   expect(hunt).toMatchObject({ targets: ['db', 'lb'], kinds: ['hold', 'request'] });
 });
 
-test('a run takes no notice of it', () => {
+test('a run ignores the hunt key', () => {
   expect(read('hunt: { faults: 9, network: as-is }').scenario).toEqual(read('').scenario);
 });
 

@@ -45,7 +45,7 @@ test('the schema accepts the example as printed', () => {
   expect(validate(schema, parse(printed()))).toEqual([]);
 });
 
-test('control: the schema refuses what is wrong with it', () => {
+test('control: the schema rejects a malformed example', () => {
   for (const [from, to] of [
     ['duration: 60s', 'duration: 60 seconds'],
     ['runs: 20', 'runs: 0'],
@@ -77,7 +77,7 @@ test('files with unknown keys are refused by both', () => {
 const keysOf = (of: Schema | undefined): readonly string[] =>
   Object.keys((of?.properties ?? {}) as Schema).toSorted();
 
-/** What the parser says it knows, when it meets a key that it does not. */
+/** The keys that the parser lists as known when it meets an unknown key. */
 function keysAccepted(text: string, path: string): readonly string[] {
   const result = read(text);
   const problem = result.ok ? undefined : result.problems.find((one) => one.path.endsWith(path));
@@ -117,7 +117,7 @@ function partOf(key: string): Schema | undefined {
 
 test.each(places)('%s: the parser and the schema know the same keys', (_, text, part) => {
   const [told, known] = [keysAccepted(text, 'zzz'), keysOf(part)];
-  // Of very many the first ones are named, and how many more there are.
+  // For a long list, the message names the first keys and counts the rest.
   const more = told.find((key) => / more$/.test(key));
   const named = told.filter((key) => key !== more);
   expect(named.length + Number.parseInt(more ?? '0', 10)).toBe(known.length);
@@ -177,7 +177,7 @@ test('every parameter comes with its documentation and default', () => {
   expect(properties.reads).toMatchObject({ enum: ['log', 'read-index', 'lease'] });
 });
 
-test('parameters that are sections, lists or unlimited: the schema says what the parser says', () => {
+test('the schema and the parser agree on parameters that are mappings, lists or unlimited', () => {
   const file = (params: Json) => ({ nodes: { lb: { model: 'service/balancer', params } } });
   for (const [params, sound] of [
     [{ room: 'unlimited', patience: 'unlimited', work: '5ms' }, true],
@@ -237,7 +237,7 @@ describe('results of sweeps, comparisons, sizings and hunts', () => {
     }
   });
 
-  test('so does every part of a hunt', () => {
+  test('every shard of a hunt fits the schema', () => {
     const hunt = failingHunt();
     const [group] = hunt.failures;
     const { files: _, ...minimal } = group!.minimal!;

@@ -135,7 +135,7 @@ describe.each([
     expect(pathsOf(textWith(bad))).toEqual([`nodes.it.params.${params.split(':')[0]}`]);
   });
 
-  test('but an experiment may vary that, and the printed scenario parses', () => {
+  test('but an experiment may vary the required setting, and the printed scenario parses', () => {
     expect(pathsOf(textWith(good, `sweep: { ${path}: [${good}, ${bad}] }`))).toEqual([]);
     expect(pathsOf(printScenario(scenarioOf(textWith(good), { [path]: bad }), models))).toEqual([]);
     expect(pathsOf(textWith(bad), { duration: '2s' })).toHaveLength(1);
@@ -190,7 +190,7 @@ describe('an experiment may change the other setting', () => {
     expect(pathsOf(calling(BACKOFF, section), { duration: '1s' })).toEqual([]);
   });
 
-  test('by a setting, which excuses nothing else', () => {
+  test('through a setting, which suppresses no other error', () => {
     expect(pathsOf(calling(`${BACKOFF}, attempts: 3`), { [ATTEMPTS]: '1' })).toEqual([]);
     expect(pathsOf(calling('eject: share(members=3)'), { 'nodes.api.count': '2' })).toEqual([]);
     expect(pathsOf(calling(BACKOFF), { duration: '1s' })).toEqual(['clients.users.backoff']);

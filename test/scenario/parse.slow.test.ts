@@ -1,4 +1,4 @@
-/** Whole files: the example of the design, YAML's traps, defaults, repeats, and text that is no scenario. */
+/** Parsing of whole files: the example, YAML pitfalls, defaults, repeats, and malformed text. */
 
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -22,7 +22,7 @@ function parsed(text: string): Scenario {
   return result.scenario;
 }
 
-test('the example of the design', () => {
+test('the example parses to the expected scenario', () => {
   const leader = { kind: 'role', role: 'leader', group: 'db' };
   const bound = { kind: 'bound', of: 'app', station: undefined };
   expect(parsed(example)).toEqual({
@@ -168,7 +168,7 @@ test('prose with brackets, commas and quotes stays as it is', () => {
   expect(parsed(`name: |\n  one(a, b)\n  two\n${db}`).name).toBe('one(a, b)\ntwo\n');
 });
 
-test('comments, aliases and empty sections are fine', () => {
+test('comments, aliases and empty mappings are accepted', () => {
   const text = `# f(a, b\nnodes:\n  a: &a { model: consensus/raft, count: 3 } # g(c, d)\n  b: *a\nfaults:\nexpect:\nclients: ~\n`;
   expect(parsed(text).nodes.map(({ name, count }) => [name, count])).toEqual([
     ['a', 3],
@@ -225,14 +225,14 @@ test('each kind of fault', () => {
   });
 });
 
-test('a repeated fault is written out until it stops, or the run does', () => {
+test('a repeated fault is expanded until it stops or the run ends', () => {
   const at = (fault: string) =>
     parsed(`duration: 60s\n${db}faults: [ ${fault} ]`).faults.map((one) => one.at / s);
   expect(at('{ at: 5s, every: 10s, for: 3s, crash: db/1 }')).toEqual([5, 15, 25, 35, 45, 55]);
   expect(at('{ at: 5s, every: 10s, until: 25s, crash: db/1 }')).toEqual([5, 15]);
 });
 
-test('what the operations say about the object', () => {
+test('the object type is inferred from the operations', () => {
   const object = (operations: string, more = '') =>
     parsed(`${db}clients: { app: { target: db, arrivals: poisson(1/s), operations: ${operations}${more} } }`)
       .clients[0]?.object;
@@ -241,14 +241,14 @@ test('what the operations say about the object', () => {
   expect(object('{ append: 50%, write: 50% }', ', object: kv')).toBe('kv');
 });
 
-test('links that differ keep the rest of the network', () => {
+test('a link override inherits the other network settings', () => {
   const { network } = parsed(
     `${db}network:\n  loss: 1%\n  links:\n    - { from: db/1, to: db, latency: 80ms, both: false }\n`,
   );
   expect(network.links[0]).toMatchObject({ loss: 0.01, latency: { value: 80 * ms }, both: false });
 });
 
-test('names that JavaScript knows are ordinary names here', () => {
+test('built-in JavaScript property names are ordinary names', () => {
   for (const name of ['toString', 'constructor', 'hasOwnProperty', 'valueOf']) {
     const result = read(`${name}: 1\n${db}`);
     expect(result.ok).toBe(false);
@@ -315,7 +315,7 @@ function evaluate(text: string): void {
     expect(line.length).toBeLessThanOrEqual(80);
 }
 
-test('text that was damaged never throws, and every problem has its place', () => {
+test('damaged text never throws, and every problem has a position', () => {
   fc.assert(fc.property(mutated, evaluate), { seed: 11, numRuns: effort(100, 200) });
 });
 
@@ -323,14 +323,14 @@ test('any text never throws', () => {
   fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 200 }), evaluate), { seed: 12, numRuns: 200 });
 });
 
-test('control: most damaged files are refused, so the property above judges something', () => {
+test('control: most damaged files are rejected, so the property above is not vacuous', () => {
   const samples = fc.sample(mutated, { seed: 11, numRuns: 100 });
   expect(samples.filter((text) => !read(text).ok).length).toBeGreaterThan(50);
 });
 
 test('a scenario is read in less than 20 ms', () => {
   read(example);
-  // One of many tries is enough: in the others, another program may have taken its turn.
+  // One fast attempt is enough, because other processes may slow the rest.
   const isFast = Array.from({ length: 200 }).some(() => {
     const start = performance.now();
     read(example);

@@ -1,4 +1,4 @@
-/** Printing: whatever a scenario holds, the printed file reads back as the same scenario. */
+/** Every printed scenario reads back as the same scenario. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { printScenario } from '../../src/scenario/print.js';

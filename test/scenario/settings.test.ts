@@ -1,7 +1,7 @@
 /**
- * Settings: a value put into a file by its path is read as if it stood there, and what is wrong points into it.
+ * A value that is set by its path is parsed as if it were in the file. Errors point into the setting.
  *
- * The golden file is made to be read. To renew it: `npx vitest run … -u`, then read the difference.
+ * Review the golden file by reading it. To update it, run `npx vitest run … -u` and read the diff.
  */
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/host/builtin.js';
@@ -50,22 +50,22 @@ test.each([
   ['faults.1', '{ at: 9s, pause: db/2 }', FILE.replace('db/3 }\n', 'db/3 }\n  - { at: 9s, pause: db/2 }\n')],
   ['expect', '[]', FILE.replace('[ availability(app) > 50% ]', '[]')],
   ['expect.0', '"errors(app) < 1%"', FILE.replace('availability(app) > 50%', 'errors(app) < 1%')],
-])('%s=%s reads like a file that says so', (path, value, same) => {
+])('%s=%s is equivalent to a file with that value', (path, value, same) => {
   expect(read([set(path, value)])).toEqual(read([], same));
   expect(read([set(path, value)])).not.toEqual(read([])); // it can differ
 });
 
-test('later settings are put into what earlier ones left', () => {
+test('later settings apply on top of earlier ones', () => {
   const settings = [set('network.latency', '5ms'), set('network.loss', '1%'), set('network.latency', '7ms')];
   expect(read(settings)).toEqual(read([], `${FILE}network: { latency: 7ms, loss: 1% }\n`));
 });
 
-test('a literal is a text whatever it looks like', () => {
+test('a literal is a string, whatever it looks like', () => {
   const literal: Setting = { path: 'question', value: '3: [', literal: true };
   expect(read([literal]).question).toBe('3: [');
 });
 
-/** What users get wrong, and what they read. */
+/** Common mistakes in settings. */
 const WRONG: readonly (readonly Setting[])[] = [
   [set('clients.app.arrivals', 'poison(3/s)')],
   [set('clients.ap.arrivals', 'poisson(3/s)')],
@@ -92,7 +92,7 @@ const WRONG: readonly (readonly Setting[])[] = [
   [{ path: 'expect.0', value: 'p99(app) < 3', literal: true, before: '--slo ' }],
 ];
 
-test('every message is as it was read and approved', async () => {
+test('every message matches the golden file', async () => {
   const all = WRONG.map((settings) => {
     const parsed = parse(settings);
     return parsed.ok ? `accepted: ${JSON.stringify(settings)}\n` : formatProblems(parsed.problems, FILE);
@@ -103,7 +103,7 @@ test('every message is as it was read and approved', async () => {
 
 const swept = (section: string) => `${FILE}sweep:\n${section}`;
 
-test('the section sweep is told as settings, and changes nothing else', () => {
+test('the sweep key is returned as settings, and changes nothing else', () => {
   const text = swept(
     '  nodes.db.count: [3, 5, 7]\n  clients.app.arrivals: poisson(100/s..300/s:3)\n  network.latency: ["1ms", lognormal(p50=1ms, p99=5ms)]\n  faults.0: [ { at: 1s, crash: db/1 }, { at: 2s, pause: db/2 } ]\n',
   );
@@ -127,7 +127,7 @@ const NAMED = swept(
   '  size: { small: {}, "5": { nodes.db.count: 5 } }\n  trouble:\n    none: { faults: [] }\n    a: b: { }\n',
 ).replace('a: b:', '"a: b":');
 
-test('alternatives with names are told by their names, and are settings like any other', () => {
+test('named alternatives are labelled by name, and act as ordinary settings', () => {
   const parsed = parse([], NAMED);
   expect(parsed).toMatchObject({
     ok: true,
@@ -147,7 +147,7 @@ test.each([
   [set('size', 'smal'), 'size', 'an alternative: small or 5', 'did you mean small?'],
   [set('size', '[small]'), 'size', 'an alternative: small or 5', undefined],
   [set('sise', 'small'), 'sise', expect.stringContaining('nodes, network'), undefined],
-])('%j is no alternative', (setting, path, expected, hint) => {
+])('%j is not a valid alternative', (setting, path, expected, hint) => {
   const parsed = parse([setting], NAMED);
   expect(parsed).toMatchObject({
     ok: false,
@@ -155,7 +155,7 @@ test.each([
   });
 });
 
-test('an alternative that is wrong beside another setting is told at its own place', () => {
+test('an alternative that conflicts with another setting is reported at its own position', () => {
   const parsed = parse(
     [set('size', 'small'), set('nodes.db.count', '2')],
     swept('  size: { small: { faults.1: { at: 1s, crash: db/3 } } }\n'),
@@ -169,7 +169,7 @@ test('an alternative that is wrong beside another setting is told at its own pla
   });
 });
 
-test('what is wrong in the section sweep is told at its place', async () => {
+test('errors under the sweep key are reported at their position', async () => {
   const sections = [
     '  nodes.db.count: [3, 0, 7]\n',
     '  nodes.dv.count: [3, 5]\n',

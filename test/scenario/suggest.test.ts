@@ -1,4 +1,4 @@
-/** "Did you mean": distances as published examples have them, and restraint where nothing is near. */
+/** "Did you mean" suggestions: edit distances match published examples, and distant words are not suggested. */
 import { expect, test } from 'vitest';
 import { didYouMean, editDistance, nearest, oneOf } from '../../src/language/suggest.js';
 
@@ -15,7 +15,7 @@ test.each([
   expect(editDistance(b, a)).toBe(distance);
 });
 
-test('only near words are suggested, the first of equals', () => {
+test('only close words are suggested, and the first wins a tie', () => {
   expect(nearest('crahs', ['pause', 'crash'])).toBe('crash');
   expect(nearest('cat', ['bat', 'hat'])).toBe('bat');
   expect(nearest('CRASH', ['crash'])).toBe('crash');

@@ -50,11 +50,11 @@ describe('values', () => {
     ['3..3:3', 0, 'differ'],
     ['0..9:4log', 0, 'above zero'],
     ['uniform(1ms..2ms:2, 3ms..4ms:2)', 8, 'one range'],
-  ])('%s is refused at its place', (text, offset, expected) => {
+  ])('%s is rejected at the right position', (text, offset, expected) => {
     expect(values(text)).toMatchObject({ offset, expected: expect.stringContaining(expected) });
   });
 
-  test('a range keeps its ends and goes one way, whatever its steps', () => {
+  test('a range includes its ends and is monotonic for any number of steps', () => {
     const end = fc.integer({ min: -1_000_000, max: 1_000_000 });
     fc.assert(
       fc.property(end, end, fc.integer({ min: 2, max: 60 }), fc.boolean(), (a, b, steps, asTime) => {

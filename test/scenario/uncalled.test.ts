@@ -96,7 +96,7 @@ test('a hedge that is left out of a printed file has caused no event', () => {
   expect(eventsWith('after(100ms)', '101ms')).toBeGreaterThan(eventsWith('none', '101ms'));
 });
 
-test('a slider of the page may take the effect from another setting', () => {
+test('a slider of the page may make another setting ineffective', () => {
   const text = system('service', CALL, 'api: { attempts: 1, backoff: constant(1s) }');
   const request = { file: 'a.yaml', text, data: [], task: 'glimpse', fromLink: false, version: '0' } as const;
   const readWith = (...varied: string[]) => replies({ ...request, varied }).next().value;

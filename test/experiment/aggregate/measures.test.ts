@@ -1,4 +1,4 @@
-/** What models measured: pooled over runs, never averaged quantiles; no more quantiles than figures carry. */
+/** Measures of models are pooled over runs, never averaged as quantiles. Only quantiles with enough samples are reported. */
 import { describe, expect, test } from 'vitest';
 import type { MeasureRecord } from '../../../src/analysis/run-record.js';
 import { measureRows, tableRows } from '../../../src/experiment/aggregate/measures.js';
@@ -26,20 +26,20 @@ const at = (rows: ReturnType<typeof measureRows>, quantile: number | null) =>
 describe('quantiles', () => {
   test('are order statistics of all runs together', () => {
     const rows = measureRows([[duration(upTo(100))], [duration(upTo(100, 100))]]);
-    // 1 to 200 ms: the smallest figure that half of them do not exceed is 100 ms.
+    // For 1 to 200 ms, the smallest value that half of the samples do not exceed is 100 ms.
     expect(at(rows, 0.5)).toMatchObject({ value: 100, unit: 'ms', samples: 200, of: 'db' });
     expect(at(rows, 0.9)!.value).toBe(180);
     expect(at(rows, null)!.value).toBeCloseTo(100.5, 12);
   });
 
   test('are pooled, not averaged: the negative control', () => {
-    // Nine runs measured 10 figures of 1 ms each, one measured 910 of 100 ms: averaging medians would say 10.9 ms.
+    // Nine runs have 10 samples of 1 ms each, and one has 910 of 100 ms. Averaging the medians would give 10.9 ms.
     const small = Array.from({ length: 9 }, () => [duration(new Array<number>(10).fill(1))]);
     const rows = measureRows([...small, [duration(new Array<number>(910).fill(100))]]);
     expect(at(rows, 0.5)!.value).toBe(100);
   });
 
-  test('need five figures beyond them on either side', () => {
+  test('need five samples on either side', () => {
     const known = (n: number) => measureRows([[duration(upTo(n))]]).map(({ quantile }) => quantile);
     expect(known(9)).toEqual([null]);
     expect(known(10)).toEqual([null, 0.5]);
@@ -50,7 +50,7 @@ describe('quantiles', () => {
 });
 
 describe('intervals', () => {
-  test('hold the value, and there are none of one run or where a run measured nothing', () => {
+  test('contain the value, and are absent for a single run or if a run measured nothing', () => {
     const two = measureRows([[duration(upTo(40))], [duration(upTo(60))]]);
     const median = at(two, 0.5)!;
     expect(median.ciLow!).toBeLessThan(median.value!);
@@ -59,12 +59,12 @@ describe('intervals', () => {
       for (const row of measureRows(runs)) expect(row).toMatchObject({ ciLow: null, ciHigh: null });
   });
 
-  test('are of no width if all runs agree', () => {
+  test('have zero width if all runs agree', () => {
     const same = [duration(upTo(40))];
     expect(at(measureRows([same, same, same]), 0.5)).toMatchObject({ value: 20, ciLow: 20, ciHigh: 20 });
   });
 
-  test('never go below nothing', () => {
+  test('never extend below zero', () => {
     const rows = measureRows([[share([0, 0, 0, 1])], [share([0, 0, 0, 0])]]);
     expect(rows).toHaveLength(1);
     expect(rows[0]).toMatchObject({ quantile: null, unit: 'ratio', value: 0.125, samples: 8 });
@@ -73,7 +73,7 @@ describe('intervals', () => {
   });
 });
 
-test('what nobody measured has no row; other groups and counts have their own', () => {
+test('a measure without samples has no row; other groups and counts have separate rows', () => {
   expect(measureRows([[duration([])]])).toEqual([]);
   expect(measureRows([])).toEqual([]);
   const records = [
@@ -110,7 +110,7 @@ test('the table has the mean and three quantiles of them', () => {
 });
 
 describe('theory', () => {
-  test('stands beside the mean alone, in its unit, as the mean over the runs', () => {
+  test('is shown only for the mean, in its unit, averaged over the runs', () => {
     const runs = [1, 3].map((ms) => [duration(upTo(100), { theory: ms * MS })]);
     const rows = tableRows(measureRows(runs), 2);
     expect(rows.map(({ quantile, theory, measured }) => [quantile, theory, measured])).toEqual([
@@ -119,7 +119,7 @@ describe('theory', () => {
       [0.9, undefined, 'election'],
     ]);
   });
-  test('is not told where a run has none', () => {
+  test('is omitted if any run has no theoretical value', () => {
     expect(measureRows([[duration([1], { theory: MS })], [duration([1])]])[0]).not.toHaveProperty('theory');
   });
 });

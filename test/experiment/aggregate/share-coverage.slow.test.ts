@@ -1,4 +1,4 @@
-/** The intervals of availability hold the true value often enough, and are not much wider than Clopper-Pearson's. */
+/** Intervals of availability contain the true value often enough, and are not much wider than Clopper-Pearson's. */
 import { describe, expect, test } from 'vitest';
 import type { What } from '../../../src/analysis/metrics/measure.js';
 import { emptyMetrics, entryOf, windowAt } from '../../../src/analysis/metrics/metrics.js';
@@ -24,7 +24,7 @@ const AVAILABILITY: What = {
 interface Design {
   readonly availability: number;
   readonly runs: number;
-  /** Of all runs together. */
+  /** The total over all runs. */
   readonly operations: number;
   /** Mean number of consecutive failures; without it, failures are independent. */
   readonly burst?: number;
@@ -53,7 +53,7 @@ function runOf({ availability, runs, operations, burst = 1 / availability }: Des
   return metrics;
 }
 
-/** The share of intervals that hold the truth, that of Clopper-Pearson's, and the ratio of their mean widths. */
+/** The coverage of our intervals, the coverage of Clopper-Pearson's, and the ratio of their mean widths. */
 function experiments(design: Design) {
   const random = createStreams(JSON.stringify(design)).named('failures');
   const { availability, runs, operations: count } = design;

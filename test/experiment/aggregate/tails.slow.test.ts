@@ -1,4 +1,4 @@
-/** Intervals of quantiles from the tails of all runs: the same however many runs are put together. */
+/** Intervals of quantiles are computed from the tails of all runs, and barely change when runs are merged. */
 import { describe, expect, test } from 'vitest';
 import type { What } from '../../../src/analysis/metrics/measure.js';
 import { measure } from '../../../src/analysis/metrics/measure.js';
@@ -16,7 +16,7 @@ const p = (quantile: number): What => ({
   station: undefined,
 });
 
-/** One run of so many exponential latencies, in ms. */
+/** One run with the given number of exponential latencies, in ms. */
 function run(draw: () => number, count: number) {
   const recorder = createMetrics({ duration: 1000 * MS, warmUp: 0, faults: [] });
   for (let i = 0; i < count; i++) {
@@ -38,17 +38,20 @@ describe('of independent values', () => {
     });
   });
 
-  test.each(QUANTILES)('the interval of quantile %d holds the truth in about 95 of 100 experiments', (q) => {
-    const truth = -100 * MS * Math.log(1 - q);
-    const held = experiments().filter((intervals) => {
-      const { low, high } = intervals.get(q)!;
-      return low <= truth && truth <= high;
-    }).length;
-    // 99.9 %: 3.29 standard deviations of a binomial with 300 trials of 0.95.
-    expect(Math.abs(held - 285)).toBeLessThan(3.29 * Math.sqrt(300 * 0.95 * 0.05));
-  });
+  test.each(QUANTILES)(
+    'the interval of quantile %d contains the true value in about 95 of 100 experiments',
+    (q) => {
+      const truth = -100 * MS * Math.log(1 - q);
+      const held = experiments().filter((intervals) => {
+        const { low, high } = intervals.get(q)!;
+        return low <= truth && truth <= high;
+      }).length;
+      // 99.9 %: 3.29 standard deviations of a binomial with 300 trials of 0.95.
+      expect(Math.abs(held - 285)).toBeLessThan(3.29 * Math.sqrt(300 * 0.95 * 0.05));
+    },
+  );
 
-  test('control: a truth of another distribution is not held', () => {
+  test('control: the interval excludes the quantile of another distribution', () => {
     const draw = stream('tails/control');
     const tails = createTails([p(0.9)]);
     for (let i = 0; i < 10; i++) tails.add(run(draw, 1000));
@@ -58,7 +61,7 @@ describe('of independent values', () => {
   });
 });
 
-test('beyond a thousand runs neighbours are put together, and the interval stays what it was, nearly', () => {
+test('beyond a thousand runs, adjacent runs are merged and the interval barely changes', () => {
   const draw = stream('tails/many');
   const tails = createTails([p(0.9)]);
   const merged = emptyMetrics({ duration: 1000 * MS, warmUp: 0 });
@@ -80,7 +83,7 @@ test('beyond a thousand runs neighbours are put together, and the interval stays
   expect(widths[1]! / widths[0]!).toBeLessThan(1.4);
 });
 
-test('one run tells no interval', () => {
+test('a single run has no interval', () => {
   const tails = createTails([p(0.9)]);
   tails.add(run(stream('tails/one'), 1000));
   expect(tails.interval(p(0.9), 0.9)).toBeUndefined();

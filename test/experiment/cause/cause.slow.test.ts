@@ -50,7 +50,7 @@ describe('the cause', () => {
     expect(firstToFail(system!.timeline)!.at).toBe('a → db');
   });
 
-  test('is that of the symptom in the story if no expectation fails', () => {
+  test('is that of the symptom in the timeline if no expectation fails', () => {
     const { cause, system } = run({ faults }, 'system');
     expect(cause).toMatchObject({
       faults: CAUSE,
@@ -66,7 +66,7 @@ describe('the cause', () => {
     expect(system!.findings.join()).not.toMatch(/Fault:|First to saturate or fail/);
   });
 
-  test('is found for an expectation that has nothing to judge without faults', () => {
+  test('is found for an expectation that has nothing to check without faults', () => {
     expect(run({ faults, expect: ['availability(users) > 95% during faults'] }).cause!.faults).toEqual(CAUSE);
   });
 
@@ -122,7 +122,7 @@ describe('a busy resource', () => {
   const first = (...parts: Parameters<typeof scenarioWith>) =>
     firstToFail(experimentOf(parts, 'system').conclude().result.system!.timeline);
 
-  test('gives first only if an expectation fails', () => {
+  test('is named as the bottleneck only if an expectation fails', () => {
     const nodes = { a: service(['call b']), b: service(['wait 99ms'], {}, { threads: 1 }) };
     expect(first(nodes, {}, { expect: ['availability(users) > 50%'] })).toBeUndefined();
     expect(first(nodes, {}, { expect: ['p50(users) < 1ms'] })).toMatchObject({ kind: 'full', at: 'b' });

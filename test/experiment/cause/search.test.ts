@@ -26,7 +26,7 @@ test('of two suspects that are both necessary, one is removed and the other is a
   expect(search(3, [0, 2])).toMatchObject({ removed: [0], alternatives: [2] });
 });
 
-test('a set from which nothing can be put back gives way to a smaller one', () => {
+test('a minimal set is replaced by a smaller one', () => {
   expect(search(5, [0, 4], [1, 4])).toMatchObject({ removed: [4], complete: true });
 });
 
@@ -41,6 +41,6 @@ test('a search that runs out of trials says so, and its set still removes the sy
   expect(found.removed).toEqual(expect.arrayContaining(harmful));
 });
 
-test('a trial that does not tell acquits nobody', () => {
+test('an inconclusive trial rules out no suspect', () => {
   expect(smallestRemoval(2, () => undefined)).toMatchObject({ removed: [], complete: false });
 });

@@ -1,4 +1,4 @@
-/** The context of a failure: stale reads are proved from the history, circumstances read off series and faults. */
+/** The context of a failure. Stale reads are proved from the history, and node states are read from series and faults. */
 import { describe, expect, test } from 'vitest';
 import type { Json, Operation } from '../../../src/analysis/history/history.js';
 import { circumstances } from '../../../src/experiment/detail/circumstances.js';
@@ -35,7 +35,7 @@ function stale(...steps: Step[]) {
 }
 
 describe('a stale read', () => {
-  test('returned what had been overwritten before it asked', () => {
+  test('returned a value that was overwritten before the read began', () => {
     const found = stale(
       { f: 'write', at: 0, input: 471 },
       { f: 'write', at: 10, input: 502 },
@@ -59,7 +59,7 @@ describe('a stale read', () => {
     expect(explainStaleRead(nothing!)).toContain('app#1 read nothing from key "x"');
   });
 
-  test('was overwritten by what nobody acknowledged, once somebody else had read that', () => {
+  test('was overwritten by an unacknowledged write that another client had already read', () => {
     const found = stale(
       { f: 'write', at: 0, input: 1 },
       { f: 'write', at: 10, input: 2, outcome: 'info' },
@@ -71,7 +71,7 @@ describe('a stale read', () => {
     );
   });
 
-  test('returned what nobody acknowledged, but somebody had read before it was overwritten', () => {
+  test('returned an unacknowledged write that another client had read before it was overwritten', () => {
     const found = stale(
       { f: 'write', at: 0, input: 1, outcome: 'info' },
       { f: 'read', at: 5, output: 1 },
@@ -81,7 +81,7 @@ describe('a stale read', () => {
     expect(found!.staleBy).toBe(9 * MS);
   });
 
-  test('is none that some order explains: the negative controls', () => {
+  test('negative control: is not reported if some order explains the read', () => {
     const write = (at: number, input: number, parts: Partial<Step> = {}): Step => ({
       f: 'write',
       at,
@@ -94,13 +94,13 @@ describe('a stale read', () => {
       output,
       ...parts,
     });
-    // The overwriting was not acknowledged when the read asked.
+    // The overwrite was not yet acknowledged when the read began.
     expect(stale(write(0, 1), write(10, 2, { took: 20 }), read(20, 1))).toBeUndefined();
     expect(stale(write(0, 1), write(10, 2, { outcome: 'info' }), read(20, 1))).toBeUndefined();
     expect(stale(write(0, 1), write(10, 2, { outcome: 'fail' }), read(20, 1))).toBeUndefined();
     // The two writes overlap: either may have come last.
     expect(stale(write(0, 1, { took: 15 }), write(10, 2), read(20, 1))).toBeUndefined();
-    // What was read of the overwriting was read too late, or may come from another write of the same.
+    // The overwrite was observed too late, or the observed value may come from another write.
     expect(stale(write(0, 1), write(10, 2, { outcome: 'info' }), read(20, 1), read(22, 2))).toBeUndefined();
     expect(
       stale(write(0, 1), write(3, 2, { took: 9, outcome: 'info' }), read(5, 2), read(20, 1)),
@@ -108,15 +108,15 @@ describe('a stale read', () => {
     expect(
       stale(write(-9, 2), read(-5, 2), write(0, 1), write(10, 2, { outcome: 'info' }), read(20, 1)),
     ).toBeUndefined();
-    // A write that nobody heard of may take effect at any time.
+    // An unacknowledged write may take effect at any time.
     expect(stale(write(0, 1, { outcome: 'info' }), write(10, 2), read(20, 1))).toBeUndefined();
-    // Another key; the latest value; a read that was not answered.
+    // A read of another key, a read of the latest value, and a read without a response.
     expect(stale(write(0, 1), write(10, 2, { key: 'y' }), read(20, 1))).toBeUndefined();
     expect(stale(write(0, 1), write(10, 2), read(20, 2))).toBeUndefined();
     expect(stale(write(0, 1), write(10, 2), read(20, 1, { outcome: 'info' }))).toBeUndefined();
-    // The same value was written twice: nobody can tell which.
+    // The same value was written twice, so the read could have seen either write.
     expect(stale(write(0, 1), write(10, 2), write(12, 1), read(20, 1))).toBeUndefined();
-    // What nobody wrote is another matter than staleness.
+    // A value that was never written is a different anomaly from staleness.
     expect(stale(write(0, 1), read(20, 99))).toBeUndefined();
   });
 });
@@ -141,7 +141,7 @@ describe('circumstances', () => {
     to: 400 * MS,
   });
 
-  test('are the state of the node that answered, who was in charge, and the faults of that instant', () => {
+  test('are the state of the responding node, the leader, and the active faults', () => {
     expect(circumstances({ series, faults: [cut] }, 350 * MS, 'db/1')).toBe(
       'At 0.35 s db/1 had role leader and term 1. ' +
         'db/1 was leader (since 0.1 s), db/2 was leader (since 0.3 s). ' +
@@ -159,7 +159,7 @@ describe('circumstances', () => {
     );
   });
 
-  test('tell of what faults that are over had changed for good', () => {
+  test('include the lasting effects of faults that have ended', () => {
     const set = (ahead: number, at: number, gain = 0) =>
       fault(1, {
         text: `clock db/2 at ${at}ms`,
@@ -174,7 +174,7 @@ describe('circumstances', () => {
     expect(told(set(-3000 * MS, 100))).toBe(
       'The clock of db/2 was still 3.00 s behind. The last fault, clock db/2 at 100ms (hit db/2), was injected at 0.1 s.',
     );
-    // Drift goes on; a clock that was set right again is right.
+    // Drift persists, but a clock that was reset is correct again.
     expect(told(set(0, 100, 0.5))).toContain('The clock of db/2 was still 200 ms ahead.');
     expect(told(set(-3000 * MS, 100), set(0, 200))).toMatch(
       /^No fault was active at that time. The last fault, clock/,
@@ -193,7 +193,7 @@ describe('circumstances', () => {
     expect(told({ ...ask, doneAt: 700 * MS })).not.toContain('carried out');
   });
 
-  test('leave out faults whose time had not come when the run was stopped, or that found nobody', () => {
+  test('omit faults that had not started when the run stopped, or that found no target', () => {
     const later = fault(0, { from: 8000 * MS, to: 8000 * MS, nodes: [], notReached: true });
     const nobody = fault(0, { from: 300 * MS, to: 300 * MS, nodes: [] });
     expect(circumstances({ series: [], faults: [later, nobody] }, 300 * MS, 'db/1')).toBe(
@@ -201,13 +201,13 @@ describe('circumstances', () => {
     );
   });
 
-  test('of thousands of nodes name a few, those that matter first', () => {
+  test('name only a few of thousands of nodes, the relevant ones first', () => {
     const nodes = Array.from({ length: 5000 }, (_, i) => `peer/${i}`);
     const text = circumstances({ series: [], faults: [{ ...cut, nodes }] }, 300 * MS, 'peer/4321');
     expect(text).toContain('(hit peer/4321, peer/0, peer/1, peer/2 and 4,996 more)');
   });
 
-  test('are nothing where nothing is known', () => {
+  test('are empty if nothing is known', () => {
     expect(circumstances({ series: [], faults: [] }, 0, 'db/1')).toBe('');
   });
 });

@@ -1,4 +1,4 @@
-/** The messages of a window: which are shown, and what is told of what they said. */
+/** Which messages of a window are shown, and how their contents are summarised. */
 import { expect, test } from 'vitest';
 import { arrows, type Grid } from '../../../reports/charts/space-time-arrows.js';
 import { placeMarks, placeSaid } from '../../../reports/charts/space-time-labels.js';
@@ -11,7 +11,7 @@ import { MS } from '../../support/scenario.js';
 const NAMES = ['db/1', 'db/2', 'app/1'];
 const said = (message: Message) => messageText(message, NAMES);
 
-test('requests and replies read as operations do', () => {
+test('requests and replies are formatted as operations', () => {
   const ask = { kind: 'request', from: 2, id: 7, session: 1, sequence: 3 };
   expect(said({ ...ask, f: 'write', key: 'x', value: 4 } as Message)).toBe('write "x" 4');
   const reply = { kind: 'reply', id: 7, value: null };
@@ -20,7 +20,7 @@ test('requests and replies read as operations do', () => {
   expect(said({ ...reply, status: 'fail', error: 'sold out' } as Message)).toBe('fail: sold out');
 });
 
-test('of other messages the first fields are told, plain ones before lists, ids last, long ones cut', () => {
+test('other messages show their first fields: scalars before lists, ids last, long values truncated', () => {
   expect(said({ kind: 'tick' })).toBe('tick');
   expect(said({ kind: 'vote', id: 3, log: [{ at: 1 }], term: 2 } as Message)).toBe(
     'vote: term 2, log [{at 1}], id 3',
@@ -41,7 +41,7 @@ test('a client whose message broke a rule is shown with it', () => {
   expect(rows(81 * MS)).toEqual([]);
 });
 
-test('of too many messages the window has every one that arrives in it', () => {
+test('with too many messages, the window still includes every message that arrives in it', () => {
   const trace = createTrace(0, 100 * MS);
   const slow = { kind: 'slow' };
   trace.message(0, 1, slow, MS, 99 * MS, 'delivered');
@@ -54,7 +54,7 @@ test('of too many messages the window has every one that arrives in it', () => {
   expect(messages).toHaveLength(arriving.length);
 });
 
-test('words stand beside arrows where there is room, and never on each other', () => {
+test('labels are placed next to arrows where there is room, and never overlap', () => {
   const grid: Grid = { nodes: ['db/1', 'db/2'], span: [0, 1], width: 800, laneHeight: 80 };
   const message = { from: 'db/1', to: 'db/2', kind: 'vote', says: 'vote: term 2', fate: 'delivered' };
   const drawn = (times: readonly number[]) =>

@@ -1,4 +1,4 @@
-/** Simpler scenarios: valid, smaller, and never without end, whatever one begins with. */
+/** Shrink candidates are valid and smaller, and shrinking terminates from any starting scenario. */
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -33,7 +33,7 @@ const survivesPrinting = (scenario: Scenario): boolean => {
   return result.ok && isDeepStrictEqual(result.scenario.faults, scenario.faults);
 };
 
-/** Every so many of a long list, from somewhere on. */
+/** Every n-th item of a long list, starting at an offset. */
 const some = <T>(items: readonly T[], count: number, from: number): readonly T[] => {
   const step = Math.max(1, Math.floor(items.length / count));
   return items.filter((_, i) => i % step === from % step);
@@ -51,7 +51,7 @@ test('every candidate prints and reads back as the same scenario', () => {
   );
 });
 
-test('every candidate is smaller, keeps the seed and says what became simpler', () => {
+test('every candidate is smaller, keeps the seed and describes what was shrunk', () => {
   fc.assert(
     fc.property(scenarios, (scenario) => {
       const before = measure(scenario);
@@ -68,7 +68,7 @@ test('every candidate is smaller, keeps the seed and says what became simpler', 
   );
 });
 
-test('following candidates ends, whichever one takes', () => {
+test('shrinking terminates whichever candidates are chosen', () => {
   fc.assert(
     fc.property(scenarios, fc.infiniteStream(fc.nat()), (start, choices) => {
       let scenario = start;
@@ -91,7 +91,7 @@ test('following candidates ends, whichever one takes', () => {
   );
 });
 
-test('clients that stop asking soon after a fault do so wherever the fault moves to', () => {
+test('clients that stop soon after a fault still do so when the fault is moved', () => {
   const MS = 1e6;
   const [group] = base.clients;
   const [fault] = base.faults;
@@ -108,12 +108,12 @@ test('clients that stop asking soon after a fault do so wherever the fault moves
       }));
   expect(gaps(late)).toContainEqual({ at: 400, until: 500, end: 2000 });
   for (const { at, until, end } of gaps(late)) expect([until - at, end - at]).toEqual([100, 1600]);
-  // Those who ask to the end go on asking to the end.
+  // Clients that run to the end still run to the end.
   const toTheEnd = { ...late, clients: [{ ...group!, from: 0, until: late.duration }] };
   for (const { until, end } of gaps(toTheEnd)) expect(until).toBe(end);
 });
 
-test('plans alone: each one smaller, the boldest first, made when asked for', () => {
+test('candidate plans are smaller, ordered by largest reduction, and generated lazily', () => {
   fc.assert(
     fc.property(scenarios, ({ faults }) => {
       for (const plan of shrinkPlans(faults))

@@ -1,4 +1,4 @@
-/** Drawn scenarios stay within what models assume; told from the plans and, where it depends on the run, from runs. */
+/** Generated scenarios respect the assumptions of models. This is checked on plans, and on runs where necessary. */
 import { describe, expect, test } from 'vitest';
 import type { FaultRecord } from '../../../src/analysis/run-record.js';
 import { simulate } from '../../../src/experiment/simulate.js';
@@ -25,7 +25,7 @@ import {
   without,
 } from './generate-support.js';
 
-/** Faults that have an end, unless they are there for good. */
+/** Faults that have an end, unless they are permanent. */
 const ENDING: readonly string[] = ['crash', 'partition', 'hold', 'pause', 'slow', 'delay', 'degrade', 'disk'];
 const MANY = { faults: { min: 2, max: 9 } };
 const db: Selector = { kind: 'group', group: 'db' };
@@ -34,7 +34,7 @@ const fault = (at: number, duration: number | undefined, action: FaultAction): F
   return { text: faultText(data), ...data };
 };
 
-/** What the model does not stand and the scenario does to it nevertheless. */
+/** The faults in the scenario that the model does not tolerate. */
 function breaches({ faults, network }: Scenario, never: readonly FaultKind[]): readonly FaultKind[] {
   const happens: readonly FaultKind[] = [
     ...faults.flatMap((each) => faultsOf(each, network)),
@@ -45,15 +45,15 @@ function breaches({ faults, network }: Scenario, never: readonly FaultKind[]): r
   return never.filter((mishap) => happens.includes(mishap));
 }
 
-describe.each(without)('a model that does not stand %s', (mishap, model) => {
-  test('never gets it, and others do', () => {
+describe.each(without)('a model that does not tolerate %s', (mishap, model) => {
+  test('never gets that fault, while other models do', () => {
     const own = drawn(casesOf(file(model), MANY), 150);
     const others = drawn(casesOf(file(sturdy), MANY), 150);
     expect(own.flatMap((each) => breaches(each, [mishap]))).toEqual([]);
     expect(others.flatMap((each) => breaches(each, [mishap]))).not.toEqual([]); // the checker can fail
   });
 
-  test('nor do messages that pass through the group of another', () => {
+  test('does not get it through messages that pass through another group', () => {
     const groups = [sturdy, model].map(({ name }, i) =>
       nodeGroup({ name: i === 0 ? 'db' : 'log', model: name, count: 3 }),
     );
@@ -62,14 +62,14 @@ describe.each(without)('a model that does not stand %s', (mishap, model) => {
   });
 });
 
-test('who stands nothing at all still gets what breaks no assumption', () => {
+test('a model that tolerates nothing still gets faults that break no assumption', () => {
   const kinds = drawn(casesOf(file(frail), MANY), 200).flatMap(({ faults }) =>
     faults.map(({ action }) => action.kind),
   );
   expect([...new Set(kinds)].toSorted()).toEqual(['disk', 'hold']);
 });
 
-test('messages come twice only where the file says that they may', () => {
+test('messages are duplicated only if the file allows it', () => {
   const { network } = file(sturdy);
   const once = file(sturdy, { network: { ...network, duplicate: 0 } });
   expect(drawn(casesOf(once, MANY), 150).flatMap((each) => breaches(each, ['message-duplicated']))).toEqual(
@@ -77,7 +77,7 @@ test('messages come twice only where the file says that they may', () => {
   );
 });
 
-test('clients ask again only where they do in the file', () => {
+test('clients retry only if they do in the file', () => {
   const base = file(sturdy);
   const patient = { ...base, clients: [{ ...base.clients[0]!, attempts: 1 }] };
   const asked = (of: Scenario) => new Set(drawn(casesOf(of), 30).map(({ clients }) => clients[0]!.attempts));
@@ -85,7 +85,7 @@ test('clients ask again only where they do in the file', () => {
   expect([...asked(base)]).toEqual([Infinity]);
 });
 
-test('whoever says nothing does not get altered messages nor lost records', () => {
+test('a model that declares no assumptions gets neither corrupt messages nor lost records', () => {
   const plans = drawn(casesOf(file(silent), MANY), 200);
   expect(plans.flatMap((each) => breaches(each, ['message-altered', 'record-lost']))).toEqual([]);
 });
@@ -122,7 +122,7 @@ describe('clocks', () => {
   const nodes = [nodeGroup({ name: 'db', model: punctual.name, count: 5, clock: drifting })];
   const limit = 1e-3 + 1e-12;
 
-  test('all that makes them drift together stays within what leases allow for, and comes close', () => {
+  test('the total drift approaches the limit that leases allow, but stays within it', () => {
     const worst = drawn(casesOf(file(punctual, { nodes }), clocks), 120).map(worstDrift);
     expect(Math.max(...worst)).toBeLessThanOrEqual(limit);
     expect(Math.max(...worst)).toBeGreaterThan(0.99 * limit);
@@ -135,7 +135,7 @@ describe('clocks', () => {
     expect(Math.max(...worst)).toBeGreaterThan(0.99 * limit);
   });
 
-  test('two nodes drift apart, each as far as it may', () => {
+  test('two nodes drift apart, each up to its limit', () => {
     const plans = drawn(casesOf(file(punctual), { ...clocks, kinds: ['clock'] }), 100);
     const signs = plans.map(
       ({ faults }) => new Set(faults.map(({ action }) => action.kind === 'clock' && Math.sign(action.drift))),
@@ -148,7 +148,7 @@ describe('clocks', () => {
     expect(Math.max(...worst)).toBeGreaterThan(0.1);
   });
 
-  test('control: too much drift is seen', () => {
+  test('control: excessive drift is detected', () => {
     const faults = [fault(S, S, ofDrift(4e-4)), fault(1.5 * S, S, ofDrift(-4e-4))];
     expect(worstDrift(file(punctual, { nodes, faults }))).toBeGreaterThan(limit);
     expect(worstDrift(file(punctual, { faults }))).toBeLessThanOrEqual(limit);
@@ -180,7 +180,7 @@ describe('two phases', () => {
   const plans = drawn(cases, 400);
   const left = plans.map((each) => lingering(each));
 
-  test('when the calm begins only a minority is gone, in some runs', () => {
+  test('only a minority is down when the calm phase begins, and only in some runs', () => {
     for (const { nodes } of left) expect(nodes.size).toBeLessThanOrEqual(2);
     expect(left.filter(({ nodes }) => nodes.size > 0).length).toBeGreaterThan(20);
     expect(left.filter(({ nodes }) => nodes.size === 0).length).toBeGreaterThan(100);
@@ -188,12 +188,12 @@ describe('two phases', () => {
     expect([...kinds].toSorted()).toEqual(['crash', 'partition', 'pause']);
   });
 
-  test('nobody is asked to change members while some are gone for good', () => {
+  test('no membership change is requested while nodes are permanently down', () => {
     for (const [i, { faults }] of plans.entries())
       if (left[i]!.nodes.size > 0) expect(faults.some(({ action }) => action.kind === 'request')).toBe(false);
   });
 
-  test('clients ask until the end', () => {
+  test('clients send requests until the end', () => {
     for (const { clients, duration } of plans) {
       const [{ arrivals, maxOperations } = clients[0]!] = clients;
       const batch = arrivals.kind === 'batches' && arrivals.size.kind === 'fixed' ? arrivals.size.count : 1;
@@ -202,14 +202,14 @@ describe('two phases', () => {
     }
   });
 
-  test('every client group is promised an answer, without two phases none', () => {
+  test('progress is expected of every client group only if there are two phases', () => {
     for (const { expect: expectations } of plans)
       expect(expectations.map(({ kind }) => kind)).toEqual(['progress']);
     const [one] = drawn(casesOf(file(sturdy)), 1);
     expect(one!.expect).toEqual([]);
   });
 
-  test('nobody is gone where clients stay with one node, or where the model cannot spare any', () => {
+  test('no node stays down if clients are pinned to it, or if the model cannot lose any', () => {
     const pinned = clientGroup({ name: 'app', target: 'db', balance: { kind: 'pinned' } });
     const indispensable = modelThat('test/indispensable', { never: [], goneMax: 0 });
     const known = new Map<string, AnyModel>([...models, [indispensable.name, indispensable]]);
@@ -219,7 +219,7 @@ describe('two phases', () => {
     }
   });
 
-  test('nobody stays away who cannot be spared, where the file expects that all comes right again', () => {
+  test('no required node stays down if the file expects recovery', () => {
     const indispensable = modelThat('test/indispensable', { never: [], goneMax: 0 });
     const known = new Map<string, AnyModel>([...models, [indispensable.name, indispensable]]);
     const converges = { kind: 'converges', text: 'converges(db) within 1s', group: 'db', within: S } as const;
@@ -228,7 +228,7 @@ describe('two phases', () => {
         .flatMap(({ faults }) => faults)
         .filter(({ duration, action }) => duration === undefined && ENDING.includes(action.kind));
     expect(endless(file(indispensable, { expect: [converges] }))).toEqual([]);
-    // Who never said so is judged by a majority; safety is asked of everybody.
+    // A model that declares nothing is assumed to need a majority. Safety is required of all models.
     expect(endless(file(sturdy, { expect: [converges] }))).not.toEqual([]);
     expect(endless(file(indispensable))).not.toEqual([]);
   });
@@ -246,7 +246,7 @@ describe('two phases', () => {
     expect(latest(drawn(casesOf(file(sturdy), MANY), 100))).toBeGreaterThan(PROGRESS); // it can
   });
 
-  test('a fault of the file puts the calm off', () => {
+  test('a fault in the file postpones the calm phase', () => {
     const own = fault(2 * S, 400 * MS, { kind: 'pause', nodes: db });
     const all = drawn(casesOf(file(sturdy, { faults: [own] }), { ...MANY, progress: PROGRESS }), 100);
     expect(Math.max(...all.flatMap(({ faults }) => faults.map(({ at }) => at)))).toBeGreaterThan(HEALED);

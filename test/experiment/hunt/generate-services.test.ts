@@ -1,4 +1,4 @@
-/** Hunts on systems of services: faults on any node and any edge, as long as those who ask are patient. */
+/** Hunts on systems of services put faults on any node and edge, with durations based on the callers' timeouts. */
 import { expect, test } from 'vitest';
 import { distinctTimes } from '../../../src/experiment/hunt/own-times.js';
 import { groupsOf } from '../../../src/language/selectors/selector.js';
@@ -30,7 +30,7 @@ expect: [ linearizable(users) ]
 
 const plan = drawn(casesOf(SHOP), 400).flatMap(({ faults }) => faults);
 
-/** Both ends of a fault between two groups alone: `payments bank`. */
+/** The two ends of a fault that affects exactly two groups, such as `payments bank`. */
 const edgeOf = ({ action }: Fault): string | undefined => {
   const sides = selectorsOf(action).map((selector) => [...groupsOf(selector)]);
   const [left, right] = sides;
@@ -38,7 +38,7 @@ const edgeOf = ({ action }: Fault): string | undefined => {
   return narrow ? [left![0], right![0]].toSorted().join(' ') : undefined;
 };
 
-test('every edge is cut, held up and made worse, and no two groups that never ask each other', () => {
+test('every edge is cut, held and degraded, but no pair of groups that never call each other', () => {
   const edges = (kind: string) =>
     [
       ...new Set(plan.filter(({ action }) => action.kind === kind).flatMap((fault) => edgeOf(fault) ?? [])),
@@ -46,7 +46,7 @@ test('every edge is cut, held up and made worse, and no two groups that never as
   const all = ['bank payments', 'payments shop', 'shop stock', 'shop users'];
   for (const kind of ['partition', 'hold', 'degrade'])
     expect(edges(kind).filter((edge) => all.includes(edge))).toEqual(all);
-  // One seed in ten takes everybody to speak to everybody.
+  // One seed in ten assumes that all groups communicate.
   const strange = plan.flatMap((fault) => edgeOf(fault) ?? []).filter((edge) => !all.includes(edge));
   expect(strange.length).toBeLessThan(plan.length / 50);
 });
@@ -61,14 +61,14 @@ test.each(['crash', 'pause', 'slow', 'delay'])('every service is hit by %s', (ki
   ]);
 });
 
-test('control: in a store no link is made worse for one of its ends alone', () => {
+test('control: in a store, no link is degraded for only one of its ends', () => {
   const faults = drawn(casesOf(STORE), 200).flatMap((each) => each.faults);
   const worse = faults.filter(({ action }) => action.kind === 'degrade');
   expect(worse.length).toBeGreaterThan(20);
   expect(worse.filter((fault) => edgeOf(fault) !== undefined)).toEqual([]);
 });
 
-test('how long callers wait, pause and stay away are times of the system', () => {
+test('timeouts, backoffs and breaker durations count as time scales of the system', () => {
   const times = distinctTimes(read(SHOP).scenario, models).map(({ name, length }) => [name, length / 1e6]);
   expect(times).toEqual([
     ['shop.payments.breaker', 4000],
@@ -80,7 +80,7 @@ test('how long callers wait, pause and stay away are times of the system', () =>
   ]);
 });
 
-test('control: how patient the clients of a store are is not', () => {
+test('control: the client timeout of a store does not count as a time scale', () => {
   const names = distinctTimes(read(STORE).scenario, models).map(({ name }) => name);
   expect(names).toContain('db.electionTimeout');
   expect(names.filter((name) => !name.startsWith('db.'))).toEqual([]);

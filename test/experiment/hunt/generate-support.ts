@@ -1,4 +1,4 @@
-/** What tests of drawn scenarios share: models that stand more or less, scenarios with them, and what a fault does. */
+/** Helpers for tests of generated scenarios: models with different fault tolerance, their scenarios, and fault effects. */
 
 import { type Cases, generateScenario } from '../../../src/experiment/hunt/generate.js';
 import type { Selector } from '../../../src/language/selectors/selector.js';
@@ -16,7 +16,7 @@ const admin: readonly AdminRequest[] = [
   { f: 'change-membership', of: 'leader', nodesMin: 2 },
 ];
 
-/** A model that does next to nothing: the first node leads, and everybody answers. */
+/** A minimal model in which the first node leads and every node responds. */
 export const modelThat = (name: string, assumes: Assumptions | undefined, asks = admin): AnyModel =>
   defineModel({
     name,
@@ -47,13 +47,13 @@ export const modelThat = (name: string, assumes: Assumptions | undefined, asks =
     ...(assumes && { assumes: () => assumes }),
   }) as AnyModel;
 
-/** Stands everything, also what is left out by default. */
+/** Tolerates every fault, including those excluded by default. */
 export const sturdy = modelThat('test/sturdy', { never: [] });
-/** Says nothing of what it stands. */
+/** Declares no assumptions. */
 export const silent = modelThat('test/silent', undefined);
 /** Has clocks that may drift by a thousandth. */
 export const punctual = modelThat('test/punctual', { never: ['clock-jump'], clockDriftMax: 1e-3 });
-/** Stands nothing. */
+/** Tolerates no faults. */
 export const frail = modelThat(
   'test/frail',
   {
@@ -72,7 +72,7 @@ export const frail = modelThat(
   [],
 );
 
-/** One for each mishap that alone it does not stand. */
+/** For each kind of fault, a model that tolerates all kinds but that one. */
 const FAULTS: readonly FaultKind[] = [
   'crash',
   'pause',
@@ -91,11 +91,11 @@ export const models: ReadonlyMap<string, AnyModel> = new Map(
   [sturdy, silent, punctual, frail, ...without.map(([, model]) => model)].map((model) => [model.name, model]),
 );
 
-/** A network of which the file says that messages may come twice. */
+/** A network that may duplicate messages. */
 export const TWICE = 1e-4;
 const twice: Network = { ...scenario({}).network, duplicate: TWICE };
 
-/** Five nodes of a model, and clients that ask them. */
+/** Five nodes of a model, and clients that call them. */
 export const file = (model: AnyModel, parts: Partial<Scenario> = {}): Scenario =>
   scenario({
     duration: 4 * S,
@@ -126,11 +126,11 @@ export const casesOf = (of: Scenario, hunting: Partial<Hunting> = {}): Cases => 
   hunting: { ...huntingOf(of), ...hunting },
 });
 
-/** Scenarios of so many seeds. */
+/** Generates one scenario for each of the given number of seeds. */
 export const drawn = (cases: Cases, seeds: number, of = models): readonly Scenario[] =>
   Array.from({ length: seeds }, (_, i) => generateScenario(cases, of, `draw/${i}`));
 
-/** What a fault may do to nodes or messages, told from its data alone. */
+/** The possible effects of a fault on nodes or messages, derived from its definition. */
 export function faultsOf({ action }: Fault, { order, links }: Network): readonly FaultKind[] {
   switch (action.kind) {
     case 'partition':
@@ -163,7 +163,7 @@ export function faultsOf({ action }: Fault, { order, links }: Network): readonly
   }
 }
 
-/** Every selector that a fault speaks of, those inside others included. */
+/** Every selector in a fault, including nested ones. */
 export function selectorsOf({ action }: Fault): readonly Selector[] {
   const of: (Selector | undefined)[] = [];
   if (action.kind === 'partition' || action.kind === 'hold') {

@@ -1,4 +1,4 @@
-/** Drawn scenarios: whatever the seed, they could stand in a file, and there is some of everything. */
+/** Generated scenarios can be written to a file for any seed, and together cover all features. */
 
 import { describe, expect, test } from 'vitest';
 import { raft } from '../../../models/consensus/raft.js';
@@ -73,7 +73,7 @@ describe.each([
   const known = new Map([...models, [raft.name, raft]]);
   const all = drawn(cases, 150, known);
 
-  test('what is drawn reads back from a file as the same, so that it runs as the same', () => {
+  test('a generated scenario reads back from a file unchanged, so it runs identically', () => {
     for (const each of all.slice(0, effort(25, all.length))) {
       const end = (of: Scenario) =>
         of.clients.map((client) => ({ ...client, until: Math.min(client.until, of.duration) }));
@@ -95,19 +95,19 @@ describe.each([
     }
   });
 
-  test('the same seed draws the same', () => {
+  test('the same seed generates the same scenario', () => {
     for (const each of all.slice(0, 10)) expect(generateScenario(cases, known, each.seed)).toEqual(each);
   });
 });
 
-test('control: reading back would notice what a file cannot say', () => {
+test('control: reading back detects values that a file cannot express', () => {
   const [one] = drawn(casesOf(file(sturdy), { faults: { min: 1, max: 1 } }), 1);
   const [fault] = one!.faults;
   const late = { ...one!, faults: [{ ...fault!, at: one!.duration }] };
   expect(() => readBack(late)).toThrow(/before the run ends/);
 });
 
-describe('of everything there is some', () => {
+describe('generated scenarios cover', () => {
   const all = drawn(casesOf(twoGroups, { faults: { min: 3, max: 8 } }), 600);
   const faults = all.flatMap((each) => each.faults);
   const seen = (found: Iterable<unknown>): readonly unknown[] => [...new Set(found)].toSorted();
@@ -143,9 +143,9 @@ describe('of everything there is some', () => {
     expect(new Set<unknown>(values)).toEqual(new Set<unknown>(expected));
   });
 
-  test('every property of links gets worse', () => {
+  test('degradation of every link property', () => {
     const keys = actions.flatMap((action) => (action.kind === 'degrade' ? Object.keys(action.link) : []));
-    // `checksum` goes with `corrupt`; one of two groups does not stand what is altered.
+    // `checksum` accompanies `corrupt`. One of the two groups does not tolerate corrupt messages.
     expect(seen(keys)).toEqual(['bandwidth', 'checksum', 'corrupt', 'duplicate', 'latency', 'loss', 'order']);
   });
 
@@ -211,7 +211,7 @@ describe('of everything there is some', () => {
   });
 });
 
-test('as many faults as asked for, on average, too', () => {
+test('the requested number of faults, also on average', () => {
   for (const [min, max] of [
     [0, 4],
     [2, 2],
@@ -241,7 +241,7 @@ test('swarm: each kind is left out of about half the plans, however many faults 
   }
 });
 
-test('only the kinds and targets that are asked for', () => {
+test('only the requested kinds and targets', () => {
   const kinds = ['pause', 'hold'] as const;
   const plans = drawn(casesOf(twoGroups, { kinds, targets: ['cache'], faults: { min: 4, max: 4 } }), 100);
   for (const { faults } of plans) {
@@ -253,7 +253,7 @@ test('only the kinds and targets that are asked for', () => {
   expect(hit.some((selector) => 'group' in selector && selector.group === 'cache')).toBe(true);
 });
 
-test('what the file has stays: its faults, and whatever is to stay as it is', () => {
+test('the faults of the file and the fixed parts, unchanged', () => {
   const fault: Fault = {
     text: 'crash db/1 at 1s',
     at: S,
@@ -267,7 +267,7 @@ test('what the file has stays: its faults, and whatever is to stay as it is', ()
   }
 });
 
-test('parts have streams of their own: leaving one as it is moves no other', () => {
+test('each part with its own random stream, so that fixing one changes no other', () => {
   const all = drawn(casesOf(file(sturdy)), 20);
   const quiet = drawn(casesOf(file(sturdy), { network: false }), 20);
   const fixed = drawn(casesOf(file(sturdy), { workload: false, faults: { min: 0, max: 0 } }), 20);
@@ -277,7 +277,7 @@ test('parts have streams of their own: leaving one as it is moves no other', () 
   expect(new Set(all.map(({ faults }) => JSON.stringify(faults))).size).toBeGreaterThan(10); // they can differ
 });
 
-test('every variant is drawn', () => {
+test('every variant', () => {
   const variants = [3, 5].map((count) =>
     file(sturdy, { nodes: [nodeGroup({ name: 'db', model: sturdy.name, count })] }),
   );

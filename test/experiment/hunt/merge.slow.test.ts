@@ -1,4 +1,4 @@
-/** Parts of a hunt merge into what one hunt of all seeds comes to; what does not belong together is refused. */
+/** Merged shards of a hunt equal a single hunt over all seeds. Shards that do not belong together are rejected. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { HuntResult, Minimal } from '../../../src/analysis/results/hunt.js';
@@ -83,7 +83,7 @@ const campaign: fc.Arbitrary<Campaign> = fc.record({
   of: fc.integer({ min: 1, max: 7 }),
 });
 
-/** What a hunt of these outcomes, or of a part of them, comes to. */
+/** The result of a hunt with these outcomes, or of one shard of it. */
 function hunted({ first, outcomes, required }: Campaign, shard: HuntResult['shard'] = null): HuntResult {
   const hunt = createHunt(scenario(), { all: true, required, ownTimes: OWN_TIMES });
   const seeds = shardOf(first, outcomes.length, shard?.index, shard?.of);
@@ -143,7 +143,7 @@ const example: Campaign = {
 };
 
 describe('merging', () => {
-  test('all parts, in whatever order, are the whole, byte for byte', () => {
+  test('all shards, in any order, gives the full result byte for byte', () => {
     fc.assert(
       fc.property(campaign, fc.infiniteStream(fc.nat()), (of, noise) => {
         const parts = partsOf(of)
@@ -175,7 +175,7 @@ describe('merging', () => {
     expect(hunted(swapped).digest).not.toBe(hunted(example).digest);
   });
 
-  test('a failure is told as the first seed met it', () => {
+  test('a failure is reported as it occurred for its first seed', () => {
     const merged = mergeHunts(partsOf(example));
     expect(merged).toMatchObject({
       ok: true,
@@ -191,7 +191,7 @@ describe('merging', () => {
   });
 });
 
-describe('what does not belong together is refused', () => {
+describe('shards that do not belong together are rejected', () => {
   const [one, two, three] = partsOf(example) as [HuntResult, HuntResult, HuntResult];
   const refused: readonly (readonly [string, readonly HuntResult[], RegExp, number | undefined])[] = [
     ['nothing', [], /parts of a hunt, received none/, undefined],
@@ -237,12 +237,12 @@ describe('what does not belong together is refused', () => {
     for (const { hint } of problems) expect(hint).not.toBe('');
   });
 
-  test('control: the parts that these were made of belong together', () => {
+  test('control: the unmodified shards merge', () => {
     expect(mergeHunts([three, one, two]).ok).toBe(true);
   });
 });
 
-test('the place of a seed is the inverse of the seed at a place', () => {
+test('mapping a seed to its position inverts mapping a position to its seed', () => {
   const first = fc.oneof(fc.nat().map(String), fc.constantFrom('abc', 'a/2', '007', ''), fc.string());
   fc.assert(
     fc.property(first, fc.nat(5000), (text, index) => {
@@ -254,7 +254,7 @@ test('the place of a seed is the inverse of the seed at a place', () => {
   for (const stranger of ['abcd', 'abc/1', 'abc/x', 'x']) expect(seedIndex('abc', stranger)).toBe(-1);
 });
 
-test('digests add up in any order and any grouping, and to nothing else', () => {
+test('digests combine in any order and grouping, and differ for different inputs', () => {
   fc.assert(
     fc.property(fc.array(digest, { minLength: 1 }), fc.nat(), (all, cut) => {
       const at = cut % all.length;

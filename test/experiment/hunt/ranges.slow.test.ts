@@ -1,4 +1,4 @@
-/** Values that a hunt draws within ranges: each seed its own, small ones as often as large ones. */
+/** A hunt generates values within ranges: one per seed, with small values as likely as large ones. */
 import { expect, test } from 'vitest';
 import { generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { stillVaried } from '../../../src/experiment/hunt/run.js';
@@ -36,17 +36,20 @@ test.each([
   ['clients.users.arrivals: 10/s..1000/s', rateOf, 10, 1000],
   ['nodes.shop.calls.payments.timeout: 50ms..5s', timeoutOf, 50, 5000],
   ['nodes.shop.params.threads: 10..1000', threadsOf, 10, 1000],
-])('%s: each seed draws its own, small and large ones as often', (vary, metricOf, low, high) => {
-  const values = valuesOf(vary, metricOf);
-  expect(Math.min(...values)).toBeGreaterThanOrEqual(low);
-  expect(Math.max(...values)).toBeLessThanOrEqual(high);
-  expect(new Set(values).size).toBeGreaterThan(60);
-  const middle = Math.sqrt(low * high);
-  const small = values.filter((value) => value < middle).length;
-  expect(Math.abs(small - SEEDS / 2)).toBeLessThan(4 * Math.sqrt(SEEDS / 4));
-});
+])(
+  '%s: each seed gets its own value, and small and large values are equally likely',
+  (vary, metricOf, low, high) => {
+    const values = valuesOf(vary, metricOf);
+    expect(Math.min(...values)).toBeGreaterThanOrEqual(low);
+    expect(Math.max(...values)).toBeLessThanOrEqual(high);
+    expect(new Set(values).size).toBeGreaterThan(60);
+    const middle = Math.sqrt(low * high);
+    const small = values.filter((value) => value < middle).length;
+    expect(Math.abs(small - SEEDS / 2)).toBeLessThan(4 * Math.sqrt(SEEDS / 4));
+  },
+);
 
-test('whole numbers stay whole, and both ends are drawn', () => {
+test('integers stay integers, and both ends of the range occur', () => {
   const values = valuesOf('nodes.shop.params.threads: 1..4', threadsOf);
   expect([...new Set(values)].toSorted()).toEqual([1, 2, 3, 4]);
 });
@@ -59,12 +62,12 @@ test('a range from zero has zero in it', () => {
   expect([...new Set(values)].toSorted()).toEqual([0, 1, 2, 3]);
 });
 
-test('control: of a list nothing but its values is drawn', () => {
+test('control: only the values of a list are generated', () => {
   const values = valuesOf('nodes.shop.params.threads: [10, 1000]', threadsOf);
   expect([...new Set(values)].toSorted((a, b) => a - b)).toEqual([10, 1000]);
 });
 
-test('what one path draws does not move another, and what is set is not drawn', () => {
+test('the value of one path does not affect another, and a value that is set is not generated', () => {
   const timeout = 'nodes.shop.calls.payments.timeout: 50ms..5s';
   const alone = valuesOf(timeout, timeoutOf);
   expect(valuesOf(`nodes.shop.params.threads: 10..1000, ${timeout}`, timeoutOf)).toEqual(alone);
@@ -72,7 +75,7 @@ test('what one path draws does not move another, and what is set is not drawn', 
   expect(stillVaried(read(shop(timeout)).hunting.vary, settings)).toEqual([]);
 });
 
-test('values that are no scenario together are drawn again', () => {
+test('a combination of values that makes the scenario malformed is generated again', () => {
   // Heartbeats must be shorter than elections.
   const text = `
 nodes: { db: { model: consensus/raft, count: 3 } }

@@ -1,4 +1,4 @@
-/** The two hunts on whole systems in `scenarios/services` find what they are there for, and nothing where it is not. */
+/** The two system hunts in `scenarios/services` find their intended bugs, and find nothing once those are fixed. */
 import { expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { generateScenario } from '../../../src/experiment/hunt/generate.js';
@@ -7,7 +7,7 @@ import { effort } from '../../support/effort.js';
 import { textOf } from '../../support/small-scenario.js';
 import { casesOf, models } from './systems.js';
 
-/** The first of so many seeds that fails, made small; `undefined` if none does. */
+/** The shrunk first failure among the given number of seeds, or `undefined` if none fails. */
 function smallestOf(file: string, seeds: number, set: Readonly<Record<string, string>> = {}) {
   const cases = casesOf(
     textOf(file),
@@ -27,7 +27,7 @@ function smallestOf(file: string, seeds: number, set: Readonly<Record<string, st
 const SHOP = 'services/shop-hunt.yaml';
 const CHARGED = 'services/charged-hunt.yaml';
 
-test('a retry storm is found by other loads and timeouts, and told with one service of five', {
+test('a retry storm is found by varying load and timeouts, and shrinks to one service of five', {
   timeout: 300_000,
 }, () => {
   const { scenario, lines } = smallestOf(SHOP, 5)!;
@@ -38,11 +38,11 @@ test('a retry storm is found by other loads and timeouts, and told with one serv
   expect(lines).toBeLessThan(30);
 });
 
-test('control: nothing is found where the shop asks once', { timeout: 300_000 }, () => {
+test('control: nothing is found if the shop does not retry', { timeout: 300_000 }, () => {
   expect(smallestOf(SHOP, effort(5, 12), { 'nodes.shop.calls.payments.attempts': '1' })).toBeUndefined();
 });
 
-test('somebody is charged twice without the keys of one service', { timeout: 300_000 }, () => {
+test('a customer is charged twice if one service has no idempotency keys', { timeout: 300_000 }, () => {
   const { scenario, lines } = smallestOf(CHARGED, 10, {
     'nodes.payments.calls.accounts.idempotencyKeys': 'false',
   })!;
@@ -52,6 +52,6 @@ test('somebody is charged twice without the keys of one service', { timeout: 300
   expect(lines).toBeLessThan(35);
 });
 
-test('control: nobody is with them', { timeout: 300_000 }, () => {
+test('control: with idempotency keys no customer is charged twice', { timeout: 300_000 }, () => {
   expect(smallestOf(CHARGED, effort(20, 100))).toBeUndefined();
 });

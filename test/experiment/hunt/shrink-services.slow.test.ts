@@ -1,4 +1,4 @@
-/** Systems of services come down to those that a failure needs, doing no more than it needs. */
+/** Shrinking reduces a system to the services and steps that a failure needs. */
 import { expect, test } from 'vitest';
 import { isSmaller, measureOf } from '../../../src/experiment/hunt/candidates/measure.js';
 import { PASSES } from '../../../src/experiment/hunt/candidates.js';
@@ -60,20 +60,20 @@ const smallest = (fails: (scenario: Scenario) => boolean): Scenario => {
   return scenario;
 };
 
-test('one service is left where one is enough, asked by the clients themselves', () => {
+test('one service remains if one is enough, and the clients call it directly', () => {
   const scenario = smallest((each) => group(each, 'payments') !== undefined);
   expect(namesOf(scenario)).toEqual(['payments']);
   expect(scenario.clients).toMatchObject([{ target: 'payments' }]);
   expect(scenario.faults).toEqual([]);
 });
 
-test('a fault hits the service that is left in place of one that is gone', () => {
+test('a fault on a removed service moves to the remaining one', () => {
   const scenario = smallest((each) => group(each, 'payments') !== undefined && each.faults.length > 0);
   expect(namesOf(scenario)).toEqual(['payments']);
   expect(scenario.faults.map(({ text }) => text)).toEqual([expect.stringMatching(/^pause payments/)]);
 });
 
-test('a service that only passes on is left out between two that matter', () => {
+test('a service that only forwards is removed from between two required ones', () => {
   const scenario = smallest(
     (each) => stepsOf(each, 'shop').includes('call') && group(each, 'bank') !== undefined,
   );
@@ -93,13 +93,13 @@ test.each([
   else expect(stepsOf(scenario, 'shop')).toMatch(/^\[\[\{"repeat 3":\["[^"]*"\]\}\]\]$/);
 });
 
-test('of a policy the words that are needed are left, and no more of them than needed', () => {
+test('a policy keeps only the settings that the failure needs', () => {
   const attempts = (each: Scenario) => group(each, 'shop')?.calls.payments?.attempts ?? 1;
   const scenario = smallest((each) => attempts(each) > 2);
   expect(group(scenario, 'shop')!.calls).toEqual({ payments: { attempts: 3 } });
 });
 
-test('control: what is needed stays, every service of it', () => {
+test('control: every required service remains', () => {
   const scenario = smallest(
     (each) => namesOf(each).length === START.nodes.length && stepsOf(each, 'shop').length > 200,
   );
@@ -117,7 +117,7 @@ test('every candidate is smaller and prints as a file that reads back', () => {
     expect(effective(read(printScenario(scenario, models)).scenario, scenario)).toEqual(effective(scenario));
 });
 
-test('a smaller system that breaks a claim without any trouble is another failure', () => {
+test('a smaller system that fails an expectation without any fault counts as a different failure', () => {
   const file = textOf('services/charged-hunt.yaml');
   const settings = [{ path: 'nodes.payments.calls.accounts.idempotencyKeys', value: 'false' }];
   const cases = casesOf(file, settings);
@@ -131,7 +131,7 @@ test('a smaller system that breaks a claim without any trouble is another failur
   expect(scenario.nodes.length).toBeLessThanOrEqual(2);
   expect(minimal.explanation).toContain('what had been tried until then');
   expect(minimal.after.faults).toBeLessThanOrEqual(1);
-  // Control: the shrinker alone takes it for the same.
+  // Control: the shrinker alone treats it as the same failure.
   const start = { ...drawn(cases, Number(found.seed)).at(-1)!, expect: failure!.expect };
   const fails = (each: Scenario) =>
     runCase(each, models).failures.some(({ signature }) => signature === failure!.signature);

@@ -1,4 +1,4 @@
-/** Shrinking comes down to what a failure needs, whatever it needs, and takes nothing else for it. */
+/** Shrinking keeps exactly what a failure needs, and does not switch to a different failure. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { raft } from '../../../models/consensus/raft.js';
@@ -102,7 +102,7 @@ test('a crash of db/2 that overlaps a partition, out of twelve faults', () => {
   for (const each of smallest.faults) expect(each.text).toBe(faultText(each));
 });
 
-test('what is kept is kept: the longest of two pauses, all five nodes, forty operations, a key of thirty', () => {
+test('required parts are kept: the longer of two pauses, all five nodes, forty operations, one key of thirty', () => {
   const fails = ({ faults, nodes, clients }: Scenario) =>
     faults.some(({ action, duration }) => action.kind === 'pause' && (duration ?? 0) >= 237 * MS) &&
     nodes[0]!.count === 5 &&
@@ -129,7 +129,7 @@ test('not monotone: an even number of faults, two of which must stay', () => {
   expect(odd.scenario.faults).toHaveLength(1);
 });
 
-test('two faults become one that does for both', () => {
+test('two faults merge into one that has the effect of both', () => {
   const faults = [
     fault(1000, 500, { kind: 'pause', nodes: node(1) }),
     fault(1400, 800, { kind: 'pause', nodes: node(1) }),
@@ -142,7 +142,7 @@ test('two faults become one that does for both', () => {
   expect(shrink({ ...START, faults }, fails).scenario.faults).toHaveLength(1);
 });
 
-test('any set of faults that is needed is what is left', () => {
+test('exactly the required set of faults remains', () => {
   const needed = fc.uniqueArray(fc.nat({ max: PLAN.length - 1 }), { maxLength: 4 });
   fc.assert(
     fc.property(needed, (indices) => {
@@ -158,7 +158,7 @@ test('any set of faults that is needed is what is left', () => {
   );
 });
 
-test('control: what never fails again stays as it is', () => {
+test('control: a failure that does not recur is left unshrunk', () => {
   const steps: string[] = [];
   const result = shrink(START, () => false, { onStep: (what) => steps.push(what) });
   expect(result.scenario).toBe(START);
@@ -167,7 +167,7 @@ test('control: what never fails again stays as it is', () => {
   expect(steps).toEqual([]);
 });
 
-test('no candidate is run twice, and the budget is kept to', () => {
+test('no candidate is run twice, and the budget is respected', () => {
   const seen = new Set<string>();
   const fails = (candidate: Scenario) => {
     const key = JSON.stringify(candidate);
@@ -183,7 +183,7 @@ test('no candidate is run twice, and the budget is kept to', () => {
   expect(stopped.scenario.faults.length).toBeLessThan(PLAN.length);
 });
 
-test('the run is cut off after the failure before anything else, and steps are told in words', () => {
+test('the run is first truncated after the failure, and each step is described', () => {
   const steps: string[] = [];
   const failedAt = 7.456 * S;
   const fails = ({ duration, faults }: Scenario) =>
@@ -225,7 +225,7 @@ function huntFor(models: Models, seedsMax: number): { scenario: Scenario; failur
   throw new Error(`nothing failed in ${seedsMax} seeds`);
 }
 
-/** Raft with a rule broken from outside, and the most faults that it takes to see it. */
+/** Raft with an injected bug, and the maximum number of faults needed to expose it. */
 const BROKEN: readonly (readonly [name: string, faultsMax: number, model: AnyModel])[] = [
   [
     'two votes in one term',
@@ -290,7 +290,7 @@ for (const [name, faultsMax, model] of BROKEN)
     expect(failureOf(again, models)?.signature).toBe(failure.signature);
   });
 
-test('control: another failure is not taken for the same', () => {
+test('control: a different failure is not mistaken for the original', () => {
   const models: Models = new Map([[raft.name, raft]]);
   const { scenario: plain } = readRaft(RAFT.replace('snapshotEvery: 20', 'reads: stale'), models);
   expect(failureOf(plain, models)?.signature).toBe('linearizable(app)');

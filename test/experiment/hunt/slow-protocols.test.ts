@@ -1,4 +1,4 @@
-/** Protocols whose times are long: a hunt draws faults by them, and finds what shorter ones would miss. */
+/** For protocols with long time scales, a hunt generates long faults and finds bugs that short faults would miss. */
 import { expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { createCases, generateScenario } from '../../../src/experiment/hunt/generate.js';
@@ -21,7 +21,7 @@ interface Origin {
   readonly waiting: Request[];
 }
 
-/** A write waits until every copy that was lent has run out. */
+/** A write waits until the lease of every cached copy has expired. */
 const origin = {
   ...common,
   name: 'origin',
@@ -117,7 +117,7 @@ test.each(['2s', '10s'])(
   },
 );
 
-test('the models speak of their leases, and a run has room for many of them', () => {
+test('the models declare their lease times, and a run lasts many leases', () => {
   const { variants, hunting, probeResults } = casesOf('10s', true);
   expect(ownTimes(variants[0]!, models).map(({ name }) => name)).toEqual(['origin.lease', 'copies.lease']);
   expect(probeResults?.groups.map(({ readsWallClock }) => readsWallClock)).toEqual([false, true]);

@@ -1,4 +1,4 @@
-/** What tests of hunts on systems of services share: the systems, as files have them, and cases drawn from them. */
+/** Helpers for tests of hunts on services: scenario files of systems, and cases generated from them. */
 
 import { readableOf } from '../../../src/experiment/hunt/generate/values.js';
 import { type Cases, createCases, generateScenario } from '../../../src/experiment/hunt/generate.js';
@@ -21,7 +21,7 @@ export function read(text: string, settings: readonly Setting[] = []): System {
   return { scenario: parsed.scenario, hunting: parsed.hunt };
 }
 
-/** What `foretell hunt` draws from. */
+/** The input from which `foretell hunt` generates cases. */
 export function casesOf(text: string, settings: readonly Setting[] = []): Cases {
   const { hunting } = read(text, settings);
   const variants = variations(hunting.vary, settings).map((each) => read(text, each).scenario);

@@ -1,4 +1,4 @@
-/** What models see of parameters that are more than a number: delays by operation, routes, names, `unlimited`. */
+/** How models receive structured parameters: delays by operation, routes, names and `unlimited`. */
 import { expect, test } from 'vitest';
 import { compileParams } from '../../../src/experiment/simulate/params.js';
 import {
@@ -59,7 +59,7 @@ test('values come as the model expects them', () => {
   ]);
 });
 
-test('an operation has a delay of its own, and any other the one for others', () => {
+test('a named operation has its own delay, and other operations have the default', () => {
   const constant = (value: number) => ({ kind: 'constant', value }) as const;
   const { work } = paramsOf({
     delays: [{ operation: 'read', distribution: constant(3) }],
@@ -69,12 +69,12 @@ test('an operation has a delay of its own, and any other the one for others', ()
   expect(work.operations).toEqual(['read']);
 });
 
-test('each operation draws from a stream of its own, whatever is drawn in between', () => {
+test('each operation draws from its own stream, whatever is drawn in between', () => {
   const alone = drawn(paramsOf(byOperation([])).work, ['read', 'read', 'read']);
   const mixed = drawn(paramsOf(byOperation([])).work, ['write', 'read', 'scan', 'read', 'write', 'read']);
   expect([mixed[1], mixed[3], mixed[5]]).toEqual(alone);
   expect(mixed[0]).not.toBe(mixed[1]);
-  // Naming it does not move its draws; another node has its own.
+  // Naming an operation does not change its draws. Another node has a separate stream.
   expect(drawn(paramsOf(byOperation(['read'])).work, ['read', 'read', 'read'])).toEqual(alone);
   expect(drawn(paramsOf(byOperation([]), 'db/2').work, ['read', 'read', 'read'])).not.toEqual(alone);
 });

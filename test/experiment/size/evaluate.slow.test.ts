@@ -1,7 +1,7 @@
 /**
- * The judge of one value: sure by the runs, not surer for looking often, and honest about what it cannot tell.
+ * Evaluation of one value: confidence comes from the runs, is corrected for repeated testing, and may stay undecided.
  *
- * Runs are made up: each has operations of one latency, drawn from a normal distribution over the runs.
+ * The runs are synthetic. All operations of a run have one latency, drawn from a normal distribution.
  */
 import { expect, test } from 'vitest';
 import type { RunOutcome } from '../../../src/experiment/run-one.js';
@@ -37,13 +37,13 @@ const steady =
   (run: number) =>
     many(count, () => ({ took: took(run) }));
 
-test('looks are few and end with the last run', () => {
+test('there are few interim analyses, and the last comes after the last run', () => {
   expect(looksOf(100)).toEqual([5, 10, 20, 40, 80, 100]);
   expect(looksOf(5)).toEqual([5]);
   expect(looksOf(2)).toEqual([2]);
 });
 
-test('what is clear takes few runs, what is close takes more, what is too close stays undecided', () => {
+test('a clear case takes few runs, a close one takes more, and a very close one stays undecided', () => {
   const near = (by: number) => steady((run) => 10 + by + (run % 2 === 0 ? 1 : -1));
   expect(evaluate([mean], 100, near(-6))).toMatchObject({ verdict: 'pass', runs: 5 });
   expect(evaluate([mean], 100, near(6))).toMatchObject({ verdict: 'fail', runs: 5 });
@@ -53,7 +53,7 @@ test('what is clear takes few runs, what is close takes more, what is too close 
   expect(evaluate([mean], 100, near(-0.01))).toMatchObject({ verdict: 'inconclusive', runs: 100 });
 });
 
-test('figures are those of the merged runs, with limits and how sure', () => {
+test('metrics come from the merged runs, with their limits and confidence', () => {
   const { bounds } = evaluate(
     [mean],
     20,
@@ -65,7 +65,7 @@ test('figures are those of the merged runs, with limits and how sure', () => {
   expect(bounds[0]!.confidenceReached!).toBeGreaterThan(0.95);
 });
 
-test('several bounds: all must be kept, one that is broken is enough', () => {
+test('with several bounds, all must hold and one violation is enough to fail', () => {
   const runs = (run: number) => many(20, (i) => ({ took: i < 15 ? 5 : 20 + (run % 2) }));
   expect(evaluate([mean], 50, runs).verdict).toBe('pass');
   expect(evaluate([p90], 50, runs).verdict).toBe('fail');
@@ -75,7 +75,7 @@ test('several bounds: all must be kept, one that is broken is enough', () => {
   });
 });
 
-test('runs too small for a quantile are put together, as far as that goes', () => {
+test('runs too small for a quantile are merged as far as possible', () => {
   const p99 = bound('p99(app) < 10ms', { kind: 'quantile', quantile: 0.99 }, '<', 10 * MS);
   const some = (took: number) => (run: number) => many(100, () => ({ took: took + (run % 3) * 0.1 }));
   expect(evaluate([p99], 100, some(5))).toMatchObject({ verdict: 'pass' }); // 100 operations have no p99, 500 have
@@ -85,7 +85,7 @@ test('runs too small for a quantile are put together, as far as that goes', () =
   expect(few.bounds[0]!.observed).toMatch(/too few operations/);
 });
 
-test('bursts: a quantile is judged by how many lie beyond the bound, so that few runs do not look too sure', () => {
+test('with bursts, a quantile is checked by the count beyond the bound, so that few runs are not overconfident', () => {
   // In one run of five, 8 % take 30 ms, in the others none: 1.6 % in all, so p99 is 30 ms and the bound is broken.
   const p99 = bound('p99(app) < 20ms', { kind: 'quantile', quantile: 0.99 }, '<', 20 * MS);
   const draw = createStreams('1').named('bursts');
@@ -97,13 +97,13 @@ test('bursts: a quantile is judged by how many lie beyond the bound, so that few
     });
     if (verdict === 'pass') met++;
   }
-  // Wrong in 5 % of cases by what it promises, and where none of ten runs has a burst (0.8^10 = 10.7 %), of which nothing
-  // can tell: 15.7 % of 200 at a level of 0.001.
+  // The verdict may be wrong in 5 % of cases, and also when none of ten runs has a burst (0.8^10 = 10.7 %), which
+  // cannot be detected. That makes 15.7 % of 200, tested at a level of 0.001.
   const [chance, tries] = [0.05 + 0.107, 200];
   expect(met).toBeLessThan(tries * chance + 3.29 * Math.sqrt(tries * chance * (1 - chance)));
 });
 
-test('who is not answered is slower than any bound', () => {
+test('a failed operation counts as slower than any bound', () => {
   const none = evaluate([mean], 20, () => many(20, () => ({ outcome: 'info' })));
   expect(none.verdict).toBe('fail');
   const some = (every: number) => (run: number) =>
@@ -130,9 +130,9 @@ test('a run that is lost or stopped early leaves it undecided, and says so', () 
 
 /**
  * At the bound itself either verdict is wrong by definition, and each must come at most in 1 of 20 cases: 400
- * cases at 5 % are at most 34 with 99.9 % (binomial). The control looks as often and splits nothing.
+ * cases at 5 % are at most 34 with 99.9 % (binomial). The control tests as often, without splitting the error rate.
  */
-test('looking several times errs no more often than was asked', () => {
+test('repeated testing does not exceed the requested error rate', () => {
   const streams = createStreams('observe');
   let [meets, fails, naive] = [0, 0, 0];
   for (let i = 0; i < 400; i++) {
@@ -153,7 +153,7 @@ test('looking several times errs no more often than was asked', () => {
   expect(naive).toBeGreaterThan(34);
 });
 
-/** One-sided t at 95 %, as if there were one look. */
+/** One-sided t at 95 %, without correction for repeated testing. */
 function isBelow(values: readonly number[]): boolean {
   const n = values.length;
   const average = values.reduce((sum, value) => sum + value, 0) / n;

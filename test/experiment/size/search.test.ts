@@ -95,13 +95,13 @@ test('quantities: within the precision', () => {
 });
 
 describe('the ends', () => {
-  test('nothing meets', () => {
+  test('no value passes', () => {
     for (const goal of [undefined, 'smallest', 'largest'] as const)
       expect(search(whole(1, 100), () => 'fail', goal)).toMatchObject({ answer: null, nextCheaper: null });
     expect(search(quantity(1, 100, true), () => 'fail', 'largest').tried.length).toBe(1); // no need to climb
   });
 
-  test('everything meets: the default says which end is wanted', () => {
+  test('if every value passes, the default determines which end is returned', () => {
     expect(search(whole(1, 100), () => 'pass')).toMatchObject({ goal: 'smallest', answer: 1 });
     expect(search(whole(1, 100), () => 'pass', undefined, 'largest')).toMatchObject({ answer: 100 });
     expect(search(whole(1, 100), () => 'pass').nextCheaper).toBe(null);
@@ -119,7 +119,7 @@ describe('undecided values', () => {
     (value: number): SizeVerdict =>
       value < low ? 'fail' : value >= high ? 'pass' : 'inconclusive';
 
-  test('count as not meeting, so that the answer is sure', () => {
+  test('count as failing, so that the answer is safe', () => {
     expect(search(whole(1, 1000), fog(40, 43))).toMatchObject({ answer: 43, nextCheaper: 42 });
   });
 
@@ -140,7 +140,7 @@ describe('undecided values', () => {
 });
 
 describe('responses that are not monotone', () => {
-  test('are noticed where a cheaper value meets and a dearer one fails', () => {
+  test('are detected if a cheaper value passes and a more expensive one fails', () => {
     const hump =
       (low: number, high: number) =>
       (value: number): SizeVerdict =>
@@ -152,7 +152,7 @@ describe('responses that are not monotone', () => {
     expect(contradiction('smallest', narrow.tried)).toBe(undefined); // which nobody looked at
   });
 
-  test('and monotone ones never are', () => {
+  test('control: monotone responses are never flagged', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 5000 }), fc.boolean(), (turn, open) => {
         expect(contradiction('smallest', search(whole(1, 4096, open), from(turn)).tried)).toBe(undefined);

@@ -1,4 +1,4 @@
-/** Adaptive limits sample by sample, worked by hand from the rules of concurrency-limits; and client-side throttling. */
+/** Adaptive limits, checked against samples computed by hand from concurrency-limits, and client-side throttling. */
 import { expect, test } from 'vitest';
 import { simulateAndFollow } from '../../../src/experiment/follow.js';
 import type { AdaptiveLimit } from '../../../src/model/policy.js';
@@ -16,7 +16,7 @@ function limits(text: string, samples: string): number[] {
   });
 }
 
-test('AIMD adds one while it is used, and loses a tenth', () =>
+test('AIMD adds one while the limit is in use, and cuts it by a tenth on a drop', () =>
   expect(limits('aimd(24, max=26)', '1/11 1/12 1/25 1/25 1/1! 5001/1 1/1!')).toEqual([
     24, 25, 26, 26, 23, 20, 20,
   ]));

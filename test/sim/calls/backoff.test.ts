@@ -1,5 +1,5 @@
 /**
- * Pauses between attempts, as a callee that always fails sees them, against the definitions in M. Brooker, "Exponential
+ * Pauses between attempts, measured at a callee that always fails, against the definitions in M. Brooker, "Exponential
  * Backoff And Jitter", AWS Architecture Blog, 2015; `base` is the first pause.
  */
 import { describe, expect, test } from 'vitest';
@@ -10,7 +10,7 @@ const MS = 1e6;
 const LEVEL = 0.001;
 const [BASE, CAP] = [10, 100];
 
-/** Between which times the pause before the n-th retry lies, ms; `before`: the pause before that. */
+/** The range of the pause before the n-th retry, in ms. `before` is the previous pause. */
 type Range = (n: number, before: number) => readonly [number, number];
 const doubled = (n: number) => Math.min(CAP, BASE * 2 ** (n - 1));
 
@@ -73,7 +73,7 @@ describe.each(Object.entries(JITTERED))('%s', (kind, own) => {
     return { places, cut };
   };
 
-  test('spreads evenly over its range, and over no other', () => {
+  test('pauses are uniform over the expected range, and do not fit the other ranges', () => {
     for (const [name, range] of Object.entries(JITTERED)) {
       const chance = kolmogorovSmirnov(placed(range).places, (x) => Math.max(0, Math.min(1, x)));
       if (name === kind) expect(chance).toBeGreaterThan(LEVEL);
@@ -81,7 +81,7 @@ describe.each(Object.entries(JITTERED))('%s', (kind, own) => {
     }
   });
 
-  test('is never longer than the cap, and as long as that as often as it should be', () => {
+  test('pauses never exceed the cap, and reach it with the expected frequency', () => {
     expect(Math.max(...seen.flat())).toBeLessThan(CAP + 1e-5);
     const { cut } = placed(own);
     expect(cut.expected > 0).toBe(kind === 'decorrelated');

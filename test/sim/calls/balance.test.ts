@@ -1,4 +1,4 @@
-/** Balancers that compare members, as a caller drives them. */
+/** Load balancing algorithms that compare members, driven directly as a caller would. */
 import { expect, test } from 'vitest';
 import { MILLISECOND, type RequestSpec, type Router, SECOND } from '../../../src/model/index.js';
 import type { Balance } from '../../../src/model/policy.js';
@@ -16,7 +16,7 @@ test('least-connections: callers start with different members, and a repeated pi
   expect([calls.pick(ASK), calls.pick(ASK), calls.pick(ASK)]).toEqual([5, 6, 5]);
 });
 
-test('latency: a member that was slow once is tried again when its average has decayed', () => {
+test('peak-ewma: a member that was slow once is tried again when its average has decayed', () => {
   let now = 0;
   const calls = balancer({ kind: 'peak-ewma', decay: SECOND }, 0, () => now);
   const picks = Array.from({ length: 40 }, (_, i) => {

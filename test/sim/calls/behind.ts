@@ -1,4 +1,4 @@
-/** Stores behind services: a scenario of the repository whose clients ask through a chain of groups that pass requests on. */
+/** Changes a scenario of the repository so that its clients reach the store through a chain of forwarding services. */
 import fc from 'fast-check';
 import { builtinModels } from '../../../models/index.js';
 import { type CaseOutcome, runCase } from '../../../src/experiment/hunt/case.js';
@@ -12,7 +12,7 @@ import { MS, nodeGroup } from '../../support/scenario.js';
 import { type Ctx, modelOf } from '../../support/world.js';
 import { passing } from './running.js';
 
-/** Asks in its own name and hands on what it was told. */
+/** Calls the next group under its own identity and returns the result. */
 const asking: AnyModel = modelOf(
   {
     *request(_: unknown, request: Request, ctx: Ctx) {
@@ -24,7 +24,7 @@ const asking: AnyModel = modelOf(
   { params: passing.params },
 );
 
-/** Says that what timed out did not happen. */
+/** A faulty service that reports a timeout as a definite failure. */
 const careless: AnyModel = modelOf(
   {
     *request(_: unknown, request: Request, ctx: Ctx) {
@@ -46,11 +46,11 @@ export const models = new Map<string, AnyModel>([
 export interface Service {
   readonly model: keyof typeof own;
   readonly count: number;
-  /** How it asks the next one. */
+  /** The policy for calls to the next group. */
   readonly policy: Partial<Policy>;
 }
 
-/** Puts services in front of whom the clients ask; the first is asked by them. */
+/** Puts services in front of the group that the clients call. The clients then call the first service. */
 export function behind(scenario: Scenario, services: readonly Service[]): Scenario {
   const [{ target: store }] = scenario.clients as [Scenario['clients'][number]];
   const name = (i: number) => (i === services.length ? store : `service${i + 1}`);
@@ -69,7 +69,7 @@ export function behind(scenario: Scenario, services: readonly Service[]): Scenar
   };
 }
 
-/** One case, with faults, network and workload of the seed. */
+/** One test case. The seed determines its faults, network and workload. */
 export function caseOf(scenario: Scenario, seed: number): CaseOutcome {
   const drawn = generateScenario(
     { variants: [scenario], hunting: huntingOf(scenario) },
@@ -79,7 +79,7 @@ export function caseOf(scenario: Scenario, seed: number): CaseOutcome {
   return runCase(drawn, models, { freeze: true });
 }
 
-// ---- drawn
+// ---- generated policies
 
 const time = (from: number, to: number) => fc.integer({ min: from, max: to }).map((ms) => ms * MS);
 const none = fc.constant({ kind: 'none' } as const);
@@ -125,7 +125,7 @@ const hedge: fc.Arbitrary<Policy['hedge']> = fc.record({
   most: fc.integer({ min: 1, max: 2 }),
 });
 
-/** Any policy of which a store that knows repeated requests should notice nothing. */
+/** A random policy that is safe for a store that deduplicates requests. */
 export const anyPolicy: fc.Arbitrary<Partial<Policy>> = fc.record(
   {
     timeout: time(5, 300),

@@ -13,7 +13,7 @@ const of = (text: string) => {
   return createBreaker(read.value)!;
 };
 
-/** Lets attempts through and ends each at once; tells which were let through. */
+/** Offers attempts to the breaker and completes each immediately. Returns which attempts were admitted. */
 function feed(breaker: ReturnType<typeof of>, outcomes: string, at = 0): string {
   return [...outcomes]
     .map((outcome, i) => {
@@ -25,18 +25,18 @@ function feed(breaker: ReturnType<typeof of>, outcomes: string, at = 0): string 
     .join('');
 }
 
-test('opens after so many failures in a row, and a success begins anew', () => {
+test('opens after the configured number of consecutive failures; a success resets the count', () => {
   expect(feed(of('failures(3)'), 'nnynnynnnyyy')).toBe('nnynnynnn---');
 });
 
-test('opens at a share of the last calls, once there are enough', () => {
+test('opens at a failure ratio over recent calls, once the minimum number of calls is reached', () => {
   expect(feed(of('share(50%, last=10, min=4)'), 'nnnyy')).toBe('nnny-');
   expect(feed(of('share(50%, last=4, min=4)'), 'yyyynnnn')).toBe('yyyynn--');
   // Within 5 ns the first ones are forgotten.
   expect(feed(of('share(50%, within=5ns, min=4)'), 'yyyyyyynnnn')).toBe('yyyyyyynnn-');
 });
 
-test('half-open it lets so many through, and closes when all of them succeed', () => {
+test('when half-open, admits the configured number of probes and closes if all succeed', () => {
   const breaker = of('failures(1, open=1s, probes=2)');
   feed(breaker, 'n');
   expect(breaker.admits(S - 1)).toBeUndefined();
@@ -48,7 +48,7 @@ test('half-open it lets so many through, and closes when all of them succeed', (
   expect(breaker.admits(S)).toBeDefined();
 });
 
-test('a probe that fails opens it again for as long', () => {
+test('a failed probe reopens the breaker for the same duration', () => {
   const breaker = of('failures(1, open=1s)');
   feed(breaker, 'n');
   feed(breaker, 'n', S);
@@ -56,7 +56,7 @@ test('a probe that fails opens it again for as long', () => {
   expect(breaker.admits(2 * S)).toBeDefined();
 });
 
-test('what began before it opened says nothing of the callee since', () => {
+test('ignores results of calls that began before it opened', () => {
   const breaker = of('failures(1, open=1s)');
   const early = breaker.admits(0)!;
   feed(breaker, 'n');
@@ -82,7 +82,7 @@ clients: { app: { target: api, arrivals: constant(100/s), operations: { read: 10
     return { asked: db.got.length, errors: new Set(operations.map(({ error }) => error)) };
   };
 
-  test('a callee that fails is left alone, and whoever asks is told at once', () => {
+  test('a failing callee gets no requests, and callers fail fast', () => {
     const { asked, errors: told } = errors('failures(5, open=1s)', (request, ctx) =>
       ctx.fail(request, 'broken'),
     );
@@ -90,12 +90,12 @@ clients: { app: { target: api, arrivals: constant(100/s), operations: { read: 10
     expect(told).toEqual(new Set(['broken', 'the circuit to db is open']));
   });
 
-  test('timeouts count, unless they are outside of it', () => {
+  test('timeouts count as failures unless the timeout is outside the breaker', () => {
     expect(errors('failures(5, open=1s)', () => undefined).asked).toBeLessThan(20);
     expect(errors('failures(5, open=1s, timeouts=false)', () => undefined).asked).toBeGreaterThan(950);
   });
 
-  test('slow answers count where that is said', () => {
+  test('slow responses count as failures if so configured', () => {
     const slow = (request: never, ctx: { after(delay: number, message: unknown): void }) =>
       ctx.after(5e6, { kind: 'answer', request });
     expect(errors('failures(5, open=1s)', slow as never).asked).toBeGreaterThan(950);
@@ -104,7 +104,7 @@ clients: { app: { target: api, arrivals: constant(100/s), operations: { read: 10
 });
 
 /**
- * A callee that fails each call with chance f, at once. n failures in a row come after (1 - f^n) / ((1 - f) f^n) calls on
+ * The callee fails each call immediately with probability f. n consecutive failures take (1 - f^n) / ((1 - f) f^n) calls on
  * average (W. Feller, volume 1, §XIII.7). Then the breaker is open 1 / (1 - f) times, as each probe fails with chance f.
  */
 describe('how often it is open', () => {

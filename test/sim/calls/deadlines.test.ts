@@ -1,4 +1,4 @@
-/** A deadline that is handed down through three services: nothing is begun at the bottom after it, as slow as clocks may be. */
+/** A deadline is propagated through three services. No work starts at the last one after it, even with slow clocks. */
 import { describe, expect, test } from 'vitest';
 import { maxOf } from '../../../src/analysis/metrics/histogram.js';
 import { run, server } from './running.js';
@@ -6,8 +6,8 @@ import { run, server } from './running.js';
 const DEADLINE_MS = 100;
 
 /**
- * When requests came to a store that never answers, after the client had asked, ms; the latest of them. Services wait before
- * they ask, and ask again every 5 ms. Links take no time.
+ * The latest arrival of a request at a store that never responds, in ms after the client sent it. Services wait before
+ * they call, and retry every 5 ms. Links have no latency.
  */
 function latest(drifts: Readonly<Record<string, number>>, client = ''): number {
   const db = server(() => undefined);
@@ -48,12 +48,12 @@ describe('clocks', () => {
   });
 });
 
-test('control: where it is not handed on, the store is asked long after', () => {
+test('control: without propagation, the store receives requests long after the deadline', () => {
   expect(latest({}, 'passDeadline: false')).toBeGreaterThan(3 * DEADLINE_MS);
 });
 
-test('a queue serves nobody whose deadline is over', () => {
-  /** The longest wait of those who were served, where twice as many come as can be. */
+test('a queue does not serve requests whose deadline has passed', () => {
+  /** The longest wait of a served request, when the arrival rate is twice the capacity. */
   const longest = (more = '') => {
     const { stations } = run(
       `

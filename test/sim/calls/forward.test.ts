@@ -1,9 +1,9 @@
-/** Requests that a process passes on: it is over before they are answered. */
+/** Requests that a process forwards. The process ends before the response is sent. */
 import { expect, test } from 'vitest';
 import type { Message, Request } from '../../../src/model/index.js';
 import { addListeners, at, type Ctx, createWorld, MS, modelOf } from '../../support/world.js';
 
-/** A client asks a service, which asks one store and passes the request on to another, which takes 20 ms. */
+/** A client calls a service, which calls one store and then forwards the request to another that takes 20 ms. */
 function passedOn() {
   const world = createWorld();
   const service = modelOf({
@@ -35,13 +35,13 @@ function passedOn() {
   return { world, arrivals, send };
 }
 
-test('their answer brings along what was seen before', () => {
+test('the response carries the tokens of earlier calls', () => {
   const { world, arrivals } = passedOn();
   world.run(100 * MS, 1000);
   expect(arrivals.map(({ message }) => message)).toMatchObject([{ value: 'slow', tokens: { quick: 7 } }]);
 });
 
-test('they can still be taken back', () => {
+test('a forwarded request can still be cancelled', () => {
   const { world, arrivals, send } = passedOn();
   send(10 * MS, { kind: 'cancel', id: 1000 });
   world.run(100 * MS, 1000);

@@ -1,5 +1,5 @@
 /**
- * Latency of hedged requests against its closed form. Members answer independently and nobody queues, so that a request
+ * Latency of hedged requests against its closed form. Members respond independently and nothing queues, so a request
  * takes min(X, d + Y): longer than t with chance S(t) S(t - d), where S is the tail of the service times.
  */
 import { describe, expect, test } from 'vitest';
@@ -16,7 +16,7 @@ import { latencies, run, server } from './running.js';
 
 const MS = 1e6;
 const LEVEL = 0.001;
-/** Standard errors that a figure may be off; one in 15,000 true ones is. */
+/** Tolerance in standard errors. A correct value exceeds it once in 15,000 trials. */
 const ERRORS = 4;
 
 const laws: Readonly<Record<string, Distribution>> = {
@@ -41,7 +41,7 @@ clients: { app: { target: db, arrivals: poisson(1000/s), operations: { read: 100
 
 describe.each(Object.entries(laws))('%s', (service, law) => {
   const tail = (t: number) => 1 - cdf(law)(t);
-  /** Of one request and so many hedges. */
+  /** The latency distribution of a request with the given number of hedges. */
   const latency = (delay: number, hedges: number) => (t: number) => {
     let longer = tail(t);
     for (let i = 1; i <= hedges && t > i * delay; i++) longer *= tail(t - i * delay);
@@ -53,23 +53,26 @@ describe.each(Object.entries(laws))('%s', (service, law) => {
     const { measured, hedges } = hedged(service, `after(5ms, ${most})`);
     const chance = (of: number, after = delay) => kolmogorovSmirnov(measured, latency(after, of));
     expect(chance(most)).toBeGreaterThan(LEVEL);
-    // Control: it tells them from one hedge fewer, and from another delay.
+    // Control: the test rejects the distributions for one hedge fewer and for another delay.
     expect(chance(most - 1)).toBeLessThan(LEVEL);
     expect(chance(most, 0.8 * delay)).toBeLessThan(LEVEL);
-    // The k-th hedge is sent where nobody has answered by k delays. Of at most two, the variance is at most twice the mean.
+    // The k-th hedge is sent if there is no response after k delays. With at most two, the variance is at most twice the mean.
     const share = tail(delay) + (most === 2 ? 1 - latency(delay, 1)(2 * delay) : 0);
     expect(Math.abs(hedges - share)).toBeLessThan(ERRORS * Math.sqrt((2 * share) / measured.length));
   });
 
-  test.each([0.5, 0.95])('after the %d quantile of past answers, the rest is asked twice', (quantile) => {
-    const { hedges } = hedged(service, `percentile(${quantile * 100}%, last=1000)`);
-    // Of a sample of 1000, so much more or less than that share lies beyond the quantile.
-    const error = Math.sqrt((quantile * (1 - quantile)) / 1000);
-    expect(Math.abs(hedges - (1 - quantile))).toBeLessThan(3 * error);
-  });
+  test.each([0.5, 0.95])(
+    'with a delay at the %d quantile of past latencies, the slower requests are sent twice',
+    (quantile) => {
+      const { hedges } = hedged(service, `percentile(${quantile * 100}%, last=1000)`);
+      // The sampling error of the fraction beyond a quantile that is estimated from 1000 samples.
+      const error = Math.sqrt((quantile * (1 - quantile)) / 1000);
+      expect(Math.abs(hedges - (1 - quantile))).toBeLessThan(3 * error);
+    },
+  );
 });
 
-describe('a percentile of past answers', () => {
+describe('a percentile of past latencies', () => {
   const delays = (quantile: number, last: number, latencies: readonly number[]) => {
     const hedge = createHedge({ kind: 'percentile', quantile, last, most: 1 })!;
     return latencies.map((latency) => {
@@ -86,29 +89,29 @@ describe('a percentile of past answers', () => {
     [0.05, 1000, 100],
     [0.99, 200, 200],
     [1, 300, 300],
-  ])('%d of the last %d begins with answer %d', (quantile, last, first) => {
+  ])('quantile %d of the last %d latencies is available from response %d', (quantile, last, first) => {
     const told = delays(quantile, last, upTo(first));
     expect(told.findIndex((delay) => delay !== undefined)).toBe(first - 1);
     expect(told.at(-1)).toBe(quantile * first);
   });
 
-  test('follows all answers until there are as many as asked for, then the last of them', () => {
+  test('uses all latencies until the window is full, then only the most recent', () => {
     const told = delays(0.95, 1000, [...upTo(1000), ...upTo(1000).map((i) => i + 5000)]);
     for (const [answers, delay] of [
       [200, 190],
       [1000, 950],
       [2000, 5950],
     ] as const) {
-      // Renewed after every twentieth of them.
+      // The percentile is recomputed after each twentieth of the window.
       expect(told[answers - 1]).toBeLessThanOrEqual(delay);
       expect(told[answers - 1]).toBeGreaterThan(0.94 * delay);
     }
   });
 });
 
-test('who is being served is not given up for somebody who begins later', () => {
+test('an attempt in service is not cancelled for one that starts later', () => {
   const latency = (cancel: string, busy: string) => {
-    // Of two servers the first is busy from the start, for that long.
+    // The first of two servers is busy from the start for the given time.
     const { operations } = run(
       `
 duration: 10s

@@ -1,11 +1,11 @@
-/** What a model does before and after each handler holds for its processes too, and for what the world takes in for it. */
+/** A model's hooks before and after each handler also run for its processes and for messages that the simulator handles. */
 
 import { expect, test } from 'vitest';
 import type { Message } from '../../../src/model/index.js';
 import { CANCEL } from '../../../src/sim/calls/calls.js';
 import { addListeners, at, type Ctx, createWorld, MS, modelOf } from '../../support/world.js';
 
-test('a monitor sees what a step noted once, also when a request is taken back', () => {
+test('a monitor sees each note of a step once, even when a request is cancelled', () => {
   const world = createWorld();
   const seen: string[][] = [];
   const model = modelOf(

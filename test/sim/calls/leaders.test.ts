@@ -1,8 +1,8 @@
-/** A group that redirects some operations to its leader: callers that take turns follow it for these, and only these. */
+/** A group redirects some operations to its leader. Round-robin callers send only those operations to the leader. */
 import { expect, test } from 'vitest';
 import { run, server } from './running.js';
 
-/** Reads are answered by everybody, writes by the second member, and by the third from second `until` on. */
+/** Any member serves reads. The second member serves writes until `until` seconds, and the third from then on. */
 function asked(faults = '', until = Infinity) {
   const db = server((request, ctx) => {
     const leader = ctx.members[ctx.monotonicClock() < until * 1e9 ? 1 : 2]!;
@@ -40,9 +40,9 @@ test('writes go to the leader after the first redirect, reads to each in turn', 
 });
 
 test('when the leader is down, writes do not go to it first any more', () => {
-  // The third member takes over. It answers the retries itself, and so redirects none of them.
+  // The third member takes over. It serves the retries itself, so it redirects none of them.
   const { retries } = asked('{ at: 10s, for: 20s, crash: db/2 }', 10);
-  // A third of the 200 reads meets it in turn, but hardly any of the 200 writes.
+  // Round robin sends a third of the 200 reads to the crashed node, but hardly any of the 200 writes go there.
   expect(retries).toBeGreaterThan(50);
   expect(retries).toBeLessThan(100);
 });

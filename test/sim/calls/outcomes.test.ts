@@ -1,4 +1,4 @@
-/** What a call comes to: nothing is told stronger than it was, and what goes along with a request arrives. */
+/** Outcomes of calls never report more certainty than there is, and request metadata reaches the callee. */
 import { describe, expect, test } from 'vitest';
 import { type AnyModel, defineModel, nodes, type Request } from '../../../src/model/index.js';
 import { type Ctx, modelOf } from '../../support/world.js';
@@ -19,27 +19,27 @@ const told = (policy: string, answer: Parameters<typeof server>[0], more = '') =
   return { db, operations, first: operations[0]!, all: new Set(operations.map(({ outcome }) => outcome)) };
 };
 
-describe('of several attempts the weakest outcome stands', () => {
-  test('one may have happened and the last was refused: nobody knows', () => {
+describe('the outcome of several attempts is the least certain one', () => {
+  test('the outcome is unknown if one attempt may have taken effect and the last was refused', () => {
     const { first } = told('timeout: 50ms, attempts: 2', (request, ctx, nth) => {
       if (nth % 2 === 0) ctx.fail(request, 'broken');
     });
     expect(first).toMatchObject({ outcome: 'info', error: 'timeout' });
   });
 
-  test('all were refused: it did not happen', () => {
+  test('the call definitely failed if all attempts were refused', () => {
     const { first } = told('attempts: 2', (request, ctx) => ctx.fail(request, 'broken'));
     expect(first).toMatchObject({ outcome: 'fail', error: 'broken' });
   });
 
-  test('a no that the question allows is an answer: nobody asks again', () => {
+  test('a negative result that the operation allows is a response, and is not retried', () => {
     const { first, db, operations } = told('attempts: 3', (request, ctx) => ctx.no(request, 'sold out'));
     expect(first).toMatchObject({ outcome: 'fail', no: true, error: 'sold out' });
     expect(db.got.length).toBe(operations.length);
   });
 });
 
-test('a node that is down refuses at once, one that is paused is silent', () => {
+test('a crashed node refuses immediately, and a paused node does not respond', () => {
   const fault = (kind: string) => `faults: [ { at: 1s, for: 2s, ${kind}: db } ]`;
   const during = (kind: string) =>
     told('timeout: 100ms', (request, ctx) => ctx.ok(request, 1), fault(kind)).operations.filter(
@@ -52,7 +52,7 @@ test('a node that is down refuses at once, one that is paused is silent', () => 
   for (const each of during('pause')) expect(each).toMatchObject({ outcome: 'info', error: 'timeout' });
 });
 
-test('what was done is never told as refused, though a copy came to a node that was down', () => {
+test('an applied request is never reported as refused, even if a duplicate reached a crashed node', () => {
   const outcomes = (duplicate: string) => {
     const db = server((request, ctx) => ctx.ok(request, 1));
     const { operations } = run(
@@ -76,7 +76,7 @@ faults: [ { at: 500ms, every: 500ms, for: 100ms, crash: db } ]`,
   expect(often.open).toBeGreaterThan(once.open + 10);
 });
 
-test('what may have happened cannot be told as failed', () => {
+test('an unknown outcome cannot be reported as a definite failure', () => {
   const careless = modelOf(
     {
       *request(_: unknown, request: Request, ctx: Ctx) {
@@ -94,15 +94,15 @@ test('what may have happened cannot be told as failed', () => {
       *request(_state, request, ctx) {
         const result = yield* ctx.call(ctx.params.next, request);
         if (result.ok) ctx.ok(request, result.value);
-        // @ts-expect-error of a call that may have happened
+        // @ts-expect-error the call may have taken effect
         else ctx.fail(request, result.error);
       },
     },
   });
 });
 
-describe('what goes along', () => {
-  /** Does two things for each request, the second one twice, and draws what to ask for. */
+describe('request metadata', () => {
+  /** Makes two different calls per request, the second one twice, with random arguments. */
   const shop: AnyModel = modelOf(
     {
       *request(_: unknown, request: Request, ctx: Ctx) {
@@ -117,7 +117,7 @@ describe('what goes along', () => {
     { params: passing.params },
   );
 
-  test('each step of a request has an id of its own, the same whoever repeats it', () => {
+  test('each step of a request has a distinct id, which is the same when any node repeats the step', () => {
     const db = server((request, ctx, nth) => {
       if (nth % 7 !== 0) ctx.ok(request, 1);
     });
@@ -145,7 +145,7 @@ clients: { app: { target: api, balance: random, arrivals: constant(20/s), operat
     expect(db.got.length).toBeGreaterThan(320);
   });
 
-  test('variants meet the same requests, also when one of them asks again', () => {
+  test('variants see the same requests, even when one of them retries', () => {
     const drawn = (clients: string) => {
       const db = server((request, ctx) => {
         if (ctx.random() > 0.2) ctx.ok(request, 1);
@@ -162,7 +162,7 @@ clients: { app: { target: api, arrivals: constant(20/s), operations: { buy: 100%
     expect(drawn('timeout: 100ms, attempts: 3')).toEqual(drawn('timeout: 1s'));
   });
 
-  test('the time left, and nobody asks when there is none', () => {
+  test('the remaining time is propagated, and no call is made when none is left', () => {
     const left: number[] = [];
     const db = server((request, ctx) => {
       left.push(ctx.timeLeft(request));
@@ -171,7 +171,7 @@ clients: { app: { target: api, arrivals: constant(20/s), operations: { buy: 100%
       system('timeout: 30ms, attempts: 5', '', 'timeout: 1s, deadline: 100ms, maxOperations: 1'),
       { pass: passing, db },
     );
-    // 1 ms to the service and 1 ms to the store are not counted: only what each clock shows.
+    // Only time on each node's clock counts, so the 1 ms to the service and the 1 ms to the store do not.
     expect(left).toEqual([100e6, 70e6, 40e6, 10e6]);
     expect(operations[0]).toMatchObject({ outcome: 'info' });
     const own = server((request, ctx) =>
@@ -185,14 +185,14 @@ clients: { app: { target: api, arrivals: constant(20/s), operations: { buy: 100%
   });
 });
 
-describe('substitutes', () => {
-  test('count as answered and degraded, and as no read of any history', () => {
+describe('fallbacks', () => {
+  test('count as degraded successes, and are not recorded as reads in the history', () => {
     const { first, all } = told('fallback: value(7)', (request, ctx) => ctx.fail(request, 'broken'));
     expect([...all]).toEqual(['info']);
     expect(first).toMatchObject({ outcome: 'info', degraded: true });
   });
 
-  test('may come from somebody else', () => {
+  test('may come from another group', () => {
     const db = server((request, ctx) => ctx.fail(request, 'broken'));
     const spare = server((request, ctx) => ctx.ok(request, 'old'));
     const text = system('fallback: call(spare)').replace('  db:', '  spare: { model: spare }\n  db:');
@@ -201,8 +201,8 @@ describe('substitutes', () => {
     expect(spare.got.length).toBe(operations.length);
   });
 
-  describe('of another group', () => {
-    /** Clients ask `db`, which answers like this, and then `spare`. */
+  describe('a fallback to another group', () => {
+    /** Clients call `db`, which responds as given, and then fall back to `spare`. */
     const asked = (policy: string, db: Parameters<typeof server>[0], spare: Parameters<typeof server>[0]) => {
       const models = { db: server(db), spare: server(spare), pass: passing };
       const text = (target: string, client: string, service: string) => `
@@ -221,12 +221,12 @@ clients: { app: { target: ${target}, arrivals: constant(10/s), operations: { wri
     const refuses = (request: Request, ctx: Ctx) => ctx.fail(request, 'broken');
     const isSilent = () => undefined;
 
-    test('is no answer if that has none either', () => {
+    test('fails if that group fails too', () => {
       for (const first of asked('', refuses, refuses))
         expect([first.outcome, first.error, first.degraded]).toEqual(['fail', 'broken', undefined]);
     });
 
-    test('leaves open what may have happened before', () => {
+    test('keeps the outcome unknown if the first call may have taken effect', () => {
       const says = (request: Request, ctx: Ctx) => ctx.no(request, 'sold out');
       for (const spare of [refuses, says])
         for (const first of asked('timeout: 50ms', isSilent, spare))
@@ -244,7 +244,7 @@ clients: { app: { target: ${target}, arrivals: constant(10/s), operations: { wri
   });
 });
 
-test('keys can be turned off: then a store sees operations of their own', () => {
+test('with idempotency keys off, a store sees each attempt as a separate operation', () => {
   const ids = (policy: string) => {
     const db = server((request, ctx, nth) => (nth % 2 === 0 ? ctx.ok(request, 1) : undefined));
     const { operations } = run(system(`timeout: 50ms, attempts: 2, ${policy}`), { pass: passing, db });

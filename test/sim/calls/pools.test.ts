@@ -1,4 +1,4 @@
-/** A pool of connections to servers that are never busy is a queue: who waits, how long, and who is refused. */
+/** A connection pool in front of idle servers behaves as a queue. Tests its waiting times and rejections. */
 import { expect, test } from 'vitest';
 import { mmck } from '../../../src/analysis/stats/theory.js';
 import { statistic } from '../../analysis/stats/theory/metrics.js';
@@ -8,7 +8,7 @@ import { latencies, over } from './running.js';
 const SIZE = 5;
 const SERVICE = 0.01;
 
-/** Of operations 1 to 10 s into the run; waits in seconds, of those that got a connection. */
+/** Statistics of operations from 1 to 10 s into the run. Waits are in seconds, for operations that got a connection. */
 const pooled = (rate: number, pool: string) =>
   over(
     8,
@@ -39,26 +39,26 @@ test('with a short queue it is an M/M/c/K', () => {
   expect(misfits(seen, theory(8))).toHaveLength(2);
 });
 
-test('with patience it is an M/M/c+D', () => {
+test('with a queue timeout it is an M/M/c+D', () => {
   const seen = pooled(600, `${SIZE}, patience=10ms`);
   expect(misfits(seen, impatient(600, 0.01))).toEqual([]);
   expect(misfits(seen, impatient(600, 0.02))).toHaveLength(2);
 });
 
 /**
- * Whoever comes would wait for longer than x with density v(x) = rate p exp(-c x / S + rate min(x, patience)), where p is the
+ * The virtual waiting time x of an arrival has density v(x) = rate p exp(-c x / S + rate min(x, timeout)), where p is the
  * chance that one connection is free. F. Baccelli and G. Hebuterne, "On queues with impatient customers", Performance 1981.
  */
 function impatient(rate: number, patience: number) {
   const load = rate * SERVICE;
-  /** Chances of 0 to c - 1 connections in use, but for a factor. */
+  /** Unnormalised probabilities that 0 to c - 1 connections are in use. */
   const free = [1];
   for (let n = 1; n < SIZE; n++) free.push((free[n - 1]! * load) / n);
   const leaving = SIZE / SERVICE;
   const density = (x: number) =>
     rate * free[SIZE - 1]! * Math.exp(-leaving * x + rate * Math.min(x, patience));
   const gaveUp = density(patience) / leaving;
-  // Midpoint rule up to the patience.
+  // Midpoint rule up to the queue timeout.
   const steps = 10_000;
   let [waits, time] = [0, 0];
   for (let i = 0; i < steps; i++) {

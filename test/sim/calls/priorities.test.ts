@@ -1,4 +1,4 @@
-/** What clients say of their priority decides at a station behind a service, as the closed forms say. */
+/** Client priorities apply at a station behind a service, and the waits match the closed forms. */
 import { expect, test } from 'vitest';
 import { priorities } from '../../../src/analysis/stats/theory.js';
 import { statistic } from '../../analysis/stats/theory/metrics.js';
@@ -25,7 +25,7 @@ clients:
       ),
   );
 
-/** Cobham's for a service that is not interrupted, else Kleinrock's. */
+/** Cobham's formula for non-preemptive service, otherwise Kleinrock's. */
 function theory(preemptive: boolean) {
   const service = { kind: 'exponential', mean: 0.002 } as const;
   const classes = [
@@ -44,7 +44,7 @@ test.each(['priority', 'preemptive'])('%s', (discipline) => {
   expect(misfits(seen, theory(!preemptive))).not.toEqual([]);
 });
 
-test('control: first come, first served, nobody is faster', () => {
+test('control: with first come, first served, no class is faster', () => {
   const seen = means('fifo');
   const alike = 0.002 / (1 - 0.7);
   expect(misfits(seen, { urgent: alike, patient: alike })).toEqual([]);

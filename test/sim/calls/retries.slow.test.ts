@@ -8,7 +8,7 @@ import { passing, run, server } from './running.js';
 
 const OPERATIONS = 20_000;
 
-/** So many operations at a server that fails a share of its requests. */
+/** Runs the given number of operations against a server that fails a fraction of its requests. */
 function failing(share: number, policy: string, count = OPERATIONS) {
   const db = server((request, ctx) =>
     ctx.random() < share ? ctx.fail(request, 'broken') : ctx.ok(request, 1),
@@ -39,7 +39,7 @@ describe('a share of the requests fails', () => {
   test.each([0.1, 0.2])('a budget of %d allows for that share of retries, in the long run', (share) => {
     const operations = 100_000;
     const { load, success } = failing(0.5, `attempts: 4, budget: share(${share * 100}%)`, operations);
-    // Each of ten clients has ten retries saved up at first, and may have part of one left, or lost one while it had all.
+    // Each of ten clients starts with a budget of ten retries. It may end with a fraction left, or lose one while full.
     const saved = 100 / operations;
     expect(load).toBeLessThanOrEqual(1 + share + saved);
     expect(load).toBeGreaterThan(1 + share + saved - 20 / operations);
@@ -47,18 +47,18 @@ describe('a share of the requests fails', () => {
     expect(Math.abs(success - load / 2)).toBeLessThan(4 * Math.sqrt(load / 4 / operations));
   });
 
-  test('with tokens, retries cost what operations give back', () => {
+  test('with a token bucket, retries spend the tokens that operations earn', () => {
     const operations = 100_000;
     const { load } = failing(0.5, 'attempts: 4, budget: tokens(50)', operations);
-    // Half of all operations give back 1, and half of all retries lose 5; ten clients begin with 50 each.
+    // Half of all operations earn 1 token, and half of all retries lose 5. Ten clients start with 50 each.
     const retries = (0.5 + 500 / operations) / 2.5;
-    // Retries that fail, 5 tokens each, and operations that succeed at once, 1 each, vary as coins do.
+    // The numbers of failed retries (5 tokens each) and first-attempt successes (1 each) are binomial.
     const error = Math.sqrt((25 * retries + 1) / 4 / operations) / 2.5;
     expect(Math.abs(load - 1 - retries)).toBeLessThan(4 * error);
     expect(4 * error).toBeLessThan(0.01);
   });
 
-  test('tokens run out when much fails, and do not when little does', () => {
+  test('tokens run out at a high failure rate, but not at a low one', () => {
     expect(failing(0.9, 'attempts: 4, budget: tokens(500)').load).toBeLessThan(1.1);
     const little = failing(0.05, 'attempts: 4, budget: tokens(500)');
     expect(little).toEqual({ load: close(1 / 0.95), success: close(1) });
@@ -82,12 +82,12 @@ clients: { app: { target: a, arrivals: closed(1s), operations: { read: 100% }, m
     { bottom, pass: passing },
   );
   expect(bottom.got).toHaveLength(243);
-  // All are one operation.
+  // All calls belong to one operation.
   expect(new Set(bottom.got.map(({ session, sequence }) => `${session}/${sequence}`)).size).toBe(1);
 });
 
 /**
- * 100 clients change one value, each if it is still as they read it (github.com/aws-samples/aws-arch-backoff-simulator).
+ * 100 clients update one value by compare-and-set (github.com/aws-samples/aws-arch-backoff-simulator).
  * Its backoff has doubled once before the first retry, so `base` is 10 ms here where it is 5 ms there.
  */
 describe('contention, as in the backoff simulator of AWS', () => {

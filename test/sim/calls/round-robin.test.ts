@@ -25,7 +25,7 @@ test('as many attempts as members reach the last one that is up', () => {
   expect(served('[api/1, api/2, api/4]', 3)[2]).toBeLessThan(1200);
 });
 
-test('the pause that a server asks for gets through a load balancer', () => {
+test('the Retry-After of a server passes through a load balancer', () => {
   const api = server((request, ctx) => ctx.fail(request, 'busy', { kind: 'throttled', retryAfter: 7e8 }));
   run(
     `

@@ -1,4 +1,4 @@
-/** Small systems of services for tests: a scenario file, models of the test's own, one run. */
+/** Runs a small system of services once, from a scenario file and models that the test defines. */
 import { builtinModels } from '../../../models/index.js';
 import type { Operation } from '../../../src/analysis/history/history.js';
 import { simulate } from '../../../src/experiment/simulate.js';
@@ -9,7 +9,7 @@ import { type Ctx, modelOf } from '../../support/world.js';
 
 const S = 1e9;
 
-/** Answers as told and notes every request that it gets. */
+/** Responds as instructed and records every request. */
 export function server(
   answer: (request: Request, ctx: Ctx, nth: number) => unknown,
 ): AnyModel & { readonly got: (Request & { readonly at: number; readonly by: number })[] } {
@@ -24,7 +24,7 @@ export function server(
   return { ...model, got };
 }
 
-/** Hands every request on to the group `next`, by what the file says of calls to it. */
+/** Forwards every request to the group `next`, using the scenario's policy for that group. */
 export const passing: AnyModel = modelOf(
   { request: (_: unknown, request: Request, ctx: Ctx) => ctx.forward(request, ctx.params.next) },
   { params: { next: { kind: 'nodes', default: '', doc: 'whom' } } },
@@ -41,7 +41,7 @@ export function run(text: string, models: Readonly<Record<string, AnyModel>>, se
   return { ...record, operations: record.clients[0]!.operations };
 }
 
-/** Takes the same figures of several runs, with seeds 1, 2, …; `misfits` judges them. */
+/** Collects the same metrics from runs with seeds 1, 2, …, for `misfits` to check. */
 export function over(
   runs: number,
   text: string,
@@ -52,7 +52,7 @@ export function over(
   return Object.fromEntries(Object.keys(taken[0]!).map((name) => [name, taken.map((each) => each[name]!)]));
 }
 
-/** In seconds, of all operations that were asked from one instant to another; runs go on until these have ended. */
+/** Latencies in seconds of all operations started in a time range. Runs continue until these operations have ended. */
 export const latencies = (
   operations: readonly Pick<Operation, 'invokedAt' | 'completedAt'>[],
   [from, to]: readonly [number, number],

@@ -1,5 +1,5 @@
 /**
- * A store that knows a repeated request keeps its promises behind any number of services, whatever their policies are.
+ * A store that deduplicates requests keeps its guarantees behind any number of services, whatever their policies are.
  *
  * `CASES=2000 npx vitest run --config test/vitest.config.ts test/sim/calls/stores-behind-services.slow.test.ts` is a long campaign.
  */
@@ -9,7 +9,7 @@ import { effort } from '../../support/effort.js';
 import { type Settings, scenarioOf } from '../../support/small-scenario.js';
 import { anyPolicy, behind, carefulPolicy, caseOf, chainOf, type Service } from './behind.js';
 
-/** Of each store. */
+/** The number of cases per store. */
 const CASES = Number(process.env.CASES ?? effort(10, 50));
 const MS = 1_000_000;
 
@@ -45,13 +45,13 @@ describe('behind any services', () => {
   ])('%s %o', (file, settings) => holds(file, settings, anyPolicy));
 });
 
-test('a store that knows no repeated request, behind services that never try a write twice', () =>
+test('a store without deduplication is safe behind services that never retry a write', () =>
   holds('replication/leaderless-hunt.yaml', {}, carefulPolicy));
 
-describe('it is found out', () => {
+describe('a violation is detected', () => {
   const retrying = { timeout: 30 * MS, attempts: 5 };
 
-  test('when the store does not know a repeated request, and which write was applied twice', () => {
+  test('when the store does not deduplicate, and the write that was applied twice is named', () => {
     const failure = broken('replication/leaderless-hunt.yaml', { model: 'passing', policy: retrying });
     expect(failure?.signature).toBe('linearizable(app)');
     expect(failure?.context).toMatch(
@@ -59,14 +59,14 @@ describe('it is found out', () => {
     );
   });
 
-  test('when each attempt is an operation of its own', () => {
+  test('when each attempt is a separate operation', () => {
     const policy = { ...retrying, idempotencyKeys: false };
     expect(broken('consensus/raft-hunt.yaml', { model: 'passing', policy })?.signature).toBe(
       'linearizable(app)',
     );
   });
 
-  test('when a timeout is told as a failure', () => {
+  test('when a timeout is reported as a failure', () => {
     const policy = { timeout: 10 * MS };
     const once = { 'clients.app.attempts': '1' };
     const failure = broken('consensus/raft-hunt.yaml', { model: 'careless', policy }, once);

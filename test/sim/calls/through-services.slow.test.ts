@@ -1,4 +1,4 @@
-/** The same store, asked directly and through services: what holds for one holds for the other, whatever goes wrong. */
+/** A store gives the same guarantees under faults whether it is called directly or through services. */
 import { expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
@@ -17,7 +17,7 @@ test.each([
   }
 });
 
-test('what a careless service does to quorums is found', () => {
+test('a violation that an unsafe service causes in a quorum store is detected', () => {
   const { failures } = hunted('services/quorums-hunt.yaml', { 'nodes.api.calls.db.retry': 'any' }, 100, {
     until: 'linearizable(app)',
   });

@@ -5,7 +5,7 @@ import { type Ctx, modelOf } from '../../support/world.js';
 import { passing, run, server } from './running.js';
 
 const MS = 1e6;
-/** Of those that were over when the run ended. */
+/** Covers only operations that had completed when the run ended. */
 const latencies = (operations: readonly { completedAt: number | undefined; invokedAt: number }[]) =>
   operations.flatMap(({ completedAt, invokedAt }) =>
     completedAt === undefined ? [] : [(completedAt - invokedAt) / MS],
@@ -29,19 +29,19 @@ describe('hedges', () => {
   const run1 = (policy: string) =>
     run(system(`balance: in-order, ${policy}`), { pass: passing, db: uneven() }).operations;
 
-  test('ask another one after a while, and the first answer counts', () => {
+  test('go to another member after a delay, and the first response wins', () => {
     expect(new Set(latencies(run1('')))).toEqual(new Set([100]));
     expect(new Set(latencies(run1('hedge: after(20ms)')))).toEqual(new Set([21]));
   });
 
-  test('by a percentile begin when there are enough answers', () => {
+  test('with a percentile delay start once there are enough responses', () => {
     const all = latencies(run1('hedge: "percentile(50%, last=10)"'));
     expect(new Set(all.slice(0, 10))).toEqual(new Set([100]));
     expect(Math.max(...all.slice(10))).toBeLessThanOrEqual(101);
   });
 });
 
-test('a pool lets so many at once, and whoever waits too long has never left', () => {
+test('a pool limits concurrency, and a request that times out waiting is never sent', () => {
   const slow = server((request, ctx) => ctx.after(100 * MS, { kind: 'answer', request }));
   const burst = 'arrivals: "constant(1/s, batch=10)"';
   const { operations } = run(system('limit: "pool(2, queueLimit=6, queueTimeout=250ms)"', 1, burst), {
@@ -59,7 +59,7 @@ test('a pool lets so many at once, and whoever waits too long has never left', (
   expect(slow.got.length).toBe(operations.filter(({ outcome }) => outcome === 'ok').length);
 });
 
-test('who never got a connection says nothing of the callee', () => {
+test('a call that never got a connection does not count against the callee', () => {
   const policy = 'limit: "pool(1, queueTimeout=50ms)", breaker: "failures(1, open=1s)"';
   const { operations } = run(system(policy, 1, 'arrivals: "constant(2/s, batch=3)"'), {
     pass: passing,
@@ -81,7 +81,7 @@ test('the loser of a hedge gives its connection back', () => {
   expect(new Set(operations.map(({ outcome }) => outcome))).toEqual(new Set(['ok']));
 });
 
-test('an operation is answered once', () => {
+test('an operation gets exactly one response', () => {
   const { operations } = run(
     `
 duration: 5s
@@ -93,7 +93,7 @@ clients: { app: { target: db, operations: { read: 100% }, arrivals: constant(10/
   expect(new Set(latencies(operations))).toEqual(new Set([21]));
 });
 
-test('a node that is delayed asks nobody else when the time is over', () => {
+test('a delayed node makes no further calls after the deadline', () => {
   const silent = server(() => undefined);
   const policy = 'deadline: 20ms, hedge: after(15ms), limit: "pool(2, queueTimeout=15ms)"';
   const delayed = `${system(policy, 2, 'arrivals: constant(100/s)')}
@@ -103,7 +103,7 @@ faults: [ { at: 1s, for: 3s, delay: api, by: 10ms } ]`;
   expect(operations.some(({ outcome }) => outcome === 'ok')).toBe(false);
 });
 
-describe('what is not needed any more', () => {
+describe('work that is no longer needed', () => {
   const worker = modelOf(
     {
       *request(_: unknown, request: Request, ctx: Ctx) {
@@ -122,13 +122,13 @@ describe('what is not needed any more', () => {
     return counters.find(({ name }) => name === 'done')?.value ?? 0;
   };
 
-  test('goes on, unless it is taken back', () => {
+  test('continues unless it is cancelled', () => {
     expect(done('never')).toBeGreaterThan(8);
     expect(done('on-answer')).toBe(0);
   });
 });
 
-describe('several calls at once', () => {
+describe('concurrent calls', () => {
   const gather = (need: number) =>
     modelOf(
       {
@@ -147,7 +147,7 @@ describe('several calls at once', () => {
         : ctx.after((ctx.self - ctx.members[0]! + 1) * 10 * MS, { kind: 'answer', request }),
     );
 
-  test('are over when enough were answered, or cannot be any more', () => {
+  test('complete when enough have succeeded, or when that has become impossible', () => {
     const one = (need: number, fails = 0) => {
       const [first] = run(system('', 5), { pass: gather(need), db: staggered(fails) }).operations;
       return [first!.output, latencies([first!])[0]];
@@ -158,7 +158,7 @@ describe('several calls at once', () => {
     expect(one(3, 3)).toEqual([0, 0]);
   });
 
-  test('that are for the same are made once', () => {
+  test('for the same key are coalesced into one', () => {
     const sharing = modelOf(
       {
         *request(_: unknown, request: Request, ctx: Ctx) {

@@ -1,4 +1,4 @@
-/** The story tells of backlogs and of the busiest resource in any model that reports them with `ctx.meter`. */
+/** The timeline reports backlogs and the busiest resource for any model that records them with `ctx.meter`. */
 import { expect, test } from 'vitest';
 import { simulateAndFollow } from '../../../src/experiment/follow.js';
 import { parseScenario } from '../../../src/host/builtin.js';
@@ -6,7 +6,7 @@ import { defineModel, nodes } from '../../../src/model/index.js';
 import { models as builtin } from '../../support/small-scenario.js';
 import { service, users } from './followed.js';
 
-/** Answers at once, and passes each request on to `b`, one at a time, until it succeeds. */
+/** Responds immediately, then forwards each request to `b`, one at a time, retrying until it succeeds. */
 const spool = defineModel({
   name: 'test/spool',
   about: 'A queue in front of another group.',

@@ -8,7 +8,7 @@ const balanced = (params: object, count = 1) => ({
 });
 const PATIENT = { timeout: '10s' };
 
-test('a handshake takes a round trip, and is no call', () => {
+test('a handshake takes a round trip and is not counted as a call', () => {
   const seen = followed(balanced({ like: 'nginx' }));
   expect(hopsOf(seen)).toEqual({ 'work at b': 200, 'network a → b': 4, 'network users → a': 2 });
   expect(edgeTo(seen, 'b').rate_per_s).toBe(edgeTo(seen, 'a').rate_per_s);

@@ -1,4 +1,4 @@
-/** Systems in what `run`, `sweep` and `compare` print and write, and in pictures. */
+/** The system view in the output, files and charts of `run`, `sweep` and `compare`. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -30,7 +30,7 @@ test('run shows the system with its report, or with --spans', () => {
   expect(read(spans.files.perfetto)).toContain('read at b/1');
 });
 
-test('the timeline tells when health checks take a server out and bring it back', () => {
+test('the timeline shows when health checks remove and restore a server', () => {
   const params = { upstream: 'b', check: 'connect', checkInterval: '100ms' };
   const group = { a: { model: 'traffic/load-balancer', params }, b: service(['wait 1ms'], { count: 2 }) };
   const faults = [{ at: '1s', for: '1s', crash: 'b/1' }];
@@ -43,7 +43,7 @@ test('the timeline tells when health checks take a server out and bring it back'
   ]);
 });
 
-test('sweep and compare show each variant, the same from any thread', () => {
+test('sweep and compare show each variant, independently of the thread that ran it', () => {
   const swept = json('sweep', '--set', 'nodes.b.params.servers=1,3', '--jobs', '2');
   const { a, b } = json('compare', '--set', 'nodes.b.params.servers=3', '--jobs', '1');
   expect([a.system.timeline.length, b.system.timeline.length]).toEqual([1, 0]);

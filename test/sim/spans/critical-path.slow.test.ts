@@ -1,11 +1,11 @@
-/** Critical paths and figures of systems with constant times, worked out by hand. */
+/** Critical paths and metrics of systems with constant service times, computed by hand. */
 import { expect, test } from 'vitest';
 import { edgeTo, followed, hopsOf, service, station } from './followed.js';
 
 const calling = (policy: object, steps: unknown[] = ['call b']) => service(steps, { calls: { b: policy } });
 const USERS = { 'network users → a': 2 };
 
-test('of parallel calls only the slowest counts, and of a race only the winner', () => {
+test('the critical path has only the slowest of parallel calls, and only the winner of a race', () => {
   const leaves = { b: service(['wait 10ms']), c: service(['wait 30ms']) };
   const all = followed({ a: service(['compute 3ms', { together: ['call c', 'call b'] }]), ...leaves });
   expect(hopsOf(all)).toEqual({ ...USERS, 'work at a': 3, 'network a → c': 2, 'work at c': 30 });
@@ -16,7 +16,7 @@ test('of parallel calls only the slowest counts, and of a race only the winner',
   expect(race.nodes.map(({ abandoned }) => abandoned)).toEqual([0, 0, 1]);
 });
 
-test('timeouts are charged to the callee, then come backoff and fallback', () => {
+test('timeouts are charged to the callee, followed by backoff and fallback', () => {
   const a = calling({ timeout: '10ms', attempts: 2, backoff: 'constant(5ms)', fallback: 'call(c)' });
   const seen = followed({ a, b: service(['wait 50ms']), c: service(['wait 4ms']) });
   expect(hopsOf(seen)).toEqual({
@@ -114,7 +114,7 @@ test('a breaker is open until a probe succeeds, or its node crashes', () => {
   expect(open(down, { at: '2s', for: '1s', crash: 'a' })).toBeCloseTo(1);
 });
 
-test('operations that are shed or never end count as unanswered', () => {
+test('operations that are shed or never end count as unsuccessful', () => {
   const client = { timeout: '1h', maxInFlight: 5, maxOperations: 20 };
   const seen = followed({ a: service(['wait 30min']) }, client);
   expect(edgeTo(seen, 'a').errors).toEqual([

@@ -1,4 +1,4 @@
-/** Small systems for tests. By default messages take 1 ms, and `users` ask `a` ten times a second for ten seconds. */
+/** Small systems for tests. By default messages take 1 ms, and `users` call `a` ten times a second for ten seconds. */
 
 import type { CriticalPath, System } from '../../../src/analysis/results/system.js';
 import { simulateAndFollow } from '../../../src/experiment/follow.js';

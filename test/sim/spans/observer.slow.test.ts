@@ -1,4 +1,4 @@
-/** The observer changes nothing, agrees with what clients and stations record themselves, and forgets. */
+/** The observer does not affect the run, agrees with the records of clients and stations, and frees old requests. */
 import { expect, test } from 'vitest';
 import { isAnswered } from '../../../src/analysis/history/history.js';
 import { system as definition } from '../../../src/analysis/results/system.js';
@@ -106,7 +106,7 @@ test('the median, the p99, the slowest and the slowest 1 % are those of the hist
   expect(Math.abs(paths[1]!.mean_ms / sumOf(sorted.slice(-20), (ms) => ms / 20) - 1)).toBeLessThan(0.008);
 });
 
-test('lost requests and those that are never answered are forgotten, and the export is a sample', () => {
+test('lost requests and requests without a response are freed, and the export is a sample', () => {
   const client = { arrivals: 'constant(3000/s)', timeout: '5ms' };
   const nodes = { a: station({ service: '10us', reply: false }) };
   const scenario = scenarioWith(nodes, client, { network: { latency: '1ms', loss: '50%' } });
@@ -122,7 +122,7 @@ test('lost requests and those that are never answered are forgotten, and the exp
   expect(traces!.at(-1)!.start_s).toBeGreaterThan(9.9);
 });
 
-test('a plain station is not followed; one with retries is', () => {
+test('requests to a plain station are traced only if there are retries', () => {
   const system = (client: object) =>
     simulateAndFollow(scenarioWith({ a: station({}) }, client), models, { seed: '1' }, 'system').system;
   expect(system({})).toBeUndefined();

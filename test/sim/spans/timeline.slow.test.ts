@@ -1,4 +1,4 @@
-/** The story names what gave first and whether it came back, and tells nothing where nothing happened. */
+/** The timeline names the first resource to saturate and whether it recovered. It is empty if nothing happened. */
 import { expect, test } from 'vitest';
 import { firstToFail } from '../../../src/analysis/results/first-to-fail.js';
 import type { System } from '../../../src/analysis/results/system.js';
@@ -11,7 +11,7 @@ const shipped = (name: string, settings: Settings = {}) =>
   simulateAndFollow(scenarioOf(`services/${name}.yaml`, settings), models, { seed: '1' }, 'system').system!;
 const kinds = ({ timeline }: System) => timeline.map(({ kind }) => kind);
 
-test('a slow dependency takes the threads of its caller, unless a bulkhead runs out first', () => {
+test('a slow dependency exhausts the threads of its caller, unless a bulkhead fills first', () => {
   expect(firstToFail(shipped('slow-dependency').timeline)!.text).toMatch(
     /^The threads of site are exhausted.*calling reviews/,
   );
@@ -27,12 +27,12 @@ test('a pool runs out while all cores are mostly idle', () => {
   for (const { resources } of nodes) expect(resources[0]!.utilisation).toBeLessThan(0.2);
 });
 
-test('a deadline that is handed down saves most of the wasted work', () => {
+test('deadline propagation saves most of the wasted work', () => {
   const wasted = (deadline: string) => shipped('deadlines', { deadline }).nodes[2]!.abandoned;
   expect(wasted('handed down')).toBeLessThan(wasted('not handed down') / 2);
 });
 
-test('of eight hops, one makes the mean and another the tail', () => {
+test('among eight hops, one dominates the mean and another the tail', () => {
   expect(
     shipped('eight-hops', { duration: '15s' })
       .paths.slice(0, 2)
@@ -43,7 +43,7 @@ test('of eight hops, one makes the mean and another the tail', () => {
 const SERVER = { a: station({ servers: 2, service: 'exponential(20ms)' }) };
 const LOAD = { arrivals: 'poisson(50/s)', timeout: '300ms' };
 
-test('a retry storm outlasts its fault; without retries the system comes back', () => {
+test('a retry storm outlasts its fault; without retries the system recovers', () => {
   const rest = { duration: '20s', faults: [{ at: '5s', for: '3s', slow: 'a', by: 5 }] };
   const storm = kinds(followed(SERVER, { ...LOAD, attempts: 4 }, rest));
   expect(storm.filter((kind) => kind !== 'slow' && kind !== 'delayed')).toEqual([
@@ -85,7 +85,7 @@ test('a fault without consequences has no symptoms in nine of ten runs', () => {
   expect(runs.filter((told) => told !== 'fault,unnoticed').slice(runs.length / 10)).toEqual([]);
 });
 
-test('without a time to compare with, nothing is called unnoticed', () => {
+test('without a baseline period, no fault is reported as having no effect', () => {
   expect(
     kinds(followed({ a: service(['wait 1ms']) }, {}, { faults: [{ at: '0s', slow: 'a', by: 9 }] })),
   ).toEqual(['fault']);
@@ -129,7 +129,7 @@ test.each([
 test.each([
   ['a', 'users → a'],
   ['b', 'a → b'],
-])('after a crash of %s, the calls to it give first', (crash, at) => {
+])('after a crash of %s, the calls to it fail first', (crash, at) => {
   const { timeline } = followed(
     { a: service(['call b']), b: service(['wait 1ms']) },
     {},
@@ -139,7 +139,7 @@ test.each([
   expect(timeline.filter(({ kind }) => kind === 'failing')).toHaveLength(1);
 });
 
-test('a system is back to normal when its last operation is answered and no more arrive', () => {
+test('a system is back to normal when its last operation has succeeded and no more arrive', () => {
   const calls = { b: { attempts: 'unlimited', backoff: 'constant(200ms)' } };
   const nodes = { a: service(['call b'], { calls }), b: service(['wait 1ms']) };
   const last = (client: object, fault: object) =>

@@ -1,4 +1,4 @@
-/** Calls that lead in a circle, operations that nobody has, and an `if` without a call: refused, and only these. */
+/** Validation rejects call cycles, unknown operations and an `if` without a preceding call, and nothing else. */
 import { describe, expect, test } from 'vitest';
 import { builtinModels } from '../../../models/index.js';
 import { parseScenario } from '../../../src/host/builtin.js';
@@ -6,7 +6,7 @@ import { run } from '../calls/running.js';
 
 const models = new Map(builtinModels.map((model) => [model.name, model]));
 
-/** What is wrong with a service `a` that does these steps for `order`, next to a `b` that pays and asks `a` to `ship`. */
+/** The errors of a service `a` that runs these steps for `order`. Service `b` handles `pay` and calls `ship` on `a`. */
 function problemsOf(steps: string): readonly string[] {
   const text = `
 duration: 1s
@@ -19,7 +19,7 @@ clients: { app: { target: a, arrivals: poisson(10/s), operations: { order: 100% 
   return parsed.ok ? [] : parsed.problems.map(({ received }) => received);
 }
 
-describe('calls in a circle', () => {
+describe('call cycles', () => {
   test.each([
     ['[ call a ]', 'a.order → a.order'],
     ['[ call any ]', 'a.order → any.order → a.order'],
@@ -38,11 +38,11 @@ describe('calls in a circle', () => {
     '[ call b.pay, if failed: [ call a ] ]',
     '[ by chance: { 10%: respond no }, call a ]',
     '[ fail 50%, call a ]',
-  ])('%s may end', (steps) => {
+  ])('%s is accepted because it can terminate', (steps) => {
     expect(problemsOf(steps)).toEqual([]);
   });
 
-  test('that only some requests take end as failed when they are too deep', () => {
+  test('that only some requests follow fail at the depth limit', () => {
     const { operations } = run(
       `
 duration: 1s
@@ -62,7 +62,7 @@ clients: { app: { target: a, arrivals: constant(10/s), operations: { order: 100%
   });
 });
 
-test('an operation that is handed on must be one of the callee', () => {
+test('a forwarded operation must exist at the callee', () => {
   expect(problemsOf('[ call b ]')).toEqual(['order']);
   expect(problemsOf('[ call b.pay ]')).toEqual([]);
 });
@@ -81,7 +81,7 @@ describe('an if needs a call before it', () => {
     '[ call b.pay, wait 1ms, if failed: [ if no: [ wait 1ms ] ] ]',
     '[ together: [ call b.pay ], if failed: [ wait 1ms ] ]',
     '[ by chance: { 50%: [ call b.pay ] }, if missing: [ wait 1ms ] ]',
-    // From the second time on there is one.
+    // From the second iteration on there is a preceding call.
     '[ repeat 2: [ if missing: [ wait 1ms ], call b.pay ] ]',
   ])('%s is fine', (steps) => {
     expect(problemsOf(steps)).toEqual([]);

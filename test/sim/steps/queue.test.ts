@@ -1,4 +1,4 @@
-/** A service with a few threads and nothing to call is the queue that theory knows. */
+/** A service with a few threads and no calls matches the queue of queueing theory. */
 import { expect, test } from 'vitest';
 import { erlangC } from '../../../src/analysis/stats/theory.js';
 import { run } from '../calls/running.js';
@@ -15,7 +15,7 @@ nodes: { api: { model: service, params: { ${params} } } }
 clients: { app: { target: api, arrivals: poisson(300/s), operations: { read: 100% }, timeout: 10s } }`,
     {},
   );
-  // Whoever came after the end need not have been answered.
+  // Requests that arrived after the end may have no response.
   const latencies = operations.flatMap(({ completedAt, invokedAt }) =>
     completedAt === undefined ? [] : [(completedAt - invokedAt) / 1e9],
   );

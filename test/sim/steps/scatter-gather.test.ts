@@ -1,4 +1,4 @@
-/** Who waits for all shards waits for the slowest of so many independent draws: F(x)^n. */
+/** A request that waits for all n shards takes the maximum of n independent samples, with distribution F(x)^n. */
 import { expect, test } from 'vitest';
 import { simulate } from '../../../src/experiment/simulate.js';
 import { parseDistribution, quantile } from '../../../src/language/distributions/index.js';
@@ -9,7 +9,7 @@ const SHARDS = 50;
 const shard = parseDistribution('lognormal(p50=5ms, p99=50ms)', { ...NOTHING_OUTSIDE, of: 'duration' });
 if (!shard.ok) throw new Error(shard.problem.expected);
 const quantileOf = quantile(shard.value);
-/** The quantile of the slowest of so many. */
+/** The quantile of the maximum of n samples. */
 const ofSlowest = (n: number, q: number) => quantileOf(Math.exp(Math.log(q) / n));
 
 test('pages of the scenario are as slow as the slowest of fifty draws', () => {
@@ -25,10 +25,10 @@ test('pages of the scenario are as slow as the slowest of fifty draws', () => {
   expect(latencies.length).toBeGreaterThan(1000);
   const below = (time: number) => latencies.filter((each) => each <= time).length / latencies.length;
   for (const q of [0.5, 0.99]) {
-    // One in 15,000 is further off by chance.
+    // A correct value exceeds this tolerance once in 15,000 trials.
     const error = 4 * Math.sqrt((q * (1 - q)) / latencies.length);
     expect(Math.abs(below(ofSlowest(SHARDS, q)) - q)).toBeLessThan(error);
   }
-  // It tells fifty from forty.
+  // Control: the test distinguishes fifty shards from forty.
   expect(below(ofSlowest(40, 0.5))).toBeLessThan(0.46);
 });

@@ -1,4 +1,4 @@
-/** What each step of a service does, beside the same without it. */
+/** The effect of each step of a service, compared with the same service without the step. */
 import { describe, expect, test } from 'vitest';
 import type { AnyModel } from '../../../src/model/index.js';
 import { run, server } from '../calls/running.js';
@@ -15,7 +15,7 @@ interface Options {
   readonly servers?: number;
 }
 
-/** One service does these steps for each request; `db` and `other` answer with what they are asked. */
+/** One service runs these steps for each request. `db` and `other` echo their requests. */
 function serve(steps: string, options: Options = {}) {
   const db = options.db ?? server((request, ctx) => ctx.ok(request, request.f));
   const record = run(
@@ -45,7 +45,7 @@ clients:
   };
 }
 
-/** What a store tells operations apart by. */
+/** The identity by which a store distinguishes operations. */
 const namesOf = (got: readonly { readonly session: number; readonly sequence: number }[]) =>
   new Set(got.map(({ session, sequence }) => `${session}/${sequence}`));
 
@@ -59,7 +59,7 @@ describe('compute and wait', () => {
     expect(serve('[ wait 10ms ]', oneCore).ms.slice(0, 4)).toEqual([10, 10, 10, 10]);
   });
 
-  test('a thread is held while its request waits, and the queue for one has an end', () => {
+  test('a waiting request holds its thread, and the queue for threads is bounded', () => {
     const twoThreads = { arrivals: busy, params: 'threads: 2,' };
     expect(serve('[ wait 10ms ]', twoThreads).ms.slice(0, 4)).toEqual([10, 10, 20, 20]);
     const { operations } = serve('[ wait 10ms ]', { arrivals: busy, params: 'threads: 2, queueLimit: 1,' });
@@ -70,18 +70,18 @@ describe('compute and wait', () => {
 });
 
 describe('call', () => {
-  test('asks for the same operation or another one, with key and value', () => {
+  test('sends the same operation or another one, with key and value', () => {
     expect(serve('[ call db ]').output).toBe('read');
     expect(serve('[ call db.scan ]').output).toBe('scan');
     expect(serve('[ compute 1ms ]').output).toBe(null);
     const db = server((request, ctx) => ctx.ok(request, 7));
     const { operations } = serve('[ call db, call db.write ]', { db });
     expect(db.got[0]!.key).toEqual(operations[0]!.key);
-    // A read has no value of its own, so that what was found can be written elsewhere.
+    // A read carries no value, so the value that it returned can be written elsewhere.
     expect(db.got[1]).toMatchObject({ f: 'write', value: 7, key: db.got[0]!.key });
   });
 
-  test('nobody may ask a service for what it does not do', () => {
+  test('calling an operation that a service does not have is an error', () => {
     const ask = (operation: string, f: string) => () =>
       run(
         `
@@ -97,7 +97,7 @@ clients: { app: { target: api, arrivals: constant(10/s), operations: { ${f}: 100
     expect(ask('charge', 'bye')).toThrow(/an operation of api: buy/);
   });
 
-  test('goes by the policy for that callee', () => {
+  test('uses the policy for that callee', () => {
     const flaky = () =>
       server((request, ctx, nth) => (nth % 2 === 1 ? ctx.fail(request, 'broken') : ctx.ok(request, nth)));
     expect(serve('[ call db ]', { db: flaky() })).toMatchObject({ outcome: 'fail' });
@@ -106,7 +106,7 @@ clients: { app: { target: api, arrivals: constant(10/s), operations: { ${f}: 100
     });
   });
 
-  test('nothing is begun once whoever asked has given up', () => {
+  test('no step starts after the caller has given up', () => {
     const calls = (deadline: string) => {
       const db = server((request, ctx) => ctx.ok(request, null));
       serve('[ wait 10ms, wait 10ms, call db ]', { db, client: `deadline: ${deadline}` });
@@ -129,7 +129,7 @@ clients: { app: { target: db, attempts: 2, arrivals: "${arrivals}", operations: 
     expect(counters).toMatchObject([{ name: 'retries', value: 10 }]);
   });
 
-  test('an operation ends with what the last call came to, as told', () => {
+  test('an operation ends with the outcome of its last call', () => {
     const answers = {
       fail: server((request, ctx) => ctx.fail(request, 'broken')),
       no: server((request, ctx) => ctx.no(request, 'sold out')),
@@ -141,13 +141,13 @@ clients: { app: { target: db, attempts: 2, arrivals: "${arrivals}", operations: 
     expect(first(answers.unknown)).toMatchObject({ outcome: 'info', error: 'who knows' });
   });
 
-  test('a failure after a change is not told as if nothing had happened', () => {
+  test('a failure after a write is not reported as a definite failure', () => {
     const db = () =>
       server((request, ctx) => (request.f === 'charge' ? ctx.fail(request, 'broken') : ctx.ok(request, 1)));
     expect(serve('[ call db.write, call db.charge ]', { db: db() }).outcome).toBe('info');
     expect(serve('[ call db.read, call db.charge ]', { db: db() }).outcome).toBe('fail');
     expect(serve('[ call db.write, fail ]', { db: db() }).outcome).toBe('info');
-    // Given up, but under way.
+    // The call was abandoned but is still in flight.
     expect(serve('[ first 1 of: [ wait 1ms, call slow.write ], fail ]').outcome).toBe('info');
     expect(serve('[ first 1 of: [ wait 1ms, call slow.read ], fail ]').outcome).toBe('fail');
   });
@@ -165,18 +165,18 @@ describe('if', () => {
     return outcome === 'ok' ? output : outcome;
   };
 
-  test('looks at what the last call came to', () => {
+  test('branches on the outcome of the last call', () => {
     const all = 'if failed: [ call db.a ], if no: [ call db.b ], if missing: [ call db.c ]';
     expect(['bad', 'held', 'none', 'fine'].map((f) => last(f, all))).toEqual(['a', 'b', 'c', 'fine']);
   });
 
-  test('what it does not look at ends the operation', () => {
+  test('an outcome without a branch ends the operation', () => {
     expect(last('bad', 'if no: [ call db.b ]')).toBe('fail');
     expect(last('held', 'if failed: [ call db.a ]')).toBe('fail');
     expect(last('bad', 'if failed: []')).toBe(null);
   });
 
-  test('may end the operation with an answer of its own', () => {
+  test('may end the operation with its own response', () => {
     expect(last('none', 'if missing: respond no, call db.a')).toBe('fail');
     expect(last('fine', 'if missing: respond no, call db.a')).toBe('a');
     const { record } = serve('[ respond no ]');
@@ -184,15 +184,15 @@ describe('if', () => {
   });
 });
 
-describe('several at once', () => {
-  test('together waits for all, first for so many', () => {
+describe('concurrent steps', () => {
+  test('together waits for all steps, and first for the given number', () => {
     expect(serve('[ wait 10ms, wait 20ms, wait 30ms ]').ms[0]).toBe(60);
     expect(serve('[ together: [ wait 10ms, wait 20ms, wait 30ms ] ]').ms[0]).toBe(30);
     expect(serve('[ first 2 of: [ wait 10ms, wait 20ms, wait 30ms ] ]').ms[0]).toBe(20);
     expect(serve('[ together: [ [ wait 10ms, wait 20ms ], wait 5ms ] ]').ms[0]).toBe(30);
   });
 
-  test('together fails with one of them, first only when too few are left', () => {
+  test('together fails if any step fails, and first only when too few are left', () => {
     const db = () =>
       server((request, ctx) =>
         request.f === 'bad' ? ctx.fail(request, 'broken') : ctx.ok(request, request.f),
@@ -204,7 +204,7 @@ describe('several at once', () => {
     expect(outcome('[ first 2 of: [ call db.bad, call db ] ]')).toBe('fail');
   });
 
-  test('those that are given up leave their core', () => {
+  test('abandoned steps release their core', () => {
     const steps = '[ first 1 of: [ compute 900ms, wait 10ms ] ]';
     const { ms } = serve(steps, { params: 'cores: 1,' });
     expect(new Set(ms)).toEqual(new Set([10]));
@@ -212,7 +212,7 @@ describe('several at once', () => {
 });
 
 describe('call every', () => {
-  /** The first takes 10 ms, the next 20 ms…, and so many of them fail at once. */
+  /** The first member takes 10 ms, the next 20 ms, and so on. The given number of members fail immediately. */
   const staggered = (failing = 0) =>
     server((request, ctx) => {
       const nth = ctx.self - ctx.members[0]! + 1;
@@ -224,7 +224,7 @@ describe('call every', () => {
     return operations[0]!.outcome === 'ok' ? ms[0] : operations[0]!.error;
   };
 
-  test('asks each member and waits for all, or fails as the first that failed', () => {
+  test('calls each member and waits for all, or fails with the first failure', () => {
     const db = staggered();
     expect(first('call every db.scan', db)).toBe(30);
     expect(db.got.slice(0, 3).map(({ by, f }) => [by - db.got[0]!.by, f])).toEqual([
@@ -247,14 +247,14 @@ describe('call every', () => {
     expect(() => first('first 4 of: [ call every db ]')).toThrow(/at least 4 steps/);
   });
 
-  test('goes by the policy for the group at each member', () => {
+  test('applies the policy for the group to each member', () => {
     const calls = (fallback: string) => `db: { timeout: 15ms, fallback: ${fallback} }`;
     const { operations, ms } = serve('[ call every db ]', { db: staggered(), calls: calls('value(null)') });
     expect([operations[0]!.degraded, ms[0]]).toEqual([true, 15]);
     expect(first('call every db', staggered(), { calls: calls('none') })).toBe('timeout');
   });
 
-  test('asks each member under a name of its own, and a repeated request asks under the same', () => {
+  test('uses a distinct request id per member, and the same ids when the request is repeated', () => {
     const db = server((request, ctx) => ctx.ok(request, 1));
     const client = 'timeout: 20ms, attempts: 2, balance: round-robin, until: 1s';
     const steps = '[ repeat 2: [ call every db.write ], first 2 of: [ call every db.write ], call slow ]';
@@ -262,13 +262,13 @@ describe('call every', () => {
     // Two attempts each; three members in three rounds.
     expect(db.got.length).toBe(operations.length * 2 * 9);
     expect(namesOf(db.got).size).toBe(operations.length * 9);
-    // Also with who was asked: the same member each time.
+    // Each id also goes to the same member each time.
     const asked = db.got.map(({ session, sequence, by }) => ({ session, sequence: sequence + by / 100 }));
     expect(namesOf(asked).size).toBe(operations.length * 9);
   });
 });
 
-test('repeat does steps again, each as an operation of its own', () => {
+test('repeat runs its steps again, each time as a separate operation', () => {
   const db = server((request, ctx) => ctx.ok(request, 1));
   const { operations } = serve('[ repeat 3: [ call db ] ]', { db });
   expect(db.got.length).toBe(3 * operations.length);
@@ -278,10 +278,10 @@ test('repeat does steps again, each as an operation of its own', () => {
 describe('chance', () => {
   const many = 'constant(500/s)';
 
-  test('decides the same for a repeated request, on any server, and anew in each round', () => {
+  test('takes the same branch for a repeated request on any server, and is drawn again in each iteration', () => {
     const tossed = (steps: string) => {
       const db = server((request, ctx) => ctx.ok(request, 1));
-      // Whoever gives up after 20 ms asks twice.
+      // A caller that times out after 20 ms sends the request twice.
       const client = 'until: 1s, timeout: 20ms, attempts: 2, balance: round-robin';
       serve(`[ repeat 2: [ ${steps} ], call slow ]`, { db, arrivals: many, client, servers: 3 });
       expect(db.got.length).toBeGreaterThan(1500);

@@ -19,7 +19,7 @@ interface Setting {
 
 type Answer = (request: Request, ctx: Ctx, nth: number) => void;
 
-/** Runs one client group against servers that answer as told; latency 1 ms each way. */
+/** Runs one client group against servers that respond as instructed. The latency is 1 ms each way. */
 function run(answer: Answer, { client = {}, faults = [], servers = 1, rest = {} }: Setting = {}) {
   const requests: (Request & { at: number; server: number })[] = [];
   const model = modelOf({
@@ -46,7 +46,7 @@ const latency = (o: Operation) => o.completedAt! - o.intendedAt!;
 const closed = (think: number) => ({ kind: 'closed', think: constant(think) }) as const;
 
 describe('an open loop', () => {
-  test('goes on asking while nobody answers: no coordinated omission', () => {
+  test('keeps sending while there are no responses, which avoids coordinated omission', () => {
     const pause = fault({ kind: 'pause', nodes: all }, 2 * S, S);
     const { operations } = run(yes, {
       client: { arrivals: { kind: 'constant', rate: 100 }, timeout: 5 * S },
@@ -61,7 +61,7 @@ describe('an open loop', () => {
     expect(mean).toBeGreaterThan(0.4 * S);
   });
 
-  test('a closed loop beside it would hide the wait', () => {
+  test('control: a closed loop would hide the wait', () => {
     const pause = fault({ kind: 'pause', nodes: all }, 2 * S, S);
     const { operations } = run(yes, {
       client: { arrivals: closed(8 * MS), timeout: 5 * S },
@@ -80,7 +80,7 @@ describe('an open loop', () => {
     expect(run(yes, { client: { ...poisson, maxOperations: 17 } }).operations).toHaveLength(17);
   });
 
-  test('sheds what is more than may be under way, as failures that never left', () => {
+  test('sheds operations above the in-flight limit, as definite failures that were never sent', () => {
     const { operations, requests } = run(silence, {
       client: { arrivals: { kind: 'constant', rate: 100 }, maxInFlight: 20, timeout: S },
     });
@@ -102,7 +102,7 @@ describe('an open loop', () => {
 });
 
 describe('a closed loop', () => {
-  test('waits for its answer, thinks, and asks again', () => {
+  test('waits for the response and the think time before it sends again', () => {
     const { operations } = run(yes, { client: { arrivals: closed(8 * MS), count: 1 } });
     expect(operations.slice(0, 3).map((o) => o.invokedAt)).toEqual([8 * MS, 18 * MS, 28 * MS]);
     expect(new Set(operations.map((o) => o.process)).size).toBe(1);
@@ -140,13 +140,13 @@ describe('timeouts', () => {
   };
   const { operations, requests } = run(answer, { client: { arrivals: closed(8 * MS), timeout: 100 * MS } });
 
-  test('are recorded as info when the client gives up, and stay open; a late answer changes nothing', () => {
+  test('are recorded as info when the client gives up, and stay open; a late response changes nothing', () => {
     expect(operations[1]).toMatchObject({ outcome: 'info', output: null, error: 'timeout', end: Infinity });
     expect(latency(operations[1]!)).toBe(100 * MS);
     expect(operations[3]).toMatchObject({ outcome: 'info', error: 'crashed half way', end: Infinity });
   });
 
-  test('retire the session: another one goes on', () => {
+  test('retire the session, and the client continues with a new one', () => {
     expect(operations.slice(0, 6).map((o) => o.process)).toEqual([0, 0, 1, 1, 2, 2]);
     expect(requests.slice(0, 6).map(({ session, sequence }) => [session, sequence])).toEqual([
       [0, 1],
@@ -166,12 +166,12 @@ describe('routes', () => {
       ctx.self === 2 ? ctx.ok(request, 1) : ctx.redirect(request, target);
   const client = { arrivals: closed(8 * MS), maxOperations: 5 } as const;
 
-  test('sticky: whoever a request was only passed on to is not asked the next time', () => {
+  test('sticky: a node that only received a forwarded request is not called next time', () => {
     const asked: number[] = [];
     const front = modelOf({
       request(_s: unknown, request: Request, ctx: Ctx) {
         asked.push(ctx.self);
-        // The second group answers in the name of the first.
+        // The second group responds on behalf of the first.
         if (ctx.self === 0) ctx.send(1, request);
         else ctx.ok(request, 'from behind');
       },
@@ -192,18 +192,18 @@ describe('routes', () => {
     expect(requests.slice(1).every(({ server }) => server === 2)).toBe(true);
   });
 
-  test('one that knows nobody is left after a while for the next', () => {
+  test('a client leaves a server that knows no leader, and tries the next after a delay', () => {
     const { operations } = run(redirectTo(undefined), { client, servers: 3 });
     expect(operations.every((o) => o.outcome === 'ok')).toBe(true);
   });
 
-  test('pinned: each client keeps to its own, also after a redirect', () => {
+  test('pinned: each client stays with its server, even after a redirect', () => {
     const answer: Answer = (request, ctx, nth) => (nth === 1 ? ctx.redirect(request, 2) : ctx.ok(request, 1));
     const { requests } = run(answer, { client: { ...client, balance: { kind: 'pinned' } }, servers: 3 });
     expect(requests.map(({ server }) => server)).toEqual([0, 2, 0, 0, 0, 0]);
   });
 
-  test('round-robin asks each in turn, random all of them', () => {
+  test('round-robin calls each server in turn, and random reaches all servers', () => {
     const servers = (kind: 'round-robin' | 'random') =>
       run(yes, { client: { ...client, balance: { kind }, maxOperations: 60 }, servers: 3 }).requests.map(
         ({ server }) => server,
@@ -214,7 +214,7 @@ describe('routes', () => {
     expect(drawn).not.toEqual(servers('round-robin'));
   });
 
-  test('a redirect to no server, or in a circle, ends with the timeout and not with the run', () => {
+  test('a redirect to no server, or a redirect loop, times out the operation without ending the run', () => {
     for (const to of [99, 1]) {
       const answer: Answer = (request, ctx) => ctx.redirect(request, ctx.self === 1 && to === 1 ? 0 : to);
       const { operations } = run(answer, { client: { ...client, timeout: 100 * MS }, servers: 2 });
@@ -224,7 +224,7 @@ describe('routes', () => {
 });
 
 describe('retries', () => {
-  test('ask again elsewhere in the same session with the same sequence, and answer once', () => {
+  test('go to another server with the same session and sequence number, and complete once', () => {
     const answer: Answer = (request, ctx) => {
       if (ctx.self === 1) ctx.ok(request, 1);
     };
@@ -268,7 +268,7 @@ describe('histories', () => {
     crash: fc.boolean(),
   });
 
-  /** What must hold of any history; throws if it does not. */
+  /** Checks the invariants of every history, and throws if one is violated. */
   function check(operations: readonly Operation[]) {
     const positions = operations.flatMap(({ start, end }) => [start, end]).filter(Number.isFinite);
     expect(new Set(positions).size).toBe(positions.length);
@@ -278,7 +278,7 @@ describe('histories', () => {
       expect(o.end).toBeGreaterThan(o.start);
       if (o.completedAt !== undefined) expect(o.completedAt).toBeGreaterThanOrEqual(o.invokedAt);
     });
-    // Positions respect real time: what ended before another began stands before it.
+    // Positions respect real time: an operation that ended before another began is ordered before it.
     const events = operations.flatMap((o) => [
       { position: o.start, at: o.invokedAt },
       ...(Number.isFinite(o.end) ? [{ position: o.end, at: o.completedAt! }] : []),
@@ -287,7 +287,7 @@ describe('histories', () => {
     events.forEach(({ at: t }, i) => {
       if (i > 0) expect(t).toBeGreaterThanOrEqual(events[i - 1]!.at);
     });
-    // A session does one thing at a time, and nothing after it came to nobody-knows.
+    // A session runs one operation at a time, and none after an unknown outcome.
     const last = new Map<number | string, number>();
     for (const { process, start, end } of operations) {
       expect(last.get(process) ?? -1).toBeLessThan(start);
@@ -295,7 +295,7 @@ describe('histories', () => {
     }
   }
 
-  test('respect real time, and a session has one operation under way, whatever happens', () => {
+  test('respect real time, and a session has at most one operation in flight, under any faults', () => {
     fc.assert(
       fc.property(setting, ({ open, count, retry, loss, duplicate, crash }) => {
         const client = {
@@ -319,7 +319,7 @@ describe('histories', () => {
     );
   });
 
-  test('negative control: a session with two operations under way, or a swapped position, is found out', () => {
+  test('negative control: two concurrent operations in a session, or a swapped position, are detected', () => {
     const { operations } = run(yes, { client: { arrivals: closed(5 * MS), count: 3 } });
     check(operations);
     expect(() => check(operations.map((o) => ({ ...o, process: 0 })))).toThrow();

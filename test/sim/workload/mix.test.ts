@@ -1,4 +1,4 @@
-/** Mixes: operations by weight, keys by popularity, values that tell writes apart. */
+/** Workload mixes: operation weights, key popularity, and unique values for writes. */
 import { describe, expect, test } from 'vitest';
 import { pow } from '../../../src/kernel/math.js';
 import { createStreams } from '../../../src/kernel/random.js';
@@ -45,7 +45,7 @@ describe('keys', () => {
     expect(chiSquare(counts, others)).toBeLessThan(LEVEL);
   });
 
-  test('one key is key 0', () => {
+  test('a single key is key 0', () => {
     expect(keyCounts({ kind: 'zipf', count: 1, exponent: 1 })).toEqual([DRAWS]);
   });
 });
@@ -57,7 +57,7 @@ describe('operations', () => {
     { f: 'cas', weight: 0.1 },
   ];
 
-  test('come by their weights', () => {
+  test('occur in proportion to their weights', () => {
     const mix = mixOf({ operations });
     const counts = new Map(operations.map(({ f }) => [f, 0]));
     for (let i = 0; i < DRAWS; i++) {
@@ -68,7 +68,7 @@ describe('operations', () => {
     expect(chiSquare([...counts.values()], [0.52, 0.38, 0.1])).toBeLessThan(LEVEL);
   });
 
-  test('carry a value where they change something, each its own', () => {
+  test('carry a unique value if they write', () => {
     const mix = mixOf({ operations });
     const written: unknown[] = [];
     for (let i = 0; i < 1000; i++) {
@@ -81,7 +81,7 @@ describe('operations', () => {
       expect(mixOf({ operations: [{ f, weight: 1 }] }).next().value).toBeNull();
   });
 
-  test('a cas expects what was seen last of its key', () => {
+  test('a cas expects the value last seen for its key', () => {
     const mix = mixOf({ operations: [{ f: 'cas', weight: 1 }] });
     expect(mix.next().value).toEqual([null, 1]);
     mix.saw(0, 17);
@@ -90,7 +90,7 @@ describe('operations', () => {
   });
 });
 
-test('keys do not move when the operations change', () => {
+test('the key sequence stays the same when the operations change', () => {
   const keys: Keys = { kind: 'uniform', count: 1000 };
   const take = (operations: ClientGroup['operations']) => {
     const mix = mixOf({ keys, operations });

@@ -1,4 +1,4 @@
-/** The recorder: operations as Jepsen has them, positions in real-time order, all of it in the digest. */
+/** The recorder stores operations as Jepsen does, orders them by real time, and includes them in the digest. */
 import { describe, expect, test } from 'vitest';
 import { createDigest } from '../../../src/kernel/digest.js';
 import { createRecorder } from '../../../src/sim/workload/recorder.js';
@@ -55,14 +55,14 @@ describe('operations', () => {
     });
   });
 
-  test('a failed or open one has no output, whatever came with the reply', () => {
+  test('a failed or open operation has no output, whatever the reply contained', () => {
     const { a } = recorders();
     a.complete(a.invoke(0, { f: 'read' }, 1, 1), 'fail', 17, 2, 'db/1', undefined);
     expect(a.record().operations[0]!.output).toBeNull();
   });
 });
 
-test('every part of what clients asked and saw is in the digest', () => {
+test('every part of each request and response affects the digest', () => {
   const told = (f: string, key: number, value: number, outcome: 'ok' | 'fail' | 'info', output: number) => {
     const { a, digest } = recorders();
     a.complete(a.invoke(0, { f, key, value }, 1, 1), outcome, output, 2, 'db/1', undefined);

@@ -1,4 +1,4 @@
-/** Clients that find keys themselves: by the layout they know of, and by what redirects tell them of a newer one. */
+/** Clients that route by key, using the layout that they have cached and newer layouts from redirects. */
 import { expect, test } from 'vitest';
 import { simulate } from '../../../src/experiment/simulate.js';
 import { type AnyModel, defineModel, type Router } from '../../../src/model/index.js';
@@ -21,11 +21,11 @@ const router = (generation: number): Router => ({
 
 interface Setting {
   readonly news: boolean;
-  /** Answers nobody. */
+  /** Never responds. */
   readonly deaf?: number;
 }
 
-/** Moves all keys on by one after half a second; whoever does not have a key sends the client away. */
+/** Shifts every key to the next node after half a second. A node redirects requests for keys that it does not own. */
 function movingStore(asked: SearchInput[], { news, deaf }: Setting): AnyModel {
   return defineModel({
     name: 'test/moving',
@@ -68,24 +68,24 @@ function ask(setting: Setting) {
   return { asked, operations: record.clients[0]!.operations };
 }
 
-/** How often a server was asked for a key that it did not have. */
+/** The number of requests that reached a server that did not own the key. */
 const inVain = (asked: readonly SearchInput[]): number =>
   asked.filter(({ at, key, server }) => router(at < MOVES_AT ? 0 : 1).whom({ f: '', key }) !== server).length;
 
-test('the node that has the key is asked, and one redirect teaches the whole layout', () => {
+test('requests go to the owner of the key, and one redirect updates the whole layout', () => {
   const { asked, operations } = ask({ news: true });
   expect(operations.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThan(95);
   expect(new Set(asked.map(({ server }) => server)).size).toBe(SERVERS);
   expect(inVain(asked)).toBe(1);
 });
 
-test('without news each request after the move goes to the wrong node first', () => {
+test('without layout updates, each request after the move goes to the wrong node first', () => {
   const { asked } = ask({ news: false });
   expect(inVain(asked)).toBe(asked.filter(({ at }) => at >= MOVES_AT).length / 2);
   expect(inVain(asked)).toBeGreaterThan(40);
 });
 
-test('one that does not answer is passed over, and asked again the next time', () => {
+test('a node that does not respond is skipped, and tried again for the next request', () => {
   const { asked } = ask({ news: true, deaf: 1 });
   const its = asked.filter(({ at, key }) => at < MOVES_AT && router(0).whom({ f: '', key }) === 1);
   const heard = its.filter(({ server }) => server === 1);

@@ -1,4 +1,4 @@
-/** Sessions: one operation at a time, numbers that nobody else has, nothing kept of those that are dropped. */
+/** Sessions run one operation at a time and have unique numbers. Dropped sessions leave no state. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Session, Sessions } from '../../../src/sim/workload/sessions.js';

@@ -1,4 +1,4 @@
-/** What an answer says that a session has seen comes back with the session's next request, and with no other's. */
+/** The token in a response is sent with the next request of the same session, and of no other session. */
 import { expect, test } from 'vitest';
 import { simulate } from '../../../src/experiment/simulate.js';
 import type { AnyModel } from '../../../src/model/index.js';
@@ -11,7 +11,7 @@ interface SearchInput {
   readonly token: unknown;
 }
 
-/** Answers each request with a token that names it; every fifth request gets no answer. */
+/** Responds to each request with a token that identifies it. Every fifth request gets no response. */
 function tokens(asked: SearchInput[], hands: boolean): AnyModel {
   return defineModel({
     name: 'test/tokens',
@@ -50,20 +50,20 @@ function ask(hands: boolean): readonly SearchInput[] {
   return asked;
 }
 
-test('each request carries what the last answer of its session said', () => {
+test('each request carries the token of the last response in its session', () => {
   const asked = ask(true);
   const later = asked.filter(({ sequence }) => sequence > 1);
   expect(later.length).toBeGreaterThan(100);
   for (const { session, sequence, token } of later) expect(token).toEqual([session, sequence - 1]);
 });
 
-test('the first of a session carries none, also after a session that got no answer', () => {
+test('the first request of a session carries no token, even after a session that got no response', () => {
   const first = ask(true).filter(({ sequence }) => sequence === 1);
   expect(first.length).toBeGreaterThan(50);
   expect(first.filter(({ token }) => token !== undefined)).toEqual([]);
 });
 
-test('none is carried where none is handed out', () => {
+test('requests carry no token if the server issues none', () => {
   const asked = ask(false);
   expect(asked.length).toBeGreaterThan(300);
   expect(asked.filter((each) => 'token' in each && each.token !== undefined)).toEqual([]);

@@ -1,4 +1,4 @@
-/** Transactions of clients: what is sent, restarts, figures, claims and errors. */
+/** Client transactions: requests, restarts, metrics, expectations and errors. */
 import { describe, expect, test } from 'vitest';
 import { checkTransactionHistory } from '../../../src/analysis/check/transactions/from-text.js';
 import { readHistory } from '../../../src/analysis/history/read-history.js';
@@ -23,7 +23,7 @@ nodes: { db: { model: transactions/store, params: { isolation: ${isolation}, rou
 clients: { app: { target: db, count: 4, arrivals: closed(think=5ms), keys: uniform(5), transactions: { ${transactions} }, restarts: 2 } }
 expect: [${expectations}]`;
 
-/** One transaction, against a model that answers its nth request in this way. */
+/** Runs one transaction against a model that gives these responses in order. */
 function scripted(
   policy: string,
   answer: (request: Request, ctx: Pick<Context<ModelTypes>, 'ok' | 'no' | 'abort'>, nth: number) => void,
@@ -81,7 +81,7 @@ describe('restarts', () => {
     },
   );
 
-  test('do not follow a no, or an attempt that may have committed', () => {
+  test('do not follow a rejection, or an attempt that may have committed', () => {
     expect(scripted('restarts: 2', (request, ctx) => ctx.no(request, 'sold out')).tally).toMatchObject({
       no: 1,
       aborted: 0,
@@ -174,7 +174,7 @@ test.each([
   expect(JSON.stringify(parsed(store('optimistic', transactions, expectation)))).toContain(message);
 });
 
-test('isolation is not judged beside writes that are no transactions', () => {
+test('isolation is not checked if there are writes outside transactions', () => {
   const read = parsed(store('optimistic', 't: registers', 'serializable(app)'), {
     'clients.app.operations': '{ t: 50%, write: 50% }',
   });

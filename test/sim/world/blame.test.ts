@@ -4,8 +4,8 @@ import type { AnyModel, Request } from '../../../src/model/index.js';
 import { pause, resume } from '../../../src/sim/world/lifecycle.js';
 import { type Ctx, MS, modelOf, noting, numbered, pair } from '../../support/world.js';
 
-describe('maxima and mistakes', () => {
-  test('more waiting at a paused node than fits ends the run and says so', () => {
+describe('limits and model errors', () => {
+  test('overflowing the inbox of a paused node ends the run with an explanation', () => {
     const { world, db, when } = pair(noting([]), { freeze: false });
     when(0, () => pause(world, db));
     when(1, () => {
@@ -27,7 +27,7 @@ describe('maxima and mistakes', () => {
   const boom = () => {
     throw new RangeError('boom');
   };
-  /** Of `throw` above. */
+  /** The line number of the `throw` above. */
   const line = readFileSync(new URL(import.meta.url), 'utf8')
     .split("throw new RangeError('boom')")[0]!
     .split('\n').length;
@@ -66,14 +66,17 @@ describe('maxima and mistakes', () => {
         tick: boom,
       }),
     ],
-  ])("an exception in %s is the model's, ends the run, and is told with file and line", (_where, model) => {
-    expect(blamed(model)).toEqual({
-      violations: [['db/1', 'no-exception', `db/1 threw RangeError: boom at blame.test.ts:${line}`]],
-      stopped: 'a model threw an exception',
-    });
-  });
+  ])(
+    'an exception in %s is attributed to the model, ends the run, and is reported with file and line',
+    (_where, model) => {
+      expect(blamed(model)).toEqual({
+        violations: [['db/1', 'no-exception', `db/1 threw RangeError: boom at blame.test.ts:${line}`]],
+        stopped: 'a model threw an exception',
+      });
+    },
+  );
 
-  test('so are a message that nobody handles, a send to no node, and a resource that is none', () => {
+  test('an unhandled message, an unknown recipient and an unknown resource are model errors', () => {
     expect(blamed(modelOf({})).violations[0]![2]).toContain('handles no messages of kind go');
     const lost = modelOf({ go: (_s: unknown, _m: unknown, ctx: Ctx) => ctx.send(17, { kind: 'x' }) });
     expect(blamed(lost).violations[0]![2]).toContain('17, which is not a node');
@@ -81,14 +84,14 @@ describe('maxima and mistakes', () => {
     expect(blamed(idle).violations[0]![2]).toContain('no resource "gpu"');
   });
 
-  test('our own bugs outside a model are not blamed on one', () => {
+  test('simulator bugs are not attributed to a model', () => {
     const { world, db, when } = pair(noting([]));
     when(MS, () => resume(world, db));
     expect(() => world.run(10 * MS, 100)).toThrow('only a node that is paused');
     expect(world.violations).toEqual([]);
   });
 
-  test('a timer beyond the end of time never comes up, and is no mistake', () => {
+  test('a timer beyond the maximum time never fires and is not an error', () => {
     const far = modelOf({ go: (_s: unknown, _m: unknown, ctx: Ctx) => ctx.setTimer({ kind: 'go' }, 1e16) });
     expect(blamed(far)).toMatchObject({ violations: [], stopped: undefined });
   });

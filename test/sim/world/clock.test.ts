@@ -1,4 +1,4 @@
-/** Clocks: offset, drift, jumps, and what a timer makes of them. */
+/** Clock offset, drift and jumps, and their effect on timers. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scheduleFaults } from '../../../src/sim/faults/schedule.js';
@@ -38,14 +38,14 @@ describe('a clock', () => {
     expect([clock.wall(1000), clock.monotonic(1000)]).toEqual([700, 1000]);
   });
 
-  test('a restart begins the monotonic clock anew and leaves the wall clock', () => {
+  test('a restart resets the monotonic clock but not the wall clock', () => {
     const clock = createClock(10, 0.5);
     clock.restart(1000);
     expect([clock.monotonic(1000), clock.wall(1000)]).toEqual([0, 1510]);
     expect(clock.monotonic(1100)).toBe(150);
   });
 
-  test('a rate has bounds, and taking drifts away again restores it', () => {
+  test('the clock rate is bounded, and removing the drifts restores it', () => {
     const clock = createClock(0, 0.0625);
     clock.addDrift(30, 0);
     expect(clock.inVirtualTime(1000)).toBe(500);
@@ -64,7 +64,7 @@ describe('a clock', () => {
     ),
     { maxLength: 50 },
   );
-  /** Readings of a clock after each act; a `look` lets that much time pass. */
+  /** Readings of a clock after each action. A `look` action advances time by the given amount. */
   function readings(script: readonly Act[], read: 'monotonic' | 'wall'): number[] {
     const clock = createClock(0, 0.1);
     let now = 0;
@@ -84,14 +84,14 @@ describe('a clock', () => {
     );
   });
 
-  test('negative control: the wall clock does', () => {
+  test('negative control: the wall clock can go back', () => {
     const property = fc.property(acts, (script) => forward(readings(script, 'wall')));
     expect(fc.check(property, { seed: 1 }).failed).toBe(true);
   });
 });
 
 describe("a node's timers", () => {
-  /** When three timers of a second each fire, one set after the other, and what the clocks then say. */
+  /** The firing times of three consecutive one-second timers, and the clock readings at those times. */
   function firings(drift: number, faults = {}) {
     const world = createWorld();
     const fired: number[][] = [];
@@ -114,7 +114,7 @@ describe("a node's timers", () => {
     return fired;
   }
 
-  test('fire early on a fast clock and late on a slow one; the sign is drawn', () => {
+  test('fire early on a fast clock and late on a slow one; the sign of the drift is random', () => {
     const instants = firings(0.25).map(([at]) => at);
     expect([
       [0.8 * S, 1.6 * S, 2.4 * S, 3.2 * S],
@@ -128,7 +128,7 @@ describe("a node's timers", () => {
     expect(firings(0, drift).map(([at]) => at)).toEqual([S, 2 * S, 2.8 * S]);
   });
 
-  test('do not notice a jump', () => {
+  test('are not affected by a clock jump', () => {
     const jump = { kind: 'clock', nodes: all, jump: -10 * S, drift: 0 };
     expect(firings(0, jump)).toEqual([
       [S, S, S],

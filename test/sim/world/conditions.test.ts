@@ -1,4 +1,4 @@
-/** Conditions that tests should reach: counted from 0, with the faults that were active, and what befalls disks. */
+/** Coverage conditions: their counts start at 0 and record the active faults. Also the conditions of disks. */
 
 import { describe, expect, test } from 'vitest';
 import { respond } from '../../../models/caching/plugin/respond.js';
@@ -47,7 +47,7 @@ const ACTIONS: Readonly<Record<Exclude<FaultAction['kind'], 'own'> | 'respond', 
 const { crash, restart, pause, partition } = ACTIONS;
 const jump: FaultAction = { kind: 'clock', nodes: one, jump: S, drift: 0 };
 
-/** Three nodes that answer whatever is asked, under the name of the only model that `respond` hits. */
+/** Three nodes that respond to every request. They use the name of the only model that the `respond` fault affects. */
 function town(): World {
   const world = createWorld();
   const request = (_s: unknown, message: Request, ctx: Ctx) => ctx.ok(message, null);
@@ -82,17 +82,17 @@ describe('a fault is active', () => {
     expect(activeAt([fault(action, S)], [0.5, 1.5, 9.5])).toEqual([[], [kindOf(action)], [kindOf(action)]]);
   });
 
-  test('not after the instant that is all it takes', () => {
+  test('not after an instantaneous fault has happened', () => {
     const ask = fault(ACTIONS.ask, S);
     expect(activeAt([ask, fault(jump, S)], [1, 1.5, 9])).toEqual([[], [], []]);
     expect(activeAt([fault(crash, S, 5 * S), fault(restart, 2 * S)], [1.5, 2.5])).toEqual([['crash'], []]);
   });
 
-  test('as long as it says, though its effect is a jump', () => {
+  test('for its stated duration, even if its effect is a jump', () => {
     expect(activeAt([fault(jump, S, S)], [0.5, 1.5, 2.5])).toEqual([[], ['clock'], []]);
   });
 
-  test('only until another fault has restarted all its nodes, and ends no more after that', () => {
+  test('only until another fault has restarted all its nodes, and does not end a second time', () => {
     const both: FaultAction = { kind: 'crash', nodes: { kind: 'union', of: [one, two] }, disk: undefined };
     const plan = (duration?: number) => [
       fault(both, S, duration),
@@ -111,7 +111,7 @@ describe('a fault is active', () => {
     expect(activeAt(plan, [1.5, 2.5, 3.5])).toEqual([['pause'], ['crash'], []]);
   });
 
-  test('while any of its kind is', () => {
+  test('while any fault of its kind is active', () => {
     const other: FaultAction = { kind: 'partition', shape: { kind: 'isolate', of: two } };
     const plan = [fault(partition, S, 2 * S), fault(other, 2 * S, 2 * S), fault(pause, 2 * S, S)];
     expect(activeAt(plan, [1.5, 2.5, 3.5, 4.5])).toEqual([
@@ -122,7 +122,7 @@ describe('a fault is active', () => {
     ]);
   });
 
-  test('not while it looks for its victim', () => {
+  test('not while it waits for a target', () => {
     const waits = fault(crash, 1.5 * S, S); // until the node is up again
     expect(activeAt([fault(crash, S, S), waits], [1.2, 1.8, 2.5, 3.1])).toEqual([
       ['crash'],
@@ -134,8 +134,8 @@ describe('a fault is active', () => {
   });
 });
 
-describe('what befalls a disk', () => {
-  /** One node that writes ten records and syncs them if told to; it crashes at 1 s. */
+describe('a disk condition', () => {
+  /** One node that writes ten records and optionally syncs them. It crashes at 1 s. */
   function misfortunes({ syncs = false, keep = 'lose' as 'lose' | 'tear', corrupt = 0 }) {
     const kept = new Set<string>();
     for (const seed of ['1', '2', '3', '4', '5']) {
@@ -169,7 +169,7 @@ describe('what befalls a disk', () => {
     return [...kept].sort();
   }
 
-  test('is told of if it happened', () => {
+  test('is reported if it occurred', () => {
     expect(misfortunes({})).toEqual(['a crash loses unsynced writes']);
     expect(misfortunes({ keep: 'tear' })).toEqual([
       'a crash loses unsynced writes',
@@ -178,7 +178,7 @@ describe('what befalls a disk', () => {
     expect(misfortunes({ syncs: true, corrupt: 0.5 })).toEqual(['a record is lost from the disk']);
   });
 
-  test('and of nothing otherwise', () => {
+  test('is not reported otherwise', () => {
     expect(misfortunes({ syncs: true })).toEqual([]);
     expect(misfortunes({ syncs: true, keep: 'tear' })).toEqual([]);
   });
@@ -202,7 +202,7 @@ describe('conditions of a model', () => {
     ]);
   });
 
-  test('must be listed: a slip of the pen would be one that is never reached', () => {
+  test('must be declared, so that a typo is not taken for an unreached condition', () => {
     expect(runOf('it strats').world.violations[0]!.explanation).toContain(
       '"it strats" is not declared in the sometimes list of the model of db',
     );

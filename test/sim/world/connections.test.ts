@@ -1,4 +1,4 @@
-/** Connections between nodes: order, retransmission, and news of crashes. */
+/** Connections between nodes: ordering, retransmission, and crash notifications. */
 import { expect, test } from 'vitest';
 import { type Ctx, modelOf } from '../../support/world.js';
 import { run } from '../calls/running.js';

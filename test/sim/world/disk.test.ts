@@ -1,4 +1,4 @@
-/** Disks: what survives a crash, in which order syncs complete, and what trouble does. */
+/** Disks: what survives a crash, the order in which syncs complete, and the effect of disk faults. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createStreams } from '../../../src/kernel/random.js';
@@ -68,7 +68,7 @@ describe('a crash', () => {
     );
   });
 
-  test('on a disk that tears keeps a prefix of what was pending, in its order', () => {
+  test('with torn writes keeps a prefix of the pending writes, in order', () => {
     fc.assert(
       fc.property(
         writes,
@@ -83,7 +83,7 @@ describe('a crash', () => {
     );
   });
 
-  test('tears anywhere, nothing and all included, each equally likely', () => {
+  test('tears at every position with equal probability, including both ends', () => {
     const draw = createStreams('1').named('tear');
     const pending: Write[] = Array.from({ length: 3 }, (_, i) => ({ kind: 'append', name: 'a', value: i }));
     const counts = [0, 0, 0, 0];
@@ -92,7 +92,7 @@ describe('a crash', () => {
     for (const count of counts) expect(Math.abs(count - 100)).toBeLessThan(28.5);
   });
 
-  test('negative control: a disk that loses the oldest writes first would be found out', () => {
+  test('negative control: a disk that loses the oldest writes first is detected', () => {
     const reordered = fc.property(writes, (pending) => {
       const kept = pending.slice(1); // what a tear that drops the first write leaves
       const prefixes = pending.map((_, i) => meaningOf(pending.slice(0, i)));
@@ -194,7 +194,7 @@ describe('syncs', () => {
   });
 });
 
-describe('trouble', () => {
+describe('disk faults', () => {
   const draw = createStreams('1').named('trouble');
   const trouble = (what: Partial<DiskCondition>): DiskCondition => ({
     sync: undefined,
@@ -206,7 +206,7 @@ describe('trouble', () => {
     ...what,
   });
 
-  test('a slow disk takes longer, the latest trouble decides, and each counts what it did', () => {
+  test('a slow disk takes longer, the latest fault applies, and each fault counts its effects', () => {
     const disk = createDisk(() => 10);
     const [slow, slower] = [trouble({ sync: () => 50 }), trouble({ sync: () => 70 })];
     disk.faults.push(slow);
@@ -220,7 +220,7 @@ describe('trouble', () => {
     expect([slow.syncs, slower.syncs]).toEqual([1, 2]);
   });
 
-  test('a full disk completes no sync; what was pending goes with the next one', () => {
+  test('a full disk completes no sync; the next sync includes the pending writes', () => {
     const disk = createDisk(() => 10);
     const full = trouble({ full: true });
     disk.faults.push(full);
@@ -262,7 +262,7 @@ describe('trouble', () => {
   });
 });
 
-test('persist is synced at once, and does not wait for other writes', () => {
+test('persist is synced immediately, and does not wait for other writes', () => {
   const world = createWorld();
   const got: unknown[] = [];
   const model = modelOf(

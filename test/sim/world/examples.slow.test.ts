@@ -1,4 +1,4 @@
-/** The three example models pull the API in different directions; all three run end to end. */
+/** The three example models use different parts of the API. All three run end to end. */
 import { expect, test } from 'vitest';
 import { frontend } from '../../../models/examples/frontend.js';
 import { gossip } from '../../../models/examples/gossip.js';
@@ -10,7 +10,7 @@ import { clientGroup, MS, nodeGroup, S, scenario } from '../../support/scenario.
 const models = new Map<string, AnyModel>([station, frontend, gossip].map((m) => [m.name, m]));
 const exponential = (mean: number) => ({ distribution: { kind: 'exponential', mean } as const });
 
-test('a station under half load answers everything, at about twice the service time', () => {
+test('a station at half load serves every request in about twice the service time', () => {
   const s = scenario({
     duration: 100 * S,
     nodes: [
@@ -75,7 +75,7 @@ test('a front end degrades while one of its services is down, and fails without 
   expect(record.faults.map((f) => f.affected)).toEqual([1, 1]);
 });
 
-test('a rumour reaches ten thousand peers in the logarithm of their number', () => {
+test('a rumour reaches ten thousand peers in a logarithmic number of rounds', () => {
   const interval = { distribution: { kind: 'uniform', low: 90 * MS, high: 110 * MS } as const };
   const s = scenario({
     duration: 3 * S,
@@ -96,7 +96,7 @@ test('a rumour reaches ten thousand peers in the logarithm of their number', () 
   expect(Math.max(...heard.map((p) => p.at))).toBeLessThan(2 * S);
 });
 
-test('the same seed gives the same digest with either queue; another seed another', () => {
+test('the same seed gives the same digest with either event queue, and another seed a different digest', () => {
   const s = scenario({
     nodes: [
       nodeGroup({

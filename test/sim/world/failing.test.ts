@@ -1,8 +1,8 @@
-/** Nodes that a fault makes fail a share of their requests. */
+/** The `fail` fault, which makes nodes fail a fraction of their requests. */
 import { describe, expect, test } from 'vitest';
 import { run, server } from '../calls/running.js';
 
-/** 200 requests a second for 3 s, of which those of the second one meet the fault. */
+/** 200 requests a second for 3 s. The fault is active from 1 s to 2 s. */
 function shop(fault: string, { network = 'latency: 0s', client = '' } = {}) {
   const db = server((request, ctx) => ctx.ok(request, 1));
   const record = run(
@@ -20,7 +20,7 @@ faults: [ ${fault} ]`,
 }
 
 describe('fail', () => {
-  test('fails that share of requests while it lasts, and nothing is done for them', () => {
+  test('fails the given fraction of requests while it lasts, without executing them', () => {
     const { db, operations, failed, fault } = shop('{ at: 1s, for: 1s, fail: db, share: 20% }');
     expect(failed.length).toBeGreaterThan(20);
     expect(failed.length).toBeLessThan(60);
@@ -30,7 +30,7 @@ describe('fail', () => {
     expect(fault).toMatchObject({ kind: 'fail', affected: failed.length, unit: 'requests failed' });
   });
 
-  test('fails all where no share is said, of the nodes that it names alone', () => {
+  test('fails all requests by default, and only at the selected nodes', () => {
     const client = 'balance: round-robin';
     expect(shop('{ at: 1s, for: 1s, fail: db }', { client }).failed.length).toBe(200);
     expect(shop('{ at: 1s, for: 1s, fail: db/2 }', { client }).failed.length).toBe(100);
@@ -44,13 +44,13 @@ describe('fail', () => {
     expect(operations.length).toBe(600);
   });
 
-  test('says nothing certain of a request that the network delivers twice', () => {
+  test('gives an unknown outcome for a request that the network delivers twice', () => {
     const { operations, failed, db } = shop('{ at: 1s, for: 1s, fail: db, share: 50% }', {
       network: 'latency: 1ms, duplicate: 100%',
     });
     expect(failed).toEqual([]);
     expect(operations.filter(({ outcome }) => outcome === 'info').length).toBeGreaterThan(50);
-    // As the other copy was done for many of them.
+    // For many of these requests the other copy was executed.
     expect(new Set(db.got.map(({ value }) => value)).size).toBeGreaterThan(500);
   });
 });

@@ -1,4 +1,4 @@
-/** Faults: what each kind touches and says, waiting for a victim, overlaps, and draws that stay where they are. */
+/** Faults: what each kind affects and reports, waiting for a target, overlaps, and stable random draws. */
 import { describe, expect, test } from 'vitest';
 import type { Request } from '../../../src/model/index.js';
 import type { Fault, FaultAction } from '../../../src/sim/faults/index.js';
@@ -25,7 +25,7 @@ const END = 10 * S;
 
 const nobodyLeads = (_id: number, _now: number): boolean => false;
 
-/** Three nodes that greet each other every 100 ms and sync as often; the one whose turn it is leads. */
+/** Three nodes that exchange messages and sync every 100 ms. They take turns as leader. */
 function town(faults: readonly Fault[], { leads = nobodyLeads, seed = '1' } = {}) {
   const world = createWorld({ seed });
   const requests: Request[] = [];
@@ -85,7 +85,7 @@ const EVERY_KIND: readonly [FaultAction, string, number | 'some'][] = [
   [{ kind: 'slow', nodes: one, by: 3 }, 'jobs and disk syncs slowed', 10],
   [{ kind: 'delay', nodes: one, by: constant(MS) }, 'messages and timers delayed', 'some'],
   [{ kind: 'degrade', nodes: one, link: { latency: constant(5 * MS) } }, 'messages on degraded links', 40],
-  // Of the two others only one is at the other end.
+  // Only one of the other two nodes is at the far end of the link.
   [
     { kind: 'degrade', nodes: one, to: node('db', 2), link: { latency: constant(5 * MS) } },
     'messages on degraded links',
@@ -102,7 +102,7 @@ const EVERY_KIND: readonly [FaultAction, string, number | 'some'][] = [
 ];
 
 describe('each kind', () => {
-  test.each(EVERY_KIND)('%o reports what it touched', (action, unit, affected) => {
+  test.each(EVERY_KIND)('%o reports what it affected', (action, unit, affected) => {
     const [record] = town([fault(action, S + MS / 2, S)]).run();
     expect(record).toMatchObject({ kind: action.kind, from: S + MS / 2, to: 2 * S + MS / 2, unit });
     expect(record!.nodes.length).toBeGreaterThan(0);
@@ -110,7 +110,7 @@ describe('each kind', () => {
     else expect(record!.affected).toBe(affected);
   });
 
-  test('restart touches nodes that are down; corruption the records that a restart finds lost', () => {
+  test('restart affects nodes that are down, and corruption affects the records that are lost at a restart', () => {
     const records = town([
       fault({ kind: 'disk', nodes: one, sync: undefined, full: false, corrupt: 0.5 }, 0, 5 * S),
       fault({ kind: 'crash', nodes: one, disk: 'lose' }, 2 * S),
@@ -122,7 +122,7 @@ describe('each kind', () => {
     expect(records[1]).toMatchObject({ from: 2 * S, to: 3 * S }); // it was over when the other restarted it
   });
 
-  test('without a duration it lasts to the end, but for what is over in an instant', () => {
+  test('without a duration lasts to the end of the run, unless it is instantaneous', () => {
     const to = (action: FaultAction) => town([fault(action, S)]).run()[0]!.to;
     expect(to({ kind: 'pause', nodes: one })).toBe(END);
     expect(to({ kind: 'clock', nodes: one, jump: S, drift: 0 })).toBe(S);
@@ -143,8 +143,8 @@ describe('each kind', () => {
   });
 });
 
-describe('a fault that finds nobody', () => {
-  test('touches nothing and says so', () => {
+describe('a fault without a target', () => {
+  test('affects nothing and reports that', () => {
     const nobody = { kind: 'others', of: all, but: all } as const;
     for (const action of [
       { kind: 'crash', nodes: nobody, disk: undefined },
@@ -160,7 +160,7 @@ describe('a fault that finds nobody', () => {
     }
   });
 
-  test('waits for its victim, and then lasts as long as it was to', () => {
+  test('waits for a target, and then lasts for its full duration', () => {
     const { run } = town([fault({ kind: 'crash', nodes: leader, disk: undefined }, S, 2 * S)], {
       leads: (id, now) => id === 1 && now > 1.5 * S,
     });
@@ -170,14 +170,14 @@ describe('a fault that finds nobody', () => {
     expect(record!.to).toBe(record!.from + 2 * S);
   });
 
-  test('does not wait for ever', () => {
+  test('does not wait indefinitely', () => {
     const { run } = town([fault({ kind: 'crash', nodes: leader, disk: undefined }, S, S / 2)], {
       leads: (_, now) => now > 2 * S,
     });
     expect(run()[0]!.affected).toBe(0);
   });
 
-  test('looks a bounded number of times, however long it lasts', () => {
+  test('polls for a target a bounded number of times, however long it lasts', () => {
     const events = (duration: number) => {
       const { world, run } = town([fault({ kind: 'pause', nodes: leader }, 0, duration)]);
       run();
@@ -186,7 +186,7 @@ describe('a fault that finds nobody', () => {
     expect(events(1e15) - events(1)).toBeLessThan(2100);
   });
 
-  test('one that is still to come when the run ends is over before it began', () => {
+  test('ends without starting if it is scheduled after the end of the run', () => {
     expect(town([fault({ kind: 'pause', nodes: all }, END + S, S)]).run()[0]).toMatchObject({
       affected: 0,
       from: END,
@@ -233,7 +233,7 @@ describe('overlapping faults', () => {
     expect(seen).toEqual(['paused', 'down', 'up', 'paused', 'paused', 'up']);
   });
 
-  test('disks and drifts: each ends its own', () => {
+  test('each disk or drift fault undoes only its own effect', () => {
     const slowDisk = (sync: number) =>
       ({ kind: 'disk', nodes: one, sync: constant(sync), full: false, corrupt: 0 }) as const;
     const drift = (by: number) => ({ kind: 'clock', nodes: one, jump: 0, drift: by }) as const;
@@ -290,7 +290,7 @@ describe('draws', () => {
     expect(new Set(choices).size).toBeGreaterThan(1); // chance decides something
   });
 
-  test('of faults that are alike differ', () => {
+  test('of identical faults differ', () => {
     const alike = (i: number) =>
       fault({ kind: 'crash', nodes: random('db', 1), disk: undefined }, (1 + i) * S, S / 2);
     const victims = town(Array.from({ length: 8 }, (_, i) => alike(i)))
@@ -299,7 +299,7 @@ describe('draws', () => {
     expect(new Set(victims).size).toBeGreaterThan(1);
   });
 
-  test('a plan is plain data: written and read again it does the same', () => {
+  test('a plan is plain data and behaves the same after serialisation', () => {
     const faults = [...plan(), ...EVERY_KIND.map(([action], i) => fault(action, i * S, S / 2))];
     const again = JSON.parse(JSON.stringify(faults)) as Fault[];
     const digest = (f: readonly Fault[]) => {
@@ -314,13 +314,13 @@ describe('draws', () => {
 describe('the administrator', () => {
   const ask = fault({ kind: 'request', node: one, f: 'change', value: null, nodes: ofGroup('db') }, S);
 
-  test('asks with the nodes it was given, once if that does it', () => {
+  test('sends the request with the selected nodes, only once if it succeeds', () => {
     const { requests, run } = town([ask]);
     expect(run()[0]!.affected).toBe(1);
     expect(requests).toMatchObject([{ f: 'change', value: [0, 1, 2] }]);
   });
 
-  test('follows a redirect, and asks anew after a failure', () => {
+  test('follows a redirect, and retries after a failure', () => {
     const { requests, run, answerBy } = town([ask]);
     const asked: number[] = [];
     answerBy((request, ctx) => {
@@ -335,7 +335,7 @@ describe('the administrator', () => {
     expect(requests.at(-1)!.sequence).toBe(3);
   });
 
-  test('gives up some time, and then it touched nothing', () => {
+  test('eventually gives up, and reports that nothing was affected', () => {
     const { requests, run, answerBy } = town([ask]);
     answerBy((request, ctx) => ctx.redirect(request, ctx.self === 0 ? 1 : 0)); // round in a circle
     const [record] = run();
@@ -344,14 +344,14 @@ describe('the administrator', () => {
     expect(requests.length).toBeGreaterThan(10);
   });
 
-  test('two errands at once are two sessions', () => {
+  test('two concurrent requests use two sessions', () => {
     const { requests, run } = town([ask, { ...ask, text: 'again', at: S + 1 }]);
     expect(run().map(({ affected }) => affected)).toEqual([1, 1]);
     expect(new Set(requests.map(({ session }) => session)).size).toBe(2);
   });
 });
 
-test('what comes to a paused client waits, too', () => {
+test('messages to a paused client also wait', () => {
   const world = createWorld();
   const arrivals = addListeners(world, 2);
   scheduleFaults(world, [fault({ kind: 'pause', nodes: node('n', 2) }, S, S)]);

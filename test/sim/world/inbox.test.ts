@@ -1,4 +1,4 @@
-/** Pauses and delays: nothing is lost, nothing overtakes, and frozen work takes that much longer. */
+/** Pauses and delays lose no messages and keep their order. Paused work takes longer by the length of the pause. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { AnyModel } from '../../../src/model/index.js';
@@ -9,7 +9,7 @@ import { type Ctx, constant, MS, modelOf, noting, numbered, pair } from '../../s
 const effect = (by: number) => ({ by: () => by, affected: 0 });
 
 describe('a pause', () => {
-  test('keeps messages, timers and syncs, and handles them in order when it ends, before what comes then', () => {
+  test('buffers messages, timers and syncs, and handles them in order before new events when it ends', () => {
     for (const shuffleTies of [false, true]) {
       const log: string[] = [];
       const set = (_s: unknown, _m: unknown, ctx: Ctx) => {
@@ -19,7 +19,7 @@ describe('a pause', () => {
       const { world, db, when } = pair(noting(log, { set }), { shuffleTies });
       world.send(1, 0, { kind: 'set' });
       when(2 * MS, () => pause(world, db));
-      // Messages 1 to 30 arrive while it is paused, a millisecond apart, the last one as it goes on.
+      // Messages 1 to 30 arrive during the pause, a millisecond apart. The last one arrives as the node resumes.
       for (let n = 1; n <= 30; n++) when((1 + n) * MS + 1000, () => world.send(1, 0, numbered(n)));
       when(32 * MS + 1000, () => resume(world, db));
       world.run(40 * MS, 1000);
@@ -33,7 +33,7 @@ describe('a pause', () => {
     }
   });
 
-  test('a timer that came up meanwhile does not fire if it is set or cancelled first', () => {
+  test('a timer that expired during the pause does not fire if it is first reset or cancelled', () => {
     const log: string[] = [];
     const model = noting(log, {
       set: (_s: unknown, _m: unknown, ctx: Ctx) => ctx.setTimer({ kind: 'timer' }, 6 * MS), // due at 7
@@ -55,7 +55,7 @@ describe('a pause', () => {
     expect(firings('move')).toEqual(['24 timer']);
   });
 
-  test('a crash while paused loses what waited; the next incarnation is up', () => {
+  test('a crash while paused loses the buffered events, and the node restarts unpaused', () => {
     const log: string[] = [];
     const { world, db, when } = pair(noting(log));
     when(MS, () => pause(world, db));
@@ -152,7 +152,7 @@ describe('a delay of each message', () => {
     }
   });
 
-  test('when it ends, what waits is handled at once, before anything new', () => {
+  test('when it ends, waiting messages are handled immediately, before new ones', () => {
     const log: string[] = [];
     const { world, db, when } = pair(noting(log));
     when(MS / 2, () => delay(db, effect(10 * MS)));

@@ -4,7 +4,7 @@ import { crash, start } from '../../../src/sim/world/lifecycle.js';
 import { type Ctx, constant, MS, modelOf, noting, numbered, numbersOf, pair } from '../../support/world.js';
 
 describe('a crash', () => {
-  test('drops state, timers, delayed messages, jobs, processes and what one told oneself', () => {
+  test('drops state, timers, delayed messages, jobs, processes and messages to self', () => {
     const log: string[] = [];
     const model = noting(log, {
       go(state: { n: number }, _m: unknown, ctx: Ctx) {
@@ -43,7 +43,7 @@ describe('a crash', () => {
       return { numbers: numbersOf(arrivals), log: log.slice() };
     };
     expect(run(true)).toEqual({ numbers: [1, 10], log: [] });
-    // Without the crash all of it comes.
+    // Control: without the crash, all of these events are delivered.
     expect(run(false)).toEqual({ numbers: [1, 2, 11], log: ['6 timer', '6 later', '6 done', '6 synced'] });
   });
 
@@ -121,7 +121,7 @@ describe('a crash', () => {
     expect(['admitted 1', 'admitted 2', 'admitted undefined']).not.toContain(fourth);
   });
 
-  test('tells the monitor and the series', () => {
+  test('is reported to the monitor and the series', () => {
     const crashed: number[][] = [];
     const track = (_s: unknown, _m: unknown, ctx: Ctx) => ctx.track('role', 'leader');
     const monitor = () => ({

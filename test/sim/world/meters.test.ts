@@ -74,7 +74,7 @@ test('a crash empties the queue and frees the units of that node only', () => {
   expect(result()).toMatchObject({ waiting: (2 + 8) * S, busiest: 2 * S });
 });
 
-test('the busiest key decides, whichever node held it, and only within the measured time', () => {
+test('the busiest key is reported, whichever node held it, and only within the measured time', () => {
   const { at, result } = rig({ capacity: 1 });
   at(3).held(2 * S, 'hot');
   at(6, 1).held(2 * S, 'hot');

@@ -1,4 +1,4 @@
-/** The network: shares, latencies, order, bandwidth, corruption, rules per link, and draws that stay in step. */
+/** The network: loss rates, latencies, ordering, bandwidth, corruption, per-link rules, and stable random draws. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { normalQuantile } from '../../../src/kernel/math.js';
@@ -19,7 +19,7 @@ import {
 } from '../../support/world.js';
 
 const SENT = 20_000;
-/** Two-sided, for every statement about a share below. */
+/** The two-sided critical value for all tests of a proportion below. */
 const LEVEL = 1e-3;
 
 /** Sends numbered messages from node 0 to node 1, one each `gap`, and runs until all have arrived. */
@@ -50,7 +50,7 @@ describe('shares', () => {
     expect(within(lost, SENT, loss * 1.3)).toBe(false); // the interval would tell
   });
 
-  test.each([0.01, 0.2])('of duplicates: %f, and nothing comes three times', (duplicate) => {
+  test.each([0.01, 0.2])('of duplicates: %f, and no message arrives three times', (duplicate) => {
     const numbers = numbersOf(stream({ duplicate }));
     expect(within(numbers.length - SENT, SENT, duplicate)).toBe(true);
     const times = new Map<number, number>();
@@ -114,7 +114,7 @@ describe('latency', () => {
     expect(kolmogorovSmirnov(drawn, (x) => Math.min(1, Math.max(0, x / (11 * MS))))).toBeLessThan(LEVEL);
   });
 
-  test('of duplicates is drawn anew', () => {
+  test('of a duplicate is drawn independently', () => {
     const arrivals = stream({ latency: uniform, duplicate: 1 }, 100);
     const byNumber = new Map<number, number[]>();
     for (const { at, message } of arrivals) {
@@ -129,7 +129,7 @@ describe('order', () => {
   const inOrder = (arrivals: readonly Arrival[]) =>
     numbersOf(arrivals).every((n, i, all) => i === 0 || n >= all[i - 1]!);
 
-  test('fifo keeps it, with shuffled ties, duplicates and equal latencies too', () => {
+  test('fifo preserves order, even with shuffled ties, duplicates and equal latencies', () => {
     for (const latency of [uniform, constant(0), constant(MS)]) {
       for (const gap of [0, 1000]) {
         expect(inOrder(stream({ latency, order: 'fifo', duplicate: 0.1 }, 500, gap, true))).toBe(true);
@@ -137,7 +137,7 @@ describe('order', () => {
     }
   });
 
-  test('any does not: sometimes a later message overtakes', () => {
+  test('any sometimes lets a later message overtake', () => {
     expect(inOrder(stream({ latency: uniform }, 500))).toBe(false);
     expect(inOrder(stream({ latency: constant(MS) }, 500, 0, true))).toBe(false); // ties, shuffled
     expect(inOrder(stream({ latency: constant(MS) }, 500, 0))).toBe(true); // ties, in order
@@ -157,7 +157,7 @@ describe('order', () => {
 });
 
 describe('bandwidth', () => {
-  test('spaces messages by their size; each pair has a line of its own', () => {
+  test('spaces messages by their size, separately for each pair of nodes', () => {
     const world = createWorld({ link: { latency: constant(5), bandwidth: 1e6 } }); // 1 byte per µs
     const model = modelOf(
       {
@@ -182,12 +182,12 @@ describe('bandwidth', () => {
     expect(arrivals.find(({ from }) => from === 2)!.at).toBe(start);
   });
 
-  test('a line that was idle starts at once', () => {
+  test('an idle link starts sending immediately', () => {
     const arrivals = stream({ latency: constant(0), bandwidth: 256e6 }, 10, 1000); // 1000 ns each: no wait
     expect(arrivals.map(({ at }) => at)).toEqual(Array.from({ length: 10 }, (_, i) => (i + 1) * 1000));
   });
 
-  test("does not ask a model for the size of other models' messages", () => {
+  test("does not call a model for the size of other models' messages", () => {
     const world = createWorld({ link: { latency: constant(0), bandwidth: 256e9 } });
     const model = modelOf(
       { request: (_s, request, ctx) => ctx.ok(request, 1) },
@@ -207,7 +207,7 @@ describe('rules per link', () => {
     return (a: NodeId, b: NodeId) => (a === from && b === to ? compiled : undefined);
   };
 
-  test('the first that matches decides, else the default', () => {
+  test('the first matching rule applies, otherwise the default', () => {
     const world = createWorld({ linkRules: [rule(0, 1, 5), rule(0, 1, 7), rule(1, 0, 9)] });
     const arrivals = addListeners(world, 3);
     world.send(0, 1, numbered(0));
@@ -251,7 +251,7 @@ describe('rules per link', () => {
   });
 });
 
-describe('draws stay in step', () => {
+describe('random draws are stable', () => {
   /** Arrival instants of the messages that each of the first nodes sends to its neighbour, by number. */
   function arrivalsOf(
     link: Partial<Link>,
@@ -263,7 +263,7 @@ describe('draws stay in step', () => {
     addListeners(world, extraNodes + 1, 'extra');
     const sent = [0, 0, 0, 0];
     for (const turn of turns) {
-      // Turns beyond the first nodes are traffic of the extra ones.
+      // Later turns are traffic of the extra nodes.
       if (turn < 4) world.send(turn, (turn + 1) % 4, numbered(sent[turn]!++));
       else if (extraNodes > 0) world.send(4 + (turn % extraNodes), 0, { kind: 'noise' });
     }
@@ -277,7 +277,7 @@ describe('draws stay in step', () => {
 
   const turns = fc.array(fc.nat(7), { minLength: 1, maxLength: 80 });
 
-  test('other nodes and their traffic never move a latency', () => {
+  test('other nodes and their traffic never change a latency', () => {
     fc.assert(
       fc.property(turns, (t) => {
         expect(arrivalsOf({}, t, 3)).toEqual(arrivalsOf({}, t, 0));
@@ -286,7 +286,7 @@ describe('draws stay in step', () => {
     );
   });
 
-  test('loss, corruption and duplication never move the latency of what arrives', () => {
+  test('loss, corruption and duplication never change the latency of delivered messages', () => {
     fc.assert(
       fc.property(turns, fc.constantFrom<Partial<Link>>({ loss: 0.3 }, { corrupt: 0.3 }), (t, trouble) => {
         const whole = arrivalsOf({}, t, 0);
@@ -298,7 +298,7 @@ describe('draws stay in step', () => {
     expect(arrivalsOf({ loss: 0.3 }, t, 0).size).toBeLessThan(40); // something was lost
   });
 
-  test('negative control: a sender that sends more moves its own', () => {
+  test('negative control: a sender that sends more changes its own latencies', () => {
     const more = arrivalsOf({}, [0, 0, 0], 0);
     const less = arrivalsOf({}, [0, 0], 0);
     expect(more.get('0 1')).toBe(less.get('0 1'));

@@ -23,7 +23,7 @@ import {
   ofGroup,
 } from '../../support/world.js';
 
-/** Five replicas, two of something else, and a client. */
+/** Five replicas, two nodes of another group, and a client. */
 function town(replicas = 5): World {
   const world = createWorld();
   const model = modelOf({ numbered: () => {} });
@@ -121,7 +121,7 @@ describe('for any number of nodes and any draw', () => {
     );
   });
 
-  test('the draw decides who: not always the same', () => {
+  test('the nodes on each side are chosen at random', () => {
     const drawn = new Set<string>();
     for (let seed = 0; seed < 20; seed++) {
       const { blocks } = cut(town(), SHAPES['halves(db)']!, createStreams(`${seed}`).named('cut'));
@@ -131,7 +131,7 @@ describe('for any number of nodes and any draw', () => {
   });
 });
 
-test('a shape that finds one side only is about nobody', () => {
+test('a shape with only one side affects no nodes', () => {
   const world = town(1);
   const nobody: Selector = others(ofGroup('db'));
   const draw = createStreams('1').named('cut');
@@ -166,7 +166,7 @@ describe('rules form a chain', () => {
     expect(records).toMatchObject([{ affected: 5, unit: 'messages dropped', nodes: ['n/1'] }]);
   });
 
-  test('what was on its way when it began still arrives', () => {
+  test('messages in flight when a partition begins still arrive', () => {
     const { arrivals } = timeline([partition(5 * MS - 450_000, 5 * MS)]);
     expect(numbersOf(arrivals).slice(0, 5)).toEqual(range(0, 5));
   });
@@ -189,7 +189,7 @@ describe('rules form a chain', () => {
     expect(world.network.rules).toEqual([]);
   });
 
-  test('what a hold releases into a partition is dropped there; what it releases into a hold waits on', () => {
+  test('messages that a hold releases are dropped by a partition, or held again by another hold', () => {
     expect(numbersOf(timeline([hold(2 * MS, 4 * MS), partition(4 * MS, 4 * MS)]).arrivals)).toEqual([
       ...range(0, 2),
       ...range(8, 20),

@@ -1,4 +1,4 @@
-/** Generator processes: waiting, calling, timing out, and replies that come late, twice or to the wrong life. */
+/** Generator processes: waiting, calls, timeouts, and replies that are late, duplicated or for an earlier incarnation. */
 import { describe, expect, test } from 'vitest';
 import type { Request } from '../../../src/model/index.js';
 import { crash, pause, resume, start } from '../../../src/sim/world/lifecycle.js';
@@ -6,7 +6,7 @@ import { at, type Ctx, constant, createWorld, MS, modelOf } from '../../support/
 
 const TIMEOUT = { timeout: 10 * MS };
 
-/** A caller, node 0, whose processes note what they get, and a server, node 1, that keeps requests until told. */
+/** Node 0 is a caller whose processes record their results. Node 1 is a server that holds requests until released. */
 function pair(go: (ctx: Ctx, log: unknown[]) => Generator, extra = {}, link = {}) {
   const world = createWorld({ link: { latency: constant(MS), ...link } });
   const log: unknown[] = [];
@@ -55,7 +55,7 @@ describe('calls', () => {
     ]);
   });
 
-  test('made at once come back in their order when all are done', () => {
+  test('made concurrently return in call order when all are done', () => {
     const { world, log } = pair(function* (ctx, log) {
       const asks = ['silence', 'read', 'write'].map((f, key) => ({
         to: 1,
@@ -68,7 +68,7 @@ describe('calls', () => {
     expect(log).toMatchObject([[nobodyKnows, yes('1'), no('read only')], 10, []]);
   });
 
-  test('a late reply is dropped, and does not answer the next call', () => {
+  test('a late reply is dropped, and does not complete the next call', () => {
     const { world, log } = pair(function* (ctx, log) {
       log.push(yield* call(ctx, 'late'));
       log.push(yield* call(ctx, 'silence'));
@@ -77,7 +77,7 @@ describe('calls', () => {
     expect(log).toMatchObject(Array(2).fill(nobodyKnows));
   });
 
-  test('a reply that comes twice answers once', () => {
+  test('a duplicated reply completes the call once', () => {
     const { world, log } = pair(
       function* (ctx, log) {
         for (let i = 0; i < 3; i++) log.push(yield* call(ctx, 'read', i));
@@ -89,7 +89,7 @@ describe('calls', () => {
     expect(log).toEqual([0, 1, 2].map((i) => yes(`${i}`)));
   });
 
-  test('a late reply to an earlier incarnation does not answer the next one', () => {
+  test('a late reply to an earlier incarnation does not complete a call of the next one', () => {
     const { world, log, caller, begin } = pair(function* (ctx, log) {
       log.push(yield* call(ctx, log.length === 0 ? 'late' : 'silence'));
     });
@@ -103,7 +103,7 @@ describe('calls', () => {
     expect(log).toMatchObject(['second life', nobodyKnows]);
   });
 
-  test('a reply and a timeout that wait side by side at a paused node answer once: the first one', () => {
+  test('if a reply and a timeout both wait at a paused node, only the first completes the call', () => {
     for (const pausedAt of [1.5 * MS, 0.5 * MS]) {
       const { world, log, caller } = pair(function* (ctx, log) {
         log.push(yield* call(ctx, 'read'));
@@ -116,7 +116,7 @@ describe('calls', () => {
     }
   });
 
-  test('and of several calls at once none is counted twice for it', () => {
+  test('a reply and a timeout at a paused node do not count one of several concurrent calls twice', () => {
     const { world, log, caller } = pair(function* (ctx, log) {
       const calls = [
         { to: 1, request: { f: 'read', key: 1 }, policy: TIMEOUT },
@@ -130,7 +130,7 @@ describe('calls', () => {
     expect(log).toEqual([[yes('1'), yes('late')]]);
   });
 
-  test('each call under way has a session of its own; sequences count up; sessions in doubt are not used again', () => {
+  test('each call in flight has its own session, sequences increase, and a session is retired after an unknown outcome', () => {
     const { world, requests } = pair(function* (ctx) {
       yield* ctx.callAll([0, 1].map((key) => ({ to: 1, request: { f: 'read', key }, policy: TIMEOUT })));
       yield* call(ctx, 'silence');
@@ -160,7 +160,7 @@ describe('waiting', () => {
     expect(log).toEqual([4, 5, 8, 10, 12, 15]);
   });
 
-  test('work waits for its turn; a full queue says so at once, as an event of its own', () => {
+  test('work waits for its turn; a full queue rejects it immediately, in a separate event', () => {
     const model = {
       ...modelOf({
         *job(_s: unknown, { n }: { n: number }, ctx: Ctx) {
@@ -185,7 +185,7 @@ describe('waiting', () => {
     ]);
   });
 
-  test('a monitor looks after each step of a process', () => {
+  test('a monitor runs after each step of a process', () => {
     const seen: unknown[] = [];
     const model = modelOf(
       {

@@ -1,4 +1,4 @@
-/** Whole runs: the same bytes again, with either queue, watched or not, frozen or not; and how they end early. */
+/** Whole runs are reproducible with either event queue, with or without observers or freezing. Also early termination. */
 import { describe, expect, test } from 'vitest';
 import { frontend } from '../../../models/examples/frontend.js';
 import { station } from '../../../models/examples/station.js';
@@ -81,10 +81,10 @@ function everything() {
 const run = (options: Partial<SimulateOptions> = {}) =>
   simulate(everything(), models, { seed: '1', ...options }).record;
 
-describe('one scenario and one seed make one record', () => {
+describe('a scenario and a seed determine the record', () => {
   const reference = run();
 
-  test('that has everything in it', () => {
+  test('the record covers all features', () => {
     expect(reference.faults.map(({ affected }) => affected > 0)).toEqual(Array(6).fill(true));
     for (const { operations } of reference.clients)
       expect(new Set(operations.map((o) => o.outcome)).size).toBeGreaterThan(1);
@@ -99,7 +99,7 @@ describe('one scenario and one seed make one record', () => {
     expect(run(options)).toEqual(reference);
   });
 
-  test('and another seed another; shuffled ties a third, by either queue', () => {
+  test('another seed or shuffled ties change the record, with either event queue', () => {
     expect(run({ seed: '2' }).digest).not.toBe(reference.digest);
     const shuffled = run({ shuffleTies: true });
     expect(shuffled.digest).not.toBe(reference.digest);
@@ -107,7 +107,7 @@ describe('one scenario and one seed make one record', () => {
   });
 });
 
-describe('a run that ends early says why', () => {
+describe('a run that ends early reports why', () => {
   const ends = (model: AnyModel, parts = {}) => {
     const s = scenario({
       nodes: [nodeGroup({ name: 'db', model: 'test/probe' })],
@@ -117,14 +117,14 @@ describe('a run that ends early says why', () => {
     return simulate(s, new Map([['test/probe', model]]), { seed: '1' }).record;
   };
 
-  test('by the limit of events', () => {
+  test('when it reaches the event limit', () => {
     const { stopped, events, endedAt } = ends(modelOf({ request: () => {} }), { maxEvents: 50 });
     expect(stopped).toContain('50 events');
     expect(events).toBe(50);
     expect(endedAt).toBeLessThan(10 * S);
   });
 
-  test('by an exception of a model', () => {
+  test('when a model throws', () => {
     const { stopped, violations, endedAt } = ends(
       modelOf({
         request: () => {
@@ -139,9 +139,9 @@ describe('a run that ends early says why', () => {
     expect(endedAt).toBe(101 * MS);
   });
 
-  test('or not at all', () => {
+  test('a complete run reports no reason', () => {
     const { stopped, endedAt } = ends(modelOf({ request: () => {} }));
-    // The last one who asks within the duration waits for a second.
+    // The last request sent within the duration waits for a second.
     expect([stopped, endedAt]).toEqual([undefined, 11 * S]);
   });
 

@@ -1,4 +1,4 @@
-/** Selectors: from words to nodes, and every subset equally likely where chance decides. */
+/** Selectors resolve keywords to nodes. Random selectors choose every subset with equal probability. */
 import { describe, expect, test } from 'vitest';
 import { createStreams } from '../../../src/kernel/random.js';
 import type { Selector } from '../../../src/language/selectors/selector.js';
@@ -29,7 +29,7 @@ function town() {
 
 const db = ofGroup('db');
 
-describe('words', () => {
+describe('keywords', () => {
   const { find } = town();
   test.each<[string, Selector, number[]]>([
     ['all is every node with a model', all, [1, 2, 3, 4, 5, 6, 7]],
@@ -58,7 +58,7 @@ describe('words', () => {
   });
 });
 
-describe('chance', () => {
+describe('random selection', () => {
   test('picks each pair of five equally often', () => {
     const { find } = town();
     const counts = new Map<string, number>();
@@ -70,7 +70,7 @@ describe('chance', () => {
     expect(chiSquare([...counts.values()], Array<number>(10).fill(0.1))).toBeGreaterThan(LEVEL);
   });
 
-  test('shuffles three into each order equally often; a lazy shuffle would show', () => {
+  test('shuffles three items into each order equally often; a biased shuffle is detected', () => {
     const draw = createStreams('2').named('draw');
     const orders = ['012', '021', '102', '120', '201', '210'];
     const count = (shuffle: () => readonly number[]) => {
@@ -90,7 +90,7 @@ describe('chance', () => {
     expect(count(lazy)).toBeLessThan(LEVEL);
   });
 
-  test('samples are in order and leave what they are drawn from alone', () => {
+  test('samples are sorted and do not modify their source', () => {
     const draw = createStreams('3').named('draw');
     const nodes = [9, 10, 11, 100];
     for (let i = 0; i < 20; i++) {
@@ -100,7 +100,7 @@ describe('chance', () => {
     expect(nodes).toEqual([9, 10, 11, 100]);
   });
 
-  test('looks for nodes that are up, and takes others only if there is none', () => {
+  test('prefers nodes that are up, and takes others only if there are none', () => {
     const { world, find } = town();
     for (const id of [1, 2, 4, 5]) crash(world, world.nodes[id]!, 0);
     for (let i = 0; i < 10; i++) expect(find(random('db', 1))).toEqual([3]);

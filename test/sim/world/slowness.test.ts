@@ -1,4 +1,4 @@
-/** Slow nodes: their work takes so many times as long, whenever it began; their timers and clocks keep time. */
+/** Work on a slow node takes longer by a factor, whenever it began. Timers and clocks are not affected. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { AnyModel, Discipline } from '../../../src/model/index.js';
@@ -7,7 +7,7 @@ import { type Ctx, MS, modelOf, pair } from '../../support/world.js';
 
 const effect = (factor: number) => ({ factor, affected: 0 });
 
-/** Takes jobs of so many ms at the instant 1 ms, and notes when each is done, in ns. */
+/** Starts jobs of the given sizes in ms at 1 ms, and records the completion time of each in ns. */
 function workshop(discipline: Discipline, services: readonly number[]) {
   const done: number[] = [];
   const model = {

@@ -1,4 +1,4 @@
-/** Traces: what became of each message of a window, and that watching changes nothing. */
+/** Traces record the outcome of each message in a window, without affecting the run. */
 import { describe, expect, test } from 'vitest';
 import { crash, start } from '../../../src/sim/world/lifecycle.js';
 import type { Rule } from '../../../src/sim/world/network.js';
@@ -37,7 +37,7 @@ function timeline(traced: boolean, link = {}) {
 }
 
 describe('a trace', () => {
-  test('tells when each message of its window was received, or why it was not', () => {
+  test('records when each message in its window was received, or why it was not', () => {
     const { trace } = timeline(true);
     expect(trace!.messages).toEqual([
       { from: 1, to: 0, message: numbered(1), sentAt: 5 * MS, receivedAt: 6 * MS, fate: 'delivered' },
@@ -51,7 +51,7 @@ describe('a trace', () => {
     ]);
   });
 
-  test('has what arrives in its window, though it was sent before; held back or not', () => {
+  test('includes messages that arrive in its window but were sent earlier, held or not', () => {
     const trace = createTrace(20 * MS, 30 * MS);
     const world = createWorld({ trace, link: { latency: constant(15 * MS) } });
     world.addGroup({ name: 'db', count: 1, model: noop });
@@ -77,7 +77,7 @@ describe('a trace', () => {
     ]);
   });
 
-  test('tells losses and corruption', () => {
+  test('records losses and corruption', () => {
     for (const [link, fate] of [
       [{ loss: 1 }, 'loss'],
       [{ corrupt: 1 }, 'corrupt'],
@@ -85,12 +85,12 @@ describe('a trace', () => {
       expect(timeline(true, link).trace!.messages[0]).toMatchObject({ receivedAt: undefined, fate });
   });
 
-  test('changes nothing', () => {
+  test('does not affect the run', () => {
     expect(timeline(true).digest).toBe(timeline(false).digest);
     expect(timeline(true).digest).not.toBe(timeline(true, { loss: 1 }).digest);
   });
 
-  test('keeps as many messages as it may, and counts the rest', () => {
+  test('keeps messages up to its limit, and counts the rest', () => {
     const trace = createTrace(0, MS);
     for (let i = 0; i < 20_010; i++) trace.message(0, 1, numbered(i), 0, 1, 'delivered');
     for (let i = 0; i < 20_003; i++) trace.mark(0, 0, 'x');

@@ -20,7 +20,7 @@ mutants:
     test: test/sim/calls/outcomes.test.ts
     find: 'unknownOutcome === undefined ? answer :'
     replace: 'unknownOutcome !== null ? answer :'
-    foundBy: ['one may have happened and the last was refused: nobody knows']
+    foundBy: ["the outcome is unknown if one attempt may have taken effect and the last was refused"]
   - name: a redirect begins a new operation
     source: Raft §8
     file: src/sim/calls/calls.ts
@@ -58,21 +58,21 @@ mutants:
     test: test/sim/calls/outcomes.test.ts
     find: until !== Infinity && policy.passDeadline
     replace: until === 0 && policy.passDeadline
-    foundBy: ['the time left, and nobody asks when there is none']
+    foundBy: ["the remaining time is propagated, and no call is made when none is left"]
   - name: a breaker counts what began before it opened
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
     file: src/sim/calls/breaker.ts
     test: test/sim/calls/breaker.slow.test.ts
     find: if (of !== period && late === 'ignored') return;
     replace: if (of > period) return;
-    foundBy: [what began before it opened says nothing of the callee since]
+    foundBy: ["ignores results of calls that began before it opened"]
   - name: a half-open breaker lets everybody through
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
     file: src/sim/calls/breaker.ts
     test: test/sim/calls/breaker.slow.test.ts
     find: if (state === 'open' || hasAllProbes())
     replace: if (state === 'open')
-    foundBy: ['half-open it lets so many through, and closes when all of them succeed']
+    foundBy: ["when half-open, admits the configured number of probes and closes if all succeed"]
   - name: failures refill the budget of retries
     source: the standard retry mode of the AWS SDKs
     file: src/sim/calls/calls.ts
@@ -82,7 +82,7 @@ mutants:
     replace: |2-
           edge.budget?.succeeded(operation.paid);
           edge.balancer.avoid?.(to);
-    foundBy: ['tokens run out when much fails, and do not when little does']
+    foundBy: ["tokens run out at a high failure rate, but not at a low one"]
   - name: jitter is the same for everybody
     source: 'Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015'
     file: src/sim/calls/backoff.ts
@@ -101,14 +101,14 @@ mutants:
     replace: |2-
           operation.over = true;
           operation.answered(answer, operation);
-    foundBy: [an operation is answered once]
+    foundBy: ["an operation gets exactly one response"]
   - name: waiting in vain for a connection counts as a failure of the callee
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
     file: src/sim/calls/calls.ts
     test: test/sim/calls/together.test.ts
     find: operation.edge.breaker?.withdrawn(period);
     replace: operation.edge.breaker?.ended(period, false, this.port.kernel.now);
-    foundBy: [who never got a connection says nothing of the callee]
+    foundBy: ["a call that never got a connection does not count against the callee"]
   - name: an attempt that is not needed any more keeps its connection
     source: 'Dean and Barroso, "The Tail at Scale", CACM 56(2), 2013'
     file: src/sim/calls/calls.ts

@@ -17,7 +17,7 @@ const S3 = 'like: aws-sdk-js@2026-11';
 const DYNAMO = `${S3}, attempts: 4, backoff: full-jitter(25ms)`;
 const BEFORE = 'like: aws-sdk-js@2026-10';
 
-test('attempts by answer', () => {
+test('the number of attempts depends on the response', () => {
   const calls = (['error', 'reset', 'throttled', 'permanent', 'silence'] as const).flatMap((each) =>
     times(1, each),
   );
@@ -26,7 +26,7 @@ test('attempts by answer', () => {
   expect(once(S3, 'silence').end).toBe('waiting');
 });
 
-test('pauses; each measured call had a new client, so no budget', () => {
+test('pauses match the measurement, in which each call had a new client and a full budget', () => {
   expectPauses(`${S3}, budget: none`, 'error', [0, 49], [0, 99]);
   expectPauses(`${DYNAMO}, budget: none`, 'error', [0, 24], [0, 49], [0, 99]);
   expectPauses(`${DYNAMO}, budget: none`, 'throttled', [0, 999], [0, 1999], [0, 3999]);
@@ -50,7 +50,7 @@ test.each<[string, Answer[], number]>([
   [DYNAMO, ['error', 'error', 'ok'], 486],
   [DYNAMO, ['error', 'error', 'error', 'ok'], 472],
 ])('%s: %j leaves %i tokens', (policy, answers, tokens) => {
-  // Throttled retries at one token each count what is left.
+  // Throttled retries cost one token each, so their number equals the remaining tokens.
   const [, ...rest] = attempts(`${policy}, timeout: 100ms, budget: tokens(throttled=1)`, [
     { answers },
     ...times(260, 'throttled'),
@@ -63,7 +63,7 @@ test('Retry-After adds at most 5 s', () => {
   expectWithin(once(S3, { is: 'error', retryAfter: 60_000 }).gaps[0]!, 5000, 5060);
 });
 
-test('50 connections', () => {
+test('opens at most 50 connections', () => {
   expect(attempts(S3, every(0, times(81, 'silence'))).indexOf(0)).toBe(50);
 });
 
@@ -79,7 +79,7 @@ test.each([
   pace.ended('throttled');
   expect(pace.limitPerS / perS).toBeCloseTo(0.7, 3);
   for (; pace.limitPerS < perS; pace.ended(undefined)) now += 1e9 / pace.limitPerS;
-  // The limit changes only with an answer, and the measured times are rounded.
+  // The limit changes only when a response arrives, and the measured times are rounded.
   expect(Math.abs(now / 1e9 - 10 - backS)).toBeLessThan(1 / perS + 0.01);
 });
 
@@ -99,7 +99,7 @@ test('adaptive mode at 100/s sends 148 in the first second, 177/s after 10 s and
     expectWithin(inSecond(from) / count, 0.99, 1.01);
 });
 
-test('a call that waits for the pace ends at its deadline, and is never sent', () => {
+test('a call that waits for the rate limiter ends at its deadline, and is never sent', () => {
   const calls = replay(`${S3}, pace: cubic, deadline: 1s`, [
     ...throttledOnce,
     ...every(0, times(300, 'ok'), 10_001),

@@ -48,7 +48,7 @@ test('opossum opens above half, without a minimum; a timeout after 10 s counts',
   ]);
 });
 
-test('opossum lets one probe through and rejects the others at once', () => {
+test('opossum admits one probe and rejects other calls immediately', () => {
   const [, probe, ...others] = replay(OPOSSUM, [
     ...at(0, 'error'),
     ...at(31_000, { is: 'ok', after: 50 }, 10),
@@ -125,7 +125,7 @@ test('cockatiel does not see a timeout outside its breaker', () => {
   expect([opens(true), opens(false)]).toEqual([3, -1]);
 });
 
-test('cockatiel retries every error, and without options for ever', () => {
+test('cockatiel retries every error, by default without limit', () => {
   expect(once(`${COCKATIEL}, attempts: 7`, 'permanent').gaps).toEqual([0, 0, 0, 0, 0, 0]);
   expect(once(`${COCKATIEL}, attempts: unlimited`, ...Array(500).fill('error'), 'ok').end).toBe('ok');
 });

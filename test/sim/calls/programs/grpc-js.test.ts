@@ -34,7 +34,7 @@ test.each([
   expect([after(needed - 1), after(needed)]).toEqual([1, 2]);
 });
 
-test('backoff and pushback', () => {
+test("pauses follow the backoff and the server's pushback", () => {
   const policy = `${GRPC}, attempts: 5, backoff: exponential(1s)`;
   expectPauses(policy, 'error', [800, 1200], [1600, 2400], [3200, 4800], [6400, 9600]);
   const pushed = [300, 0, Infinity].map((retryAfter) => once(policy, { is: 'error', retryAfter }).gaps);
@@ -43,7 +43,7 @@ test('backoff and pushback', () => {
   expectWithin(once(policy, 'error', 'error', { is: 'error', retryAfter: 50 }, 'error').gaps[3]!, 800, 1200);
 });
 
-test('hedging', () => {
+test('hedging matches the measurement', () => {
   const policy = `${GRPC}, hedge: after(100ms, most=2)`;
   expect(once(policy, { is: 'ok', after: 1000 }, { is: 'ok', after: 150 })).toMatchObject({
     sent: [0, 100, 200],
@@ -85,7 +85,7 @@ test('round_robin leaves a dead server without a failed call', () => {
   expect(calls.flatMap(({ to }) => to).join('')).toBe('123131313131');
 });
 
-test('with all servers down calls fail at once, until a reconnect after 1 s times 1.6 to the n', () => {
+test('with all servers down, calls fail immediately until a reconnect after 1 s times 1.6 to the n', () => {
   const backAt = (policy: string, seed = 1) => {
     const calls = replay(policy, every(100, times(130, 'ok')), {
       faults: '{ at: 950ms, for: 5s, crash: api }',
@@ -110,7 +110,7 @@ function ejected(word: string, first: string, bad: number, servers: number, min 
   );
 }
 
-test('outlier detection', () => {
+test('outlier detection ejects failing servers', () => {
   expect(ejected('share', '50%', 1, 5)).toBe('011011110');
   expect(ejected('share', '50%', 1, 5, 50)).toBe('000000000');
   expect([ejected('share', '50%', 4, 5)[1], ejected('share', 'most=100%', 4, 5)[1]]).toEqual(['1', '4']);

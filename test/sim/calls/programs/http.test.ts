@@ -26,7 +26,7 @@ test.each([
   expect(['get', 'put', 'post'].map(of)).toEqual([idempotent, idempotent, post]);
 });
 
-test('pauses', () => {
+test('pauses between attempts match the measurement', () => {
   expectPauses('like: got', 'error', [1000, 1100], [2000, 2100]);
   expectPauses('like: axios-retry, backoff: exponential', 'error', [200, 240], [400, 480], [800, 960]);
   expect(once('like: axios-retry', 'error').gaps).toEqual([0, 0, 0]);
@@ -77,6 +77,6 @@ test('with six requests at a time, it opens more connections and regains more', 
     [...every(1, times(600, 'ok'), 1), ...Array(6).fill(lane).flat()],
     { servers: 3, faults: '{ at: 0.5ms, for: 600ms, crash: api/2 }' },
   );
-  // Measured: 78 of 600 at first, then 126 to 148. With equal latencies the model stays near the first figure.
+  // Measured: 78 of 600 at first, then 126 to 148. With equal latencies the model stays near the first value.
   expectWithin(calls.filter(({ to, endedAt }) => to[0] === 2 && endedAt > 800).length / 5, 78, 148);
 });

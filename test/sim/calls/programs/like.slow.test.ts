@@ -1,4 +1,4 @@
-/** `like` as a word: parsed, printed, shrunk, and used by clients and models; the failures that faults can cause. */
+/** The `like` keyword: parsing, printing, shrinking and use by clients and models. Also the failures that faults cause. */
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../../../src/host/builtin.js';
 import type { Policy } from '../../../../src/model/index.js';
@@ -57,7 +57,7 @@ test.each([
   expect(() => parse(file(policy))).toThrow(hint);
 });
 
-test('a model names a library in its call; its own words and the scenario’s override it', () => {
+test('a model can name a library in its call, and settings of the model and the scenario override it', () => {
   const gaps = (stated: string, given: Partial<Policy>) =>
     replay(stated, times(1, 'error'), { given })[0]!.gaps;
   expect(gaps('', { like: 'undici@8.14.1', attempts: 3 })).toEqual([500, 1000]);

@@ -1,4 +1,4 @@
-/** Replays a measurement: one node makes scripted calls under a policy, and the servers answer as scripted. */
+/** Replays a measurement: one node makes scripted calls under a policy, and the servers respond as scripted. */
 import { expect } from 'vitest';
 import type { Failure, Policy, Request } from '../../../../src/model/index.js';
 import { type Ctx, modelOf } from '../../../support/world.js';
@@ -11,10 +11,10 @@ type Kind = 'ok' | 'silence' | Failure['kind'];
 export type Answer = Kind | { readonly is: Kind; readonly after?: number; readonly retryAfter?: number };
 
 export interface Call {
-  /** When it begins; if absent, when the call before it has ended. */
+  /** The start time. If absent, the call starts when the previous call has ended. */
   readonly at?: number;
   readonly f?: string;
-  /** By attempt; the last one repeats. */
+  /** One response per attempt. The last one repeats. */
   readonly answers: readonly Answer[] | ((server: number) => Answer);
 }
 

@@ -1,4 +1,4 @@
-/** The audit of every station: what it says of sound counters, and that broken resources cannot hide from it. */
+/** The audit of a station accepts correct counters and detects broken resources. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { auditProblems, type StationAudit } from '../../../../src/analysis/metrics/station.js';
@@ -25,7 +25,7 @@ const tampered = (breakIt: (parts: Parts) => void, until = 1000) =>
     events: [[1, ({ world, db }) => breakIt(world.stations.of(db, 'cpu') as unknown as Parts)]],
   });
 
-test('sound counters agree, whenever the run ends and whenever the warm-up did', () => {
+test('correct counters pass for any end time and warm-up', () => {
   fc.assert(
     fc.property(
       fc.nat(40).map((n) => 5 * n + 1),
@@ -43,7 +43,7 @@ test('sound counters agree, whenever the run ends and whenever the warm-up did',
   );
 });
 
-test('L and lambda W by hand: two who came and left, one who is still there, one from before', () => {
+test('L and lambda W match a hand calculation with two completed jobs, one unfinished and one from the warm-up', () => {
   const jobs = [
     { at: 0, work: 30 },
     { at: 20, work: 20 },
@@ -113,7 +113,7 @@ describe('a resource that', () => {
     expect(() => tampered(admit)).toThrow('21 arrived, but 20 completed');
   });
 
-  test('stamps a customer wrong is caught, by a single ns', () => {
+  test('gives a customer a wrong timestamp is caught, even if it is off by one ns', () => {
     const stamp = ({ waiting }: Parts) => {
       const push = waiting.push.bind(waiting);
       waiting.push = (job: Job) => {
@@ -139,7 +139,7 @@ describe('a resource that', () => {
     ).toThrow('a job takes at least its service time');
   });
 
-  test('serves more at once than it has servers is caught', () => {
+  test('serves more jobs concurrently than it has servers is caught', () => {
     const crowd = (parts: Parts) => {
       const { servers } = parts;
       const begin = servers.begin.bind(servers);
@@ -152,7 +152,7 @@ describe('a resource that', () => {
   });
 });
 
-test('problems are told in words, also of numbers that are none', () => {
+test('problems are described in text, including values that are not numbers', () => {
   const sound: StationAudit = {
     node: 'web/1',
     resource: 'cpu',

@@ -9,8 +9,8 @@ const UNTIL = 700;
 const STEPPED = ['fifo', 'lifo', 'priority', 'preemptive', 'srpt'] as const;
 
 /**
- * Arrivals and work in fours, patience ends one after, cancelling is two after: so arrivals, departures and those
- * who are cancelled meet often, and the end of patience never meets any.
+ * Jobs are given in multiples of 4 ns. Queue timeouts are offset by 1 and cancellations by 2, so arrivals and
+ * departures often coincide, and a queue timeout never coincides with another event.
  */
 const fours = (max: number) => fc.nat(max).map((n) => 4 * n);
 const stepped = fc.record(
@@ -30,25 +30,25 @@ const size = fc.record({
   queueLimit: fc.constantFrom(0, 1, 3, Infinity),
 });
 
-/** The same fates as those of the reference with `likely` for the discipline. */
+/** The property that each job has the same outcome as in the reference simulator with discipline `likely`. */
 const agrees = (discipline: Discipline, likely: Discipline = discipline) =>
   fc.property(size, jobsOf(stepped, 12), (numbers, jobs) => {
     const { fates } = drive({ ...numbers, discipline }, jobs, { until: UNTIL });
     expect(fates).toEqual(stepByStep({ ...numbers, discipline: likely }, jobs, UNTIL));
   });
 
-describe('the same fate for every job as step by step', () => {
+describe('every job has the same outcome as in the reference simulator', () => {
   for (const discipline of STEPPED)
     test(discipline, () => fc.assert(agrees(discipline), { numRuns: 200, seed: 7 }));
 
-  test('and not that of another discipline', () => {
+  test('control: the outcomes differ from those of another discipline', () => {
     for (const a of STEPPED)
       for (const b of STEPPED)
         if (a !== b)
           expect(fc.check(agrees(a, b), { numRuns: 200, seed: 7, endOnFailure: true }).failed).toBe(true);
   });
 
-  test('random: with one in the queue at most, and with equal works as a crowd', () => {
+  test('random agrees with at most one job queued, and in aggregate for jobs of equal size', () => {
     const crowd = fc.property(jobsOf(fc.record({ at: fours(20), work: fours(10) }), 12), (jobs) => {
       const { fates } = drive({ servers: 1, queueLimit: 1, discipline: 'random' }, jobs, { until: UNTIL });
       expect(fates).toEqual(stepByStep({ servers: 1, queueLimit: 1 }, jobs, UNTIL));
@@ -70,7 +70,7 @@ const close = (fates: readonly (readonly [string, number])[], expected: readonly
     expect(Math.abs(at - expected[n]!)).toBeLessThanOrEqual(fates.length / 2 + 1e-12 * scale);
   });
 
-describe('the same departures as a fluid, to the nanosecond', () => {
+describe('departures match a fluid model to the nanosecond', () => {
   const jobs = (most: number) => jobsOf(fc.record({ at: fc.nat(most), work: fc.nat(most) }), 20);
   const paces = [undefined, (n: number) => 1 / (1 + 0.3 * (n - 1)), (n: number) => 2 - 1 / n] as const;
   for (const [name, scale] of [
@@ -90,7 +90,7 @@ describe('the same departures as a fluid, to the nanosecond', () => {
           );
         });
 
-  test('and not those of another number of servers', () => {
+  test('control: the departures differ for another number of servers', () => {
     const property = fc.property(jobs(10_000), (list) => {
       const spec = { queueLimit: Infinity, discipline: 'processor-sharing' } as const;
       const { fates } = drive({ ...spec, servers: 1 }, list, { until: 1e7 });
@@ -104,7 +104,7 @@ describe('whatever the discipline', () => {
   const ALL = [...STEPPED, 'random', 'processor-sharing'] as const;
   const list = jobsOf(fc.record({ at: fours(20), work: fours(10), priority: fc.nat(2) }), 12);
 
-  test('a single server works just as long, window by window', () => {
+  test('a single server has the same busy time in every window', () => {
     fc.assert(
       fc.property(list, (jobs) => {
         const busy = ALL.map((discipline) => {
@@ -121,7 +121,7 @@ describe('whatever the discipline', () => {
     );
   });
 
-  test('the order of nobody-knows-how-long leaves the number there as it is', () => {
+  test('an order that ignores job sizes does not change the number of jobs in the system', () => {
     fc.assert(
       fc.property(list, (jobs) => {
         const same = jobs.map(({ at }) => ({ at, work: 12 }));
@@ -137,7 +137,7 @@ describe('whatever the discipline', () => {
     );
   });
 
-  test('both queues give the same, and shuffled ties lose nobody', () => {
+  test('both event queues give the same result, and shuffled ties lose no job', () => {
     fc.assert(
       fc.property(list, fc.constantFrom(...ALL), (jobs, discipline) => {
         const spec = { servers: 2, queueLimit: 4, discipline };

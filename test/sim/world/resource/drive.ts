@@ -1,4 +1,4 @@
-/** Drives one resource by a list of jobs, to the nanosecond, past the model: what became of each, and when. */
+/** Drives one resource directly with a list of jobs, and records the outcome and time of each, to the nanosecond. */
 
 import { createStationRecorders } from '../../../../src/analysis/metrics/station/recorder.js';
 import type { StationMetrics } from '../../../../src/analysis/metrics/station.js';
@@ -10,14 +10,14 @@ export interface Job {
   readonly at: number;
   readonly work: number;
   readonly priority?: number;
-  /** After its arrival. */
+  /** Relative to the arrival of the job. */
   readonly patience?: number;
-  /** After its arrival. */
+  /** Relative to the arrival of the job. */
   readonly cancel?: number;
   readonly class?: string;
 }
 
-/** How it ended and when; `never` within the run. */
+/** The outcome and its time. The outcome is `never` if the job did not end within the run. */
 export type Fate = readonly [how: 'done' | 'reneged' | 'cancelled' | 'full' | 'never', at: number];
 
 export interface Drive {

@@ -21,7 +21,7 @@ const lists = fc
 const spec = (discipline: Discipline) => ({ servers: 2, queueLimit: Number.POSITIVE_INFINITY, discipline });
 
 describe.each(ALL)('%s', (discipline) => {
-  test('a pause makes everything later by as long as it lasts', () => {
+  test('a pause delays all later events by its duration', () => {
     const gaps = fc.array(fc.tuple(fc.nat(50), fc.integer({ min: 1, max: 50 })), {
       minLength: 1,
       maxLength: 4,
@@ -44,7 +44,7 @@ describe.each(ALL)('%s', (discipline) => {
         const undisturbed = drive(spec(discipline), jobs, { until: 5000 }).fates;
         fates.forEach(([how, at], n) => {
           expect(how).toBe('done');
-          // Shares end between two ns, and which of the two it is may differ where they are cut up differently.
+          // With processor sharing, completion times are rounded to a ns, and a pause can change the rounding.
           const rounding = discipline === 'processor-sharing' ? jobs.length / 2 : 0;
           expect(Math.abs(at - later(undisturbed[n]![1]))).toBeLessThanOrEqual(rounding);
         });
@@ -53,7 +53,7 @@ describe.each(ALL)('%s', (discipline) => {
     );
   });
 
-  test('a crash drops whoever is there, and nobody else', () => {
+  test('a crash drops exactly the jobs that are present', () => {
     fc.assert(
       fc.property(lists, fc.nat(150), (jobs, at) => {
         const events: Event[] = [
@@ -80,7 +80,7 @@ describe.each(ALL)('%s', (discipline) => {
   });
 });
 
-test('patience goes on during a pause', () => {
+test('the queue timeout keeps running during a pause', () => {
   const jobs = [
     { at: 0, work: 50 },
     { at: 1, work: 50, patience: 20 },
@@ -89,7 +89,7 @@ test('patience goes on during a pause', () => {
     [10, ({ world, db }) => pause(world, db)],
     [90, ({ world, db }) => resume(world, db)],
   ];
-  // Left at 21; the node hears of it when it goes on.
+  // The job times out at 21. The node is notified when it resumes.
   const { fates, metrics } = drive(spec('fifo'), [...jobs.slice(0, 1), ...jobs], { events });
   expect(fates).toEqual([
     ['done', 130],

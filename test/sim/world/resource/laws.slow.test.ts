@@ -1,8 +1,8 @@
 /**
  * Laws of queues that the disciplines must obey, by long runs with fixed seeds.
  *
- * Each mean comes from 24 runs with seeds of their own, from the end of a warm-up on, and must lie within its
- * Student-t interval at 99.9 % (23 degrees of freedom: 3.768). Each law has a wrong value that must not.
+ * Each mean comes from 24 runs with different seeds, excluding a warm-up, and must lie within its
+ * Student-t interval at 99.9 % (23 degrees of freedom: 3.768). As a control, a wrong value must lie outside it.
  */
 import { expect, test } from 'vitest';
 import { meanOf } from '../../../../src/analysis/metrics/histogram.js';
@@ -35,7 +35,7 @@ function jobsOf({ gap, service, priority, class: of }: Class, seed: string): rea
   });
 }
 
-/** The mean over runs of a figure of each, and half the width of its interval. */
+/** The mean of a metric over the runs, and the half-width of its confidence interval. */
 function estimate(discipline: Discipline, classes: readonly Class[], metric: (of: StationMetrics) => number) {
   const values = Array.from({ length: RUNS }, (_, i) => {
     const lists = classes.map((each) => jobsOf(each, `law ${i}`));
@@ -53,7 +53,7 @@ const covers = ({ mean, half }: { mean: number; half: number }, value: number) =
   Math.abs(mean - value) <= half;
 const sojourn = (metrics: StationMetrics) => meanOf(metrics.all.sojourn)!;
 
-test('processor sharing does not care for more than the mean of the service (insensitivity)', () => {
+test('processor sharing depends only on the mean service time (insensitivity)', () => {
   // Kleinrock, Queueing Systems, volume 2, section 4.4 (1976): E[T] = E[S] / (1 - rho).
   const of = (service: Distribution) => [{ gap: exponential(100 * US), service, priority: 0, class: 'all' }];
   const always: Distribution = { kind: 'constant', value: 50 * US };
@@ -63,13 +63,13 @@ test('processor sharing does not care for more than the mean of the service (ins
     expect(covers(shared, 100 * US)).toBe(true);
     expect(covers(shared, 112 * US)).toBe(false);
   }
-  // First come first served does care (Pollaczek-Khinchine): 75 us for constant service.
+  // First come first served depends on the distribution (Pollaczek-Khinchine): 75 us for constant service.
   const queued = estimate('fifo', of(always), sojourn);
   expect(covers(queued, 75 * US)).toBe(true);
   expect(covers(queued, 100 * US)).toBe(false);
 });
 
-test('whom the others give way to has an M/M/1 of his own', () => {
+test('with preemption, the highest class behaves as a separate M/M/1', () => {
   const classes: readonly Class[] = [
     { gap: exponential(200 * US), service: exponential(80 * US), priority: 0, class: 'high' },
     { gap: exponential(200 * US), service: exponential(80 * US), priority: 1, class: 'low' },
@@ -79,7 +79,7 @@ test('whom the others give way to has an M/M/1 of his own', () => {
   // 1 / (mu - lambda) of the high class alone.
   const alone = (80 * US) / (1 - 0.4);
   expect(covers(estimate('preemptive', classes, high), alone)).toBe(true);
-  // Without preemption it waits for whoever is in service: E[T] = S + rho S / (1 - rho_1), Cobham (1954).
+  // Without preemption it waits for the job in service: E[T] = S + rho S / (1 - rho_1), Cobham (1954).
   const cobham = 80 * US + (0.8 * 80 * US) / (1 - 0.4);
   const patient = estimate('priority', classes, high);
   expect(covers(patient, cobham)).toBe(true);
@@ -89,7 +89,7 @@ test('whom the others give way to has an M/M/1 of his own', () => {
   expect(covers(estimate('preemptive', classes, low), slow)).toBe(true);
 });
 
-test('the order of service does not change the mean sojourn, unless it looks at the work', () => {
+test('the order of service does not change the mean sojourn, unless it depends on job size', () => {
   const of = [{ gap: exponential(100 * US), service: exponential(70 * US), priority: 0, class: 'all' }];
   const expected = (70 * US) / 0.3;
   for (const discipline of ['fifo', 'lifo', 'random'] as const)
@@ -97,8 +97,8 @@ test('the order of service does not change the mean sojourn, unless it looks at 
   expect(covers(estimate('srpt', of, sojourn), expected)).toBe(false);
 });
 
-test('random chooses each of those who wait as often as any other', () => {
-  // Ten jobs wait while one is served; who is served next, over many rounds, by chi-squared at 99.9 %.
+test('random chooses each waiting job with equal probability', () => {
+  // Ten jobs wait while one is served. A chi-squared test at 99.9 % checks which is served next, over many rounds.
   const chosen = new Array<number>(10).fill(0);
   const rounds = 2000;
   for (let i = 0; i < rounds; i++) {

@@ -62,7 +62,7 @@ faults: [${faults}]`,
     {},
   ).operations;
 
-test.each(MODELS)('%s } tells every request that it sheds', (model) => {
+test.each(MODELS)('%s } responds to every request that it sheds', (model) => {
   const outcomes = (params: string) =>
     [...new Set(overloaded(`${model}, ${params}`).map(({ f, outcome }) => `${f} ${outcome}`))].sort();
   expect(outcomes('shed: by-priority, priorities: [buy]')).toEqual(['buy ok', 'look fail', 'look ok']);

@@ -9,8 +9,8 @@ interface Customer extends Job {
 }
 
 /**
- * Servers at full speed, ns by ns. Whole numbers; at one instant arrivals come first, then who is cancelled, then
- * who is done. The end of patience never meets anything else (see the generator of jobs).
+ * Simulates servers at full speed, one ns at a time. Within one instant, arrivals come first, then cancellations, then
+ * completions. A queue timeout never coincides with another event (see the job generator).
  */
 export function stepByStep(spec: Resource, jobs: readonly Job[], until: number): readonly Fate[] {
   const { servers, queueLimit, discipline = 'fifo' } = spec;
@@ -69,7 +69,7 @@ export function stepByStep(spec: Resource, jobs: readonly Job[], until: number):
   return fates;
 }
 
-/** Who comes first: negative if `a` does. */
+/** Compares two jobs. The result is negative if `a` is served first. */
 function urgencyOf(discipline: Discipline): (a: Customer, b: Customer) => number {
   switch (discipline) {
     case 'lifo':
@@ -84,7 +84,7 @@ function urgencyOf(discipline: Discipline): (a: Customer, b: Customer) => number
   }
 }
 
-/** Service as a fluid, from one change of the number to the next: when each job is done, not rounded. */
+/** A fluid model that steps between changes in the number of jobs. Returns each job's unrounded completion time. */
 export function fluid(spec: Resource, jobs: readonly Job[]): readonly number[] {
   const { servers, discipline, pace = () => 1 } = spec;
   const sharing = discipline === 'processor-sharing';

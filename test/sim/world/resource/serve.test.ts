@@ -1,10 +1,10 @@
-/** What a model asks of a resource: tickets, refusals, patience, release, and processes that hold a server. */
+/** The resource API for models: tickets, rejections, queue timeouts, release, and processes that hold a server. */
 import { describe, expect, test } from 'vitest';
 import { type Ctx, MS } from '../../../support/world.js';
 import { done, driven, told } from './bench.js';
 
 describe('serve', () => {
-  test('hands out tickets, queues, refuses when the queue is full, and says when each began and was done', () => {
+  test('issues tickets, queues jobs, rejects them when the queue is full, and reports start and completion', () => {
     const station = driven({ servers: 2, queueLimit: 1 });
     const tickets: unknown[] = [];
     station.at(0, (ctx) => {
@@ -36,7 +36,7 @@ describe('serve', () => {
     expect(station.run(100)).toEqual(['0 began 1', '9 gaveUp 2', '10 done 1', '10 began 3', '20 done 3']);
   });
 
-  test('refuses work that is no amount of time, in the name of the model', () => {
+  test('rejects work that is not a valid duration as a model error', () => {
     for (const [work, options] of [
       [-1, {}],
       [Number.NaN, {}],
@@ -52,7 +52,7 @@ describe('serve', () => {
 });
 
 describe('release', () => {
-  test('takes back who waits and who is served; the next one begins; a stale ticket does nothing', () => {
+  test('cancels a waiting or running job and starts the next; a stale ticket has no effect', () => {
     const station = driven({});
     const log: unknown[] = [];
     station.at(0, (ctx) => {
@@ -70,7 +70,7 @@ describe('release', () => {
     ]);
   });
 
-  test('of infinite work: a server is held until then', () => {
+  test('ends a job of infinite work, which holds a server until then', () => {
     const station = driven({});
     station.at(0, (ctx) => {
       ctx.serve('cpu', Number.POSITIVE_INFINITY, done(1), told(1));
@@ -81,7 +81,7 @@ describe('release', () => {
   });
 });
 
-test('customers who are turned away are counted', () => {
+test('rejected customers are counted', () => {
   const station = driven({});
   station.at(0, (ctx) => ctx.turnAway('cpu', 'balked'));
   station.run(10);
@@ -113,7 +113,7 @@ test('a process holds a server between acquire and release', () => {
   ]);
 });
 
-test('a pace that is no number ends the run in the name of the model, with no counters to judge', () => {
+test('a pace that is not a number ends the run with a model error and no counters to check', () => {
   for (const pace of [() => Number.NaN, () => -1, () => Number.POSITIVE_INFINITY]) {
     const station = driven({ pace });
     station.at(0, (ctx) => ctx.serve('cpu', 1, done(1)));
@@ -122,7 +122,7 @@ test('a pace that is no number ends the run in the name of the model, with no co
   }
 });
 
-test('what is given to a resource is frozen where messages are', () => {
+test('data passed to a resource is frozen when messages are frozen', () => {
   const mine = { kind: 'done', n: { deep: [1] } };
   const station = driven({}, { freeze: true });
   station.at(0, (ctx) => {

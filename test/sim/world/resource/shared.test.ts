@@ -14,7 +14,7 @@ function doneAt(spec: Partial<Resource>, jobs: readonly (readonly [number, numbe
   return jobs.map((_, n) => Number(at.find(([, , job]) => job === String(n))?.[0]));
 }
 
-test('processor sharing: everybody gets the same, nobody more than one server', () => {
+test('processor sharing: all jobs get an equal share, and none more than one server', () => {
   const jobs = [
     [0, 10],
     [0, 10],
@@ -26,7 +26,7 @@ test('processor sharing: everybody gets the same, nobody more than one server', 
   expect(doneAt({ discipline: 'processor-sharing', servers: Number.POSITIVE_INFINITY }, jobs)).toEqual([
     10, 10, 10,
   ]);
-  // Alone for 6 ms, then by halves: the short one has its 2 ms after 4, and the long one 2 ms left.
+  // The long job runs alone for 6 ms, then shares. The short job gets its 2 ms in 4 ms, leaving the long one 2 ms.
   expect(
     doneAt({ discipline: 'processor-sharing' }, [
       [0, 10],
@@ -35,7 +35,7 @@ test('processor sharing: everybody gets the same, nobody more than one server', 
   ).toEqual([12, 10]);
 });
 
-test('preemptive: the urgent take over, and the others go on where they stopped', () => {
+test('preemptive: urgent jobs take over, and the others resume where they stopped', () => {
   const jobs = [
     [0, 10, { priority: 2 }],
     [3, 4, { priority: 1 }],
@@ -56,7 +56,7 @@ test('shortest remaining time first', () => {
   expect(doneAt({ discipline: 'srpt' }, jobs)).toEqual([13, 21, 5, 8]);
 });
 
-test('a pace slows down whoever is in service', () => {
+test('a pace slows down the jobs in service', () => {
   const pace = (inService: number) => 1 / inService;
   const jobs = [
     [0, 10],
