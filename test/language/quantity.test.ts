@@ -50,7 +50,7 @@ test.each([
   ['duration', '20MS', 'did you mean 20ms?'],
   ['duration', '20 parsecs', '"parsecs" is not one of the units ns, us, µs, ms, s, m, min, h, d'],
   ['duration', '105d', 'virtual time ends after 104 days'],
-  ['duration', '0.1ns', '0.1ns rounds to nothing'],
+  ['duration', '0.1ns', '0.1ns rounds to zero'],
   ['duration', 'soon', 'a duration such as 20ms, 1.5s or 2min'],
   ['duration', '', 'a duration such as 20ms, 1.5s or 2min'],
   ['duration', '1e999s', 'virtual time ends after 104 days'],
@@ -70,10 +70,10 @@ test('signed quantities may be negative, and drift may exceed 1', () => {
   expect(value('duration', '-2s', true)).toBe(-2e9);
   expect(value('ratio', '-200ppm', true)).toBe(-0.0002);
   expect(value('ratio', '150%', true)).toBe(1.5);
-  expect(value('ratio', '-100%', true)).toBe('a drift lies above -1');
+  expect(value('ratio', '-100%', true)).toBe('a drift must be above -1');
 });
 
-test('notation is the largest unit that is exact', () => {
+test('notation uses the largest unit that is exact', () => {
   expect(notation('duration', 60e9)).toBe('60s');
   expect(notation('duration', 1.5e9)).toBe('1500ms');
   expect(notation('duration', 3600e9)).toBe('1h');
@@ -106,7 +106,7 @@ test('control: rounded text for people does not read back exactly', () => {
   expect(read).not.toEqual({ ok: true, value: 123_456_789 });
 });
 
-test('any text gives a value or a problem with words', () => {
+test('any text gives either a value or an error message', () => {
   fc.assert(
     fc.property(
       fc.string(),

@@ -85,7 +85,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
     'result',
     'a run that refuses',
     ['run', 'crowded.yaml', ...run],
-    ['"not answered"', 'at_least_ms', '"answered":0.'],
+    ['"missing":"failed"', 'at_least_ms', '"succeeded":0.'],
   ],
   ['result', 'a run with timeouts', ['run', 'stops.yaml', ...run], ['"timeout"', '"at_least_ms":200']],
   [
@@ -104,7 +104,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
     'comparison',
     'a comparison with one that refuses',
     ['compare', 'calm.yaml', 'crowded.yaml', ...run],
-    ['"b_missing":"not answered"', 'b_at_least_ms', '"b_answered":0.'],
+    ['"b_missing":"not answered"', 'b_at_least_ms', '"b_succeeded":0.'],
   ],
   [
     'sizing',
