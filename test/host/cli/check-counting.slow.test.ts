@@ -22,7 +22,7 @@ writeFileSync(join(DIR, 'lost.edn'), `${ADDED}{:type :ok, :f :read, :process 1, 
 writeFileSync(join(DIR, 'unread.edn'), ADDED);
 writeFileSync(join(DIR, 'ids.jsonl'), '{"type":"ok","f":"generate","value":"a"}\n'.repeat(2));
 
-test('valid, invalid and unknown', () => {
+test('pass, fail and inconclusive have their exit codes', () => {
   expect(check('whole.edn', '--expect', 'set-full').status).toBe(0);
   expect(check('unread.edn', '--expect', 'set-full').status).toBe(2);
   const { status, stdout } = check('lost.edn', '--expect', ':set-full');
@@ -32,7 +32,7 @@ test('valid, invalid and unknown', () => {
   );
 });
 
-test('JSON as Jepsen has it, and what it rests on', () => {
+test('the JSON has the format of Jepsen, and includes the evidence', () => {
   const { status, stdout } = check('ids.jsonl', '--expect', 'unique-ids', '--json');
   expect(status).toBe(1);
   expect(JSON.parse(stdout)).toMatchObject({
@@ -58,7 +58,7 @@ test.each([
   [['lost.edn', '--object', 'set-full'], 'not a data type; use --expect set-full'],
   [['lost.edn'], 'specify the data type'],
   [['lost.edn', '--expect', 'total-queue'], 'operations of total-queue: enqueue, dequeue, drain'],
-])('%s is a mistake', (args, message) => {
+])('%s is a usage error', (args, message) => {
   const { status, stderr } = check(...args);
   expect([status, stderr]).toEqual([64, expect.stringContaining(message)]);
 });

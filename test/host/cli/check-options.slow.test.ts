@@ -1,5 +1,5 @@
 /**
- * `foretell check` with several questions, and with options that do not go with them.
+ * `foretell check` with several expectations, and with options that do not apply to them.
  *
  * Runs the built `foretell`, so build first (`npm test` does).
  */
@@ -20,7 +20,7 @@ const line = (process: number, type: string, f: string, value: unknown, time: nu
 const operation = (process: number, f: string, value: unknown, time: number) =>
   line(process, 'invoke', f, f === 'read' ? null : value, time) + line(process, 'ok', f, value, time + 1);
 
-// A reader that is behind, and never goes back.
+// A reader that lags but never goes backwards.
 writeFileSync(
   join(DIR, 'behind.jsonl'),
   operation(0, 'write', 1, 10) +
@@ -34,7 +34,7 @@ writeFileSync(
 );
 writeFileSync(join(DIR, 'set.jsonl'), operation(0, 'add', 1, 10) + operation(1, 'read', [1], 20));
 
-test('each question has its answer, and the exit code is that of the worst', () => {
+test('each expectation has a verdict, and the worst determines the exit code', () => {
   const both = ['--expect', 'monotonic-reads', '--expect', 'linearizable'];
   const { status, stdout } = check('behind.jsonl', '--object', 'register', ...both);
   expect(status).toBe(1);
@@ -66,7 +66,7 @@ test('a model and a checker, of which one takes the option', () => {
   expect(checker.summary.notes.join()).not.toContain('--linearizable');
 });
 
-test('times of an unknown unit are asked for where they matter', () => {
+test('the time unit must be given if it is unknown and a check needs it', () => {
   const bounded = ['--object', 'register', '--expect', 'staleness <= 5s'];
   const asked = check('behind.jsonl', ...bounded);
   expect([asked.status, asked.stderr]).toEqual([64, expect.stringContaining('--time-unit')]);
@@ -98,7 +98,7 @@ test.each([
   ],
   [['set.jsonl', '--object', 'set', '--initial', '3'], 'to be a list, such as [1, 2], found 3'],
   [['behind.jsonl', '--object', 'register', '--time-unit', 'h'], 'Allowed choices are s, ms, us, ns'],
-])('%s is a mistake', (args, message) => {
+])('%s is a usage error', (args, message) => {
   const { status, stderr } = check(...args);
   expect([status, stderr]).toEqual([64, expect.stringContaining(message)]);
 });

@@ -37,7 +37,7 @@ test('write skew breaks serializability and not snapshot isolation', () => {
   expect(good.status).toBe(0);
 });
 
-test('JSON as other tools have it', () => {
+test('the JSON has the format of other tools', () => {
   const { status, stdout } = check('skew.jsonl', '--object', 'list-append', '--anomalies', 'g2', '--json');
   const result = JSON.parse(stdout);
   expect(status).toBe(1);
@@ -46,19 +46,16 @@ test('JSON as other tools have it', () => {
   expect(result['also-not']).toContain('serializable');
 });
 
-test('nothing to judge by is unknown', () => {
+test('a history with nothing to check is inconclusive', () => {
   const { status, stdout } = check('alone.jsonl', '--object', 'list-append');
-  expect([status, stdout]).toEqual([
-    2,
-    expect.stringMatching(/^INCONCLUSIVE[\s\S]*contains no writes/),
-  ]);
+  expect([status, stdout]).toEqual([2, expect.stringMatching(/^INCONCLUSIVE[\s\S]*contains no writes/)]);
 });
 
-test('lists of single operations stay what they were', () => {
+test('lists of single operations are still read as before', () => {
   expect(check('single.edn', '--object', 'list-append').stdout).toMatch(/linearizable/);
 });
 
-test('mistakes are told, with exit code 64', () => {
+test('usage errors are reported with exit code 64', () => {
   for (const [args, says] of [
     [['registers.edn', '--object', 'list-append'], /is the history for --object rw-register\?/],
     [['skew.jsonl', '--object', 'list-append', '--expect', 'serialisable'], /did you mean serializable/],

@@ -1,5 +1,5 @@
 /**
- * The command line as a user meets it: exit codes, one JSON object, and errors without a stack.
+ * The command line end to end: exit codes, one JSON object, and errors without a stack trace.
  *
  * Runs the built `foretell`, so build first (`npm test` does).
  */
@@ -42,7 +42,7 @@ clients:
 expect: [ linearizable(app) ]
 `;
 
-test('a valid scenario exits with 0 and writes what it names', () => {
+test('a passing scenario exits with 0 and writes the files that it names', () => {
   const { status, stdout, stderr } = foretell('run', file('tiny.yaml', TINY), '--json');
   expect(stderr).toBe('');
   expect(status).toBe(0);
@@ -79,7 +79,7 @@ test('the same seed gives the same bytes, from either queue; another seed gives 
   expect(run('--seed', '7')).not.toBe(run('--seed', '7', '--shuffle-ties'));
 });
 
-test('an invalid one exits with 1, and its history is invalid for the check command too', () => {
+test('a failing scenario exits with 1, and its history also fails the check command', () => {
   const { status, stdout } = foretell('run', file('stale.yaml', STALE), '--json', '--no-report');
   const result = JSON.parse(stdout);
   expect(status).toBe(1);
@@ -89,7 +89,7 @@ test('an invalid one exits with 1, and its history is invalid for the check comm
   expect(checked.stdout).toMatch(/^FAIL/);
 });
 
-test('a session guarantee can be checked of a history too', () => {
+test('a session guarantee can also be checked on a history', () => {
   const line = (type: string, f: string, value: number | null, process = 0) =>
     JSON.stringify({ type, process, f, value });
   const history = file(
@@ -145,7 +145,7 @@ const tenLevels = Array.from(
     }]`,
 );
 
-/** What users get wrong, and what they must be told. */
+/** Common user mistakes, and the expected messages. */
 const MISTAKES: Readonly<Record<string, { text: string; says: RegExp }>> = {
   'YAML syntax': { text: 'name: [1, 2\nduration: 3s\n', says: /mistake\.yaml:\d+:\d+/ },
   'an unknown key': { text: TINY.replace('duration', 'duraton'), says: /mistake\.yaml:4:1[\s\S]*duration/ },
@@ -164,7 +164,7 @@ const MISTAKES: Readonly<Record<string, { text: string; says: RegExp }>> = {
 };
 
 for (const [mistake, { text, says }] of Object.entries(MISTAKES)) {
-  test(`${mistake} is told at its place, with exit code 64`, () => {
+  test(`${mistake} is reported with its position and exit code 64`, () => {
     const { status, stdout, stderr } = foretell('run', file('mistake.yaml', text));
     expect(stderr).toMatch(says);
     expect(stderr).not.toMatch(/\n\s+at /);
@@ -173,7 +173,7 @@ for (const [mistake, { text, says }] of Object.entries(MISTAKES)) {
   });
 }
 
-test('files that cannot be parsed are told, with exit code 64', () => {
+test('files that cannot be parsed are reported with exit code 64', () => {
   mkdirSync(join(DIR, 'folder'), { recursive: true });
   const large = file('large.yaml', 'x'.repeat(50 * 2 ** 20));
   for (const [path, says] of [
@@ -226,7 +226,7 @@ test('models finds a model by a program that it can be like', () => {
     expect(foretell('models', name).stdout).toMatch(/^(nginx: use the model )?traffic\/load-balancer/);
 });
 
-test('who stops reading is no internal error, and the exit code still tells', () => {
+test('a closed stdout is not an internal error, and the exit code still gives the verdict', () => {
   const { status, stderr } = spawnSync(
     'bash',
     ['-c', 'set -o pipefail; node "$0" run "$1" --no-report | head -0', CLI, file('stale.yaml', STALE)],
@@ -236,7 +236,7 @@ test('who stops reading is no internal error, and the exit code still tells', ()
   expect(status).toBe(1);
 });
 
-test('output that cannot be written is told in a line', () => {
+test('output that cannot be written is reported in one line', () => {
   file('a-file', '');
   const under = foretell('run', file('tiny.yaml', TINY), '--no-report', '--out', 'a-file/out');
   expect(under.status).toBe(64);
@@ -254,7 +254,7 @@ test('an empty seed is refused', () => {
   expect(stderr).toBe('foretell: --seed needs a value that is not empty\n');
 });
 
-/** A protocol, a service, one that needs others, and one that nobody asks. */
+/** A protocol, a service, a model that needs other groups, and a model that receives no requests. */
 test.each(['consensus/raft', 'queueing/station', 'queueing/dispatcher', 'queueing/source'])(
   'a new scenario of %s runs as it was written',
   (model) => {
@@ -264,14 +264,14 @@ test.each(['consensus/raft', 'queueing/station', 'queueing/dispatcher', 'queuein
   },
 );
 
-test('a new system of services needs no more than a name, and comes back from its fault', () => {
+test('a new system of services needs only a name, and recovers from its fault', () => {
   expect(foretell('new', 'shop', '--template', 'service').stdout).toContain('shop.yaml');
   const { status, stdout } = foretell('run', 'shop.yaml', '--runs', '1', '--no-report');
   expect(stdout).toMatch(/recovers\(users\) within 10s +PASS/);
   expect(status).toBe(0);
 });
 
-test('a model of the user’s own that throws is invalid, and the node is named', () => {
+test('a custom model that throws fails the run, and the node is named', () => {
   file(
     'bad.mjs',
     "export const bad = { name: 'bad', about: '', source: '', leavesOut: '', params: {}, init: () => ({}), on: { request() { throw new Error('oops'); } } };\n",

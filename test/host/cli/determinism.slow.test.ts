@@ -1,5 +1,5 @@
 /**
- * `foretell determinism` as a user meets it: the same, different, and mistakes.
+ * `foretell determinism` end to end: identical runs, differing runs, and usage errors.
  *
  * Runs the built `foretell`, so build first (`npm test` does).
  */
@@ -16,7 +16,7 @@ afterAll(() => rmSync(DIR, { recursive: true, force: true }));
 const foretell = foretellIn(DIR);
 const determinism = (...args: readonly string[]) => foretell('determinism', ...args);
 
-/** A model of a user's own, whose timer runs `delay` milliseconds. */
+/** A custom model whose timer runs for `delay` milliseconds. */
 function operationSeed(name: string, delay: string): string {
   writeFileSync(
     join(DIR, `${name}.js`),
@@ -43,7 +43,7 @@ export const model = {
   return `${name}.yaml`;
 }
 
-test('the same: exit 0, in words and as JSON', () => {
+test('identical runs exit with 0, as text and as JSON', () => {
   const file = operationSeed('fair', '1 + ctx.random()');
   const told = determinism(file, '--seed', '7', '--set', 'duration=100ms');
   expect(told).toMatchObject({ status: 0, stderr: '' });
@@ -65,7 +65,7 @@ test.each([
   ['chance', '1 + Math.random()'],
   ['a clock of the machine', '1 + (performance.now() % 1)'],
   ['a variable of the module', '1 + runs / 100'],
-])('different, by %s: exit 1, with the event that set the timer', (_by, delay) => {
+])('runs that differ by %s exit with 1 and name the event that set the timer', (_by, delay) => {
   const name = `dice${delay.length}`;
   const told = determinism(operationSeed(name, delay));
   expect(told).toMatchObject({ status: 1, stderr: '' });
@@ -76,7 +76,7 @@ test.each([
   expect(told.stdout.split('\n').filter((line) => line.length > 80)).toEqual([]);
 });
 
-test('mistakes: exit 64, without a stack', () => {
+test('usage errors exit with 64, without a stack trace', () => {
   const file = operationSeed('right', '1');
   for (const args of [['no-such.yaml'], [file, '--against', 'time'], [file, '--set', 'duration'], []]) {
     const { status, stdout, stderr } = determinism(...args);

@@ -1,6 +1,6 @@
 /**
- * `foretell hunt` and `replay` as a user meets them: a model of one's own with a bug, found, made small and shown
- * again.
+ * `foretell hunt` and `replay` end to end: a bug in a custom model is found, shrunk and
+ * replayed.
  *
  * Runs the built `foretell`, so build first (`npm test` does).
  */
@@ -68,7 +68,7 @@ describe('a model that forgets what it has not saved', () => {
   const { status, result, stderr } = hunt(forgetful, '--jobs', '2');
   const [failure] = result.failures;
 
-  test('is found, and what it fails is named', () => {
+  test('is found, and the failed expectation is named', () => {
     expect(stderr).toBe('');
     expect(status).toBe(1);
     expect(result.verdict).toBe('fail');
@@ -76,14 +76,14 @@ describe('a model that forgets what it has not saved', () => {
     expect(result.seeds.done).toBe(Number(failure!.seeds[0])); // and nothing after it counts
   });
 
-  test('is made as small as it gets: one crash', () => {
+  test('is shrunk to a single crash', () => {
     const { minimal } = failure!;
     expect(minimal!.finished).toBe(true);
     expect(minimal!.faults).toHaveLength(1);
     expect(minimal!.faults[0]).toMatch(/^crash /);
   });
 
-  test('is shown again by what the hunt says, from a file that stands for itself', () => {
+  test('is reproduced by the printed command, from a self-contained file', () => {
     const { minimal } = failure!;
     const path = result.files.minimal!;
     expect(minimal!.replay).toBe(`foretell replay ${path}`);
@@ -100,7 +100,7 @@ describe('a model that forgets what it has not saved', () => {
     expect(foretell('replay', 'out/forgetful', '--json', '--no-report').status).toBe(1);
   });
 
-  test('is told to be another run when the model has changed', () => {
+  test('is reported as a different run if the model has changed', () => {
     const path = result.files.minimal!;
     const changed = 'changed.yaml';
     const text = readFileSync(join(DIR, path), 'utf8').replace(
@@ -118,24 +118,24 @@ describe('a model that forgets what it has not saved', () => {
     expect(hunt(forgetful, '--jobs', '3').result).toEqual(result);
   });
 
-  test('is found in several ways if all are asked for, and each seed is told', () => {
+  test('is found in several ways if all failures are requested, and each seed is listed', () => {
     const all = hunt(forgetful, '--all', '--runs', '60', '--jobs', '2').result;
     expect(all.seeds.done).toBe(60);
     expect(all.failures[0]!.seeds.length).toBeGreaterThan(1);
     expect(all.failures[0]!.seeds[0]).toBe(failure!.seeds[0]);
   });
 
-  test('is left as it was drawn if nothing is to be made smaller', () => {
+  test('is left as generated if shrinking is off', () => {
     const { minimal } = hunt(forgetful, '--no-shrink').result.failures[0]!;
     expect(minimal!.tried).toBe(0);
     expect(minimal!.after).toEqual(minimal!.before);
   });
 });
 
-describe('a model that is right', () => {
+describe('a correct model', () => {
   const { status, result, stderr } = hunt(sound, '--runs', '100', '--jobs', '2');
 
-  test('is not accused, however slow it is', () => {
+  test('is not reported as failing, however slow it is', () => {
     expect(stderr).toBe('');
     expect(status).toBe(0);
     expect(result).toMatchObject({ verdict: 'pass', failures: [], reasons: [] });
@@ -144,7 +144,7 @@ describe('a model that is right', () => {
     expect(result.files.minimal).toBeUndefined();
   });
 
-  test('tells what was reached, and what was not', () => {
+  test('reports which conditions were reached and which were not', () => {
     const seen = result.conditions.map(({ condition, seeds }) => [condition, seeds > 0]);
     expect(seen).toContainEqual(['a value is replaced', true]);
     expect(seen).toContainEqual(['a pig flies', false]);
@@ -156,14 +156,14 @@ describe('a model that is right', () => {
     expect(strict.result.reasons).toContain('never reached: store: a pig flies');
   });
 
-  test('is hit by faults, but for when the file is taken as it is', () => {
+  test('gets generated faults, unless the file is used unchanged', () => {
     expect(result.faults.some(({ hit }) => hit > 0)).toBe(true);
     expect(hunt(sound, '--runs', '20', '--as-is').result.faults).toEqual([]);
   });
 });
 
 describe('past failures', () => {
-  test('run before anything else, and stop the hunt if one is back', () => {
+  test('run first, and stop the hunt if one recurs', () => {
     const folder = join(DIR, 'regressions');
     mkdirSync(folder);
     const path = hunt(forgetful).result.files.minimal!;
@@ -182,7 +182,7 @@ describe('past failures', () => {
   });
 });
 
-describe('parts of a hunt', () => {
+describe('shards of a hunt', () => {
   const part = (index: number, ...more: readonly string[]) =>
     hunt(forgetful, '--runs', '30', '--shard', `${index}/3`, ...more).result;
   const folderOf = ({ files }: HuntResult) => dirname(files.result!);
@@ -190,7 +190,7 @@ describe('parts of a hunt', () => {
     foretell('merge', ...results.map(folderOf), '--json', '--out', 'merged');
   const parts = [part(1), part(2), part(3)] as const;
 
-  test('come to the same as the whole, in any order', () => {
+  test('merge to the result of the whole hunt, in any order', () => {
     const whole = hunt(forgetful, '--runs', '30', '--all').result;
     const { status, stdout, stderr } = merge(parts[2], parts[0], parts[1]);
     expect(stderr).toBe('');
@@ -219,7 +219,7 @@ describe('parts of a hunt', () => {
   });
 });
 
-describe('mistakes', () => {
+describe('usage errors', () => {
   test('a hunt needs a correctness expectation', () => {
     const text = readFileSync(join(DIR, sound), 'utf8').replace('linearizable(app), ', '');
     writeFileSync(join(DIR, 'aimless.yaml'), text);
@@ -249,7 +249,7 @@ describe('mistakes', () => {
   });
 });
 
-test('a time is a budget too', () => {
+test('a time limit also serves as a budget', () => {
   const began = performance.now();
   const { result } = hunt(sound, '--for', '1s', '--jobs', '1');
   expect(result.seeds.done).toBeGreaterThan(10);

@@ -1,5 +1,5 @@
 /**
- * `--jobs`: the same bytes from one thread and from many, and runs that take their thread down.
+ * `--jobs`: one thread and many give the same bytes, and runs that kill their thread are handled.
  *
  * Runs the built `foretell`, so build first (`npm test` does).
  */
@@ -14,7 +14,7 @@ const CLI = new URL('../../../dist/bundle/cli.js', import.meta.url).pathname;
 const DIR = mkdtempSync(join(tmpdir(), 'foretell-jobs-'));
 afterAll(() => rmSync(DIR, { recursive: true, force: true }));
 
-/** A user's own model: draws once, and `below` a quarter does something terrible. */
+/** A custom model that draws one random number and misbehaves if it is `below` a quarter. */
 function own(name: string, below: string): string {
   writeFileSync(
     join(DIR, `${name}.mjs`),
@@ -88,20 +88,20 @@ test('a seed that ends its thread is named, and the others complete', () => {
   expect(alone).toMatchObject({ status: 2, stdout: '' });
 });
 
-test('a thread that dies of what an earlier seed left behind costs no run', () => {
+test('no run is lost if a thread dies from the leftovers of an earlier seed', () => {
   const file = own('late', "setImmediate(() => { writeFileSync('died', 'x'); throw new Error('late'); });");
   const { status, stdout, stderr } = run(file, '--jobs', '2');
   expect(readFileSync(join(DIR, 'died'), 'utf8')).toBe('x');
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   expect(JSON.parse(stdout)).toMatchObject({ verdict: 'pass', seeds: ALL });
-  // There is no thread to lose but the command's own, and it is the model's mistake.
+  // The only thread is the command's own, and the failure is attributed to the model.
   expect(run(file, '--jobs', '1')).toMatchObject({
     status: 64,
     stderr: expect.stringContaining('your code threw Error: late'),
   });
 });
 
-test('a model that ends every run, by success even, is no success', () => {
+test('a model that exits the process in every run does not pass, even with exit code 0', () => {
   const file = own('fatal', '} process.exit(0); {');
   const { status, stdout, stderr } = run(file, '--runs', '3', '--jobs', '2');
   expect(

@@ -1,5 +1,5 @@
 /**
- * What `--json` prints is what `foretell schema` says, whoever was not answered.
+ * The output of `--json` matches `foretell schema`, including results with failed operations.
  *
  * Runs the built `foretell`, so build first (`npm test` does). Validated by the tests' own validator, not by zod, of which the schema is made.
  */
@@ -32,7 +32,7 @@ ${more}`,
   );
 shop('calm.yaml', 20);
 shop('crowded.yaml', 900);
-// Everybody waits, and the queue grows with fewer than three servers.
+// No request is refused, and the queue grows with fewer than three servers.
 writeFileSync(
   join(DIR, 'patient.yaml'),
   readFileSync(join(DIR, 'calm.yaml'), 'utf8')
@@ -176,9 +176,9 @@ test.each<[string, string, readonly string[], readonly string[]]>([
 ])('%s: %s', (part, _, args, shown) => {
   const output = printed(...args);
   expect(problems(part, output)).toEqual([]);
-  // It has the very keys that this is about.
+  // The output has the keys that this case is meant to cover.
   for (const text of shown) expect(JSON.stringify(output)).toContain(text);
-  // Control: a key that is missing, and one in a row that nobody knows.
+  // Control: a missing key and an unknown key in a row are rejected.
   const [first] = Object.keys(output);
   const { [first!]: __, ...rest } = output;
   expect(problems(part, Array.isArray(output) ? [rest] : rest)).not.toEqual([]);

@@ -32,7 +32,7 @@ function expectJustBelow(found: number | undefined, truth: number, share: number
   expect(found).toBeGreaterThanOrEqual((1 - share) * truth);
 }
 
-test('M/M/1 holds mu - ln(10) / t with p90 < t, and drains an overload as the fluid model says', async () => {
+test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the fluid model predicts', async () => {
   const found = limit(
     station('service: exponential(10ms)', 'arrivals: poisson(30/s), timeout: 1min', '60s'),
     '--slo',
@@ -65,7 +65,7 @@ test('two servers without a queue refuse 20 % at one erlang (Erlang B), found fr
   expect(found.overloads[1]!.succeeded).toBeCloseTo(0.6, 1);
 });
 
-test('a closed loop holds (R + Z) / S clients', () => {
+test('a closed loop sustains (R + Z) / S clients', () => {
   const found = limit(
     station('service: 10ms', 'count: 4, arrivals: closed(think=100ms)'),
     '--slo',
@@ -120,7 +120,7 @@ expect: [ p50(users) < 60ms, throughput(users) > 19/s ]
 const THREE = station('service: 10ms', 'arrivals: poisson(30/s), balance: random, attempts: 2', '20s', 3);
 const GONE = ['--slo', 'mean(users) < 15ms', '--surviving', 'crash(api/2)'];
 
-test('--surviving: two of three M/D/1 queues hold 50/s each, and recover without the third', () => {
+test('--surviving: two of three M/D/1 queues sustain 50/s each, and recover without the third', () => {
   const found = limit(THREE, ...GONE);
   expectJustBelow(found.answer?.number, 100, 0.08);
   expect(found.resources[0]!.utilisation).toBeCloseTo(0.5, 1);
@@ -146,7 +146,7 @@ test('--surviving needs one node more in size than limit --vary finds without it
   });
 });
 
-test('a design that holds nothing is invalid, and the same with two threads', () => {
+test('a design that sustains no load fails, also with two threads', () => {
   const args = [...GONE, '--set', 'clients.users.attempts=1'];
   const found = limit(THREE, ...args);
   expect(found).toMatchObject({ status: 1, answer: null, overloads: [] });
@@ -185,7 +185,7 @@ test.each([
   [['--surviving', 'crash(api/4)'], 'api/1 to api/3'],
   [['--goal', 'smallest'], 'needs --vary'],
   [['--set', 'clients.users.arrivals=trace([1s, 2s])'], 'has no load to scale'],
-])('%j is a mistake', (args, message) => {
+])('%j is a usage error', (args, message) => {
   expect(ask('limit', THREE, ...args)).toMatchObject({ status: 64, said: expect.stringContaining(message) });
 });
 

@@ -165,7 +165,7 @@ function compareWith(other: string) {
   return { ...comparisonResult.parse(json), ...done };
 }
 
-test('compare judges both designs against a bound on a measure that only one states', () => {
+test('compare checks both designs against a bound on a measure that only one states', () => {
   const slower = queue(15, 'p50(users) < 1s').replace('compute 100ms', 'compute 400ms');
   const { said, b, rows, status } = compareWith(slower.replace('count: 2', 'count: 8'));
   expect(said).toMatch(/Answer - p90\(jobs.done\) < 300ms holds in A and fails in B\. B, .* has the higher/);
@@ -175,14 +175,14 @@ test('compare judges both designs against a bound on a measure that only one sta
   expect([b.verdict, status]).toEqual(['pass', 0]);
 });
 
-test('compare does not judge a design against a measure that it does not record', () => {
+test('compare does not check a design against a measure that it does not record', () => {
   const { said, b } = compareWith(paused('p50(users) < 1s'));
   expect(b.expectations?.map(({ text }) => text)).toEqual(['p50(users) < 1s']);
   expect(said).not.toContain('fails in B');
   expect(said).toContain('Not evaluated for B, which does not record the metric: p90(jobs.done) < 300ms');
 });
 
-test('size: the bounds of the file apply beside --slo', () => {
+test('size: the bounds of the file apply in addition to --slo', () => {
   const found = size(queue(45, 'lag(worker) < 500ms'), ...WORKERS, '--slo', 'p50(users) < 1s');
   expect(found).toMatchObject({ answer: { number: 5 }, expected: ['lag(worker) < 500ms'] });
 });
@@ -209,7 +209,7 @@ test('size needs a bound', () => {
   expect(ask('size', queue(45), ...WORKERS, '--slo', 'no-duplicates(worker)').status).toBe(64);
 });
 
-test('limit: two workers hold 20 jobs a second, and recover when the backlog has drained', () => {
+test('limit: two workers sustain 20 jobs a second, and recover when the backlog has drained', () => {
   const text = queue(12, 'p50(users) < 1s', 'lag(worker) < 300ms');
   const { answer, overloads } = limitResult.parse(ask('limit', text, ...FEW, '--precision', '10%').json);
   expect(answer!.number).toBeGreaterThanOrEqual(18);
@@ -294,7 +294,7 @@ test('the chart of a comparison shows the bound', async () => {
   expect(chart).toContain('mark-rect');
 });
 
-test('a witness stands under its own expectation', () => {
+test('a witness is printed under its own expectation', () => {
   const sections = report(replicas('expect: [ p50(users) < 1ms ]\njudge: [ read-your-writes(users) ]')).split(
     '\n## ',
   );

@@ -1,5 +1,5 @@
 /**
- * Mistakes of the user, as the command line tells them: never as a bug of Foretell, and never at the price of a verdict.
+ * User errors on the command line are never reported as bugs of Foretell, and never cause a verdict to be lost.
  *
  * Runs the built `foretell`.
  */
@@ -22,7 +22,7 @@ function foretell(...args: readonly string[]) {
   return { status, stdout, stderr };
 }
 
-/** A scenario with a model of its own, whose handler of requests begins on line 3; returns its name. */
+/** Writes a scenario with a custom model whose request handler begins on line 3, and returns its name. */
 function design(name: string, handler: string, more = ''): string {
   const model = `import { defineModel } from 'foretell/model';
 export const desk = defineModel({ name: 'desk', about: 'a desk', source: 'none', leavesOut: 'all', params: {}, ${more} init: () => ({}), on: {
@@ -41,7 +41,7 @@ expect: [linearizable(app)]\n`,
   return `${name}.yaml`;
 }
 
-test('an exception is told with file and line, before what follows from it, and without faults that were to come', () => {
+test('an exception is reported with file and line, before its consequences, and without faults that never started', () => {
   const file = design('careless', 'const open = undefined;\n    ctx.ok(request, open.until);');
   const { status, stdout } = foretell('run', file, '--no-report');
   expect(status).toBe(1);
@@ -54,7 +54,7 @@ test('an exception is told with file and line, before what follows from it, and 
   expect(`${stdout}${hunted}`).not.toContain(folder);
 });
 
-test('a model that answers differently each time is named, with the event where two runs part', () => {
+test('a nondeterministic model is named, with the event at which two runs diverge', () => {
   const body =
     "if (Math.random() < 0.5) ctx.ok(request, 1); else ctx.setTimer({ kind: 'later', request }, 1e6);";
   const { status, stderr } = foretell('run', design('random', body), '--no-report');
@@ -65,14 +65,14 @@ test('a model that answers differently each time is named, with the event where 
   expect(stderr).not.toContain('internal error');
 });
 
-test('what a model throws outside of a run is told as its own', () => {
+test('an exception that a model throws outside a run is attributed to the model', () => {
   const file = design('vague', 'ctx.ok(request, null);', 'checkParams: () => missing,');
   const { status, stderr } = foretell('run', file);
   expect(status).toBe(64);
   expect(stderr).toBe('vague.yaml: your code threw ReferenceError: missing is not defined at vague.js:2\n');
 });
 
-test('a folder for results that cannot be is told before anything runs', () => {
+test('a results folder that cannot be created is reported before anything runs', () => {
   const file = design('plain', "process.stderr.write('ran'); ctx.ok(request, null);");
   writeFileSync(join(folder, 'taken'), '');
   for (const args of [
@@ -91,7 +91,7 @@ test('a verdict is printed though its files cannot be written', () => {
   const file = design('kept', 'ctx.ok(request, null);');
   const first = foretell('run', file, '--json', '--no-report');
   const { files } = JSON.parse(first.stdout);
-  // Where the result was, a folder is in the way.
+  // A folder occupies the path of the result file.
   const blocked = join(folder, 'again/kept', files.result.split('/').at(-2), 'result.json');
   mkdirSync(blocked, { recursive: true });
   const { status, stdout, stderr } = foretell('run', file, '--json', '--no-report', '--out', 'again');
@@ -100,7 +100,7 @@ test('a verdict is printed though its files cannot be written', () => {
   expect(status).toBe(64);
 });
 
-test('what was interrupted is never valid, on the page neither', async () => {
+test('an interrupted run never passes, in the terminal or on the page', async () => {
   const file = design('long', "process.stderr.write('.'); ctx.ok(request, null);");
   const child = spawn('node', [CLI, 'run', file, '--runs', '5000', '--jobs', '1', '--json'], {
     cwd: folder,

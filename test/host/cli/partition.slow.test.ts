@@ -1,5 +1,5 @@
 /**
- * `foretell partition` as a user meets it: JSON, tables of 80 columns, and mistakes with exit code 64.
+ * `foretell partition` end to end: JSON, tables of 80 columns, and usage errors with exit code 64.
  *
  * Runs the built `foretell`, so build first (`npm test` does).
  */
@@ -32,7 +32,7 @@ function output(line: string): string {
 }
 const json = (line: string) => JSON.parse(output(`${line} --json`));
 
-test('the command as it is installed', () => {
+test('the installed command works', () => {
   const run = (...args: readonly string[]) =>
     spawnSync('node', [CLI, 'partition', ...args], { cwd: DIR, encoding: 'utf8' });
   const good = run(...'jump --nodes 11 --keys 10863919174838991 --raw --json'.split(' '));
@@ -58,7 +58,7 @@ describe('keys', () => {
       json('ring --nodes 9 --keys foo,bar,baz').owners,
     );
   });
-  test('empty lines, a byte order mark and the end of the file are no keys', () => {
+  test('empty lines, a byte order mark and the end of the file are not keys', () => {
     const path = join(DIR, 'marked.txt');
     writeFileSync(path, '\ufefffoo\r\n\r\n\nbär\n\n');
     expect(json(`ring --nodes 9 --keys ${path}`).hashes).toEqual(
@@ -106,7 +106,7 @@ test('owners, replicas in zones, and what moves', () => {
   expect(result.after.owners).not.toContain('c');
 });
 
-test('whatever is moved is told from whom to whom', () => {
+test('every move is reported with its source and destination', () => {
   const { owners, after, moved, changes } = json('modulo --nodes 20 --keys 5000 --remove 19');
   const counts = new Map<string, number>();
   for (const [i, owner] of owners.entries()) {
@@ -117,7 +117,7 @@ test('whatever is moved is told from whom to whom', () => {
   expect(moved.flowCount).toBe(counts.size);
   expect(new Map(moved.flows.map(({ from, to, keys }: Flow) => [`${from} ${to}`, keys]))).toEqual(counts);
   expect(moved.moved).toBe([...counts.values()].reduce((sum, keys) => sum + keys, 0));
-  // All but one in twenty move, as the remainder has it.
+  // With modulo hashing, 19 of 20 keys move.
   expect(moved.movedRatio).toBeCloseTo(0.95, 1);
 });
 
@@ -136,7 +136,7 @@ test('several changes come in their order', () => {
   ]);
 });
 
-test('exact figures: limits, overlaps, entries', () => {
+test('exact values: limits, overlaps, entries', () => {
   const { nodes } = json('bounded --nodes 10 --keys 1000 --bound 1.1');
   expect(new Set(nodes.map(({ limit }: { limit: number }) => limit))).toEqual(new Set([110]));
   expect(Math.max(...nodes.map(({ keys }: { keys: number }) => keys))).toBeLessThanOrEqual(110);
@@ -161,7 +161,7 @@ test('the points of ketama, in order', () => {
   }
 });
 
-// More than fit into the arguments of one call.
+// More points than fit into the arguments of one function call.
 test.each([
   'bounded --nodes 150000 --virtual-nodes 1',
   'maglev --nodes 150000 --table-size 200003',
@@ -178,7 +178,7 @@ test('a node that leaves jump in the middle comes with a note', () => {
   );
 });
 
-test('what spreads badly, or cannot be, comes with a note', () => {
+test('an uneven or impossible placement comes with a note', () => {
   const { notes, space } = json('ring --nodes 100 --virtual-nodes 100 --keys 10 --hash fnv-1a-64');
   expect(space.standardError).toBeGreaterThan(0.3);
   expect(notes[0]).toMatch(/^fnv-1a-64 spreads similar node names poorly/);
@@ -199,7 +199,7 @@ test.each(ALGORITHMS.map(({ name }) => name))('%s prints no more than 80 columns
   expect(text.split('\n').filter((line) => line.length > 80)).toEqual([]);
 });
 
-test('alone it lists the algorithms, and each has help', () => {
+test('without arguments it lists the algorithms, and each has help', () => {
   for (const { name } of ALGORITHMS) expect(output('')).toContain(name);
   expect(output('--help')).toBe(output(''));
 });
@@ -250,7 +250,7 @@ test.each([
   ['range --nodes 3 --keys 1, --raw', 'remove --raw'],
   ['ring --nodes 3 --zones ,', 'names, such as 3 or eu,us'],
   ['ring --nodes 3 --replicas 0', 'from 1 to 100'],
-])('%s is a mistake', (line, message) => {
+])('%s is a usage error', (line, message) => {
   expect(() => output(line)).toThrow(UsageError);
   expect(() => output(line)).toThrow(message);
 });

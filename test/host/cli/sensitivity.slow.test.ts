@@ -26,7 +26,7 @@ expect: [ mean(users) < 150ms ]
 const metrics = (of: Sensitivity | undefined) =>
   of!.guesses.map(({ label, ends }) => [label, ...ends.map(({ value }) => Math.round(value!))]);
 
-test('run names the three numbers that move the figure most, and where the verdict changes', () => {
+test('run names the three inputs that affect the metric most, and where the verdict changes', () => {
   const { json, said, status } = ask('run', SUM, '--sensitivity');
   expect(metrics(result.parse(json).sensitivity)).toEqual([
     ['api wait 100ms', 120, 160],

@@ -1,6 +1,6 @@
 /**
- * `sweep`, `compare`, `size` and `--until-ci` as a user meets them: the same bytes from any number of jobs and after
- * any interruption, points whose thread dies, exit codes, and what is said of mistakes.
+ * `sweep`, `compare`, `size` and `--until-ci` end to end: the same bytes from any number of jobs and after
+ * any interruption, points whose thread dies, exit codes, and usage errors.
  *
  * Runs the built `foretell`, so build first (`npm test` does).
  */
@@ -46,7 +46,7 @@ const GRID = [
   ...['sweep', 'queue.yaml', '--json', '--no-report'],
   ...['--set', 'clients.users.arrivals=poisson(100/s..900/s:5)', '--set', 'nodes.server.params.servers=1,2'],
 ];
-/** Of the sweep, as soon as it is there. */
+/** The output of the sweep, once it exists. */
 function folderOf(out: string): string | undefined {
   const home = join(DIR, out, 'queue');
   const name = existsSync(home) ? readdirSync(home).find((each) => each.startsWith('sweep-')) : undefined;
@@ -129,7 +129,7 @@ describe('a sweep', () => {
     },
   );
 
-  test('takes what the file says where the command does not', () => {
+  test('uses the settings of the file where the command gives none', () => {
     const { points, parameters } = JSON.parse(
       foretell('sweep', 'queue.yaml', '--json', '--no-report', '--runs', '1').stdout,
     ) as SweepResult;
@@ -138,7 +138,7 @@ describe('a sweep', () => {
   });
 });
 
-test('a point whose thread dies is unknown and named with its seed; the others complete', () => {
+test('a point whose thread dies is inconclusive and named with its seed; the others complete', () => {
   writeFileSync(
     join(DIR, 'deadly.mjs'),
     `export const deadly = {
@@ -177,7 +177,7 @@ clients: { users: { target: server, arrivals: poisson(60/s), operations: { reque
   expect({ verdict, status }).toEqual({ verdict: 'inconclusive', status: 2 });
 });
 
-test('runs go on until their mean is known, whatever the number of jobs, and it is said if there are too few', () => {
+test('runs continue until their mean is precise, for any number of jobs, and too few runs are reported', () => {
   const run = (...more: string[]) => foretell('run', 'queue.yaml', '--json', '--no-report', ...more);
   const [one, two] = [run('--until-ci', '3%', '--jobs', '1'), run('--until-ci', '3%', '--jobs', '2')];
   expect(two).toEqual(one);
@@ -211,7 +211,7 @@ test('compare pairs the runs of two designs, whatever the number of jobs', () =>
   });
 });
 
-test('size finds the number of servers, and its exit code tells whether there is one', () => {
+test('size finds the number of servers, and its exit code shows whether there is one', () => {
   const size = (slo: string, ...more: string[]) =>
     foretell(...['size', 'queue.yaml', '--vary', 'nodes.server.params.servers=1..4', '--slo', slo], ...more);
   const args = ['--set', 'clients.users.arrivals=poisson(1200/s)', '--json', '--no-report'];
@@ -228,7 +228,7 @@ test('size finds the number of servers, and its exit code tells whether there is
   expect([none.status, JSON.parse(none.stdout).answer]).toEqual([1, null]);
 });
 
-test('mistakes are told in words, with exit code 64', async () => {
+test('usage errors are explained, with exit code 64', async () => {
   const mistakes: readonly (readonly string[])[] = [
     ['sweep', 'queue.yaml', '--set', 'nodes.server.params.servers'],
     ['sweep', 'queue.yaml', '--set', 'nodes.server.params.servers='],
@@ -267,7 +267,7 @@ test('mistakes are told in words, with exit code 64', async () => {
   await expect(told.join('\n')).toMatchFileSnapshot('../../golden/command-mistakes.txt');
 });
 
-describe('alternatives with names, and what is judged', () => {
+describe('named alternatives and observations', () => {
   writeFileSync(
     join(DIR, 'modes.yaml'),
     `

@@ -1,5 +1,5 @@
 /**
- * `foretell theory` as a user meets it: figures, JSON rows, help, and mistakes with exit code 64.
+ * `foretell theory` end to end: values, JSON rows, help, and usage errors with exit code 64.
  *
  * Runs the built `foretell`, so build first (`npm test` does).
  */
@@ -27,7 +27,7 @@ function file(name: string, text: string): string {
   return name;
 }
 
-/** As the shell splits it. */
+/** Splits a command line as the shell does. */
 const words = (line: string): readonly string[] =>
   [...line.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain ?? '');
 
@@ -90,7 +90,7 @@ test('prints a table of 80 columns with source and assumptions, and reads option
   expect(stdout).toMatch(/assumes +Poisson[\s\S]*source +Crommelin/);
 });
 
-test('alone it lists every theory with its options and an example', () => {
+test('without arguments it lists every theory with its options and an example', () => {
   const { status, stdout } = foretell();
   expect(status).toBe(0);
   expect(stdout).toBe(listing());
@@ -146,7 +146,7 @@ test('values are read with their units', () => {
   expect(
     theory.predictions.flatMap(({ metric, quantile }) => (metric === 'wait' ? (quantile ?? []) : [])),
   ).toEqual([0.5, 0.9, 0.999]);
-  // A rate of service is a mean that no decimal fraction of a second is.
+  // This service rate gives a mean that is not a finite decimal fraction of a second.
   expect(value(compute('M/M/1 --arrivals 2/s --service 3/s'), 'sojourn')).toBeCloseTo(1000, 9);
   const known = compute('little --arrivals 50/s --in-system 10');
   expect(value(known, 'sojourn')).toBeCloseTo(200, 12);
@@ -173,14 +173,14 @@ test('distributions are those of scenario files, in seconds inside', () => {
   expect(value(phases, 'wait', 0.9)).toBeGreaterThan(value(phases, 'wait')!);
 });
 
-test('what has no bound is null in JSON and said in words in the table', () => {
+test('an unbounded value is null in JSON and described in words in the table', () => {
   const args = words("M/G/1 --arrivals 1/s --service 'pareto(min=1ms, shape=1.5)'");
   const { rows } = JSON.parse(foretell(...args, '--json').stdout);
   expect(rows.find(({ metric }: { metric: string }) => metric === 'wait').value).toBeNull();
   expect(foretell(...args).stdout).toMatch(/wait +infinite/);
 });
 
-test('large and tiny figures keep their columns apart', () => {
+test('large and tiny values keep their columns apart', () => {
   const text = theoryText(compute('M/M/1/1000 --arrivals 1.001/s --service 1000s'));
   expect(text).not.toMatch(/ s\d/);
   expect(theoryText(compute('M/M/9 --arrivals 1/s --service 1us'))).toMatch(/wait probability +\d\.\de-\d+/);
@@ -200,7 +200,7 @@ test('a fit prints its intervals as those of rows', () => {
   expect(warnings.join()).toMatch(/beyond the highest/);
 });
 
-describe('mistakes are told, with exit code 64 and no stack', () => {
+describe('usage errors are reported with exit code 64 and no stack trace', () => {
   const MISTAKES: readonly [string, RegExp][] = [
     ['M/M/d', /no theory "M\/M\/d"; did you mean M\/M\/c\?/],
     ['zzz', /`foretell theory` lists/],
@@ -284,7 +284,7 @@ describe('mistakes are told, with exit code 64 and no stack', () => {
 describe('quorums', () => {
   const LEGS = "--write 'exponential(5ms)' --ack 'exponential(1ms)' --trials 20000";
 
-  test('rows have intervals, and quorums that meet see every write', () => {
+  test('rows have intervals, and overlapping quorums see every write', () => {
     const theory = compute(`wars --n 3 --r 1 --w 1 ${LEGS} --at 0ms --at 10ms --visibility 99%`);
     const [seen, later] = ['0ms', '10ms'].map((at) => value(theory, `sees the write after ${at}`)!);
     expect(seen).toBeLessThan(later!);

@@ -61,7 +61,7 @@ test('zstd, a warm-up and a limit', () => {
   expect(misses('ab.zst --eviction lru --sizes 1,2 --warm-up 1 --requests 50')).toEqual([49, 1]);
 });
 
-test('a warning tells if keys may have been taken for times', () => {
+test('a warning is printed if keys may have been mistaken for times', () => {
   const notes = (args: string) => cache(`${args} --eviction lru --sizes 2`).notes.join();
   expect(notes('untimed.csv')).toContain('backwards at 2 requests');
   expect(notes('untimed.csv --columns key=1,size=2') + notes('day.csv.gz')).not.toContain('backwards');
@@ -88,7 +88,7 @@ test('Redis evicts at random if requests outrun its clock', () => {
   expect(at('1M/s') - at('100/s')).toBeGreaterThan(0.03);
 });
 
-test('a broken trace is named by its line, and the figures before it are kept', () => {
+test('a broken trace is reported with its line, and the results before it are kept', () => {
   const { status, stdout, stderr } = foretell(
     'cache',
     'broken.csv',
@@ -112,7 +112,7 @@ test('a broken trace is named by its line, and the figures before it are kept', 
   expect(cache('broken.csv --sizes 1 --requests 3').stopped).toBeNull();
 });
 
-test('Ctrl-C keeps the figures of a pipe that never ends', async () => {
+test('Ctrl-C keeps the results of an endless pipe', async () => {
   const child = spawn('node', [CLI, 'cache', '-', '--eviction=lru', '--sizes=2', '--json', '--no-report'], {
     cwd: folder,
   });
@@ -141,7 +141,7 @@ test.each([
   ['keys.txt --warm-up 12', 'no reads remain'],
   ['keys.txt --columns size=2', 'must include key'],
   ['- --eviction belady --sizes 1', 'belady needs a file'],
-])('a mistake: %s', (line, message) => {
+])('a usage error: %s', (line, message) => {
   expect(foretell('cache', ...line.split(' '))).toEqual({
     status: 64,
     stdout: '',

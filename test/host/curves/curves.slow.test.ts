@@ -1,4 +1,4 @@
-/** The shortcuts of miss-ratio curves against the plain way: one log for LRU, samples, Che, and next requests on disk. */
+/** Optimisations of miss-ratio curves against plain simulation: one log for LRU, sampling, Che, and next requests on disk. */
 import { expect, test } from 'vitest';
 import { createKeyCache } from '../../../models/kit/eviction/index.js';
 import { che, zipfClasses } from '../../../src/analysis/stats/theory.js';
@@ -72,7 +72,7 @@ test('a warm LRU cache is within 0.3 points of it (three standard errors), and F
   expect(rows.map((row) => Math.abs(row.missRatio - row.che!) < 0.003)).toEqual([true, true, false, false]);
 });
 
-test('95 % intervals of samples hold the exact ratio in at least 85 % of the seeds, and are narrow', () => {
+test('95 % intervals of samples contain the exact ratio for at least 85 % of the seeds, and are narrow', () => {
   const policies = effort<CurveOptions['policies']>(
     ['lru', 's3-fifo'],
     ['lru', 'fifo', 'lfu', 'arc', 'lirs', 'w-tinylfu', 'sieve', 's3-fifo'],

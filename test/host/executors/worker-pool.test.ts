@@ -1,4 +1,4 @@
-/** Threads that die: a second try for the run, a fresh thread for the pool, and errors that reach the caller. */
+/** When a thread dies, its run is retried and the pool gets a fresh thread. Errors reach the caller. */
 import { expect, test } from 'vitest';
 import type { FinishedRun, Point } from '../../../src/experiment/run-one.js';
 import { runAll } from '../../../src/experiment/runs.js';
@@ -9,7 +9,7 @@ import { listOf, runnerOf } from '../../support/runner.js';
 const finished = (seed: string) => ({ kind: 'finished', seed }) as FinishedRun;
 const died = (why: string): Died => ({ kind: 'died', why });
 
-/** Threads that answer as told; counts those that were started and ended. */
+/** Fake threads that respond as instructed. Counts how many were started and terminated. */
 function poolOf(
   atOnce: number,
   answer: (seed: string, thread: number) => Awaited<ReturnType<Thread['ask']>>,
@@ -28,7 +28,7 @@ function poolOf(
   return { threads, pool, run };
 }
 
-test('threads are kept from run to run, and ended at the end', async () => {
+test('threads are reused between runs, and terminated at the end', async () => {
   const { threads, pool, run } = poolOf(3, finished);
   expect((await run(50)).map(({ seed }) => seed)).toEqual(seedsOf('1', 50));
   await run(50);
@@ -37,7 +37,7 @@ test('threads are kept from run to run, and ended at the end', async () => {
   expect(threads.ended).toBe(3);
 });
 
-test('a seed that ends its thread gets a second one, and is lost if that dies too', async () => {
+test('a seed that kills its thread is retried on another, and is lost if that dies too', async () => {
   const tries: string[] = [];
   const { threads, run } = poolOf(2, (seed, thread) => {
     tries.push(seed);
@@ -57,21 +57,21 @@ test('a seed that ends its thread gets a second one, and is lost if that dies to
   expect(threads.started).toBeLessThanOrEqual(2 + 5);
 });
 
-test('the second try has a fresh thread: the others may have been harmed by a run before', async () => {
+test('the retry uses a fresh thread, because an earlier run may have damaged the others', async () => {
   const { run } = poolOf(3, (seed, thread) =>
     thread <= 3 && Number(seed) > 3 ? died('harmed') : finished(seed),
   );
   expect((await run(12)).every(({ kind }) => kind === 'finished')).toBe(true);
 });
 
-test('what a thread throws is thrown here, with the seed', async () => {
+test('an exception in a thread is rethrown with the seed', async () => {
   const { run } = poolOf(2, (seed) =>
     seed === '3' ? { kind: 'threw', error: new RangeError('out of cheese') } : finished(seed),
   );
   await expect(run(50)).rejects.toThrow('x: seed 3: out of cheese');
 });
 
-test('a thread that cannot be started ends it', async () => {
+test('a thread that cannot be started aborts the work', async () => {
   const pool = createPool(() => Promise.reject(new Error('no threads left')), 2);
   await expect(pool.run({ point: {} as Point, seed: '1' })).rejects.toThrow('no threads left');
 });

@@ -18,13 +18,13 @@ async function problemWith(name: string, text: string): Promise<readonly string[
 
 const MODEL = `export const own = { name: 'own', params: {}, init: () => ({}), on: {} };\n`;
 
-test('a module that throws is told with its line', async () => {
+test('a module that throws is reported with its line', async () => {
   const [problem, ...others] = await problemWith('throws.mjs', `${MODEL}nothing.here();\n`);
   expect(problem).toMatch(/^\.\/throws\.mjs: cannot be loaded: .*nothing.* \(throws\.mjs:2:\d+\)$/);
   expect(others).toEqual([]);
 });
 
-test('what is imported but not there comes with what is', () => {
+test('a missing import is reported with the available names', () => {
   const missing = (name: string) => {
     const error = new SyntaxError(
       `The requested module 'foretell/model' does not provide an export named '${name}'`,
@@ -37,7 +37,7 @@ test('what is imported but not there comes with what is', () => {
   expect(missing('duratoin')).toContain(' (own.js:1); ');
 });
 
-test('what cannot be parsed is told by Node alone', () => {
+test('a syntax error is reported with only the message of Node', () => {
   const error = new SyntaxError('Unexpected number');
   error.stack = 'SyntaxError: Unexpected number\n    at compile (node:internal/modules/esm/utils.js:346:16)';
   expect(notLoaded(error)).toBe('cannot be loaded: Unexpected number (node --check shows the position)');
@@ -50,7 +50,7 @@ test('a module must export one model', async () => {
   expect(await problemWith('one.mjs', MODEL)).toEqual([]);
 });
 
-test('a parameter needs words beside its default, or it is taken for a measure', async () => {
+test('a parameter needs a description as well as a default, or it is taken for a measure', async () => {
   const bare = MODEL.replace('params: {}', "params: { pause: { kind: 'duration', doc: '50ms' } }");
   expect(bare).not.toBe(MODEL);
   expect(await problemWith('bare.mjs', bare)).toEqual([
@@ -58,7 +58,7 @@ test('a parameter needs words beside its default, or it is taken for a measure',
   ]);
 });
 
-test('a model outside a project is told where to install the package', () => {
+test('the error for a model outside a project says where to install the package', () => {
   expect(notLoaded(new Error("Cannot find package 'foretell' imported from own.mjs"))).toContain(
     'npm install',
   );

@@ -1,5 +1,5 @@
 /**
- * Workers, Redis and the sender are killed on the way: the same bytes as on one core.
+ * The output equals that of one core even if workers, Redis and the sender are killed during the work.
  *
  * Needs `redis-server`; without it these tests are skipped, which CI does not allow.
  */
@@ -60,7 +60,7 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     const out = join(folder, 'out');
     rmSync(out, { recursive: true });
     const workers = [worker(), worker()];
-    /** Kills both, so that one at least dies with a chunk. */
+    /** Kills both workers, so that at least one dies while it holds a chunk. */
     const killWorkers = async () => {
       await until(active);
       for (const each of workers.splice(0)) await setTimeout(50 * Math.random()).then(() => each.kill());
@@ -82,7 +82,7 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     expect([code, stdout]).toEqual([alone.code, alone.stdout]);
   });
 
-  test('compare, size, and run with a model of one’s own and what it imports', async () => {
+  test('compare, size and run work with a custom model and its imports', async () => {
     const { url, foretell, worker } = await localFleet(FILES);
     const one = worker();
     for (const line of [

@@ -64,7 +64,7 @@ test('while the first chunk is late, at most 100 outcomes of 1 MiB wait for it',
   expect(waited).toBe(100);
 });
 
-test('a seed that kills its worker is lost, but not those that ran beside it', async () => {
+test('a seed that kills its worker is lost, but the seeds that ran with it are not', async () => {
   const running = new Set<readonly string[]>();
   const outcomes = await run(40, async (seeds) => {
     running.add(seeds);

@@ -218,7 +218,7 @@ clients: { users: { target: server, arrivals: poisson(100/s), operations: { requ
       .toContain('Content Security Policy');
   });
 
-  test.each(SHIPPED)('the digest of %s is that of the command line', async (path) => {
+  test.each(SHIPPED)('the digest of %s matches that of the command line', async (path) => {
     await open(SCENARIOS + path);
     expect(await answer()).toBe(answerOfCommand(SCENARIOS + path));
   });

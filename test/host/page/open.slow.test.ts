@@ -34,7 +34,7 @@ test('a report links to the page only if it is there, and the page has the setti
   expect(run('b.yaml', '--no-report').digest).toBe(digest);
 });
 
-test('models of one’s own are refused, and no scenario is overwritten', () => {
+test('custom models are refused, and no scenario is overwritten', () => {
   write('mine.js', '');
   write('own.yaml', 'nodes: { db: { model: ./mine.js } }');
   expect(foretell('open', 'own.yaml', '--out', 'own.html')).toMatchObject({

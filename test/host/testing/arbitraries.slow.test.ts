@@ -1,4 +1,4 @@
-/** Arbitraries: all they draw is valid, they print in words, and they shrink to what is smallest. */
+/** Arbitraries generate only valid values, print them readably, and shrink them to a minimum. */
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -22,7 +22,7 @@ const KINDS = FAULTS.filter(({ isDrawnByDefault = true }) => isDrawnByDefault).m
 const raft = loadScenario('scenarios/consensus/raft-leader-partition.yaml', {
   set: { faults: '[]', duration: '10s' },
 });
-/** What a failure becomes when it is made smaller is what some of these tests are about. */
+/** Some of these tests check what a failure shrinks to. */
 const FIXED = { seed: 1, numRuns: 200, endOnFailure: false };
 
 /** The same scenario, if it is a valid one. */
@@ -33,7 +33,7 @@ function readAgain(scenario: Scenario, { models }: Loaded): Scenario {
   return parsed.scenario;
 }
 
-/** Everything that is a step simpler. */
+/** All values that one shrink step produces. */
 const stepsOf = <T>(arbitrary: fc.Arbitrary<T>, value: T): readonly T[] =>
   [...arbitrary.shrink(value, undefined)].map((step) => step.value);
 
@@ -50,7 +50,7 @@ function smallest<T>(arbitrary: fc.Arbitrary<T>, isBad: (value: T) => boolean): 
 describe('fault plans', () => {
   const plans = faultPlans(raft);
 
-  test('are valid, and so is every simpler one', () => {
+  test('are valid, and so is every shrunk plan', () => {
     fc.assert(
       fc.property(plans, fc.nat(), (faults, which) => {
         const steps = stepsOf(plans, faults);
@@ -61,7 +61,7 @@ describe('fault plans', () => {
       }),
       { ...FIXED, numRuns: effort(30, 200) },
     );
-    // It can tell: a plan for a cluster that is not there.
+    // Control: a plan for a cluster that does not exist is rejected.
     const stranger = {
       ...raft.scenario,
       nodes: raft.scenario.nodes.map((group) => ({ ...group, name: 'other' })),
@@ -70,7 +70,7 @@ describe('fault plans', () => {
     expect(() => readAgain({ ...stranger, faults: drawn }, raft)).toThrow();
   });
 
-  test('have as many faults as they are told, of the kinds they are told', () => {
+  test('have the requested number and kinds of faults', () => {
     const few = faultPlans(raft, { faults: { min: 1, max: 2 }, kinds: ['crash'] });
     fc.assert(
       fc.property(few, (faults) => {
@@ -81,7 +81,7 @@ describe('fault plans', () => {
     );
   });
 
-  test('have faults of every kind that the model stands', () => {
+  test('have faults of every kind that the model tolerates', () => {
     const drawn = fc.sample(plans, { seed: 1, numRuns: 1000 }).flat();
     const kinds = new Set(drawn.map(({ action }) => action.kind));
     expect([...kinds].sort()).toEqual([...KINDS].sort());
@@ -119,7 +119,7 @@ describe('fault plans', () => {
     expect(details.counterexample![0]).toHaveLength(1);
   });
 
-  test('end, whatever way of shrinking is followed', () => {
+  test('stop shrinking on every path', () => {
     fc.assert(
       fc.property(faultPlans(raft, { faults: { min: 4, max: 4 } }), fc.nat(), (first, which) => {
         let plan = first;
@@ -166,7 +166,7 @@ describe('cases', () => {
     expect(seedsOf(1)).not.toEqual(seedsOf(2));
   });
 
-  test('keep network and workload as the file has them, if told', () => {
+  test('keep the network and workload of the file on request', () => {
     const plain = scenarios(raft, { network: false, workload: false });
     for (const { scenario } of fc.sample(plain, FIXED)) {
       expect(scenario.network).toEqual(raft.scenario.network);

@@ -1,10 +1,10 @@
-/** A model that draws on something else than its seed is found out, with the event at which it does. */
+/** A model that depends on anything but its seed is detected, and the first affected event is named. */
 import { expect, test } from 'vitest';
 import { checkDeterminism } from '../../../src/host/testing/index.js';
 import type { AnyModel, Request } from '../../../src/model/index.js';
 import { durable, load, messageOf } from './register.js';
 
-/** Counts on between runs, as if the world were not made anew. */
+/** Keeps a counter across runs, which is nondeterministic. */
 function remembering(): AnyModel {
   let asked = 0;
   return {
@@ -22,7 +22,7 @@ test('a model that depends on its seed alone passes', () => {
   checkDeterminism(load('same', durable), { seed: 9, against: ['again'] });
 });
 
-test('one that does not is told with its first event', () => {
+test('a model with other state is reported with the first differing event', () => {
   const message = messageOf(() => checkDeterminism(load('other', remembering()), { against: ['again'] }));
   expect(message).toMatch(/^FAIL {2}A register\n +Runs with the same seed differ: seed 1, /);
   expect(message).toMatch(

@@ -1,4 +1,4 @@
-/** Loading scenario files in tests: at once, with models handed in or found, and every mistake told. */
+/** Loading scenario files in tests is synchronous, accepts or finds models, and reports every error. */
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -18,7 +18,7 @@ describe('a scenario file', () => {
     expect(byUrl.scenario).toEqual(loaded.scenario);
   });
 
-  test('has its models required where they are not handed in', () => {
+  test('loads its models if they are not passed in', () => {
     const model = `export const own = { name: 'own', about: '', source: '', leavesOut: '', params: {},
       init: () => ({}), on: { request: (state, request, ctx) => ctx.ok(request, null) } };`;
     const file = fileOf('own', TEXT.replace('register.js', 'own.mjs'));
@@ -29,7 +29,7 @@ describe('a scenario file', () => {
     expect(messageOf(() => loadScenario(late))).toMatch(/later\.mjs: cannot be loaded[\s\S]+pass it in/);
   });
 
-  test('is told with line and column if it is wrong', () => {
+  test('is reported with line and column if it is malformed', () => {
     expect(messageOf(() => load('wrong', durable, {}, TEXT.replace('app:', 'app:\n    cuont: 1')))).toMatch(
       /wrong\.yaml:9:5: clients\.app\.cuont[\s\S]+did you mean count\?/,
     );
@@ -53,7 +53,7 @@ describe('runs', () => {
     expect(runScenarios(loaded, { runs: 2, seed: 9 }).map(({ record }) => record.seed)).toEqual(['9', '10']);
   });
 
-  test('take other faults, clients and networks than the file has, and are then no longer its own', () => {
+  test('accept faults, clients and networks that override the file, and then no longer count as runs of that file', () => {
     const [fault] = load('with-fault', durable, { faults: '[{ at: 1s, for: 1s, crash: store }]' }).scenario
       .faults;
     const run = runScenario(loaded, { faults: [fault!] });

@@ -1,4 +1,4 @@
-/** Matchers pass and fail both ways, and say why; what could not be checked fails both ways. */
+/** Matchers pass and fail with and without `.not`, and say why. An inconclusive check fails in both cases. */
 import { describe, expect, test } from 'vitest';
 import { loadScenario, matchers, runScenario, runScenarios } from '../../../src/host/testing/index.js';
 import { durable, forgetful, load, messageOf } from './register.js';
@@ -56,14 +56,14 @@ describe('toBeLinearizable', () => {
     `);
   });
 
-  test('of several runs shows the first that is not', () => {
+  test('shows the first failing run of several', () => {
     const message = narrow(messageOf(() => expect(runScenarios(bad)).toBeLinearizable()));
     expect(message).toMatch(
       /^linearizable\(app\) does not hold: a stale read \(fails in \d of 3 runs; this is/,
     );
   });
 
-  test('with .not says what was judged', () => {
+  test('with .not says what was checked', () => {
     expect(narrow(messageOf(() => expect(goodRun).not.toBeLinearizable()))).toMatchInlineSnapshot(`
       "linearizable(app) holds, but was expected to fail
 
@@ -73,7 +73,7 @@ describe('toBeLinearizable', () => {
     `);
   });
 
-  test('that saw nothing, or was stopped, fails with and without .not', () => {
+  test('fails with and without .not if the run was empty or stopped', () => {
     for (const run of [idle, stopped])
       for (const it of [expect(run), expect(run).not])
         expect(narrow(messageOf(() => it.toBeLinearizable()))).toMatch(
@@ -83,7 +83,7 @@ describe('toBeLinearizable', () => {
 });
 
 describe('toSatisfy', () => {
-  test('takes the short name of a claim for every group', () => {
+  test('accepts the short name of an expectation for every group', () => {
     expect(goodRun).toSatisfy('linearizable');
     expect(goodRun).toSatisfy('linearizable(app)');
     expect(badRun).not.toSatisfy('linearizable');
@@ -104,7 +104,7 @@ describe('toSatisfy', () => {
     );
   });
 
-  test('takes what is counted', () => {
+  test('accepts counting checkers', () => {
     const run = (conflicts: string) =>
       runScenario(
         loadScenario('scenarios/replication/crdt-final-counts.yaml', {
@@ -116,17 +116,17 @@ describe('toSatisfy', () => {
     expect(crdt).toSatisfy('set-full(readers)');
     expect(lww).not.toSatisfy('pn-counter(auditors)');
     expect(lww).not.toSatisfy('set-full(readers)');
-    // A member that has not heard of the others' additions yet answers too little.
+    // A member that has not yet received the others' additions returns too small a value.
     expect(crdt).not.toSatisfy('counter(adders)');
     expect(narrow(messageOf(() => expect(lww).toSatisfy('set-full(readers)')))).toMatch(
       /key \d+: \d+ elements were lost[\s\S]*\d+ is lost: its add was acknowledged/,
     );
-    // While others still write there is no last look.
+    // There is no final read while other clients are still writing.
     expect(messageOf(() => expect(crdt).toSatisfy('pn-counter(adders)'))).toMatch(/could not be checked/);
   });
 
   test('takes the session guarantees', () => {
-    // Whoever asks any server may be told what was before its own write; whoever asks the log may not.
+    // A read from any server may miss the client's own write. A read through the log may not.
     const sessions = (reads: string) =>
       runScenario(
         loadScenario('scenarios/consensus/raft-stale-reads.yaml', {
@@ -156,7 +156,7 @@ describe('toSatisfy', () => {
     );
   });
 
-  test('still takes a predicate, as vitest has it', () => {
+  test('still accepts a predicate, as in vitest', () => {
     expect(4).toSatisfy((n) => n > 3);
     expect(3).not.toSatisfy((n: number) => n > 3);
     expect(messageOf(() => expect(3).toSatisfy((n: number) => n > 3, 'more than three'))).toMatch(
@@ -165,7 +165,7 @@ describe('toSatisfy', () => {
     expect(messageOf(() => expect(4).not.toSatisfy((n: number) => n > 3))).toMatch(/not satisfy/);
   });
 
-  test('names what it cannot read', () => {
+  test('names an expectation that it cannot parse', () => {
     expect(messageOf(() => expect(goodRun).toSatisfy('linearisable(app)'))).toMatchInlineSnapshot(`
       "this expectation cannot be parsed
         linearisable(app)
@@ -180,7 +180,7 @@ describe('toSatisfy', () => {
 });
 
 describe('toMeet', () => {
-  test('judges figures over all runs together', () => {
+  test('checks metrics over all runs together', () => {
     const runs = runScenarios(good);
     expect(runs).toMeet('p90(app) < 10s');
     expect(runs).not.toMeet('p90(app) < 1ms');
@@ -197,7 +197,7 @@ describe('toMeet', () => {
     );
   });
 
-  test('fails both ways where there are too few operations to tell', () => {
+  test('fails with and without .not if there are too few operations', () => {
     for (const it of [expect(goodRun), expect(goodRun).not])
       expect(narrow(messageOf(() => it.toMeet('p99.99(app) < 1s')))).toMatch(/could not be checked/);
   });
@@ -224,11 +224,11 @@ describe('toConverge', () => {
     expect(message).toMatch(/^converges\(db\) within 20ms does not hold/);
   });
 
-  test('fails both ways where it cannot be told', () => {
+  test('fails with and without .not if convergence cannot be checked', () => {
     const run = cut('6s');
     for (const it of [expect(run), expect(run).not])
       expect(messageOf(() => it.toConverge({ within: '10s' }))).toMatch(/could not be checked/);
-    // A model that does not tell what its nodes hold.
+    // A model that does not expose the state of its nodes.
     expect(messageOf(() => expect(goodRun).toConverge({ within: '1s' }))).toMatch(
       /converges within 1s|converges/,
     );

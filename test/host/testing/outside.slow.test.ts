@@ -54,7 +54,7 @@ const held: { readonly runs: number } = assertHolds(loadScenario('good.yaml'));
 expect(run).toMeet(3);
 // @ts-expect-error: it needs a bound
 expect(run).toConverge({});
-// @ts-expect-error: neither a claim nor a predicate
+// @ts-expect-error: neither an expectation nor a predicate
 expect(run).toSatisfy(3);
 export { held };
 `,

@@ -1,4 +1,4 @@
-/** Properties: bugs are found, made small and explained; correct models are not accused; nothing passes unseen. */
+/** Property tests find, shrink and explain bugs, pass correct models, and do not pass if nothing was checked. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { DIGEST_LINE } from '../../../src/experiment/hunt/minimal.js';
@@ -30,7 +30,7 @@ describe('a register that forgets in a crash', () => {
   });
 
   test('leaves its smallest case as a scenario file, which fails in the same way', () => {
-    // The model stands beside the scenario by name only, as one in TypeScript does: no command can load it.
+    // The scenario refers to the model only by name, as for a TypeScript model, so no command can load it.
     const path = message.match(/Reproduce: (\S+minimal\.yaml)/)![1]!;
     const text = readFileSync(path, 'utf8');
     expect(text).toMatch(/^# linearizable\(app\) fails\. Found by\n# {3}assertHolds\(loadScenario\(/);
@@ -41,7 +41,7 @@ describe('a register that forgets in a crash', () => {
     expect(combineDigests([record.digest])).toBe(DIGEST_LINE.exec(text)![1]);
   });
 
-  test('is gone straight to by path, and to the same case', () => {
+  test('is replayed directly from its path, with the same case', () => {
     const straight = messageOf(() => assertHolds(loaded, { ...again, out: OUT }));
     expect(straight).toMatch(/Found in case 1 of/);
     const file = (text: string) => text.match(/Reproduce: (\S+)/)![1];
@@ -53,23 +53,23 @@ describe('a register that forgets in a crash', () => {
     expect(messageOf(() => assertHolds(loaded, { out: OUT, seed: 2 }))).not.toBe(message);
   });
 
-  test('is as large as it was found where nothing smaller may be tried', () => {
+  test('is left unshrunk if no shrink attempts are allowed', () => {
     const large = messageOf(() => assertHolds(loaded, { out: OUT, shrinkTries: 0 }));
     expect(large).toMatch(/shrinking\s+stopped\s+early/);
   });
 
-  test('is not accused without faults', () => {
+  test('passes without faults', () => {
     expect(assertHolds(loaded, { faults: { min: 0, max: 0 }, runs: 20 }).runs).toBe(20);
   });
 });
 
-test('a register that saves first is not accused', () => {
+test('a register that saves first passes', () => {
   const held = assertHolds(load('durable', durable));
   expect(held.runs).toBe(100);
   expect(held.operations).toBeGreaterThan(5000);
 });
 
-test('what gets smaller fails in the same way', () => {
+test('a shrunk case fails in the same way', () => {
   const loaded = load('doubly', doublyWrong);
   for (const seed of [1, 2, 3]) {
     const message = messageOf(() => assertHolds(loaded, { out: OUT, seed }));
@@ -81,20 +81,20 @@ test('what gets smaller fails in the same way', () => {
 });
 
 describe('Raft', () => {
-  test('with stale reads is found out, without any fault', () => {
+  test('with stale reads fails without any fault', () => {
     const message = messageOf(() => assertHolds(raft('stale'), { seed: 2, out: OUT }));
     expect(message).toMatch(/^linearizable\(app\) does not hold: a stale read/);
     expect(message).toMatch(/became\s+0\s+faults\s+and/);
     expect(existsSync(pathIn(message))).toBe(true);
   });
 
-  test('is not accused', () => {
+  test('passes', () => {
     expect(assertHolds(raft('log'), { runs: 15 }).runs).toBe(15);
   });
 });
 
-describe('claims', () => {
-  test('take the place of what the file expects', () => {
+describe('expectations', () => {
+  test('replace those of the file', () => {
     const message = messageOf(() =>
       assertHolds(load('claims', forgetful), { expectations: ['linearizable'], out: OUT }),
     );
@@ -103,7 +103,7 @@ describe('claims', () => {
     expect(runs).toBe(10);
   });
 
-  test('that are figures, or none, are refused', () => {
+  test('are rejected if they are metrics or missing', () => {
     expect(messageOf(() => assertHolds(load('bound', durable), { expectations: ['p99(app) < 1s'] }))).toMatch(
       /bounds on metrics cannot be checked on random cases/,
     );
@@ -117,8 +117,8 @@ describe('claims', () => {
   });
 });
 
-describe('what was not seen does not pass', () => {
-  test('a claim that judged nothing', () => {
+describe('a property does not pass with', () => {
+  test('an expectation that checked nothing', () => {
     const idle = load('nobody', durable, { 'clients.app.arrivals': 'constant(0.1/s)' });
     expect(messageOf(() => assertHolds(idle, { runs: 5, workload: false }))).toBe(
       'linearizable(app) checked nothing in 5 cases, so it was never tested',

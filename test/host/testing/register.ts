@@ -16,7 +16,7 @@ function answer(state: State, { f, key, value }: Request): number | null {
   return f === 'write' ? (value as number) : (state.values[String(key)] ?? null);
 }
 
-/** Saves now and then, and answers before: a crash loses what it acknowledged. */
+/** Saves periodically and responds before saving, so a crash loses acknowledged writes. */
 const params = { saveEvery: duration('100ms', 'time between two saves') };
 const savesLater: Model<{
   params: typeof params;
@@ -40,7 +40,7 @@ const savesLater: Model<{
 };
 export const forgetful: AnyModel = savesLater;
 
-/** Saves before it answers. */
+/** Saves before it responds. */
 export const durable: AnyModel = defineModel({
   ...head,
   name: 'durable',
@@ -55,7 +55,7 @@ export const durable: AnyModel = defineModel({
   },
 });
 
-/** Fails in two ways: it forgets in a crash, and throws when it is asked while it holds a 7. */
+/** Has two bugs: it loses data in a crash, and throws on a request while it holds a 7. */
 export const doublyWrong: AnyModel = {
   ...forgetful,
   name: 'doubly-wrong',

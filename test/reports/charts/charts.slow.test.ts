@@ -1,4 +1,4 @@
-/** Every chart: a valid Vega-Lite specification, pure, golden, with source and faults on it. */
+/** Every chart is a valid Vega-Lite specification, is pure, matches its golden file, and shows its source and faults. */
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -16,7 +16,7 @@ const fixtures: readonly (readonly [string, ReportData])[] = [
   ['several clients', severalClients()],
 ];
 
-test('names are unique, and those that scenario files may have stay', () => {
+test('chart names are unique, and the names that scenario files may use are stable', () => {
   expect(new Set(chartNames).size).toBe(chartNames.length);
   const pinned = readdirSync(new URL('../../golden/reports', import.meta.url));
   expect(pinned.length).toBeGreaterThan(20);
@@ -25,7 +25,7 @@ test('names are unique, and those that scenario files may have stay', () => {
 
 for (const [name, data] of fixtures) {
   for (const chart of charts) {
-    test(`${chart.name} of the ${name} run is Vega-Lite as its schema has it`, () => {
+    test(`${chart.name} of the ${name} run matches the Vega-Lite schema`, () => {
       expect(chart.applies(data)).toBe(true);
       const parsed = vegaLite.safeParse(chart.spec(data));
       expect(parsed.error?.issues[0] ?? 'pass').toBe('pass');
@@ -33,12 +33,12 @@ for (const [name, data] of fixtures) {
   }
 }
 
-test('the schema tells a misspelt property', () => {
+test('control: the schema rejects a misspelt property', () => {
   const spec = charts[0]!.spec(smallRun());
   expect(vegaLite.safeParse({ ...spec, titel: 'x' }).success).toBe(false);
 });
 
-test('charts change nothing, and the same data gives the same specification', () => {
+test('charts do not modify their input, and the same data gives the same specification', () => {
   const [frozen, again] = [deepFreeze(staleRead()), staleRead()];
   for (const chart of charts)
     expect(JSON.stringify(chart.spec(again))).toBe(JSON.stringify(chart.spec(frozen)));
@@ -53,13 +53,13 @@ test('specifications are JSON: nothing is lost when they are written', () => {
 });
 
 for (const chart of charts) {
-  test(`${chart.name} of the small run is as it was`, async () => {
+  test(`${chart.name} of the small run matches its golden file`, async () => {
     const text = `${JSON.stringify(chart.spec(smallRun()), null, 1)}\n`;
     await expect(text).toMatchFileSnapshot(`../../golden/reports/${chart.name}.vl.json`);
   });
 }
 
-test('every chart says scenario, seeds and version', () => {
+test('every chart names the scenario, seeds and version', () => {
   const data = healthyRun();
   for (const chart of charts) {
     const title = texts(chart.spec(data).title!).join(' ');
@@ -85,13 +85,13 @@ test('every chart over time shades the faults and names them', () => {
   }
 });
 
-test('nothing applies to a run in which nothing happened', () => {
+test('no chart applies to an empty run', () => {
   const choice = chooseCharts(emptyRun(), undefined);
   expect(choice.drawn).toEqual([]);
   expect(choice.empty).toHaveLength(allCharts.length);
 });
 
-test('a failure brings its charts along and puts them first', () => {
+test('a failure adds its charts and puts them first', () => {
   const names = (data: ReportData, asked?: readonly string[]) =>
     chooseCharts(data, asked).drawn.map((chart) => chart.name);
   const healthy = healthyRun();

@@ -1,4 +1,4 @@
-/** What every chart of every kind of result keeps to; one call per kind declares the tests. */
+/** The contract that every chart must satisfy. One call per kind of result declares the tests. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { beforeAll, expect, test } from 'vitest';
@@ -26,7 +26,7 @@ export function texts(value: Json): string[] {
   return Object.values(value).flatMap(texts);
 }
 
-/** The title of a specification, without what stands below it. */
+/** The title of a specification, without its subtitle. */
 export function titleOf(spec: Spec): string {
   return (spec.title as { text: string[] }).text.join(' ');
 }
@@ -39,7 +39,7 @@ export interface Contract<Data> {
   readonly charts: readonly Chart<Data>[];
   /** Small enough to read; its specifications are pinned under `golden`. One for each chart. */
   readonly pinned: (name: string) => Data;
-  /** Anything that may come: each chart either does not apply or draws without a complaint. */
+  /** Arbitrary inputs. Each chart must either not apply or render without warnings. */
   readonly fixtures: readonly (readonly [string, Data])[];
 }
 
@@ -54,7 +54,7 @@ export function keepsContract<Data extends Pick<Provenance, 'scenario' | 'versio
   });
 
   for (const chart of charts) {
-    test(`${chart.name} is Vega-Lite as its schema has it, and as it was`, async () => {
+    test(`${chart.name} matches the Vega-Lite schema and its golden file`, async () => {
       const data = pinned(chart.name);
       expect(chart.applies(data)).toBe(true);
       const spec = chart.spec(data);
@@ -64,13 +64,13 @@ export function keepsContract<Data extends Pick<Provenance, 'scenario' | 'versio
       await expect(text).toMatchFileSnapshot(`../../golden/reports/${chart.name}.vl.json`);
     });
 
-    test(`${chart.name} changes nothing, and the same data gives the same specification`, () => {
+    test(`${chart.name} does not modify its input, and the same data gives the same specification`, () => {
       const frozen = JSON.stringify(chart.spec(deepFreeze(pinned(chart.name))));
       expect(JSON.stringify(chart.spec(pinned(chart.name)))).toBe(frozen);
     });
 
     for (const [name, data] of fixtures) {
-      test(`${chart.name} of ${name} draws without a complaint, or does not apply`, async () => {
+      test(`${chart.name} of ${name} renders without warnings, or does not apply`, async () => {
         if (!chart.applies(data)) return;
         const spec = chart.spec(data);
         const svg = await renderer.svg(chart.name, spec);

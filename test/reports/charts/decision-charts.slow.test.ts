@@ -17,7 +17,7 @@ import { keepsContract, subtitleOf, texts, titleOf } from './contract.js';
 
 const title = (result: ComparisonResult) => titleOf(comparisonChart.spec(result));
 
-/** One figure, from pairs as they are told. */
+/** One metric, built from the given pairs. */
 function one(unit: string, pairs: readonly (readonly [number, number])[]): ComparisonResult {
   const rows = pairs.map(([a, b], i) => ({ seed: String(i + 1), a, b }));
   const name = { metric: unit === 'ms' ? 'latency' : 'availability', of: 'users', unit };
@@ -81,7 +81,7 @@ describe('comparison', () => {
     ],
   });
 
-  test('the title says which is lower, both figures and the interval', () => {
+  test('the title says which design is lower, with both values and the interval', () => {
     expect(
       title(
         one('ms', [
@@ -104,7 +104,7 @@ describe('comparison', () => {
     ).toMatch(/^B, one queue, has the higher p99 .* difference of \+12\.7 ms/);
   });
 
-  test('what is not shown is not claimed', () => {
+  test('the title states no difference that the data does not show', () => {
     expect(
       title(
         one('ms', [
@@ -121,7 +121,7 @@ describe('comparison', () => {
     expect(comparisonChart.applies(tooFewCompared())).toBe(false);
   });
 
-  test('a difference from nothing has no percentage, but keeps its label', () => {
+  test('a difference from zero has no percentage, but keeps its label', () => {
     const spec = comparisonChart.spec(
       one('ms', [
         [0, 5],
@@ -148,7 +148,7 @@ describe('comparison', () => {
     ).toContain('Of 3 pairs of runs with the same seed, B is lower in 2 and higher in 1.');
   });
 
-  test('signs are told, nothing has none, a shared unit is said once', () => {
+  test('nonzero differences have a sign, and a shared unit appears once', () => {
     expect(signed(-2.5, 'ms')).toBe('−2.5 ms');
     expect(signed(0.01, 'ratio')).toBe('+1 %');
     expect(signed(0, 'ms')).toBe('0 ms');
@@ -166,7 +166,7 @@ describe('sizing', () => {
     parameter: { path: 'a.b', label: 'queue limit', unit: 'count' },
   });
   const last = (result: SizingResult) => result.steps.at(-1)!;
-  /** Of all that fail, the backlog grows. */
+  /** The backlog grows for every failing value. */
   const growing = (): SizingResult => {
     const grown = (step: SizingStep): SizingStep =>
       step.verdict === 'fail'
@@ -226,7 +226,7 @@ describe('sizing', () => {
     ],
   });
 
-  test('the title says the value and how sure it is; below, why not the next cheaper one', () => {
+  test('the title gives the value and its confidence, and the subtitle why the next cheaper value fails', () => {
     const spec = sizingChart.spec(sizing());
     expect(titleOf(spec)).toBe(
       'The smallest value that meets p99(users) < 90ms is desk servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % confidence',
@@ -266,7 +266,7 @@ describe('sizing', () => {
     expect(nextCheaperText(sizingWithoutAnswer())).toBeUndefined();
   });
 
-  test('sureness is rounded down', () => {
+  test('confidence is rounded down', () => {
     expect(confidenceText(0.94999)).toBe('94.99 % confidence');
     expect(confidenceText(0.999999)).toBe('more than 99.99 % confidence');
     expect(confidenceText(null)).toContain('unknown confidence');

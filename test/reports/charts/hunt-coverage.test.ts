@@ -1,4 +1,4 @@
-/** The chart of what a hunt covered: specification, edge cases, and the shares that its cells tell. */
+/** The coverage chart of a hunt: specification, edge cases, and the fractions in its cells. */
 import { describe, expect, test } from 'vitest';
 import { huntCoverage } from '../../../reports/charts/hunt-coverage.js';
 import { huntCharts } from '../../../reports/charts/index.js';
@@ -56,7 +56,7 @@ describe('cells', () => {
     expect(at('a follower is sent a snapshot', 'disk')).toMatchObject({ share: null, text: '×' });
   });
 
-  test('all and nothing are said of all and nothing only', () => {
+  test('cells show all or none only if that is exactly true', () => {
     const hunt = (seeds: number) =>
       cleanHunt({ conditions: [{ ...cleanHunt().conditions[0]!, seeds, during: [] }], faults: [] });
     const text = (seeds: number) => at('a follower is sent a snapshot', 'any run', hunt(seeds))?.text;

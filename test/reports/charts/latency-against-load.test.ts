@@ -20,7 +20,7 @@ const small = () => hockeyStick({ loads: [50, 80, 95], upTo: (load) => (load < 6
 
 const title = (result: SweepResult) => titleOf(latencyAgainstLoad.spec(result));
 
-test('the title of latency against load says where it doubles and what it comes to', () => {
+test('the title says at which load the latency doubles and how high it gets', () => {
   expect(
     title(
       curve([
@@ -35,7 +35,7 @@ test('the title of latency against load says where it doubles and what it comes 
   );
 });
 
-test('with more servers the knee lies the other way', () => {
+test('with the number of servers on the axis, the knee is in the opposite direction', () => {
   expect(
     title(
       curve(
@@ -51,7 +51,7 @@ test('with more servers the knee lies the other way', () => {
   ).toBe('The p99 latency of users doubles by servers ≈ 3 and reaches 900 ms, 18 times its minimum, at 1');
 });
 
-test('what never doubles is said to stay, and one point is told as it is', () => {
+test('a latency that never doubles is described as steady, and a single point by its value', () => {
   const flat = [
     [10, 50],
     [20, 60],
@@ -62,13 +62,13 @@ test('what never doubles is said to stay, and one point is told as it is', () =>
   expect(title(curve(flat.slice(0, 1)))).toBe('The p99 latency of users is 50 ms at arrivals = 10 per s');
 });
 
-test('two designs are compared where both are calm', () => {
+test('two designs are compared at a load at which neither is saturated', () => {
   expect(title(pooling())).toMatch(
     /^At users arrivals = 380 per s, the p99 response time of desk is [\d,]+ ms with queues one for all and [\d,]+ ms with queues one each$/,
   );
 });
 
-test('what is not drawn is said', () => {
+test('omitted data is mentioned', () => {
   const spec = latencyAgainstLoad.spec(grid());
   expect(subtitleOf(spec)).toContain('Lost: 1 run. Not run: 1 of 72 points.');
   expect(subtitleOf(spec)).toContain('Hollow points: servers were saturated.');
@@ -92,7 +92,7 @@ test('what is not drawn is said', () => {
   expect(calm).toBe('A curve · seeds 1–3 (3 runs) · foretell 0.2.0');
 });
 
-test('a gap stays a gap: what cannot be told is never joined by a line', () => {
+test('a line never connects across points without a value', () => {
   const spec = latencyAgainstLoad.spec(
     curve([
       [1, 5],
@@ -108,13 +108,13 @@ test('a gap stays a gap: what cannot be told is never joined by a line', () => {
   expect(lines!.data.values.map(({ value }) => value)).toEqual([5, null, 6]);
 });
 
-test('theory is drawn where there is one, and only there', () => {
+test('theory is drawn only where it exists', () => {
   expect(subtitleOf(latencyAgainstLoad.spec(small()))).toContain('Dashed: theory');
   const without = latencyAgainstLoad.spec(hockeyStick({ theory: false }));
   expect(texts(without).join(' ')).not.toContain('Dashed');
 });
 
-test('a knee is where a figure has doubled from its lowest, whatever comes before and after', () => {
+test('the knee is where a metric has doubled from its minimum, regardless of other points', () => {
   const at = (ys: readonly number[]) => kneeOf(ys.map((y, x) => ({ x, y })));
   expect(at([10, 10, 30])).toMatchObject({ x: 1.5, y: 20, lowest: 10 });
   expect(at([30, 10, 10])).toMatchObject({ x: 0.5, y: 20 });
@@ -125,7 +125,7 @@ test('a knee is where a figure has doubled from its lowest, whatever comes befor
   expect(at([10, 20, 15, 40])).toMatchObject({ x: 1 });
 });
 
-test('the limit that an expectation sets is drawn, and said where it is passed', () => {
+test('the limit of an expectation is drawn, and the title says where it is exceeded', () => {
   const rising = curve([
     [10, 80],
     [20, 90],
@@ -144,7 +144,7 @@ test('the limit that an expectation sets is drawn, and said where it is passed',
   expect(texts(far).join(' ')).not.toContain('limit of p99');
 });
 
-test('what runs are too short to tell may hide a knee', () => {
+test('points whose runs are too short may hide a knee', () => {
   const { points, ...result } = curve([
     [10, 80],
     [20, 90],

@@ -1,11 +1,11 @@
-/** The chart of variants that differ in a word alone, and the words of its title. */
+/** The chart of variants that differ only in a non-numeric value, and its title. */
 import { expect, test } from 'vitest';
 import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load.js';
 import { latencyByVariant } from '../../../reports/charts/latency-by-variant.js';
 import { point, pooling, row, sweepOf, variability, words } from '../pages/fixture-sweeps.js';
 import { subtitleOf, titleOf } from './contract.js';
 
-test('variants that differ in a word alone have a chart of their own', () => {
+test('variants that differ only in a non-numeric value have their own chart', () => {
   const spec = latencyByVariant.spec(variability());
   expect(titleOf(spec)).toMatch(
     /^The p99 response time of server is [\d.]+ ms for service constant\(10ms\); [\d.]+ ms for service exponential\(10ms\) and [\d.]+ ms for service hyper/,
@@ -19,7 +19,7 @@ test('variants that differ in a word alone have a chart of their own', () => {
   );
 });
 
-test('variants that do not answer are counted apart from the latencies of the others', () => {
+test('variants without responses are counted separately from the latencies of the others', () => {
   const days = ['normal', 'friday evening', 'silent maps', 'silent maps, 300 ms', 'holiday', 'night'];
   const p99 = { metric: 'latency', of: 'riders', unit: 'ms', quantile: 0.99 };
   const said = (silent: readonly number[]) => {

@@ -32,7 +32,7 @@ test('bands are cut to what is drawn, and those outside are left out', () => {
   ]);
 });
 
-test('labels of bands shrink to the room there is', () => {
+test('labels of bands shrink to fit', () => {
   const labels = (starts: readonly number[]) =>
     bandRows(
       starts.map((at) => fault(at, at + 1)),
@@ -64,7 +64,7 @@ test('the scale is logarithmic only where values spread widely', () => {
   expect(valueScale([0, 0], 'x').scale).not.toHaveProperty('type');
 });
 
-test('0 stands at the lower edge of a logarithmic scale, and the axis says so', async () => {
+test('0 is drawn at the lower edge of a logarithmic scale, and the axis says so', async () => {
   const metrics = valueScale([0, 1, 100], 'ms');
   const y = { field: 'y', type: 'quantitative', ...metrics };
   const values = [0, 1, 100].map((each, x) => ({ x, y: each }));
@@ -84,7 +84,7 @@ test('0 stands at the lower edge of a logarithmic scale, and the axis says so', 
   expect(valueScale([1, 100], 'ms').axis).toMatchObject({ title: 'ms, log scale' });
 });
 
-test('a line breaks where nothing was answered', () => {
+test('a line breaks where no operation succeeded', () => {
   const data = smallRun();
   const rows = data.latencyOverTime.filter((row) => row.time_s !== 2);
   const spec = latencyOverTime.spec({ ...data, latencyOverTime: rows });
@@ -164,7 +164,7 @@ test('arrows are cut at the edges of the window', () => {
   expect(arrows([message({ sent_s: 2, received_s: 3 })], grid)).toEqual([]);
 });
 
-test('of too many messages those nearest to the events stay, in order', () => {
+test('with too many messages, those nearest to the events are kept, in order', () => {
   const all = [0.1, 0.2, 0.3, 0.4, 0.5].map((sent_s) => message({ sent_s, received_s: sent_s }));
   const { kept, dropped } = nearest(all, [0.31], 3);
   expect(kept.map((it) => it.sent_s)).toEqual([0.2, 0.3, 0.4]);
@@ -185,7 +185,7 @@ function collisions(marks: ReturnType<typeof placeMarks>): number {
   ).length;
 }
 
-test('labels never collide nor leave the diagram; where there is no room the dot stays alone', () => {
+test('labels never collide or leave the diagram, and a dot without room has no label', () => {
   const marks = Array.from({ length: 40 }, (_, i) => ({
     node: 'b',
     time_s: (i * 0.37) % 1,
@@ -198,7 +198,7 @@ test('labels never collide nor leave the diagram; where there is no room the dot
   expect(collisions(placed.map((mark) => ({ ...mark, text: 'invoke write', dy: 0 })))).toBeGreaterThan(0);
 });
 
-test('what happened at once at a node is one label', () => {
+test('simultaneous events at a node share one label', () => {
   const placed = placeMarks(
     [
       { node: 'a', time_s: 0.5, text: 'leader' },
@@ -234,13 +234,13 @@ test('however much happened, charts stay small', () => {
   expect(rowsIn(leadership.spec(huge))).toBeLessThan(5000);
 });
 
-test('of many nodes the diagram shows those that take part', () => {
+test('with many nodes, the diagram shows only those involved', () => {
   const text = JSON.stringify(spaceTime.spec(severalClients()));
   expect(text).toContain('[\\"db/1\\",\\"db/2\\",\\"db/3\\",\\"db/4\\",\\"db/5\\"][datum.value]');
   expect(text).toContain('5 of 10,000 nodes are drawn.');
 });
 
-test('a number stays a number though its node was down for a while', () => {
+test('a numeric series stays numeric even if its node was down for a while', () => {
   const data = smallRun();
   const of = (value: number | string, from_s: number, to_s: number) => ({
     node: 'db/4',
@@ -258,7 +258,7 @@ test('a number stays a number though its node was down for a while', () => {
   expect(JSON.stringify(lanes!.layer.at(-2)!.mark)).toContain('#333333');
 });
 
-test('hundreds of faults are shaded as one, and those that repeat are told once', () => {
+test('hundreds of faults are shaded as one, and repeated faults are listed once', () => {
   const data = smallRun();
   const fault = data.detail.faults[0]!;
   const crash = (i: number) => ({

@@ -1,11 +1,11 @@
-/** The chart of what models measure over a sweep: panels, words, and what it leaves out. */
+/** The chart of model measures over a sweep: its panels, its text, and what it omits. */
 import { expect, test } from 'vitest';
 import { measuresByValue } from '../../../reports/charts/measures-by-value.js';
 import { placement } from '../pages/fixture-placement.js';
 import { hockeyStick } from '../pages/fixture-sweeps.js';
 import { subtitleOf, titleOf } from './contract.js';
 
-test('figures of models: each that differs has a panel, with theory beside it, and the title tells the first', () => {
+test('each measure that varies has a panel with its theory, and the title describes the first', () => {
   const result = placement();
   const spec = measuresByValue.spec(result);
   expect(titleOf(spec)).toBe(
@@ -17,7 +17,7 @@ test('figures of models: each that differs has a panel, with theory beside it, a
   expect(measuresByValue.howToRead(result)).toContain('The x axis shows points');
 });
 
-test('figures of models that differ in words alone have a line each', () => {
+test('measures of variants that differ only in non-numeric values have a line each', () => {
   const result = placement({ points: [100] });
   const spec = measuresByValue.spec(result);
   expect(subtitleOf(spec)).toContain('Vertical strokes: theory');
@@ -26,11 +26,11 @@ test('figures of models that differ in words alone have a line each', () => {
   );
 });
 
-test('what nobody measured is not drawn', () => {
+test('a measure without samples is not drawn', () => {
   expect(measuresByValue.applies(hockeyStick())).toBe(false);
 });
 
-test('a figure that is alone keeps the title of the whole, with its own name on the axis', () => {
+test('a single measure keeps the overall title, with its own name on the axis', () => {
   const result = placement();
   const alone = {
     ...result,
@@ -43,7 +43,7 @@ test('a figure that is alone keeps the title of the whole, with its own name on 
   }
 });
 
-test('a figure that only variants have which are not drawn has no panel', () => {
+test('a measure that only undrawn variants have gets no panel', () => {
   const algorithms = Array.from({ length: 31 }, (_, i) => `a${i}`);
   const result = placement({ algorithms, points: [100] });
   const points = result.points.map((each) => {

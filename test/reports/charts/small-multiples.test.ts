@@ -1,4 +1,4 @@
-/** Many variants: a small panel each, or a mark where the axis changes nothing; and figures that tell nothing. */
+/** Many variants get a small panel each, or a mark if the axis has no effect. Uninformative metrics are omitted. */
 import { expect, test } from 'vitest';
 import { measuresByValue } from '../../../reports/charts/measures-by-value.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
@@ -40,13 +40,13 @@ test('more curves than there are colours get a panel each, with their own name, 
   expect(measuresByValue.howToRead(result)).toContain('each small panel one variant');
 });
 
-test('as many as there are colours share one panel: the negative control', () => {
+test('negative control: curves share one panel if there are enough colours', () => {
   const result = sloping(MANY.slice(0, 7));
   expect(panelsOf(result).every(({ concat }) => concat === undefined)).toBe(true);
   expect(measuresByValue.howToRead(result)).toContain('each line one variant');
 });
 
-test('of many, those that the axis does not change are marks below the curves', () => {
+test('among many variants, those that are constant along the axis are marks below the curves', () => {
   const panels = panelsOf(placement({ algorithms: MANY }));
   expect(panels.map(headingOf)).toEqual([
     'Standard error of the loads',
@@ -59,7 +59,7 @@ test('of many, those that the axis does not change are marks below the curves', 
   expect(named(panels[1]!)).toEqual(MANY.slice(1));
 });
 
-test('a figure that differs by less than its intervals is not drawn, unless there is nothing else', () => {
+test('a metric that varies by less than its intervals is not drawn, unless it is the only one', () => {
   const noise = (width: number): SweepResult => {
     const result = placement();
     return {
@@ -78,13 +78,15 @@ test('a figure that differs by less than its intervals is not drawn, unless ther
   expect(subtitleOf(measuresByValue.spec(noise(0.001)))).toContain('Not shown: 1 more metric.');
 });
 
-test('who has nothing to show of a figure has no line in its panel', () => {
+test('a variant without values for a metric has no line in its panel', () => {
   const result = placement({ points: [100], algorithms: ['ring', 'jump', 'maglev'] });
   const without = {
     ...result,
     points: result.points.map((each) => ({
       ...each,
-      rows: each.rows.filter(({ metric }) => metric !== 'keys of the fullest member / mean' || each.at[0] !== 1),
+      rows: each.rows.filter(
+        ({ metric }) => metric !== 'keys of the fullest member / mean' || each.at[0] !== 1,
+      ),
     })),
   };
   const lines = panelsOf(without).map((panel) =>

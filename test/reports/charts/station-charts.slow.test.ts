@@ -17,7 +17,7 @@ const fixtures: readonly (readonly [string, ReportData])[] = [
   ['a station at rest', idleStations()],
 ];
 
-describe('at the edges', () => {
+describe('edge cases', () => {
   let renderer: Renderer;
   beforeAll(async () => {
     renderer = await createRenderer();
@@ -37,19 +37,19 @@ describe('at the edges', () => {
 });
 
 describe('latency distribution', () => {
-  test('says what half wait and what the unlucky wait', () => {
+  test('gives the median and the tail latency', () => {
     expect(titleOf(latencyDistribution.spec(stationRun()))).toMatch(
       /^Latency: half succeed within 34\.\d ms, 1 in 100 takes longer than 2\d\d ms, 1 in 1,000 longer than 3\d\d ms$/,
     );
   });
 
-  test('draws theory where there is one, and only there', () => {
+  test('draws theory only where it exists', () => {
     expect(texts(latencyDistribution.spec(stationRun())).join(' ')).toContain('Dashed: theory');
     expect(texts(latencyDistribution.spec(healthyRun())).join(' ')).not.toContain('Dashed');
     expect(latencyDistribution.howToRead(healthyRun())).not.toContain('theory');
   });
 
-  test('percentiles have theory beside them too', () => {
+  test('percentiles are also shown with their theory', () => {
     expect(texts(latencyPercentiles.spec(stationRun())).join(' ')).toContain('Dashed: theory');
     expect(texts(latencyPercentiles.spec(healthyRun())).join(' ')).not.toContain('Dashed');
   });
@@ -66,7 +66,7 @@ describe('latency distribution', () => {
     expect(texts(latencyDistribution.spec(three))).toEqual(expect.arrayContaining(['all', 'visit', 'other']));
   });
 
-  test('a single quantile is no distribution', () => {
+  test('a single quantile is not drawn as a distribution', () => {
     const run = stationRun();
     expect(
       latencyDistribution.applies({ ...run, latencyPercentiles: run.latencyPercentiles.slice(0, 1) }),
@@ -84,7 +84,7 @@ describe('stations over time', () => {
     expect(spec.vconcat).toHaveLength(2);
   });
 
-  test('a station without a limit has no share: its number at work has a panel of its own', () => {
+  test('an unlimited station has no utilisation, so its number of jobs in service gets a separate panel', () => {
     const run = stationRun();
     const unlimited = run.stationsOverTime.map((row) =>
       row.station === 'front desk' ? { ...row, busy: 0.9, utilisation: null } : row,
@@ -115,13 +115,13 @@ describe('stations over time', () => {
     expect(title(null)).toMatch(/^The busiest node of server was 100 % busy/);
   });
 
-  test('of many stations those where most waited are drawn', () => {
+  test('with many stations, those with the longest queues are drawn', () => {
     const spec = stationsOverTime.spec(manyStations());
     expect(subtitleOf(spec)).toContain('Not shown: 53 more resources with shorter queues.');
     expect(JSON.stringify(spec)).toContain('ng-name-2 threads');
   });
 
-  test('a queue that never was is said to be none', () => {
+  test('the chart says so if no queue ever formed', () => {
     expect(titleOf(stationsOverTime.spec(idleStations()))).toBe('No request waited in any queue');
   });
 

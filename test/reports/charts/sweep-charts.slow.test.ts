@@ -47,7 +47,7 @@ function overTime(sweep = variability()): typeof sweep {
   };
 }
 
-/** The same times as those of transactions, of which none abort at the first point and more at each later one. */
+/** The same latencies for transactions. None abort at the first point, and more abort at each later one. */
 function withAborts(sweep: SweepResult): SweepResult {
   const points = sweep.points.map((point, i) => {
     const p99 = point.rows.find(({ quantile }) => quantile === 0.99)!;
@@ -187,7 +187,7 @@ test('guarantees: the title counts the variants for which all of them hold, and 
   expect(titleOf(guarantees.spec(none))).toBe('linearizable holds for 0 of 1 variant');
 });
 
-test('the heat map tells apart where servers cannot keep up, and why cells are empty', () => {
+test('the heat map marks saturated cells, and shows why cells are empty', () => {
   const spec = heatMap.spec(grid());
   expect(titleOf(spec)).toMatch(
     /^Without saturation, the p99 latency of users is [\d.]+ ms \(users arrivals 80\/s, desk servers 6\) to 246 ms \(.*\); 26 of 72 combinations saturate$/,
@@ -200,24 +200,24 @@ test('the heat map tells apart where servers cannot keep up, and why cells are e
   for (const text of ['too few', 'lost', 'not done']) expect(written).toContain(text);
 });
 
-test('the colours of a heat map are of what keeps up alone, and logarithmic only where it spreads', () => {
+test('the colour scale of a heat map covers only unsaturated cells, and is logarithmic only for a wide range', () => {
   const scales = (result: SweepResult) =>
     JSON.stringify(heatMap.spec(result)).match(/"scale":\{[^}]*"range":\["#ffffd9"/g) ?? [];
   expect(scales(grid())[0]).toMatch(/"domain":\[45\.\d+,24\d\.\d+\]/);
   expect(scales(grid())[0]).not.toContain('log');
   expect(scales(pooling())[0]).toContain('"type":"log"');
-  // If nothing keeps up there is nothing to tell apart.
+  // If all cells are saturated, none needs to be marked.
   const busy = grid([700, 800], [1, 2]);
   expect(titleOf(heatMap.spec(busy))).toMatch(/^The p99 latency of users is/);
 });
 
-test('where cells are too small for numbers, those without a figure keep their mark', () => {
+test('if cells are too small for numbers, cells without a value keep their mark', () => {
   const spec = heatMap.spec(grid(range(10, 10, 50), range(1, 1, 20)));
   expect(texts(spec)).toContain('×');
   expect(subtitleOf(spec)).toContain('Pale grey, with ×: no value');
 });
 
-test('scalability is told in words: what is serial, what pairs cost, where it peaks', () => {
+test('the scalability chart states the serial fraction, the coherency cost and the peak', () => {
   const words = (result: SweepResult) => titleOf(scalability.spec(result));
   expect(words(threads())).toBe(
     'Throughput of workers peaks at workers ≈ 49, near 13,804 per s: 3.1 % of the work is serial',
@@ -234,7 +234,7 @@ test('scalability is told in words: what is serial, what pairs cost, where it pe
   expect(scalability.applies(hockeyStick())).toBe(false);
 });
 
-test('of several stations with theory, what clients see comes first', () => {
+test('if several stations have a theory, client latency comes first', () => {
   const one = hockeyStick({ loads: [40, 80] });
   const second = (rows: readonly Row[]) =>
     rows.filter(({ of }) => of === 'server').map((row) => ({ ...row, of: 'database' }));
@@ -246,7 +246,7 @@ test('of several stations with theory, what clients see comes first', () => {
   );
 });
 
-test('where theory knows the mean alone, the mean is drawn beside it', () => {
+test('if theory gives only the mean, the measured mean is drawn with it', () => {
   const meansOnly = (result: SweepResult): SweepResult => {
     const rows = (all: readonly Row[]) =>
       all.map(({ theory, ...row }) =>
@@ -260,7 +260,7 @@ test('where theory knows the mean alone, the mean is drawn beside it', () => {
   expect(texts(latencyByVariant.spec(meansOnly(variability())))).toContain('mean');
 });
 
-test('the picture of quorums says what is seen immediately, and what it costs to see all', () => {
+test('the quorum chart states how many writes are visible immediately, and the cost of seeing all', () => {
   const spec = tVisibility.spec(quorums());
   expect(titleOf(spec)).toBe(
     '50 % of reads see a write immediately with R = 1, W = 1; all do with R = 2, W = 2, at a latency of 24.7 ms instead of 10.6 ms',
@@ -283,7 +283,7 @@ test('the picture of quorums says what is seen immediately, and what it costs to
   expect(titleOf(tVisibility.spec(quorums({ times: [3, 400] })))).toMatch(/see a write after 3 ms with/);
 });
 
-test('the rows of the picture: times in ms, shares with intervals, theory beside', () => {
+test('the rows of the quorum chart have times in ms, fractions with intervals, and theory', () => {
   const [first, , , last] = settingsOf(quorums({ times: [0, 5] }));
   expect(first).toMatchObject({ name: 'R = 1, W = 1', always: false });
   expect(first!.seen.map(({ after_ms, theory }) => [after_ms, theory])).toEqual([
@@ -296,7 +296,7 @@ test('the rows of the picture: times in ms, shares with intervals, theory beside
     ['write', 10],
   ]);
   expect(last).toMatchObject({ name: 'R = 2, W = 2', always: true });
-  // One time alone is no curve; latencies alone are another chart's.
+  // A single time does not make a curve, and latencies alone belong to another chart.
   expect(tVisibility.applies(quorums({ times: [0] }))).toBe(false);
   expect(tVisibility.applies(variability())).toBe(false);
 });

@@ -57,12 +57,12 @@ test('lines wrap at words, and words that are too long are broken', () => {
   expect(wrap('x'.repeat(50), 8).every((line) => line.length <= 8)).toBe(true);
 });
 
-test('cutting keeps the length', () => {
+test('truncation respects the maximum length', () => {
   expect(short('abcdef', 6)).toBe('abcdef');
   expect(short('abcdefg', 6)).toBe('abcde…');
 });
 
-test('names are cut in the middle, and stay apart', () => {
+test('names are truncated in the middle, and stay distinct', () => {
   expect(shortNames(['db/1', 'cache-of-the-billing-service/12'], 12)).toEqual(['db/1', 'cache-…ce/12']);
   const alike = ['first-xxxxxxxxxxxx-last', 'first-yyyyyyyyyyyy-last'];
   expect(shortNames(alike, 12)).toEqual(alike);
@@ -85,7 +85,7 @@ const base: OperationRow = {
   failing: false,
 };
 
-test('operations read like what was asked and told', () => {
+test('operations are formatted as request and response', () => {
   expect(operationText({ ...base, output: 471 })).toBe('read 3 → 471');
   expect(operationText(base)).toBe('read 3 → nil');
   expect(operationText({ ...base, operation: 'write', input: 5, output: 5 })).toBe('write 3 := 5');

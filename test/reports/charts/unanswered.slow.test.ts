@@ -1,4 +1,4 @@
-/** Percentiles that were not answered: arrows in every chart that draws latencies, and words in place of figures. */
+/** Percentiles that fall among failed operations are drawn as arrows in every latency chart, with text in place of values. */
 import { describe, expect, test } from 'vitest';
 import { heatMap } from '../../../reports/charts/heat-map.js';
 import type { Chart, Spec } from '../../../reports/charts/index.js';
@@ -32,7 +32,7 @@ function drawn<Data>(chart: Chart<Data>, data: Data) {
   return { arrows: arrowsIn(spec), title: titleOf(spec), subtitle: subtitleOf(spec), spec };
 }
 
-/** Nobody was answered within the second from 2 s on, and so nobody from p90 on. */
+/** No operation succeeded in the second from 2 s on, so percentiles from p90 up are undefined. */
 function outage(missing: 'timeout' | 'failed', latency_ms: number): ReportData {
   const run = smallRun();
   const open = { latency_ms, missing, ciLow_ms: null, ciHigh_ms: null };
@@ -47,7 +47,7 @@ function outage(missing: 'timeout' | 'failed', latency_ms: number): ReportData {
   };
 }
 
-/** From the load `from` on, percentiles above the median are not answered. */
+/** From the load `from` on, percentiles above the median fall among failed operations. */
 function overloaded(result: SweepResult, isOver: (at: readonly number[]) => boolean): SweepResult {
   const refused = (row: Row): Row =>
     row.quantile === undefined || row.quantile === 0.5 || row.operation !== 'all'
@@ -62,7 +62,7 @@ function overloaded(result: SweepResult, isOver: (at: readonly number[]) => bool
 }
 
 describe('of a run', () => {
-  test('over time: an arrow at the timeout, and the window without an answer is the worst', () => {
+  test('over time: an arrow is drawn at the timeout, and the window without a success is the worst', () => {
     const { arrows, subtitle } = drawn(latencyOverTime, outage('timeout', 1000));
     expect(arrows.length).toBeGreaterThan(0);
     for (const arrow of arrows) expect(arrow).toMatchObject({ time_s: 2.5, latency_ms: 1000 });
@@ -72,7 +72,7 @@ describe('of a run', () => {
     expect(latencyOverTime.howToRead(outage('timeout', 1000))).toContain(ARROWS_LEGEND);
   });
 
-  test('a refusal at once stands as high as the highest figure, not at the bottom', () => {
+  test('an immediate refusal is drawn at the height of the highest value, not at the bottom', () => {
     const { arrows, subtitle } = drawn(latencyOverTime, outage('failed', 0));
     for (const { latency_ms } of arrows) expect(latency_ms).toBeGreaterThan(0);
     expect(subtitle).toContain('failed');
@@ -80,7 +80,7 @@ describe('of a run', () => {
     expect(raised([{ latency_ms: 7 }, { latency_ms: 5, missing: 'timeout' }])[1]!.latency_ms).toBe(5);
   });
 
-  test('curves end with the first percentile that was not answered', () => {
+  test('curves end at the first percentile that falls among failed operations', () => {
     const { arrows, subtitle } = drawn(latencyPercentiles, outage('timeout', 1000));
     expect(new Set(arrows.map(({ one_in }) => one_in))).toEqual(new Set([10]));
     expect(subtitle).toContain('over 1.00 s (timeout)');
@@ -89,14 +89,14 @@ describe('of a run', () => {
     expect(new Set(distribution.arrows.map(({ share }) => share))).toEqual(new Set([0.9, 0.1]));
   });
 
-  test('control: no arrows where all were answered', () => {
+  test('control: there are no arrows if all operations succeeded', () => {
     for (const chart of [latencyOverTime, latencyPercentiles, latencyDistribution]) {
       const { arrows, subtitle } = drawn(chart, smallRun());
       expect([arrows, subtitle.includes('Arrows')]).toEqual([[], false]);
     }
   });
 
-  test('a no that the question allows for is no failure among the operations', () => {
+  test('a negative result that the operation allows is not shown as a failure', () => {
     const run = smallRun();
     const no = { outcome: 'fail', no: true } as const;
     const told = (rows: ReportData['detail']['operations']) =>
@@ -110,7 +110,7 @@ describe('of a run', () => {
 describe('of a sweep', () => {
   const loads = [10, 50, 80, 90];
 
-  test('against load: says from where on, and how many are answered at most', () => {
+  test('against load: states the load at which failures begin, and the highest throughput', () => {
     const { arrows, title } = drawn(
       latencyAgainstLoad,
       overloaded(hockeyStick({ loads }), ([at]) => at! >= 2),
@@ -120,7 +120,7 @@ describe('of a sweep', () => {
     expect(new Set(arrows.map(({ x }) => x))).toEqual(new Set([80, 90]));
   });
 
-  test('where most are answered nowhere, it says that', () => {
+  test('the chart says so if most operations fail at every load', () => {
     const all = hockeyStick({ loads });
     const points = all.points.map((point) => ({
       ...point,
@@ -134,7 +134,7 @@ describe('of a sweep', () => {
     );
   });
 
-  test('in a heat map such cells are black, and told', () => {
+  test('in a heat map such cells are black and explained', () => {
     const { title, subtitle, spec } = drawn(
       heatMap,
       overloaded(grid(), ([a, b]) => a === 0 && b === 0),

@@ -1,5 +1,5 @@
 /**
- * The page in a real browser: nothing is fetched, nothing violates its content policy, everything is seen.
+ * The report in a real browser fetches nothing, obeys its content policy, and has all content visible.
  *
  * Uses a Chromium of the system: `CHROMIUM_PATH`, or one of the usual names. Without one the test fails
  * under CI and is skipped elsewhere. Screenshots go to a temporary folder.
@@ -84,7 +84,7 @@ describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
     });
   }
 
-  test('a page that runs, fetches or overflows would be noticed', async () => {
+  test('control: a page that runs scripts, fetches or overflows is detected', async () => {
     const { files } = await renderReport(emptyRun());
     const html = (files.get('report.html') as string).replace(
       '</main>',
@@ -129,7 +129,7 @@ async function open(page: Page, url: string) {
   return { complaints, requests };
 }
 
-/** Elements that reach past the window, unless they are in a part that scrolls by itself. */
+/** Elements that extend past the window, unless they are in a scrolling container. */
 function overflowing(page: Page): Promise<string[]> {
   return page.evaluate(`(() => {
     const width = document.documentElement.clientWidth;
@@ -157,7 +157,7 @@ const CUT_TEXTS = `[...document.querySelectorAll('svg')].flatMap((svg) => {
     .map((e) => e.textContent);
 })`;
 
-/** Pairs of texts of a picture that lie on each other. A text and its white outline are one. */
+/** Pairs of overlapping texts in a chart. A text and its white outline count as one. */
 const OVERLAPPING_TEXTS = `[...document.querySelectorAll('svg')].flatMap((svg) => {
   const texts = [...svg.querySelectorAll('text')]
     .map((e) => ({ text: e.textContent, box: e.getBoundingClientRect() }))

@@ -20,7 +20,7 @@ function said({ files }: Report): string {
   return String(files.get('report.md')).replace(/\\(.)/g, '$1').replace(/&lt;/g, '<').replace(/&gt;/g, '>');
 }
 
-test('a sweep: question, verdict and answer first, then charts, points and how to do it again', async () => {
+test('a sweep shows question, verdict and answer first, then charts, points and the command to reproduce it', async () => {
   const report = await renderSweep(hockeyStick(), { charts: ['latency-against-load'] });
   expect([...report.files.keys()].sort()).toEqual([
     'charts/latency-against-load.svg',
@@ -47,7 +47,7 @@ test('a sweep: question, verdict and answer first, then charts, points and how t
   expect(text).toMatch(/\| 10\/s \|.*\| too few \|/);
 });
 
-test('the same sweep gives the same bytes, and PNGs only where they are asked for', async () => {
+test('the same sweep gives the same bytes, and PNGs only on request', async () => {
   const small = hockeyStick({ loads: [50, 90] });
   const [first, again] = [await renderSweep(small), await renderSweep(small)];
   expect([...again.files]).toEqual([...first.files]);
@@ -63,7 +63,7 @@ test('a sweep with holes says what is missing, at the top', async () => {
   expect(text).toContain('out of memory');
 });
 
-test('two hundred points are folded up; all of them are in rows.csv', async () => {
+test('two hundred points are collapsed, and all of them are in rows.csv', async () => {
   const { files } = await renderSweep(hockeyStick({ loads: range(0.5, 0.49, 200) }));
   expect(String(files.get('report.html'))).toContain('<details><summary>All 200 points</summary>');
   const lines = String(files.get('rows.csv')).trim().split('\n');
@@ -72,7 +72,7 @@ test('two hundred points are folded up; all of them are in rows.csv', async () =
   expect(String(files.get('report.html')).length).toBeLessThan(1_000_000);
 });
 
-test('charts of other commands are not unknown, charts of none are', async () => {
+test('chart names of other commands are accepted, and unknown names are reported', async () => {
   const small = hockeyStick({ loads: [50, 90] });
   const other = await renderSweep(small, { charts: ['throughput'] });
   expect(other.unknownCharts).toEqual([]);
@@ -80,7 +80,7 @@ test('charts of other commands are not unknown, charts of none are', async () =>
   expect((await renderSweep(small, { charts: ['latency-agianst-load'] })).unknownCharts).toHaveLength(1);
 });
 
-test('a comparison names both sides and every figure', async () => {
+test('a comparison names both sides and every metric', async () => {
   const report = await renderComparison(comparison());
   const text = said(report);
   for (const part of [
@@ -96,14 +96,14 @@ test('a comparison names both sides and every figure', async () => {
   );
 });
 
-test('a comparison of too little says so instead of a figure', async () => {
+test('a comparison with too little data says so in place of a value', async () => {
   const text = said(await renderComparison(tooFewCompared()));
   expect(text).toContain('**ANSWER** Too few operations to compare the p99 latency of users');
   expect(text).toContain('| p99 latency of users | too few | too few | – | too few |');
   expect(text).toContain('Comparison: omitted, because there are no metrics that both designs have.');
 });
 
-test('a comparison with a side that did not answer says which, and that it is higher', async () => {
+test('a comparison names the side whose operations failed, and ranks it higher', async () => {
   const text = said(await renderComparison(refusingCompared()));
   expect(text).toMatch(
     /\*\*ANSWER\*\* B, one queue, has the higher p99 latency of users: not answered .*versus [\d.]+ ms/,
@@ -111,7 +111,7 @@ test('a comparison with a side that did not answer says which, and that it is hi
   expect(text).toMatch(/\| p99 latency of users \| [\d.]+ ms \| not answered \| – \| higher \|/);
 });
 
-test('a sizing says the size, how sure it is, and why not less', async () => {
+test('a sizing gives the size, its confidence, and why a smaller one fails', async () => {
   const report = await renderSizing(sizing());
   const text = said(report);
   expect(text).toContain(
@@ -131,7 +131,7 @@ test('a sizing without an answer does not make one up', async () => {
   expect(text).not.toContain('chosen');
 });
 
-test('a run with stations has their figures with theory beside them, and no station among the clients', async () => {
+test('a run with stations shows their metrics with theory, and lists no station among the clients', async () => {
   const report = await renderReport(stationRun(), { charts: ['stations-over-time'] });
   const text = said(report);
   expect(text).toMatch(/\| server \| utilisation \| [\d.]+ % \(.*\) \| 80\.0 % \|/);
@@ -150,7 +150,7 @@ test('a run with stations has their figures with theory beside them, and no stat
   expect(short).toMatch(/\| server \| response time p99\.9 \| too few \|/);
 });
 
-test('many stations are folded up', async () => {
+test('many stations are collapsed', async () => {
   const run = stationRun();
   const rows = Array.from({ length: 20 }, (_, i) =>
     run.result.rows.map((row) => (row.of === 'server' ? { ...row, of: `server-${i}` } : row)),
@@ -162,7 +162,7 @@ test('many stations are folded up', async () => {
   expect(String(files.get('report.html'))).toContain('<details><summary>Metrics of 20 resources</summary>');
 });
 
-test('a sweep in which something was judged: where each claim breaks, what it costs, how to see it', async () => {
+test('a sweep with observations shows where each is violated, what it costs and how to reproduce it', async () => {
   const text = said(await renderSweep(guaranteesSweep(), { charts: ['guarantees'] }));
   for (const line of [
     '| mode | linearizable | read-your-writes | converges | p99 read, healthy | p99 write, healthy | lowest success |',

@@ -1,4 +1,4 @@
-/** What a terminal shows of sweeps, comparisons, sizings and stations: answer first, 80 columns, nothing hidden. */
+/** Terminal output of sweeps, comparisons, sizings and stations: the answer first, in 80 columns, with nothing hidden. */
 import { describe, expect, test } from 'vitest';
 import { comparisonSummary, sizingSummary } from '../../../reports/pages/decision-pages.js';
 import { summary } from '../../../reports/pages/run-page.js';
@@ -70,7 +70,7 @@ const shown: readonly (readonly [string, (options: { width: number; color: boole
 
 describe('in 80 columns', () => {
   for (const [name, print] of shown) {
-    test(`the ${name} is as it was`, async () => {
+    test(`the ${name} matches its golden file`, async () => {
       await expect(print(plain)).toMatchFileSnapshot(`../../golden/summary-${name}.txt`);
     });
   }
@@ -92,7 +92,7 @@ const all: typeof shown = [
 const escapes = new RegExp(`${String.fromCharCode(27)}\\[\\d+m`, 'g');
 
 for (const [name, print] of all) {
-  test(`${name}: keeps to the width, ends no line in blanks, says the same in colour`, () => {
+  test(`${name}: fits the width, has no trailing spaces, and has the same text in colour`, () => {
     for (let width = 40; width <= 120; width += effort(40, 8)) {
       const text = print({ width, color: false });
       for (const line of text.split('\n'))
@@ -105,7 +105,7 @@ for (const [name, print] of all) {
   });
 }
 
-test('what cannot be told is too few, never a dash nor a figure', () => {
+test('a value with too few samples is labelled so, and is never a dash or a number', () => {
   const table = summary(stations(1, 0.5), plain).split('\n');
   const line = (start: string) => table.find((text) => text.trim().startsWith(start));
   expect(line('all other metrics')).toMatch(/too few/);
@@ -114,7 +114,7 @@ test('what cannot be told is too few, never a dash nor a figure', () => {
   expect(sweepSummary(hockeyStick({ loads: [10, 20], upTo: () => 0.5 }), plain)).toContain('too few');
 });
 
-test('a station is none of the clients, though both have a rate', () => {
+test('a station is not listed as a client, although both have a rate', () => {
   const lines = summary(stations(1), plain).split('\n');
   const latency = lines.slice(lines.findIndex((line) => line.startsWith('  Clients')));
   const clients = latency.slice(1, latency.indexOf(''));
@@ -122,14 +122,14 @@ test('a station is none of the clients, though both have a rate', () => {
   expect(clients.filter((line) => line.startsWith('  users'))).toHaveLength(1);
 });
 
-test('theory stands beside what was measured, where there is one', () => {
+test('theory is shown next to the measurement where it exists', () => {
   const lines = summary(stations(1), plain).split('\n');
   expect(lines.find((line) => line.includes('utilisation'))).toMatch(/80\.\d % .*80\.0 %$/);
   expect(lines.find((line) => line.includes('dropped: full'))).toMatch(/15\.7$/);
   expect(lines.join('\n')).toContain('theory for server: M/M/1, exact (Kleinrock (1975), §3.2)');
 });
 
-/** A sweep of so many points, of which the first `invalid` ones have two reasons each and the next one has no verdict. */
+/** A sweep whose first `invalid` points fail for two reasons each, and whose next point has no verdict. */
 function failing(count: number, invalid: number): SweepResult {
   const names = range(0, 1, count).map((i) => `name ${i}`);
   const points = names.map((name, i): SweepPoint => {

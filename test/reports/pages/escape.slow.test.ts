@@ -1,4 +1,4 @@
-/** Names and values out of a scenario are text, in every file, whatever they look like. */
+/** Names and values from a scenario are escaped in every file, whatever they contain. */
 import { expect, test } from 'vitest';
 import { escapeHtml } from '../../../reports/pages/html.js';
 import { type Report, renderComparison, renderHunt, renderSizing } from '../../../reports/pages/index.js';
@@ -14,7 +14,7 @@ import { grid, hockeyStick, threads } from './fixture-sweeps.js';
 const EVIL =
   '<script>alert(1)</script><img src=x onerror=alert(2)>"\'&amp;\u0000`*_[a](javascript:alert(3))|\n# x';
 
-/** Words that the data may only choose among: outcomes, verdicts, units, and metrics that charts look for. */
+/** Strings from a fixed set: outcomes, verdicts, units, and metrics that charts look up. */
 const KEPT = new Set(
   [
     'ok fail info pass inconclusive unknown ms ratio 1/s count wait service rest latency sojourn throughput utilisation all',

@@ -1,4 +1,4 @@
-/** A cache that is cold in its second second. */
+/** A cache that is cold from 1 s to 2 s. */
 import type { CacheOverTime } from '../../../models/caching/plugin/cache-definition.js';
 
 export const coldCache = (): CacheOverTime => ({

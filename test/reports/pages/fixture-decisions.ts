@@ -1,4 +1,4 @@
-/** Comparisons and sizings made by functions: figures of M/M/c, a little noise on top. No simulation behind them. */
+/** Synthetic comparisons and sizings: M/M/c values with a little noise, without a simulation. */
 import type {
   ComparedRow,
   ComparisonResult,
@@ -10,7 +10,7 @@ import { noise, QUANTILES, seedsUpTo, sojournMs } from './fixture-sweeps.js';
 
 export interface ComparisonOptions {
   readonly runs?: number;
-  /** B's times are so many times those of A. */
+  /** The ratio of B's times to A's. */
   readonly factor?: number;
   readonly names?: readonly [string, string];
 }
@@ -67,7 +67,7 @@ export function comparison(options: ComparisonOptions = {}): ComparisonResult {
 
 type Pairs = ComparedRow['pairs'];
 
-/** The row that pairs come to, with a normal interval: fixtures need no better. */
+/** The row that summarises the pairs. A normal interval is good enough for fixtures. */
 export function compared(
   name: Pick<ComparedRow, 'metric' | 'of' | 'unit' | 'quantile'>,
   pairs: Pairs,
@@ -100,7 +100,7 @@ export function compared(
   };
 }
 
-/** A comparison in which no figure can be told. */
+/** A comparison with too little data for any metric. */
 export function tooFewCompared(): ComparisonResult {
   const all = comparison({ runs: 1 });
   const nothing = { a: null, b: null, difference: null, ciLow: null, ciHigh: null, pairs: [] };
@@ -117,7 +117,7 @@ export function refusingCompared(): ComparisonResult {
   return { ...all, rows };
 }
 
-/** How many servers for a p99 below `bound`, found by halving. */
+/** The number of servers for a p99 below `bound`, found by bisection. */
 export function sizing(bound = 90): SizingResult {
   const step = (servers: number, runs: number): SizingStep => {
     const exact = sojournMs(0.99, 250, 100, servers);

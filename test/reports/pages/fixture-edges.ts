@@ -1,4 +1,4 @@
-/** Report data at the edges: small enough to read, more than fits, and hardly anything. */
+/** Extreme report data: a small readable run, an oversized run, and an almost empty one. */
 
 import type { OperationRow, ReportData } from '../../../src/analysis/results/result.js';
 import { coldCache } from './fixture-cache.js';

@@ -1,4 +1,4 @@
-/** Hunts made by hand: what the terminal, pages and CI are told of. No simulation behind them. */
+/** Hand-made hunt results for tests of the terminal, pages and CI output. No simulation is run. */
 import type { ConditionCoverage, FailureGroup, HuntResult } from '../../../src/analysis/results/hunt.js';
 import { seedsUpTo } from './fixture-sweeps.js';
 
@@ -105,7 +105,7 @@ const STALE: FailureGroup = {
   minimal: null,
 };
 
-/** Two ways to fail, a past failure that is back, a run that nobody could judge, a condition that had to be reached. */
+/** Two distinct failures, a regression, an inconclusive run, and a required condition. */
 export function failingHunt(parts: Partial<HuntResult> = {}): HuntResult {
   return cleanHunt({
     verdict: 'fail',
@@ -139,7 +139,7 @@ export function failingHunt(parts: Partial<HuntResult> = {}): HuntResult {
   });
 }
 
-/** Part 2 of 4 that time ran out on; two runs are without a verdict. */
+/** Shard 2 of 4, which reached its time limit. Two runs have no verdict. */
 export function partialHunt(): HuntResult {
   const why = 'stopped: 2,000,000 events before the end';
   return cleanHunt({
@@ -162,7 +162,7 @@ export function partialHunt(): HuntResult {
   });
 }
 
-/** Nothing but a past failure that is back: no seed was run. */
+/** Only a past failure that recurred. No seed was run. */
 export function staleHunt(): HuntResult {
   const reasons = ['linearizable(app): not linearizable: key 1 (seed 9)'];
   return cleanHunt({
@@ -175,7 +175,7 @@ export function staleHunt(): HuntResult {
   });
 }
 
-/** As much of everything as can be, with long names. */
+/** The largest possible result, with long names. */
 export function crowdedHunt(): HuntResult {
   const [lost] = [LOST];
   const seeds = seedsUpTo(1000);

@@ -1,9 +1,9 @@
-/** Sweeps of which something was judged at every point, made by functions. No simulation behind them. */
+/** Synthetic sweeps with observations at every point. No simulation is run. */
 import type { Finding, InformationalResult, Row } from '../../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../../src/analysis/results/sweep.js';
 import { point, row, seedsUpTo, sweepOf, words } from './fixture-sweeps.js';
 
-/** What designs promise under conditions, found as `finding` says; with the seed 3 for an example. */
+/** Guarantees of designs under conditions, with results given by `finding`. Seed 3 is the example. */
 export function evaluatedSweep(
   designs: readonly string[],
   conditions: readonly string[],

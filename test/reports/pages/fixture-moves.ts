@@ -2,7 +2,7 @@
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { point, row, seedsUpTo, sweepOf, words } from './fixture-sweeps.js';
 
-/** By remainder n in n + 1 keys move; by the others the share that a newcomer is due. */
+/** With modulo hashing n of n + 1 keys move. With the other algorithms only the new node's share moves. */
 export function changes({ runs = 3, members = 5, designs = ['modulo', 'ring', 'jump'] } = {}): SweepResult {
   const points = designs.map((design, i) => {
     const moved = design === 'modulo' ? members / (members + 1) : (1 + 0.1 * i) / (members + 1);

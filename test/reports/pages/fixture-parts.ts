@@ -32,7 +32,7 @@ const KEYS = 20;
 
 export const round = (value: number, digits: number): number => Number(value.toFixed(digits));
 
-/** The history: ten processes, open loop; nobody is served while there is no leader. */
+/** The history of ten open-loop processes. No request is served while there is no leader. */
 export function history(duration_s: number, rate_per_s: number, seed: number): OperationRow[] {
   const { uniform, exponential } = draws(seed);
   const free = Array.from({ length: 10 }, () => 0);
@@ -276,7 +276,7 @@ export function rowsOf(percentiles: ReportData['latencyPercentiles'], runs: numb
   ];
 }
 
-/** When nobody was served, by whom they were missed. */
+/** The outages, by the client group that saw them. */
 export const OUTAGES: RunDetail['outages'] = [
   { client: 'app', operation: 'all', from_s: 9.985, to_s: 10.314 },
   { client: 'app', operation: 'write', from_s: 9.98, to_s: 10.315 },

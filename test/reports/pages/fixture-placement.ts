@@ -1,4 +1,4 @@
-/** A sweep of what a model measured: how uneven a ring is, with theory beside it. No simulation behind it. */
+/** A synthetic sweep of a model's measure: the imbalance of a ring, with its theory. No simulation is run. */
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { numbers, point, row, seedsUpTo, sweepOf, words } from './fixture-sweeps.js';
 
@@ -8,7 +8,7 @@ export interface PlacementOptions {
   readonly runs?: number;
 }
 
-/** What a model measured: how uneven a ring is, with theory beside it, and a multiple that has none. */
+/** The imbalance of a ring with its theory, and a multiple of it without a theory. */
 export function placement({
   points = [1, 10, 100],
   algorithms = ['ring', 'jump'],

@@ -1,4 +1,4 @@
-/** What runs with stations have: queues over time, latencies with theory beside them. */
+/** Data of runs with stations: queues over time, and latencies with their theory. */
 import type { ReportData } from '../../../src/analysis/results/result.js';
 import { round } from './fixture-parts.js';
 import { stationWindows } from './fixture-station-parts.js';

@@ -1,5 +1,5 @@
 /**
- * Sweeps made by functions: figures of M/M/c from its closed forms, a little noise on top. No simulation behind them.
+ * Synthetic sweeps: M/M/c values from the closed forms with a little noise, without a simulation.
  */
 import type { Row } from '../../../src/analysis/results/result.js';
 import type {
@@ -66,11 +66,11 @@ interface Station {
   readonly servers: number;
   readonly runs: number;
   readonly seed: number;
-  /** Whether closed forms stand beside the figures. */
+  /** Whether the rows include closed forms. */
   readonly theory: boolean;
-  /** Quantiles that the samples carry. */
+  /** The quantiles for which there are enough samples. */
   readonly upTo?: number;
-  /** All times are so many times longer. */
+  /** A factor applied to all times. */
   readonly slower?: number;
 }
 
@@ -183,7 +183,7 @@ export interface HockeyOptions {
   readonly loads?: readonly number[];
   readonly runs?: number;
   readonly theory?: boolean;
-  /** The highest quantile that the samples carry, by load. */
+  /** The highest quantile with enough samples, by load. */
   readonly upTo?: (load: number) => number;
 }
 
@@ -352,7 +352,7 @@ export function manyVariants(): SweepResult {
   );
 }
 
-/** Service times of the same mean that vary more or less, at one load: variants that differ in a word alone. */
+/** Service times with the same mean and different variance, at one load. The variants differ in no number. */
 export function variability(options: { readonly runs?: number; readonly count?: number } = {}): SweepResult {
   const { runs = 20, count = 3 } = options;
   const known = ['constant(10ms)', 'exponential(10ms)', 'hyperexponential(10ms, cv=2)'];

@@ -20,7 +20,7 @@ export interface RunOptions {
   readonly runs?: number;
   readonly rate_per_s?: number;
   readonly scenario?: string;
-  /** Operations that go into the detail at most. */
+  /** The maximum number of operations in the detail. */
   readonly sample?: number;
 }
 
@@ -128,7 +128,7 @@ const stale = (id: number, row: Partial<OperationRow>): OperationRow => ({
   ...row,
 });
 
-/** The same run, but the leader that was cut off still answers a read by its lease, with the old value. */
+/** The same run, but the partitioned leader still serves a stale read under its lease. */
 export function staleRead(options: RunOptions = {}): ReportData {
   const healthy = healthyRun({ runs: 5, ...options });
   const window = healthy.detail.window!;

@@ -1,4 +1,4 @@
-/** The font's metrics, against a renderer that reads the same files its own way. */
+/** The font's metrics, compared with a renderer that reads the same files independently. */
 import { Resvg } from '@resvg/resvg-js';
 import { expect, test } from 'vitest';
 import { fontFiles, loadFont } from '../../../reports/pages/font.js';

@@ -9,10 +9,10 @@ function said({ files }: Report): string {
   return String(files.get('report.md')).replace(/\\(.)/g, '$1').replace(/&lt;/g, '<').replace(/&gt;/g, '>');
 }
 
-/** Where each of them stands; -1 if it does not. */
+/** The position of each text, or -1 if it is absent. */
 const places = (text: string, parts: readonly string[]) => parts.map((part) => text.indexOf(part));
 
-test('verdict and failures first, each with its story and the way to its own report', async () => {
+test('verdict and failures come first, each with its explanation and a link to its own report', async () => {
   const report = await renderHunt(failingHunt());
   expect([...report.files.keys()].sort()).toEqual([
     'charts/hunt-coverage.svg',
@@ -68,7 +68,7 @@ test('a hunt that found nothing says what it ran, and what it never saw', async 
   expect(text).not.toContain('## Failure');
 });
 
-test('a part says which, and runs without a verdict are listed', async () => {
+test('a shard is identified, and runs without a verdict are listed', async () => {
   const text = said(await renderHunt(partialHunt()));
   expect(text).toContain('**INCONCLUSIVE** shard 2 of 4: 203 of 250 seeds');
   expect(text).toContain('| stopped: 2,000,000 events before the end | 2 | 6, 10 |');
@@ -80,14 +80,14 @@ test('a hunt without a run has no chart, and says so', async () => {
   expect(said(report)).toContain('Condition coverage by fault type: omitted');
 });
 
-test('of very many failures, conditions and seeds the first are told, the rest is counted', async () => {
+test('long lists of failures, conditions and seeds show the first items and count the rest', async () => {
   const text = said(await renderHunt(crowdedHunt()));
   expect(text).toContain('… and 800 more');
   expect(text).toContain('| ran out of budget | 300 | 1, 2, 3, 4,');
   expect(text).toContain('All 30 conditions were reached in 1,000 runs.');
 });
 
-test('rows: how many runs of how many', async () => {
+test('rows give a number of runs out of a total', async () => {
   const lines = String((await renderHunt(failingHunt())).files.get('rows.csv')).split('\n');
   expect(lines[0]).toBe('kind,name,during,runs,of');
   expect(lines).toContain('failure,invariant(db): leader-completeness,,12,1000');
@@ -96,7 +96,7 @@ test('rows: how many runs of how many', async () => {
   expect(lines).toContain('fault hit,disk,,0,140');
 });
 
-test('paths are seen from the page', () => {
+test('paths are relative to the page', () => {
   expect(relativeTo('out/x/hunt/report.html', 'out/x/hunt/failure-1/report.html')).toBe(
     'failure-1/report.html',
   );

@@ -1,11 +1,11 @@
-/** What a terminal shows of a hunt: failures and how to see them again, then what was covered; nothing hidden. */
+/** Terminal output of a hunt: failures and their replay commands, then coverage, with nothing hidden. */
 import { describe, expect, test } from 'vitest';
 import { huntSummary } from '../../../reports/pages/hunt-page.js';
 import { cleanHunt, crowdedHunt, failingHunt, partialHunt, staleHunt } from './fixture-hunts.js';
 
 const plain = { width: 80, color: false };
 const escapes = new RegExp(`${String.fromCharCode(27)}\\[\\d+m`, 'g');
-/** Words that stand once in a golden file need not be looked for again. */
+/** Text that a golden file covers is not checked again. */
 const golden = [
   ['fail', failingHunt],
   ['pass', cleanHunt],
@@ -14,7 +14,7 @@ const golden = [
 
 describe('in 80 columns', () => {
   for (const [name, hunt] of golden) {
-    test(`a hunt that is ${name} is as it was`, async () => {
+    test(`a hunt that is ${name} matches its golden file`, async () => {
       await expect(huntSummary(hunt(), plain)).toMatchFileSnapshot(`../../golden/summary-hunt-${name}.txt`);
     });
   }
@@ -26,7 +26,7 @@ for (const [name, hunt] of [
   ['stale', staleHunt],
   ['without conditions', () => cleanHunt({ conditions: [], faults: [] })],
 ] as const) {
-  test(`${name}: keeps to the width, ends no line in blanks, says the same in colour`, () => {
+  test(`${name}: fits the width, has no trailing spaces, and has the same text in colour`, () => {
     for (let width = 40; width <= 120; width += 8) {
       const text = huntSummary(hunt(), { width, color: false });
       for (const line of text.split('\n'))
@@ -39,7 +39,7 @@ for (const [name, hunt] of [
   });
 }
 
-test('green is said of what was run, and what says less than it seems to is a warning', () => {
+test('a pass refers only to what was run, and a weak pass has a warning', () => {
   const text = huntSummary(cleanHunt(), plain);
   expect(text).toContain('1,000 seeds, 213,452 operations, no failure');
   expect(text).toContain('- never reached: db: a torn entry is found after a crash');
@@ -53,7 +53,7 @@ test('a hunt without anything to warn of does not warn', () => {
   expect(huntSummary(calm, plain)).not.toContain('Warnings');
 });
 
-test('runs that could not be judged are named, never counted as sound', () => {
+test('inconclusive runs are named, and never counted as passing', () => {
   const text = huntSummary(partialHunt(), plain);
   expect(text.startsWith('INCONCLUSIVE')).toBe(true);
   expect(text).toContain(
@@ -62,13 +62,13 @@ test('runs that could not be judged are named, never counted as sound', () => {
   expect(text).toContain('inconclusive: stopped: 2,000,000 events before the end (seeds 6, 10)');
 });
 
-test('a past failure that is back is not a new one', () => {
+test('a past failure that recurs is not reported as new', () => {
   const text = huntSummary(staleHunt(), plain);
   expect(text).toContain('0 seeds, 0 operations, no new failure, 1 past failure recurred');
   expect(text).toContain('1 past failure run first, 1 did not pass');
 });
 
-test('what could not be made smaller in time says so', () => {
+test('a failure that could not be shrunk in time is marked', () => {
   const [lost] = failingHunt().failures;
   const shown = (tried: number, finished: boolean) =>
     huntSummary(

@@ -4,7 +4,7 @@ import { renderReport } from '../../../src/host/builtin.js';
 import { smallRun } from './fixture-edges.js';
 import { emptyRun } from './fixtures.js';
 
-// Hoisted above the imports: whoever loads one of these in this file fails.
+// This mock is hoisted above the imports, so loading one of these modules in this file fails.
 vi.mock('vega', () => Promise.reject(new Error('vega was loaded')));
 vi.mock('vega-lite', () => Promise.reject(new Error('vega-lite was loaded')));
 vi.mock('@resvg/resvg-js', () => Promise.reject(new Error('resvg was loaded')));
@@ -14,7 +14,7 @@ test('importing the report and writing one without charts does not load Vega', a
   expect([...files.keys()]).toEqual(['report.html', 'report.md', 'rows.csv']);
 });
 
-test('drawing a chart does', async () => {
+test('drawing a chart loads Vega', async () => {
   await expect(renderReport(smallRun(), { charts: ['throughput'] })).rejects.toMatchObject({
     cause: { message: expect.stringMatching(/^vega(-lite)? was loaded$/) },
   });

@@ -1,4 +1,4 @@
-/** Rendering: the same bytes every time, texts that are measured, and complaints that stop it. */
+/** Rendering is reproducible, measures its texts, and fails on warnings. */
 import { beforeAll, expect, test } from 'vitest';
 import type { Spec } from '../../../reports/charts/index.js';
 import { png } from '../../../reports/pages/png.js';
@@ -25,13 +25,13 @@ test('two renders in one process are the same bytes', async () => {
   }
 });
 
-test('charts with more than fits still draw without a complaint', async () => {
+test('charts with more data than fits still render without warnings', async () => {
   const data = severalClients();
   for (const chart of charts)
     expect(await renderer.svg(chart.name, chart.spec(data))).toMatch(/^<svg .*<\/svg>$/s);
 });
 
-test('data at the edges draws without a complaint, and without a number that is none', async () => {
+test('extreme data renders without warnings or NaN', async () => {
   const data = degenerateRun();
   for (const chart of charts) {
     expect(chart.applies(data), chart.name).toBe(true);

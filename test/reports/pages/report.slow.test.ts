@@ -42,7 +42,7 @@ test('other data gives other bytes', () => {
   expect(text(healthy, 'report.html')).not.toBe(text(failing, 'report.html'));
 });
 
-test('a failing report says what happened: cause, operations, faults, how to see it again', () => {
+test('a failing report gives the cause, operations, faults and the command to reproduce it', () => {
   for (const file of ['report.html', 'report.md']) {
     const page = text(failing, file).replace(/\\(.)/g, '$1').replace(/&gt;/g, '>');
     for (const said of [
@@ -64,13 +64,13 @@ test('a failing report says what happened: cause, operations, faults, how to see
   }
 });
 
-test('a healthy report tells no failure', () => {
+test('a passing report shows no failure', () => {
   const page = text(healthy, 'report.md');
   expect(page).toContain('> **PASS** All expectations passed in 20 runs.');
   expect(page).not.toMatch(/## Failure|\*\*FAIL\*\*|failing|red outlines/i);
 });
 
-test('a report on nothing says that there is nothing', async () => {
+test('a report of an empty run says that it is empty', async () => {
   const { files } = await renderReport(emptyRun());
   const page = String(files.get('report.md'));
   expect(page).toContain('> **INCONCLUSIVE** 1 of 1 expectations is inconclusive in 1 run.');

@@ -58,7 +58,7 @@ function reported(
   );
 }
 
-/** Three runs: an answer that came late in the second, a fault that met nothing in the third. */
+/** Three runs. The second has a late response, and the third a fault that affected nothing. */
 function failing(): ReportData {
   const of = scenario([linearizable, p99, available, rare], {
     name: 'Raft loses its leader to a partition',
@@ -130,7 +130,7 @@ describe('terminal summary', () => {
     }
   });
 
-  test('keeps to the width, whatever it is told', () => {
+  test('fits the width for any input', () => {
     const results = [failing(), passing()].map((data) => ({
       ...data,
       result: { ...data.result, files: {} },
@@ -142,7 +142,7 @@ describe('terminal summary', () => {
           if (!line.includes('Replay:')) expect(line.length).toBeLessThanOrEqual(width);
   });
 
-  test('ends no line in blanks', () => {
+  test('has no trailing spaces', () => {
     expect(summary(failing(), { width: 80, color: false })).not.toMatch(/ \n/);
   });
 });
@@ -165,7 +165,7 @@ describe('text', () => {
 
 const plain = { width: 80, color: false };
 
-test('what was set on the command line stands beside the question', () => {
+test('command-line settings are shown next to the question', () => {
   const { result, ...rest } = passing();
   const said = (settings: readonly string[]) =>
     summary({ ...rest, result: { ...result, question: 'How fast?', settings: [...settings] } }, plain);
@@ -175,7 +175,7 @@ test('what was set on the command line stands beside the question', () => {
   expect(said([])).not.toContain('Overrides:');
 });
 
-test('figures of stations that are 0 are omitted, but no station is', () => {
+test('station metrics that are 0 are omitted, but no station is', () => {
   const run = stationRun();
   const zero = run.result.rows.map((row) =>
     row.of === 'server' && row.metric.startsWith('wait')

@@ -1,4 +1,4 @@
-/** What a report tells: in order, nothing invented, the most important kept when there is too much. */
+/** The timeline of a report is in order, invents nothing, and keeps the most important events if there are too many. */
 import { expect, test } from 'vitest';
 import { composePage } from '../../../reports/pages/run-page.js';
 import { summaryTables } from '../../../reports/pages/summary.js';
@@ -9,7 +9,7 @@ import { emptyRun, healthyRun, staleRead } from './fixtures.js';
 
 const texts = (data: ReportData): string[] => formatTimeline(data).lines.map((line) => line.text);
 
-test('the story of the stale read, in the order of time', () => {
+test('the timeline of the stale read is in chronological order', () => {
   const { lines, dropped } = formatTimeline(staleRead({ sample: 20_000 }));
   expect(dropped).toBe(0);
   expect(lines.map((line) => `${line.tone}: ${line.text}`)).toEqual([
@@ -31,7 +31,7 @@ test('the story of the stale read, in the order of time', () => {
   expect([...times].sort((a, b) => a - b)).toEqual(times);
 });
 
-test('outages of several groups of clients say whose they are, longest first kept', () => {
+test('outages name their client group, and the longest are kept', () => {
   const outage = (client: string, operation: string, from_s: number, to_s: number) => ({
     client,
     operation,
@@ -62,7 +62,7 @@ test('a fault that hits thousands names a few', () => {
   );
 });
 
-test('leaders of other groups are nobody’s rivals', () => {
+test('leaders of different groups are not reported as rivals', () => {
   const empty = emptyRun();
   const leads = (node: string, from_s: number) => ({
     node,
@@ -79,7 +79,7 @@ test('leaders of other groups are nobody’s rivals', () => {
   );
 });
 
-test('a fault that touched nothing is said to', () => {
+test('a fault that affected nothing is marked', () => {
   const data = healthyRun();
   const faults = [{ ...data.detail.faults[0]!, affected: 0, nodes: [] }];
   expect(texts({ ...data, detail: { ...data.detail, faults } })).toContain(
@@ -87,7 +87,7 @@ test('a fault that touched nothing is said to', () => {
   );
 });
 
-test('when there is too much to tell, the failing operations stay', () => {
+test('the failing operations are kept when the timeline is truncated', () => {
   const crowded = severalClients();
   const failing = staleRead().detail.operations.filter((row) => row.failing);
   const { lines, dropped } = formatTimeline({
@@ -99,14 +99,14 @@ test('when there is too much to tell, the failing operations stay', () => {
   expect(lines.filter((line) => line.tone === 'failing')).toHaveLength(3);
 });
 
-test('nothing happened: nothing is told', () => {
+test('the timeline of an empty run is empty', () => {
   expect(formatTimeline(emptyRun())).toEqual({ lines: [], dropped: 0 });
 });
 
 const tablesOf = (data: ReportData) =>
   summaryTables(data).flatMap((block) => (block.kind === 'table' ? [block] : []));
 
-test('figures stand side by side for each operation, then measures, then counters', () => {
+test('metrics are listed side by side for each operation, then measures, then counters', () => {
   const tables = tablesOf(healthyRun());
   expect(tables.map((table) => table.columns.map((column) => column.title))).toEqual([
     [
@@ -124,7 +124,7 @@ test('figures stand side by side for each operation, then measures, then counter
       'ok / negative / failed / unknown',
     ],
     ['Model metric', 'Group', 'mean or share', 'p50', 'p90', 'p99', 'Samples'].filter(
-      // 120 figures do not carry a p99.
+      // 120 samples are too few for a p99.
       (title) => title !== 'p99',
     ),
     ['Counter', 'Group', 'per run'],

@@ -5,7 +5,7 @@ import { suiteOfHunt } from '../../../../reports/pages/ci/hunt-suite.js';
 import { cleanHunt, failingHunt } from '../fixture-hunts.js';
 import { EVIL, poisoned, suites } from './suites.js';
 
-/** As the runner reads a line (actions/runner, ActionCommand). */
+/** Parses a line as the GitHub runner does (actions/runner, ActionCommand). */
 function read(line: string) {
   const match = /^::(\w+) (.*?)::(.*)$/s.exec(line);
   if (match === null) throw new Error(`not a command: ${line}`);
@@ -28,13 +28,13 @@ function read(line: string) {
 
 const linesOf = (text: string) => text.split('\n').filter((line) => line !== '');
 
-test('a failing hunt, as it is written', async () => {
+test('the annotations of a failing hunt match the golden file', async () => {
   await expect(annotationsOf([suites['failing hunt']!()])).toMatchFileSnapshot(
     '../../../golden/hunt-annotations.txt',
   );
 });
 
-test('errors for what failed or could not be judged, at the file and line; warnings for what was not reached', () => {
+test('failed or inconclusive checks are errors with file and line, and unreached conditions are warnings', () => {
   const source = 'expect:\n  - linearizable(app)\n';
   const all = linesOf(annotationsOf([suiteOfHunt(failingHunt(), source)])).map(read);
   expect(all.map(({ kind, title, file, line }) => [kind, title, file, line])).toEqual([
@@ -49,17 +49,17 @@ test('errors for what failed or could not be judged, at the file and line; warni
   expect(all[0]!.message).toMatch(/\nReplay: foretell replay .*minimal\.yaml$/);
 });
 
-test('nothing to say is nothing', () => {
+test('a clean result has no annotations', () => {
   expect(annotationsOf([suiteOfHunt(cleanHunt({ conditions: [], faults: [] }))])).toBe('');
 });
 
-test('texts come back as they were, on one line each', () => {
+test('texts survive escaping, on one line each', () => {
   const suite = poisoned(suites['failing hunt']!());
   const lines = linesOf(annotationsOf([suite]));
   expect(lines).toHaveLength(7);
   const clean = EVIL.replace('\u0000\u001b', '\ufffd\ufffd').replace('\ud800', '\ufffd');
   for (const line of lines) {
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: exactly those must not be there
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: the test checks that these characters are absent
     expect(line).not.toMatch(/[\u0000-\u0008\u000a-\u001f]/);
     const { file, title, message } = read(line);
     for (const text of [file, title, message]) expect(text!.startsWith(clean)).toBe(true);
@@ -70,7 +70,7 @@ test('control: a text that is not escaped would end the title early', () => {
   expect(read('::error file=a,title=b::c::d')).toMatchObject({ title: 'b', message: 'c::d' });
 });
 
-test('of more than ten of a kind, the last tells the others', () => {
+test('with more than ten of a kind, the last annotation summarises the rest', () => {
   const lines = linesOf(annotationsOf([suites['crowded hunt']!()])).map(read);
   const errors = lines.filter(({ kind }) => kind === 'error');
   expect(errors).toHaveLength(10);

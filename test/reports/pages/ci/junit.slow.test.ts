@@ -22,7 +22,7 @@ test('several scenarios are suites of one file, counted together', () => {
   expect(misfits(JENKINS, readXml(junitOf([])))).toEqual([]);
 });
 
-test('control: what does not fit is noticed', () => {
+test('control: a schema violation is detected', () => {
   const xml = junitOf(all);
   const broken: readonly (readonly [string, string])[] = [
     ['<testsuite name=', '<testsuite nom='],
@@ -43,7 +43,7 @@ test('control: what does not fit is noticed', () => {
   expect(misfits(SUREFIRE, late)).toContain('testsuite: order');
 });
 
-test('control: what is not XML is noticed', () => {
+test('control: malformed XML is detected', () => {
   for (const wrong of [
     '<a>',
     '<a></b>',
@@ -56,7 +56,7 @@ test('control: what is not XML is noticed', () => {
     expect(() => readXml(`<?xml version="1.0" encoding="UTF-8"?>\n${wrong}`), wrong).toThrow();
 });
 
-test('texts come back as they were, but for characters that XML cannot hold', () => {
+test('texts survive a round trip, except for characters that XML cannot hold', () => {
   const suite = poisoned(suites['failing hunt']!());
   const [root] = readXml(junitOf([suite])).children;
   const clean = EVIL.replace('\u0000\u001b', '\ufffd\ufffd').replace('\ud800', '\ufffd');
@@ -66,6 +66,6 @@ test('texts come back as they were, but for characters that XML cannot hold', ()
   expect(failure!.text).toContain(`${clean}leader-completeness broken on db/3`);
 });
 
-test('a failing hunt, as it is written', async () => {
+test('the JUnit file of a failing hunt matches the golden file', async () => {
   await expect(junitOf([suites['failing hunt']!()])).toMatchFileSnapshot('../../../golden/hunt-junit.xml');
 });

@@ -1,9 +1,9 @@
-/** The summary page of a CI step: verdicts first, stories folded, every text a text, never too long. */
+/** The summary page of a CI step has verdicts first, collapsed explanations, escaped text and a bounded size. */
 import { expect, test } from 'vitest';
 import { stepSummaryOf } from '../../../../reports/pages/ci/step-summary.js';
 import { poisoned, suites } from './suites.js';
 
-test('a failing hunt, as it is written', async () => {
+test('the summary of a failing hunt matches the golden file', async () => {
   await expect(stepSummaryOf([suites['failing hunt']!()])).toMatchFileSnapshot(
     '../../../golden/hunt-step-summary.md',
   );
@@ -21,7 +21,7 @@ test('the worst verdict first, then a line for each scenario, in order', () => {
 const markup = (text: string) =>
   text.replace(/^(`{3,})\n[\s\S]*?\n\1$/gm, '').match(/<(?!\/?(details|summary|b)\b)[a-z][^>]*>|<b a=/gi);
 
-test('nothing in a result becomes markup, and what is folded is closed', () => {
+test('no text of a result becomes markup, and every collapsible block is closed', () => {
   for (const make of Object.values(suites)) {
     const text = stepSummaryOf([poisoned(make())]);
     expect(markup(text.replace(/<details open>/g, '<details>'))).toBeNull();
@@ -36,7 +36,7 @@ test('control: markup would be noticed', () => {
   expect(markup('a <script>')).not.toBeNull();
 });
 
-test('stays below what GitHub takes, and says what it left out', () => {
+test('stays below the size limit of GitHub, and says what it omitted', () => {
   const one = suites['crowded hunt']!();
   const text = stepSummaryOf(Array.from({ length: 60 }, () => one));
   expect(Buffer.byteLength(text)).toBeLessThan(1024 * 1024);

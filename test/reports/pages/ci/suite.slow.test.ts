@@ -1,4 +1,4 @@
-/** What CI is told of a result: nothing that the verdict says is lost, and nothing else is said. */
+/** The CI checks of a result cover everything in its verdict, and nothing else. */
 import { describe, expect, test } from 'vitest';
 import { suiteOfHunt } from '../../../../reports/pages/ci/hunt-suite.js';
 import { suiteOfRun } from '../../../../reports/pages/ci/run-suite.js';
@@ -21,7 +21,7 @@ test.each(Object.entries(suites))(
 );
 
 describe('a hunt', () => {
-  test('has a check for each claim, past failure and required condition, and one for all runs', () => {
+  test('has a check for each expectation, past failure and required condition, and one for all runs', () => {
     const { checks } = suiteOfHunt(failingHunt());
     expect(checks.map((check) => [check.name, verdictOf(check)])).toEqual([
       ['invariant(db)', 'fail'],
@@ -44,7 +44,7 @@ describe('a hunt', () => {
     ]);
   });
 
-  test('tells the story: explanation, how often, how small, what is left, how to see it', () => {
+  test('reports a failure with its explanation, frequency, shrunk case and replay command', () => {
     const [problem] = suiteOfHunt(failingHunt()).checks[0]!.problems;
     expect(problem).toMatchObject({
       title: 'invariant(db): leader-completeness',
@@ -60,7 +60,7 @@ describe('a hunt', () => {
     ]);
   });
 
-  test('fails for a rule that no claim names', () => {
+  test('fails for a rule that no expectation names', () => {
     const [first] = failingHunt().failures;
     const hunt = failingHunt({
       failures: [{ ...first!, signature: 'invariant(cache): no-exception' }],
@@ -69,7 +69,7 @@ describe('a hunt', () => {
     expect(failed(suiteOfHunt(hunt))).toEqual(['invariant(cache): no-exception']);
   });
 
-  test('a claim that had nothing to judge, a hunt without a run: an error', () => {
+  test('is an error if an expectation had nothing to check or nothing was run', () => {
     const expectations = [
       { expectation: 'linearizable(app)', checked: 0 },
       { expectation: 'linearizable(app) 2', checked: 1 },
@@ -89,14 +89,14 @@ describe('a hunt', () => {
     expect(suite.checks.at(-1)!.problems[0]!.message).toBe('something else');
   });
 
-  test('runs without a verdict are named, cause by cause', () => {
+  test('runs without a verdict are listed by cause', () => {
     const problems = suiteOfHunt(partialHunt()).checks.flatMap((check) => check.problems);
     expect(problems.map(({ message }) => message)).toEqual([
       '2 runs inconclusive: stopped: 2,000,000 events before the end (seed 6, 10)',
     ]);
   });
 
-  test('is found in its file by line, where the file states it', () => {
+  test('checks point to their line if the file states them', () => {
     const source = 'name: x\nexpect:\n  - linearizable(app)\n';
     const lines = suiteOfHunt(failingHunt(), source).checks.flatMap(({ problems }) =>
       problems.map(({ title, line }) => [title, line]),
@@ -119,12 +119,12 @@ describe('a run', () => {
     expect(suite.checks[0]!.problems[0]!.replay).toMatch(/^foretell run /);
   });
 
-  test('that is well passes; one that judged nothing does not', () => {
+  test('passes if all is well, but not if nothing was checked', () => {
     expect(failed(suiteOfRun(FILE, healthyRun()))).toEqual([]);
     expect(failed(suiteOfRun(FILE, emptyRun()))).toContain('linearizable(app)');
   });
 
-  test('fails for a fault that touched nothing, and for reasons that are of no expectation', () => {
+  test('fails for a fault that affected nothing, and for reasons that belong to no expectation', () => {
     const run = healthyRun();
     const idle = run.result.faults.map((fault) => ({ ...fault, idleSeeds: ['3'] }));
     const reasons = ['db.one-leader broken on db/2 at 3 s (seed 4): two leaders'];

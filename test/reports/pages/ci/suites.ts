@@ -1,4 +1,4 @@
-/** Suites of hand-made hunts and runs, by name, for the tests of everything that is written from them. */
+/** Named suites of hand-made hunts and runs, for the tests of all CI output formats. */
 import { suiteOfHunt } from '../../../../reports/pages/ci/hunt-suite.js';
 import { suiteOfRun } from '../../../../reports/pages/ci/run-suite.js';
 import type { Suite } from '../../../../reports/pages/ci/suite.js';
@@ -22,7 +22,7 @@ export const suites: Readonly<Record<string, () => Suite>> = {
 export const EVIL =
   '<b a="x">&amp;\u0000\u001b[31m\r\n\ttwo: a, b%\ud800 ]]> --> @everyone | *x* </details>😀';
 
-/** Every text of a suite begins with it. */
+/** The prefix of every text of a suite. */
 export function poisoned<T>(value: T): T {
   const kept = new Set(['pass', 'fail', 'inconclusive', 'table', 'left', 'right', 'paragraph', 'note']);
   const walk = (it: unknown): unknown => {

@@ -110,7 +110,7 @@ export const SUREFIRE: Schema = {
 
 const TIME = /^(([0-9]{0,3},)*[0-9]{3}|[0-9]{0,3})*(\.[0-9]{0,3})?$/;
 
-/** What is wrong with an element and all below it; empty if it fits. */
+/** The schema violations of an element and its descendants. Empty if there are none. */
 export function misfits(schema: Schema, it: Element, path = it.name): readonly string[] {
   const own = schema[it.name];
   if (own === undefined) return [`${path}: unknown element`];
@@ -130,7 +130,7 @@ export function misfits(schema: Schema, it: Element, path = it.name): readonly s
   ];
 }
 
-/** What a suite says of itself is what it has. */
+/** Checks that the counts in the attributes of a suite match its contents. */
 function countsOf(it: Element, path: string): readonly string[] {
   if (it.name !== 'testsuite' && it.name !== 'testsuites') return [];
   const cases = (of: Element): readonly Element[] =>
