@@ -159,7 +159,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
 
   test('the editor explains, reports mistakes, and completes', async () => {
     await page.locator('.cm-content').getByText('threads', { exact: true }).hover();
-    await sees('.help', 'Number of threads');
+    await sees('.help', 'processes concurrently');
     await page.press('.cm-content', 'Control+End');
     await page.keyboard.type('warm');
     await sees('#problems', /Line 16: expected/);
@@ -218,7 +218,7 @@ clients: { users: { target: server, arrivals: poisson(100/s), operations: { requ
       .toContain('Content Security Policy');
   });
 
-  test.each(SHIPPED)('the digest of %s is that of the command line', async (path) => {
+  test.each(SHIPPED)('the digest of %s matches that of the command line', async (path) => {
     await open(SCENARIOS + path);
     expect(await answer()).toBe(answerOfCommand(SCENARIOS + path));
   });
