@@ -131,7 +131,7 @@ describe('the queue of a broker', () => {
       ),
     );
 
-  test('grows by what the consumers do not manage', () => {
+  test('grows by the excess over the capacity of the consumers', () => {
     const found = broker('consumers: a, prefetch: 1');
     expectNear(found['front queue'], { offered: 100, completed: 50, waiting: 300 });
     expectNear(found['front prefetch slots'], { capacity: 1, utilisation: 1 });
@@ -202,7 +202,7 @@ describe.each([
     expect(Math.abs(found.waiting - 4)).toBeLessThanOrEqual(2);
   });
 
-  test('has no backlog for a follower that is down for good', () =>
+  test('has no backlog for a follower that is permanently down', () =>
     expect(replication('faults: [ { at: 200ms, crash: front/3 } ]').waiting).toBeLessThan(2));
 });
 

@@ -18,7 +18,7 @@ const OBJECTS: Readonly<Record<string, readonly string[]>> = {
 /** Plain clients cannot send these; see `transactions/`. */
 const OF_TRANSACTIONS = ['txn', 'begin', 'execute', 'commit', 'rollback'];
 
-/** Whether anybody is answered who asks a store for this operation alone. */
+/** Whether a store serves any request in a workload of only this operation. */
 function does(model: string, f: string, object?: string): boolean {
   const params = object === undefined ? '' : `params: { object: ${object} }`;
   const text = `

@@ -1,4 +1,4 @@
-/** The repository to copy, as a team would have it: its tests pass, its hunt finds nothing, and a bug is found. */
+/** The template repository works as a team would use it: its tests pass, its hunt finds nothing, and a bug is found. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -36,14 +36,14 @@ describe('as it is', () => {
     expect(status).toBe(0);
   });
 
-  test('its hunt runs what failed before, and finds nothing', () => {
+  test('its hunt replays past failures, and finds nothing', () => {
     const { status, stdout } = hunt('--runs', `${effort(40, 200)}`);
     expect(stdout).toContain('1 past failure run first, all passed');
     expect(status).toBe(0);
   });
 });
 
-test('its workflow calls commands that there are', () => {
+test('its workflow calls only commands that exist', () => {
   const { jobs } = parse(readFileSync(join(HERE, '.github/workflows/foretell.yml'), 'utf8')) as {
     jobs: Record<string, { steps: { run?: string }[] }>;
   };
@@ -60,7 +60,7 @@ test('its workflow calls commands that there are', () => {
   }
 });
 
-test('broken on purpose as its page says, past and present failures tell', () => {
+test('with the bug that its page describes, both past and new cases fail', () => {
   const text = readFileSync(MODEL, 'utf8');
   const rule = 'ctx.self, id]';
   expect(text.split(rule)).toHaveLength(2);

@@ -9,7 +9,7 @@ const fetches = (parts: Parts) => run({ db: taking('100ms'), ...parts }).arrival
 describe.each(['server', 'program', 'aside'] as const)('%s', (place) => {
   const reads = every(1, 1000, 1050);
 
-  test('50 misses at once are 50 fetches, and one with a lock', () => {
+  test('50 concurrent misses cause 50 fetches, or one with a lock', () => {
     expect(['none', 'lock'].map((stampede) => fetches({ place, reads, params: { stampede } }))).toEqual([
       50, 1,
     ]);

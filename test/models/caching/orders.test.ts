@@ -1,4 +1,4 @@
-/** Given orders of events: what readers get, for how long, and what the cache is accused of. */
+/** Fixed orders of events: what readers get, for how long, and which violations are attributed to the cache. */
 import { describe, expect, test } from 'vitest';
 import { run } from './rig.js';
 
@@ -21,7 +21,7 @@ describe.each(['server', 'program', 'aside'] as const)('%s', (place) => {
       faults: [hold(from, 300, place === 'aside' ? 'fill' : 'reply'), ...faults],
     });
 
-  test('a fill that follows the invalidation stays for ever, or for a TTL from the fill', () => {
+  test('a fill after the invalidation stays indefinitely, or for a TTL from the fill', () => {
     expect(slowFill({}).values).toEqual([1, 1, 1, 1, 1]);
     expect(slowFill({}).accusation()).toMatch(
       /1 version.*The cache at cache\/1 .* the fill raced .* 4 times, until 3\.\d+ s after/,
@@ -29,7 +29,7 @@ describe.each(['server', 'program', 'aside'] as const)('%s', (place) => {
     expect(slowFill({ ttl: '1s' }).values).toEqual([1, 1, 1, 2, 2]);
   });
 
-  test('leases, a hold-off and versioned keys each prevent that, and still cache', () => {
+  test('leases, a hold-off and versioned keys each prevent a stale fill, and still cache', () => {
     for (const each of [
       slowFill({ leases: true }),
       slowFill({ holdOff: '10ms' }),
@@ -55,7 +55,7 @@ describe.each(['server', 'program', 'aside'] as const)('%s', (place) => {
     expect(events({ eventDelay: '500ms' }).values).toEqual([1, 1, 1, 2, 2]);
   });
 
-  test('a lost event leaves it until it expires', () => {
+  test('a lost event leaves the old value until it expires', () => {
     const lost = events({}, { at: '2s', 'drop-next': 'cache', message: 'event' });
     expect(lost.values).toEqual([1, 1, 1, 1, 1]);
     expect(lost.accusation()).toMatch(/The cache at cache\/1 had held this value since 1\.6/);
@@ -120,7 +120,7 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
     expect(reordered('around').values).toEqual([2, 2, 2, 2]);
   });
 
-  test('concurrent writes through the cache are judged by the order of the store', () => {
+  test('concurrent writes through the cache are checked against the order of the store', () => {
     const raced = (leases: boolean) =>
       run({
         place,
@@ -180,7 +180,7 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
   });
 });
 
-test('staleness judges nothing unless a read follows a write', () => {
+test('staleness checks nothing unless a read follows a write', () => {
   const reads = [1000, 2000];
   expect(run({ reads }).accusation()).toMatch(/^nothing was checked: no read followed/);
   expect(run({ reads, writes: [3000] }).accusation()).toMatch(/^nothing was checked/);
@@ -189,7 +189,7 @@ test('staleness judges nothing unless a read follows a write', () => {
   expect(run({ reads, writes: [1500], writer }).accusation()).toMatch(/but not transfer$/);
 });
 
-test('the explanation of staleness gives it once', () => {
+test('the explanation states the staleness only once', () => {
   const reason = run({
     params: { invalidation: 'ttl', ttl: '5s' },
     reads: [1000, 2000],

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { run, server } from '../../sim/calls/running.js';
 
-/** The whole seconds at which the store is asked. It takes four seconds. */
+/** The whole seconds at which the store is called. A call takes four seconds. */
 function fetches(params: string): readonly number[] {
   const db = server((request, ctx) => void ctx.after(4e9, { kind: 'answer', request }));
   run(

@@ -1,4 +1,4 @@
-/** Small systems with a cache, whose clients ask for one key at given instants. */
+/** Small systems with a cache, whose clients request one key at given times. */
 import { runOne } from '../../../src/experiment/run-one.js';
 import { simulate } from '../../../src/experiment/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
@@ -27,7 +27,7 @@ const ASIDE = {
 export const every = (step: number, from: number, to: number) =>
   Array.from({ length: (to - from) / step }, (_, i) => from + i * step);
 
-/** Messages take 1 ms. Clients ask the first node; the store is one node of Raft. */
+/** Messages take 1 ms. Clients call the first node, and the store is a single Raft node. */
 export function parsed({
   place = 'server',
   params,

@@ -1,4 +1,4 @@
-/** The scenarios and the guide show what they say. */
+/** The scenarios and the guide give the results that they describe. */
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -12,7 +12,7 @@ import { models, pointOf, type Settings, scenarioOf } from '../../support/small-
 const informational = (file: string, settings: Settings) =>
   runOne(scenarioOf(`caching/${file}.yaml`, settings), models, '1').summary.informational;
 
-test('a cold restart is not recovered from, and the figures over time show it', () => {
+test('the system does not recover from a cold restart, and the metrics over time show it', () => {
   const point = pointOf(
     'caching/cold-restart.yaml',
     { duration: '20s', observe: '["recovers(users) within 2s"]' },
@@ -33,7 +33,7 @@ test('a cold restart is not recovered from, and the figures over time show it', 
   );
 });
 
-test('a cache is accused of keeping what a lagging replica said, but not of the lag', () => {
+test('a cache is blamed for keeping a value from a lagging replica, but not for the lag itself', () => {
   expect(informational('lagging-replica', { design: 'leases' })[0]!.reason).toContain('its source was stale');
   const [staleness, own] = informational('lagging-replica', { design: 'no cache' });
   expect([staleness!.verdict, own!.verdict]).toEqual(['pass', 'fail']);

@@ -36,7 +36,7 @@ test.each([
   expect([...lost!]).toEqual([count]);
 });
 
-test('a database with an outbox is no queue: writes can go through', () => {
+test('a database with an outbox is not treated as a queue, so write-through is allowed', () => {
   const db = { model: 'messaging/database' };
   expect(run({ db, params: { writePolicy: 'through' }, writes: [1000], reads: [2000] }).values).toEqual([1]);
 });

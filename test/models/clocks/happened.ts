@@ -1,4 +1,4 @@
-/** Made-up histories of three nodes that do things and send each other messages, and what happened before what. */
+/** Synthetic histories of three nodes with local events and messages, and their happened-before relation. */
 
 export type Step =
   | { readonly kind: 'local'; readonly node: number }
@@ -7,7 +7,7 @@ export type Step =
 const NODES = 3;
 const STEPS = 24;
 
-/** A history: each step is a node's own event, or takes in some earlier event, as a message would. */
+/** A history. Each step is a local event, or receives an earlier event as a message. */
 export function steps(draws: { next(): IteratorResult<number> }): readonly Step[] {
   const draw = () => draws.next().value as number;
   return Array.from({ length: STEPS }, (_, i): Step => {

@@ -1,4 +1,4 @@
-/** Hybrid logical clocks: ordered like Lamport's, and never further from the time of day than the worst clock. */
+/** Hybrid logical clocks are ordered like Lamport clocks, and stay as close to real time as the worst clock. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareHybrid, type HybridStamp, stampEvent, stampReceipt } from '../../../models/clocks/hybrid.js';
@@ -16,7 +16,7 @@ const stamped = (draws: { next(): IteratorResult<number> }) =>
 const histories = fc.infiniteStream(fc.nat(99));
 
 // Kulkarni et al. 2014, theorem 1.
-test('what happened before has a smaller stamp', () => {
+test('an event that happened before another has a smaller stamp', () => {
   fc.assert(
     fc.property(histories, (draws) => {
       const events = stamped(draws);
@@ -27,7 +27,7 @@ test('what happened before has a smaller stamp', () => {
   );
 });
 
-test('the bare time of day does not give that', () => {
+test('control: plain wall-clock time violates that order', () => {
   const runs = fc.sample(histories, { seed: 1, numRuns: 20 });
   const wrong = runs.flatMap((draws) => {
     const events = stamped(draws);
@@ -37,7 +37,7 @@ test('the bare time of day does not give that', () => {
   expect(wrong.length).toBeGreaterThan(0);
 });
 
-// Theorems 2 and 3: at least one's own clock, and at most the furthest clock anywhere.
+// Theorems 2 and 3: a stamp is at least the node's own clock, and at most the fastest clock.
 test('a stamp is between its node’s clock and the furthest one', () => {
   fc.assert(
     fc.property(histories, (draws) => {
@@ -54,7 +54,7 @@ test('a stamp is between its node’s clock and the furthest one', () => {
 });
 
 // Figure 5, case by case.
-test('counts start again when time moves on', () => {
+test('the counter resets when physical time advances', () => {
   expect(stampEvent({ time: 10, count: 4 }, 9)).toEqual({ time: 10, count: 5 });
   expect(stampEvent({ time: 10, count: 4 }, 11)).toEqual({ time: 11, count: 0 });
   expect(stampReceipt({ time: 10, count: 4 }, { time: 10, count: 7 }, 9)).toEqual({ time: 10, count: 8 });

@@ -1,4 +1,4 @@
-/** Lamport clocks: along every chain of cause and effect they grow, and all events are in one order. */
+/** Lamport clocks increase along every causal chain, and order all events totally. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareStamps, tick, witness } from '../../../models/clocks/lamport.js';
@@ -12,7 +12,7 @@ const broken = (stamped: ReturnType<ReturnType<typeof stampsWith>>) =>
   happenedBefore(stamped).filter(([a, b]) => stamped[a]!.clock >= stamped[b]!.clock);
 
 // Lamport 1978, the clock condition: a -> b implies C(a) < C(b).
-test('what happened before has a smaller time', () => {
+test('an event that happened before another has a smaller time', () => {
   fc.assert(
     fc.property(fc.infiniteStream(fc.nat(99)), (draws) => {
       expect(broken(stampsWith(witness)(steps(draws)))).toEqual([]);
@@ -21,13 +21,13 @@ test('what happened before has a smaller time', () => {
   );
 });
 
-test('a clock that does not look at what it receives breaks that', () => {
+test('control: a clock that ignores received stamps violates that order', () => {
   const careless = (time: number) => time + 1;
   const runs = fc.sample(fc.infiniteStream(fc.nat(99)), { seed: 1, numRuns: 20 });
   expect(runs.some((draws) => broken(stampsWith(careless)(steps(draws))).length > 0)).toBe(true);
 });
 
-test('times that are equal are told apart by the node', () => {
+test('equal times are ordered by node', () => {
   expect(compareStamps({ time: 3, node: 1 }, { time: 3, node: 2 })).toBeLessThan(0);
   expect(compareStamps({ time: 4, node: 1 }, { time: 3, node: 2 })).toBeGreaterThan(0);
   expect(compareStamps({ time: 3, node: 2 }, { time: 3, node: 2 })).toBe(0);

@@ -1,6 +1,6 @@
 /**
- * Nodes that stamp: each clock keeps what it promises, and a clock with a mistake in it breaks the rule whose business
- * that is. Seeds are fixed.
+ * Each clock keeps its guarantees in a simulated run, and a clock with a planted bug breaks the corresponding
+ * rule. Seeds are fixed.
  */
 import { describe, expect, test } from 'vitest';
 import {
@@ -45,14 +45,14 @@ const NAMES = Object.keys(CLOCKS) as readonly ClockName[];
 const KEPT = NAMES.filter((name) => name !== 'wall');
 
 describe('each clock', () => {
-  test.each(NAMES)('%s is asked for what it promises, and keeps it', (name) => {
+  test.each(NAMES)('%s is checked against its guarantees, and keeps them', (name) => {
     const { violations, rules } = runOf(name);
     expect(violations).toEqual([]);
     const informational = rules.filter((each) => each.checked > 100).map(({ rule }) => rule);
     expect(informational.toSorted()).toEqual(clockNamed(name).keeps.toSorted());
   });
 
-  test('each rule is somebody’s promise', () => {
+  test('each rule is guaranteed by some clock', () => {
     expect(new Set(NAMES.flatMap((name) => clockNamed(name).keeps))).toEqual(new Set(RULES));
   });
 });
@@ -71,7 +71,7 @@ const withClock = <N extends ClockName>(
 };
 
 const right = stampsWith(clockNamed);
-/** A node that is back knows how many events it had, but stamps as if there had been none. */
+/** A restarted node remembers its number of events, but stamps as if it had none. */
 const forgetful = (name: ClockName): AnyModel => ({
   ...right,
   init(durable, ctx) {
@@ -150,7 +150,7 @@ describe('a clock with a mistake breaks', () => {
     expect(new Set(BROKEN.map(([rule]) => rule))).toEqual(new Set(RULES));
   });
 
-  test('what it promised when its clock is further off than it says', () => {
+  test('its guarantee if its error exceeds the declared bound', () => {
     const { violations } = runOf('true-time', { [`${P}.uncertainty`]: '5ms' });
     expect(violations.map(({ rule }) => rule)).toContain('external-consistency');
   });
@@ -165,13 +165,13 @@ describe('measured', () => {
     expect(new Set(measure(runOf('hybrid'), 'wait').values)).toEqual(new Set([0]));
   });
 
-  test('wall clocks turn cause and effect round where they are apart, and only there', () => {
+  test('wall clocks invert cause and effect only if they are skewed', () => {
     expect(mean(measure(runOf('wall'), 'inverted'))).toBeGreaterThan(0.3);
     expect(mean(measure(runOf('wall', { 'nodes.node.clock.offset': '0ms' }), 'inverted'))).toBe(0);
     for (const name of KEPT) expect(mean(measure(runOf(name), 'inverted'))).toBe(0);
   });
 
-  test('only TrueTime tells the order of writes that know nothing of each other', () => {
+  test('only TrueTime orders causally unrelated writes', () => {
     expect(mean(measure(runOf('true-time'), 'misordered'))).toBe(0);
     for (const name of ['wall', 'lamport', 'hybrid', 'vector'] as const)
       expect(mean(measure(runOf(name), 'misordered'))).toBeGreaterThan(0.1);
@@ -185,12 +185,15 @@ describe('measured', () => {
     expect(measure(runOf('lamport'), 'offset').values).toEqual([]);
   });
 
-  test.each([3, 6])('vectors of %i nodes have as many pairs of numbers, others as many as ever', (nodes) => {
-    const largest = (name: ClockName) =>
-      Math.max(...measure(runOf(name, { 'nodes.node.count': String(nodes) }), 'bytes').values);
-    expect(largest('vector')).toBe(16 * nodes);
-    expect([largest('lamport'), largest('hybrid')]).toEqual([8, 16]);
-  });
+  test.each([3, 6])(
+    'vectors of %i nodes have one pair of numbers per node, and other stamps have a constant size',
+    (nodes) => {
+      const largest = (name: ClockName) =>
+        Math.max(...measure(runOf(name, { 'nodes.node.count': String(nodes) }), 'bytes').values);
+      expect(largest('vector')).toBe(16 * nodes);
+      expect([largest('lamport'), largest('hybrid')]).toEqual([8, 16]);
+    },
+  );
 });
 
 describe('hunted', () => {
@@ -198,7 +201,7 @@ describe('hunted', () => {
   /** One of the clocks that the file varies, and no other. */
   const only = (clock: ClockName): Settings => ({ 'hunt.vary': '{}', [`${P}.clock`]: clock });
 
-  test.each(KEPT)('%s keeps its promises, and what tests should reach is reached', (clock) => {
+  test.each(KEPT)('%s keeps its guarantees, and its conditions are reached', (clock) => {
     const { failures, unknown, missed } = hunted(FILE, only(clock), 100, { seedsMin: effort(20, 100) });
     expect({ failures, unknown, missed }).toEqual({ failures: {}, unknown: [], missed: [] });
   });
@@ -224,7 +227,7 @@ describe('hunted', () => {
     },
   );
 
-  test('TrueTime would be accused if its clocks might jump', () => {
+  test('TrueTime fails if its clocks may jump', () => {
     const settings = { 'hunt.kinds': '[clock]' };
     const unassuming: AnyModel = { ...stamps, assumes: () => ({}) };
     // Stamps that fall behind break both rules, and either may be seen first.

@@ -1,4 +1,4 @@
-/** TrueTime with commit wait: stamps tell the true order, as long as clocks are as good as they say. */
+/** TrueTime with commit wait: stamps give the real-time order as long as clocks stay within their error bound. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { commitStamp, commitWait, trueTime } from '../../../models/clocks/true-time.js';
@@ -15,7 +15,7 @@ function stamps(first: number, second: number, gap: number, waits: boolean): rea
 }
 
 // Corbett et al. 2012, §4.1.2, external consistency invariant.
-test('whoever commits later has the later stamp', () => {
+test('a later commit has a later stamp', () => {
   fc.assert(
     fc.property(errors, errors, fc.nat(5), (a, b, gap) => {
       const [first, second] = stamps(a, b, gap, true);
@@ -25,13 +25,13 @@ test('whoever commits later has the later stamp', () => {
   );
 });
 
-test('without the wait, or with a clock worse than it says, that breaks', () => {
+test('control: the order breaks without the wait, or with a clock outside its bound', () => {
   expect(stamps(UNCERTAINTY, -UNCERTAINTY, 1, false)).toEqual([1014, 1001]);
   const [first, second] = stamps(3 * UNCERTAINTY, -UNCERTAINTY, 0, true);
   expect(second).toBeLessThan(first);
 });
 
-test('the wait is over when the stamp is past for certain, and not before', () => {
+test('the wait ends exactly when the stamp is certainly in the past', () => {
   const now = trueTime(500, UNCERTAINTY);
   const stamp = commitStamp(now, 0);
   const wait = commitWait(now, stamp);

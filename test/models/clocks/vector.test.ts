@@ -1,4 +1,4 @@
-/** Vector clocks tell exactly what happened before what; joining is what a join must be. */
+/** Vector clocks capture the happened-before relation exactly, and their join obeys the lattice laws. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
@@ -20,7 +20,7 @@ const vectors: fc.Arbitrary<Vector> = fc
 const check = { seed: 1, numRuns: 200 };
 
 // Mattern 1989, theorem 10: a happened before b exactly if V(a) < V(b).
-test('they order exactly what is ordered', () => {
+test('vector clocks order exactly the causally related events', () => {
   fc.assert(
     fc.property(fc.infiniteStream(fc.nat(99)), (draws) => {
       const events = eventsOf(steps(draws), ORIGIN, {
@@ -40,7 +40,7 @@ test('they order exactly what is ordered', () => {
   );
 });
 
-test('without taking in what is received they do not', () => {
+test('control: without merging received vectors, the order is wrong', () => {
   const runs = fc.sample(fc.infiniteStream(fc.nat(99)), { seed: 1, numRuns: 20 });
   const wrong = runs.flatMap((draws) => {
     const events = eventsOf(steps(draws), ORIGIN, {

@@ -1,4 +1,4 @@
-/** Version vectors: what is superseded goes, what is in conflict stays, whatever the order. */
+/** Version vectors drop superseded versions and keep conflicting ones, in any order. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ORIGIN } from '../../../models/clocks/vector.js';
@@ -31,7 +31,7 @@ test('a write descends from what its writer had seen', () => {
   expect(pastOf([])).toEqual(ORIGIN);
 });
 
-test('what is left is the same in any order, covers everything, and is in conflict with itself', () => {
+test('the remaining versions are the same in any order, cover all writes, and are mutually concurrent', () => {
   fc.assert(
     fc.property(writes, (all) => {
       const left = maximal(all);

@@ -1,5 +1,5 @@
 /**
- * A Raft cluster in the hand: messages, timers, syncs and crashes happen when the test says so.
+ * A manually driven Raft cluster. The test triggers each message, timer, sync and crash.
  *
  * The handlers and the monitor are the real ones, and so is the disk. Nothing is random: election timeouts
  * are 200 ms, and a timer fires only when the test fires it.
@@ -42,7 +42,7 @@ interface Member {
 export const CLIENT = 1000;
 
 export interface Cluster {
-  /** Messages under way, oldest first. */
+  /** Messages in flight, oldest first. */
   readonly wire: Sent[];
   readonly replies: Pick<Reply, 'id' | 'status' | 'value' | 'to' | 'error'>[];
   readonly violations: string[];
@@ -51,10 +51,10 @@ export interface Cluster {
   isArmed(node: NodeId, timer: string): boolean;
   /** Hands a message to a node, as if `from` had sent it. */
   give(to: NodeId, from: NodeId, message: RaftMessage): void;
-  /** Delivers everything under way that `wanted` accepts, and what follows from it; drops nothing. */
+  /** Delivers every message in flight that `wanted` accepts, including those that result. Drops nothing. */
   deliver(wanted?: (sent: Sent) => boolean): void;
   drop(unwanted?: (sent: Sent) => boolean): void;
-  /** Completes the syncs under way of one node, or of all. */
+  /** Completes the pending syncs of one node, or of all. */
   sync(node?: NodeId): void;
   /** Delivers and syncs until nothing is left to do among these nodes. */
   settle(among?: readonly NodeId[]): void;
@@ -65,7 +65,7 @@ export interface Cluster {
   /** Sends a client's request to a node; returns its number. */
   ask(node: NodeId, f: string, key?: Json, value?: Json, session?: number, sequence?: number): number;
   reply(id: number): Pick<Reply, 'id' | 'status' | 'value' | 'to' | 'error'> | undefined;
-  /** Elects this node, with everybody who is up among `among`. */
+  /** Elects this node with the votes of the running nodes in `among`. */
   elect(node: NodeId, among?: readonly NodeId[]): void;
 }
 

@@ -1,4 +1,4 @@
-/** Raft with all its rules, through everything at once: every property holds, over many seeds. */
+/** Raft keeps every property under all faults combined, over many seeds. */
 import { expect, test } from 'vitest';
 import { RULES } from '../../../models/kit/raft/types.js';
 import { effort } from '../../support/effort.js';
@@ -15,7 +15,7 @@ test(`nothing is wrong in ${SEEDS} runs of chaos: reads by ReadIndex, by lease a
   expect(wrong).toEqual([]);
 });
 
-test('each of its rules is put to the test, and each fault hits somebody', () => {
+test('each rule is exercised, and each fault affects a node', () => {
   const evaluated = new Map<string, number>();
   for (const seed of [1, 2, 3]) {
     const record = chaosRecord(seed);

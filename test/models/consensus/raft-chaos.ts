@@ -8,7 +8,7 @@ import { chaos, models } from './raft-scenarios.js';
 
 const READS = ['read-index', 'lease', 'log'] as const;
 
-/** The first thing wrong in the run with this seed, which also chooses how reads are answered. */
+/** The first violation in the run with this seed. The seed also chooses the read mode. */
 export function chaosVerdict(seed: number): string | undefined {
   const record = chaosRecord(seed);
   const violation = record.violations[0];
@@ -22,5 +22,5 @@ export const runChaos = (seed: number): RunRecord =>
   simulate(chaos({ reads: READS[seed % READS.length]! }), models(), { seed: String(seed), freeze: true })
     .record;
 
-/** The same, run once for all tests. */
+/** A cached result that all tests share. */
 export const chaosRecord = once(runChaos);

@@ -10,7 +10,7 @@ const beat = (c: Cluster, node: number) => {
 };
 
 // Raft §8: clients are sent to the leader.
-test('a follower sends clients to the leader it knows, and to nobody if it knows none', () => {
+test('a follower redirects clients to the leader, or gives no hint if it knows none', () => {
   const c = createCluster(3);
   expect(c.reply(c.ask(1, 'write', 'x', 1))).toMatchObject({ status: 'redirect', to: undefined });
   c.elect(0);
@@ -38,7 +38,7 @@ test('write, read, cas and append do what they say', () => {
   expect(c.violations).toEqual([]);
 });
 
-// Raft §8: a request that is retried is carried out once and answered the same.
+// Raft §8: a retried request is executed once and gets the same response.
 test('a retried request is not carried out again, by this leader or the next', () => {
   const c = createCluster(3);
   c.elect(0);
@@ -77,7 +77,7 @@ test('another operation under a known number is refused and never applied', () =
   expect(c.violations).toEqual([]);
 });
 
-// Raft §5.4, §8: whoever is deposed cannot know what becomes of its entries.
+// Raft §5.4, §8: a deposed leader cannot know whether its entries will be committed.
 test('a deposed leader never says that an entry of its log failed', () => {
   const c = createCluster(3);
   c.elect(0);
@@ -91,7 +91,7 @@ test('a deposed leader never says that an entry of its log failed', () => {
 });
 
 // Dissertation §6.4: ReadIndex needs a heartbeat round that began after the read came.
-test('a read by ReadIndex is answered only after a round to a majority', () => {
+test('a ReadIndex read is served only after a heartbeat round to a majority', () => {
   const c = createCluster(3, { reads: 'read-index' });
   c.elect(0);
   const entries = c.state(0).log.entries.length;
@@ -106,7 +106,7 @@ test('a read by ReadIndex is answered only after a round to a majority', () => {
   expect(c.state(0).log.entries.length).toBe(entries);
 });
 
-test('a leader that was replaced without knowing it answers no read by ReadIndex', () => {
+test('a leader that was replaced without knowing it serves no ReadIndex read', () => {
   const c = createCluster(3, { reads: 'read-index' });
   c.elect(0);
   c.elect(1, [1, 2]);
@@ -120,7 +120,7 @@ test('a leader that was replaced without knowing it answers no read by ReadIndex
 });
 
 // Raft §8, dissertation §6.4 step 1: no read before an entry of the leader's own term is committed.
-test('a new leader answers no read before its no-op is committed', () => {
+test('a new leader serves no read before its no-op is committed', () => {
   const c = createCluster(3, { reads: 'read-index' });
   c.elect(0);
   c.ask(0, 'write', 'x', 1);
@@ -143,7 +143,7 @@ test('a new leader answers no read before its no-op is committed', () => {
 });
 
 // Dissertation §6.4.1: a lease counts from when its round was sent, and is shortened by the drift bound.
-test('a lease answers at once, until lease x (1 - drift) / (1 + drift) after its round began', () => {
+test('a lease serves reads immediately, until lease x (1 - drift) / (1 + drift) after its round began', () => {
   const c = createCluster(3, { reads: 'lease' });
   c.elect(0);
   beat(c, 0);
@@ -168,7 +168,7 @@ test('the time that a round takes is not added to the lease', () => {
   expect(c.reply(c.ask(0, 'read', 'x'))).toBeUndefined();
 });
 
-test('after asking somebody to take over, a leader has no lease any more', () => {
+test('a leader gives up its lease when it starts a leadership transfer', () => {
   const c = createCluster(3, { reads: 'lease' });
   c.elect(0);
   beat(c, 0);
@@ -182,7 +182,7 @@ test('after asking somebody to take over, a leader has no lease any more', () =>
   expect(c.reply(c.ask(0, 'read', 'x'))).toBeUndefined();
 });
 
-test('a stale read is answered by anybody, from what it has', () => {
+test('any node serves a stale read from its local state', () => {
   const c = createCluster(3, { reads: 'stale' });
   c.elect(0);
   c.ask(0, 'write', 'x', 1);

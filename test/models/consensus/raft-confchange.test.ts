@@ -4,7 +4,7 @@
  * Every change of ours is joint and names the whole new set, so that `enter-joint` with voters maps to it,
  * and `leave-joint` follows by itself once the joint configuration is committed. What does not map: lasting
  * learners (ours exist only while they catch up), changes of one voter without a joint configuration, and
- * an `enter-joint` that changes nothing, which we answer at once without logging anything.
+ * an `enter-joint` that changes nothing, to which we respond immediately without logging anything.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -7,7 +7,7 @@ const kindIs =
   ({ message }: Sent) =>
     kinds.includes(message.kind);
 
-// Raft §5.2: a candidate with the votes of a majority becomes leader and tells everybody.
+// Raft §5.2: a candidate with the votes of a majority becomes leader and notifies all nodes.
 test('a majority elects a leader, who begins its term with a no-op (§8)', () => {
   const c = createCluster(3);
   c.elect(0);
@@ -19,8 +19,8 @@ test('a majority elects a leader, who begins its term with a no-op (§8)', () =>
   expect(c.violations).toEqual([]);
 });
 
-// Figure 2: term and vote are on disk before the vote is asked for, and before it is given.
-test('nothing of an election leaves a node before its term and vote are on disk', () => {
+// Figure 2: term and vote are on disk before a vote is requested or granted.
+test('a node sends no election message before its term and vote are on disk', () => {
   const c = createCluster(3);
   c.pass(300);
   c.fire(0, 'election');
@@ -77,7 +77,7 @@ test('a leader that sees a later term steps down', () => {
   expect([c.isArmed(0, 'heartbeat'), c.isArmed(0, 'election')]).toEqual([false, true]);
 });
 
-// Dissertation §9.6: a server that is cut off does not raise its term, so it deposes nobody on its return.
+// Dissertation §9.6: a partitioned server does not raise its term, so it does not depose the leader on its return.
 test('pre-vote keeps a cut-off node from disturbing its leader', () => {
   const c = createCluster(3);
   c.elect(0);
@@ -104,7 +104,7 @@ test('a pre-vote is granted without a vote or a new term', () => {
 });
 
 // Dissertation §4.2.3: no vote within the minimum election timeout of hearing from a leader.
-test('a node that hears its leader ignores a candidate, term and all, unless the leader asked for it', () => {
+test('a node in contact with its leader ignores a candidate and its term, except in a leadership transfer', () => {
   const c = createCluster(3);
   c.elect(0);
   c.drop();
@@ -115,8 +115,8 @@ test('a node that hears its leader ignores a candidate, term and all, unless the
   expect(c.state(1).votedFor).toBe(2);
 });
 
-// Dissertation §4.2.3, §6.4.1: what was heard before a crash is forgotten, so a start counts as hearing.
-test('a node that has just restarted votes for nobody', () => {
+// Dissertation §4.2.3, §6.4.1: a node forgets its last leader contact in a crash, so a restart counts as contact.
+test('a node that has just restarted grants no vote', () => {
   const c = createCluster(3);
   c.elect(0);
   c.crash(1);
@@ -127,7 +127,7 @@ test('a node that has just restarted votes for nobody', () => {
 });
 
 // Dissertation §6.2: a leader steps down if an election timeout passes without a round to a majority.
-test('a leader that is cut off steps down by itself', () => {
+test('a partitioned leader steps down', () => {
   const c = createCluster(3);
   c.elect(0);
   for (let i = 0; i < 6; i++) {
@@ -140,7 +140,7 @@ test('a leader that is cut off steps down by itself', () => {
 });
 
 // Dissertation §3.10: the leader brings its target up to date, then the target campaigns at once.
-test('leadership is transferred without waiting for silence', () => {
+test('leadership is transferred without waiting for an election timeout', () => {
   const c = createCluster(3);
   c.elect(0);
   c.ask(0, 'write', 'x', 1);

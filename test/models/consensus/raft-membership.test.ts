@@ -101,7 +101,7 @@ test('a configuration that is overwritten no longer holds', () => {
   expect(c.violations).toEqual([]);
 });
 
-// Raft §6: whoever leads next finishes a change that is in its log.
+// Raft §6: the next leader finishes a change that is in its log.
 test('the next leader finishes a change that is under way', () => {
   const c = createCluster(4, { initialMembers: 3 });
   c.elect(0);
@@ -118,7 +118,7 @@ test('the next leader finishes a change that is under way', () => {
   expect(c.violations).toEqual([]);
 });
 
-test('one change at a time; the same one asked again is one; nonsense is refused', () => {
+test('only one change runs at a time, a repeated request joins it, and a malformed one is refused', () => {
   const c = createCluster(4, { initialMembers: 3 });
   c.elect(0);
   const first = c.ask(0, 'change-membership', null, [0, 1, 2, 3]);

@@ -1,5 +1,5 @@
 /**
- * Two published results come out of the model: when votes split, and how long a crashed leader is missed.
+ * The model reproduces two published results: the probability of split votes, and the downtime after a leader crash.
  *
  * Runs the scenarios of the gallery at reduced size. Levels are stated; seeds are fixed.
  */
@@ -12,7 +12,7 @@ import type { AnyModel } from '../../../src/model/index.js';
 
 const models: Models = new Map<string, AnyModel>([[raft.name, raft]]);
 
-/** Figures of one measure by group, over the given seeds. */
+/** The samples of one measure by group, over the given seeds. */
 function measure(
   file: string,
   name: string,
@@ -54,7 +54,7 @@ test('the chance of a split vote is what order statistics say (dissertation §9.
     expect(outcomes.length).toBeGreaterThan(700);
     expect(distance(outcomes, chanceOfSplit(percent / 100))).toBeLessThan(LEVEL_0_001);
   }
-  // The test can tell: half the latency would be rejected.
+  // Control: half the latency is rejected.
   expect(distance(splits.get('ratio-20pct')!, chanceOfSplit(0.1))).toBeGreaterThan(LEVEL_0_001);
 });
 
@@ -73,6 +73,6 @@ test('time without a leader falls with the spread of timeouts as in figure 16 (�
   // …and no trial beyond about half a second with 50 ms.
   expect(ms('spread-50ms').length).toBeGreaterThan(450);
   expect(ms('spread-50ms').at(-1)).toBeLessThan(600);
-  // More spread than needed only waits longer.
+  // A larger spread than needed only lengthens the wait.
   expect(median('spread-150ms')).toBeGreaterThan(median('spread-50ms'));
 });

@@ -44,7 +44,7 @@ test('a conflicting entry is deleted with all that follow it', () => {
   expect(terms(c, 0)).toEqual([1, 1, 3]);
 });
 
-test('an old message that says nothing new deletes nothing', () => {
+test('an old message without new entries deletes nothing', () => {
   const c = follower(1, 1, 1);
   c.give(0, 1, append(1, 0, 0, [entry(1, 1)]));
   expect(terms(c, 0)).toEqual([1, 1, 1]);
@@ -207,7 +207,7 @@ test('commitment stops at what the message shows to agree', () => {
 });
 
 // Raft §5.3: the leader retries until every follower has everything; batches are bounded.
-test('a follower that was away gets the log in batches', () => {
+test('a follower that was down gets the log in batches', () => {
   const c = createCluster(3, { maxBatch: 2 });
   c.elect(0);
   for (let i = 0; i < 9; i++) c.ask(0, 'write', 'x', i);
@@ -224,8 +224,8 @@ test('a follower that was away gets the log in batches', () => {
   expect(Math.max(...sizes)).toBe(2);
 });
 
-// Figure 2, durability: what was committed survives the crash of everybody.
-test('everybody crashes; what was committed is still there', () => {
+// Figure 2, durability: committed entries survive a crash of all nodes.
+test('committed entries survive a crash of all nodes', () => {
   const c = createCluster(3);
   c.elect(0);
   const id = c.ask(0, 'write', 'x', 1);

@@ -107,7 +107,7 @@ export const lossy = {
 
 export { MS, S, scenario };
 
-/** Everything at once, in 23 seconds, the last two without clients: what a mutant has to get through. Not only faults: changes, too. */
+/** All faults and membership changes in 23 seconds, the last two without clients. Mutants are tested against it. */
 export const chaosFaults: readonly Fault[] = [
   partition(1 * S, 1 * S, { kind: 'isolate', of: leaderOf }),
   crash(1.5 * S, 0.5 * S, random(1), 'tear'),

@@ -1,4 +1,4 @@
-/** What Raft tells those who test it: conditions that chaos reaches, and assumptions that are just enough. */
+/** Raft's test support: chaos reaches its conditions, and its declared assumptions are tight. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { raft } from '../../../models/consensus/raft.js';
@@ -35,7 +35,7 @@ describe('conditions', () => {
     expect(conditions.length).toBeGreaterThan(15); // the others count from 0
   });
 
-  test('are only those that can come about', () => {
+  test('include only those that are reachable', () => {
     const without = (settings: object) => {
       const left = conditionsOf(raft, { ...defaults, reads: 'lease', ...settings });
       return everything.filter((condition) => !left.includes(condition));
@@ -79,7 +79,7 @@ describe('assumptions', () => {
   });
 });
 
-test('an administrator asks for what Raft carries out', () => {
+test('an administrator sends only requests that Raft supports', () => {
   expect(admin.map(({ of }) => of)).toEqual(['leader', 'leader']);
   const asks = admin.map(({ f, nodesMin }, i) =>
     ask((2 + 2 * i) * S, f, nodesMin === undefined ? undefined : node(nodesMin)),

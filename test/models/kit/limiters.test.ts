@@ -35,7 +35,7 @@ test('a sliding log counts a request for exactly one period', () => {
 test('a sliding counter weighs the last window: 42 × 45/60 + 18 = 49.5 of 50 (Cloudflare)', () =>
   replay('sliding-counter', { limit: 50, period: 60 * MS }, `${'30 '.repeat(42)}${'75 '.repeat(18)}75! 76`));
 
-test('GCRA tells limit, remaining, reset and retry after', () => {
+test('GCRA reports limit, remaining, reset and retry after', () => {
   // The first row is the example in the README of redis-cell.
   const limiter = createLimiter('gcra', { limit: 30, period: 60 * period, burst: 15 });
   for (const [at, cost, allowed, remaining, reset, retry] of [
@@ -84,13 +84,13 @@ test('the rate of HAProxy fades during the period after 100 requests', () => {
   expect(rates).toEqual([100, 100, 95, 90, 70, 50, 30, 10, 0]);
 });
 
-test.each(ALGORITHMS)('%s keeps its word on remaining, reset and retry after', (algorithm) => {
+test.each(ALGORITHMS)('%s reports remaining, reset and retry after correctly', (algorithm) => {
   const times = Array.from({ length: 60 }, (_, i) => (i * 83 + ((i * i) % 71)) * MS);
   let refusals = 0;
   for (const countRefused of [false, true])
     for (const [n, now] of times.entries()) {
       const limiter = createLimiter(algorithm, { limit: 5, period, burst: 3, countRefused });
-      // Keys of each kind get the same requests, and then one question each.
+      // Keys of each kind get the same requests, and then one probe each.
       const [told] = [0, 5000, '0', -1, 0.5].map(
         (key) => times.slice(0, n + 1).map((at) => limiter(key, at))[n],
       );

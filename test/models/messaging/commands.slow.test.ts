@@ -1,4 +1,4 @@
-/** What commands say of a queue: errors, explanations, traces, and checks of a run's own history. */
+/** Commands on a queue: errors, explanations, traces, and checks of a run's own history. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -58,7 +58,9 @@ test('drop-next with a wrong name lists the right ones', () => {
 
 test('a violation lists the events of its message, and check finds it in the written history', () => {
   const faults = [{ at: '2s', for: '800ms', pause: 'b' }];
-  expect(run({ visibilityTimeout: '500ms', prefetch: 50 }, { faults, observe: ['no-duplicates(b)'] })).toMatch(
+  expect(
+    run({ visibilityTimeout: '500ms', prefetch: 50 }, { faults, observe: ['no-duplicates(b)'] }),
+  ).toMatch(
     /Observed violation.*Fault: pause b.*a\/1 delivers .* redelivers .*End of fault.* acknowledges .* acknowledges /,
   );
   const check = (...args: string[]) => said('check', 'out/q/latest/messages/a.jsonl', '--checker', ...args);
@@ -69,7 +71,7 @@ test('a violation lists the events of its message, and check finds it in the wri
   expect(check('lag')).toMatch(/^64 .*lag < 5s/);
 });
 
-test('a publish at a leader that is cut off waits, and is no work', () => {
+test('a publish at a partitioned leader waits, and is not counted as work', () => {
   const faults = [{ at: '3s', for: '4s', partition: 'isolate(leader(a))' }];
   const hops = hopsOf(followed(nodes({}, 3), {}, { faults }));
   expect(hops['wait for a confirm at a']).toBeGreaterThan(10);

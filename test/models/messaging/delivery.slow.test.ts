@@ -1,4 +1,4 @@
-/** Claims about deliveries in simulated runs, each with a case that violates it, and the chart's figures. */
+/** Delivery expectations in simulated runs, each with a case that violates it, and the values of the chart. */
 
 import { describe, expect, test } from 'vitest';
 import { backlogData } from '../../../models/messaging/plugin/backlog-data.js';
@@ -48,7 +48,7 @@ const parking = (params = '') => ({
 });
 const CYCLE = parking('ttl: 200ms, deadLetters: orders');
 
-/** `verdict: reason` of one claim. Without clauses, the run's written history must get the same verdict. */
+/** The `verdict: reason` of one expectation. Without clauses, the run's written history must get the same verdict. */
 function told(file: string, expectation: string, settings: Settings): string {
   const scenario = scenarioOf(file, { ...settings, expect: JSON.stringify([expectation]), observe: '[]' });
   const {
@@ -243,7 +243,7 @@ test('a sync that outlasts its fault is no reason to call a message stuck', () =
 test.each([
   ['outbox', 5],
   ['read-model', 3],
-])('hunts of the %s judge all %d claims and find nothing', (name, expectations) => {
+])('hunts of the %s check all %d expectations and find nothing', (name, expectations) => {
   const {
     failures,
     unknown,

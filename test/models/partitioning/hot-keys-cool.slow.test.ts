@@ -1,7 +1,7 @@
 /**
- * Hot keys that cool down: who does, when, and that nobody misses anything while parts are merged and copies go.
+ * Which hot keys cool down and when, and that no read misses a write while parts are merged and copies are dropped.
  *
- * What must fail is in the zoo: the same scenario hunted, with each step of cooling down left out.
+ * The negative controls are in the zoo, which hunts this scenario with each step of cooling down removed.
  */
 import { describe, expect, test } from 'vitest';
 import { dropOthers } from '../../../models/partitioning/hot-keys/cool.js';
@@ -12,11 +12,11 @@ import type { Call, CallResult, Json, Process, Request, RequestSpec } from '../.
 import { effort } from '../../support/effort.js';
 import { runHotKeys } from './hot-keys.js';
 
-/** Two hot keys, of which others then ask so little that their share falls from 30 % each to 10 %. */
+/** Two hot keys, whose share of the requests later falls from 30 % each to 10 %. */
 const cooling = { hotAbove: '25%', keys: 'hot(50, 2, 60%)', later: 'uniform(200)' };
 const params = (more: string) => ` coldBelow: 80%, window: 200ms, requestsMin: 60, ${more}`;
 
-describe('what is kept', () => {
+describe('guarantees', () => {
   test.each(['mitigation: split', 'mitigation: copy, cleanReads: true', 'mitigation: none'])(
     '%s: nobody misses a write while keys become hot and cool down',
     (mitigation) => {
@@ -39,15 +39,15 @@ describe('what is kept', () => {
   );
 });
 
-describe('who cools down', () => {
-  test('nobody whose share does not fall', () => {
+describe('cooling down', () => {
+  test('does not happen to a key whose share does not fall', () => {
     const count = (later: string) =>
       runHotKeys({ ...cooling, params: params('mitigation: split'), later }).statistic('keys cooled down');
     expect(count('')).toBe(0);
     expect(count(cooling.later)).toBeGreaterThanOrEqual(2);
   });
 
-  test('hysteresis: what falls below the one share but not below the other stays hot', () => {
+  test('hysteresis: a key between the two thresholds stays hot', () => {
     const count = (coldBelow: string) =>
       runHotKeys({
         ...cooling,
@@ -58,7 +58,7 @@ describe('who cools down', () => {
     expect(count('0%')).toBe(0);
   });
 
-  test('how long it takes is a matter of how often counts are halved', () => {
+  test('takes a time that depends on how often counts are halved', () => {
     const time = (window: string) =>
       runHotKeys({
         ...cooling,
@@ -106,7 +106,7 @@ describe('races that are too rare to wait for', () => {
       send: (to: number) => dropped.push(to),
     } as unknown as Ctx;
     const process = read(state, { session: 0 } as Request, 'k', ctx);
-    /** The calls that it makes when it is told what came of the ones before. */
+    /** The calls that the read makes, given the results of its earlier calls. */
     const next = (cells: readonly (Cell | null)[]) => {
       const results = cells.map((value): CallResult => {
         return { ok: true, value: value as unknown as Json, degraded: false };
@@ -122,23 +122,26 @@ describe('races that are too rare to wait for', () => {
     return { next, answers, sent, coolDown, dropped };
   }
 
-  test.each(['split', 'copy'] as const)('%s: what is read is dropped when it has answered', (mitigation) => {
-    const { next, coolDown, dropped } = reading(mitigation, {});
-    const asked = next([]);
-    coolDown();
-    // A write that was given up might come behind the drop, and would be taken for the newest.
-    expect(dropped).toEqual([]);
-    next(asked.map(() => [7, 'new']));
-    expect(dropped).toEqual([2, 3]);
-  });
+  test.each(['split', 'copy'] as const)(
+    '%s: data that is being read is dropped only after the response',
+    (mitigation) => {
+      const { next, coolDown, dropped } = reading(mitigation, {});
+      const asked = next([]);
+      coolDown();
+      // An abandoned write might arrive after the drop, and would be taken for the newest.
+      expect(dropped).toEqual([]);
+      next(asked.map(() => [7, 'new']));
+      expect(dropped).toEqual([2, 3]);
+    },
+  );
 
-  test('control: what nobody reads is dropped at once', () => {
+  test('control: data that is not being read is dropped immediately', () => {
     const { coolDown, dropped } = reading('copy', {});
     coolDown();
     expect(dropped).toEqual([2, 3]);
   });
 
-  test('while parts are merged, what a part has goes to the owner before it is answered', () => {
+  test('during a merge, the value of a part is written to the owner before the response', () => {
     const { next, answers } = reading('split', { cooling: true });
     expect(next([])).toEqual(['read 1', 'read 2', 'read 3']);
     expect(next([[4, 'old'], [7, 'new'], null])).toEqual(['write 1']);
@@ -147,7 +150,7 @@ describe('races that are too rare to wait for', () => {
     expect(answers).toEqual(['new']);
   });
 
-  test('before that, and where the owner has it, it is answered at once', () => {
+  test('before a merge, or if the owner has the value, the response is immediate', () => {
     for (const [parts, owned] of [
       [{}, 4],
       [{ cooling: true }, 7],
@@ -159,7 +162,7 @@ describe('races that are too rare to wait for', () => {
     }
   });
 
-  test('an empty copy is filled from the owner, but not while a write may overtake the answer', () => {
+  test('an empty copy is filled from the owner, but not while a write may overtake the response', () => {
     for (const writing of [false, true]) {
       const { next, answers, sent } = reading('copy', { writing });
       expect(next([])).toEqual(['read 2']);

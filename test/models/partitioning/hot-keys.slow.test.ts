@@ -1,4 +1,4 @@
-/** Hot keys: who is found, what each mitigation costs and keeps, and what it does not keep. */
+/** Hot keys: their detection, and the cost and guarantees of each mitigation. */
 import { describe, expect, test } from 'vitest';
 import {
   type Acknowledged,
@@ -20,8 +20,8 @@ const run = once((params: string, keys?: string, seed?: string, latency?: string
   }),
 );
 
-describe('what is kept', () => {
-  test.each(['none', 'split'])('%s: nobody misses a write, hot or not', (mitigation) => {
+describe('guarantees', () => {
+  test.each(['none', 'split'])('%s: no read misses a write, whether or not the key is hot', (mitigation) => {
     for (const seed of effort(['1'], ['1', '2', '3'])) {
       const {
         statistic: metric,
@@ -34,7 +34,7 @@ describe('what is kept', () => {
     }
   });
 
-  test('copies: nobody misses an acknowledged write, but who sees one early may not see it again, unless reads are clean', () => {
+  test('copies: no read misses an acknowledged write, but reads are monotonic only if they are clean', () => {
     const verdicts = (params: string) =>
       ['4', '9', '11'].map((seed) => {
         const { statistic: metric, invariant, linearizable } = run(params, 'hot(50, 2, 60%)', seed, '3ms');
@@ -57,7 +57,7 @@ describe('what is kept', () => {
       expect(metric('reads that missed an acknowledged write')).toBeGreaterThan(0);
   });
 
-  test('no answer is older than a cache keeps it, give or take the way', () => {
+  test('no response is older than the cache lifetime plus the network delay', () => {
     const worst = (ttl: number) =>
       run(`mitigation: near-cache, ttl: ${ttl}ms`).statistic('staleness of stale reads');
     expect(worst(20)).toBeLessThan(30);
@@ -65,17 +65,17 @@ describe('what is kept', () => {
   });
 });
 
-describe('who is found', () => {
-  test('nobody where nobody is hot, and the celebrity where there is one', () => {
+describe('detection', () => {
+  test('finds the celebrity key if there is one, and no key otherwise', () => {
     expect(run('mitigation: none', 'uniform(100)').statistic('hot keys detected')).toBe(0);
     expect(run('mitigation: none', 'hot(1000, 1, 30%)').statistic('hot keys detected')).toBe(1);
   });
 
-  test('with too few counters the celebrity is not found: Space-Saving cannot tell it from the others', () => {
+  test('misses the celebrity key if Space-Saving has too few counters', () => {
     expect(run('mitigation: none, topK: 1', 'hot(1000, 1, 30%)').statistic('hot keys detected')).toBe(0);
   });
 
-  test('a sketch that is far too narrow finds nobody more, as both have to agree', () => {
+  test('finds no extra keys with a far too narrow sketch, because both sketches must agree', () => {
     expect(
       run('mitigation: none, sketchWidth: 2, sketchDepth: 1', 'uniform(100)').statistic('hot keys detected'),
     ).toBe(0);
@@ -116,7 +116,7 @@ test('a read misses what was acknowledged before it began, and is newer than wha
   expect(missed(7, 400)).toBeUndefined();
 });
 
-test('the monitor tells of a read that missed a write, unless such reads are part of the deal', () => {
+test('the monitor reports a read that missed a write, unless the mitigation allows such reads', () => {
   const evaluate = (strict: number, missed: number) => {
     const { group } = watched(hotKeys);
     const state = { reads: { strict, missed }, hot: new Map([['k', {}]]) };

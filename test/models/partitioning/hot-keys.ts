@@ -1,4 +1,4 @@
-/** Runs of a router of hot keys with few keys and quick clients, so that reads and writes of the hot ones meet all the time. */
+/** Runs of a hot-key router with few keys and fast clients, so that reads and writes of hot keys often overlap. */
 import { createExperiment } from '../../../src/experiment/experiment.js';
 import { runOne } from '../../../src/experiment/run-one.js';
 import { seedsOf } from '../../../src/experiment/simulate.js';
@@ -11,7 +11,7 @@ export interface HotKeysOptions {
   readonly hotAbove?: string;
   readonly shard?: string;
   readonly keys?: string;
-  /** What clients ask for from 1 s on, beside the rest; nothing if left out. */
+  /** Additional requests from 1 s on. There are none by default. */
   readonly later?: string;
   readonly seed?: string;
   readonly latency?: string;

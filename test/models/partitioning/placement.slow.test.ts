@@ -1,5 +1,5 @@
 /**
- * Placement: balance, movement and lookups beside their closed forms, and a monitor that can fail.
+ * Placement: balance, movement and lookups against their closed forms, and a monitor that can fail.
  *
  * Means over 20 runs with fixed seeds, at 4 standard errors of the mean over runs: below 1e-4 each.
  */
@@ -45,14 +45,14 @@ function apart(values: readonly number[], expected: number): number {
 }
 
 describe('closed forms', () => {
-  // The mean square, for that is what the formula is of; its root is a little less on average.
+  // The formula gives the mean square. Its root is slightly smaller on average.
   test.each(['ring', 'ketama', 'rendezvous', 'jump', 'modulo', 'anchor'])('balance of %s', (algorithm) => {
     const expected = standardErrorExpected(layout(algorithm, 10, 0), KEYS)!;
     const squares = runsOf(algorithm, 10).map(squareOf);
     expect(apart(squares, expected * expected)).toBeLessThan(4);
   });
 
-  test('a ring of half as many points does not pass for it: the negative control', () => {
+  test('negative control: a ring with half as many points does not match', () => {
     const expected = standardErrorExpected(layout('ring', 10, 0), KEYS)!;
     const squares = runsOf('ring', 10, 10).map(squareOf);
     expect(apart(squares, expected * expected)).toBeGreaterThan(4);
@@ -71,7 +71,7 @@ describe('closed forms', () => {
     }
   });
 
-  test('nobody moves less than the least possible, unless it is content with unfair shares, as ranges are', () => {
+  test('no algorithm moves less than the minimum, unless it accepts uneven shares as ranges do', () => {
     const over = (algorithm: string, kind: (typeof CHANGES)[number]) => {
       const all = runsOf(algorithm, 7).map(({ moves }) => moves![kind]!.moved / moves![kind]!.least);
       return all.reduce((sum, each) => sum + each, 0) / all.length;
@@ -81,7 +81,7 @@ describe('closed forms', () => {
     expect(over('range', 'join')).toBeLessThan(0.7);
   });
 
-  test('who has no weights is not asked what moves when one counts twice', () => {
+  test('movement after a weight change is not measured for algorithms without weights', () => {
     const known = (algorithm: string) => runsOf(algorithm, 3)[0]!.moves!.double !== undefined;
     for (const algorithm of ['modulo', 'range', 'jump', 'anchor', 'multi-probe'])
       expect(known(algorithm)).toBe(false);
@@ -96,7 +96,7 @@ describe('closed forms', () => {
     ['anchor', 2],
     ['anchor', 10],
     ['anchor', 60],
-  ])('looks of %s with %i members', (algorithm, members) => {
+  ])('probes of %s with %i members', (algorithm, members) => {
     const probes = runsOf(algorithm, members).map((metrics) => metrics.probes!);
     const expected = probesExpected(layout(algorithm, members, 0))!;
     expect(apart(probes, expected)).toBeLessThan(4);
@@ -111,12 +111,12 @@ describe('a cache in front', () => {
         measure(layout('rendezvous', 100, run), randomKeys(keys, `cache ${run}`), 0, 'cache', cached)
           .busiest!,
     );
-  test('one key that everybody asks for is one member’s, unless it is cached', () => {
+  test('a key that gets all requests loads one member, unless it is cached', () => {
     expect(busiest(0, 1)).toEqual([100, 100, 100]);
     expect(busiest(1, 1)).toEqual([0, 0, 0]);
   });
   // Fan et al. 2011: n log n entries; the negative control has a fifth of n.
-  test('of n ln n entries keeps everybody near an even share, whatever is asked', () => {
+  test('of n ln n entries keeps every member near an even share for any workload', () => {
     const worst = (cached: number) =>
       Math.max(...[21, 101, 461, 600, 1000, 2000, 5000].flatMap((keys) => busiest(cached, keys)));
     expect(worst(460)).toBeLessThan(1.6);
@@ -124,7 +124,7 @@ describe('a cache in front', () => {
   });
 });
 
-test('lookups cost what they are said to', () => {
+test('lookups have their stated cost', () => {
   const key = randomKeys(1, 'one').at(0);
   const probes = (algorithm: string) => looksOf(layout(algorithm, 64, 0))?.(key);
   expect(probes('maglev')).toBe(1);
@@ -145,10 +145,10 @@ describe('the monitor', () => {
     return placement.monitor!(watched(placement).group).after(0, state(algorithm, parts), 0)?.rule;
   };
   const strayed = { moves: { join: { moved: 0.2, strayed: 0.01, least: 0.2 } } };
-  test('has nothing to say of what is right', () => {
+  test('reports nothing for a correct placement', () => {
     for (const { name } of ALGORITHMS) expect([name, evaluate(name)]).toEqual([name, undefined]);
   });
-  test('tells of keys that nobody owns, and of those that moved for nothing', () => {
+  test('reports keys without an owner, and keys that moved needlessly', () => {
     expect(evaluate('ring', { lost: 1 })).toBe('owned');
     expect(evaluate('ring', strayed)).toBe('moves-least');
     expect(evaluate('modulo', strayed)).toBeUndefined();

@@ -1,5 +1,5 @@
 /**
- * Tenants, tablets and secondary indexes as running systems: what is hurt and how much, beside the odds; and rules that
+ * Tenants, tablets and secondary indexes in simulated runs: their impact against theory, and rules that
  * can be broken.
  *
  * Shares over 8 runs with fixed seeds, at 4 standard errors: below 1e-4 each.
@@ -16,7 +16,7 @@ import { watched } from '../../support/watched.js';
 const FOLDER = 'partitioning';
 const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
-/** The means of a figure of some runs, and what theory says. */
+/** The means of a metric over several runs, and its theoretical value. */
 function metrics(file: string, name: string, settings: Settings, runs = 8) {
   const scenario = scenarioOf(`${FOLDER}/${file}.yaml`, settings);
   const records = Array.from(
@@ -42,13 +42,17 @@ describe('tenants', () => {
   test.each([
     ['cells', 1 / 4],
     ['shuffle', 1 / 28],
-  ])('a poisonous one cuts off its equals: %s', { timeout: 30_000 }, (isolation, odds) => {
-    const { values, theory } = hurt(isolation, 'tenants cut off');
-    expect(theory).toBeCloseTo(odds, 12);
-    expect(apart(values, odds)).toBeLessThan(4);
-    // Neither passes for the other.
-    expect(apart(values, isolation === 'cells' ? 1 / 28 : 1 / 4)).toBeGreaterThan(4);
-  });
+  ])(
+    'a poisonous tenant cuts off the tenants with the same workers: %s',
+    { timeout: 30_000 },
+    (isolation, odds) => {
+      const { values, theory } = hurt(isolation, 'tenants cut off');
+      expect(theory).toBeCloseTo(odds, 12);
+      expect(apart(values, odds)).toBeLessThan(4);
+      // Control: neither result matches the other's theory.
+      expect(apart(values, isolation === 'cells' ? 1 / 28 : 1 / 4)).toBeGreaterThan(4);
+    },
+  );
 
   test('13 of 28 share a worker with it', { timeout: 30_000 }, () => {
     const { values, theory } = hurt('shuffle', 'tenants that lost at least one worker');
@@ -56,7 +60,7 @@ describe('tenants', () => {
     expect(apart(values, 13 / 28)).toBeLessThan(4);
   });
 
-  test('without isolation everybody is cut off', { timeout: 30_000 }, () => {
+  test('without isolation every tenant is cut off', { timeout: 30_000 }, () => {
     expect(Math.min(...hurt('none', 'tenants cut off').values)).toBeGreaterThan(0.8);
   });
 
@@ -65,7 +69,7 @@ describe('tenants', () => {
     expect(apart(hurt('shuffle', 'tenants cut off', 'cell-failure').values, 1 / 66)).toBeLessThan(4);
   });
 
-  test('who poisons is not counted among the hurt, and who never asked neither', () => {
+  test('the poisonous tenant and tenants without requests do not count as affected', () => {
     const harm = (parts: Partial<Harm>): Harm => ({
       requests: 9,
       retried: 0,
@@ -102,7 +106,7 @@ describe('a secondary index', () => {
       const { values, records } = slow('local', shards);
       expect(apart(values, anySlow(0.01, shards))).toBeLessThan(4);
       expect(apart(values, 0.01)).toBeGreaterThan(4);
-      // Beside each run stands what its own shards make of it.
+      // Each run is compared with the theory for its own shards.
       for (const { measures: own } of records) {
         const { theory } = own.find(({ name }) => name === 'slow queries')!;
         const p = mean(own.find(({ name }) => name === 'slow responses of individual shards')!.values);
@@ -129,7 +133,7 @@ describe('tablets', () => {
     expect(keyed('prefix', 'none')).toBeLessThan(1.4);
   });
 
-  test('a hot range splits until all have a share, and comes together when it cools', {
+  test('a hot range splits until every server has a share, and merges when it cools', {
     timeout: 30_000,
   }, () => {
     const record = (settings: Settings) =>
@@ -160,7 +164,7 @@ describe('tablets', () => {
     ]);
   });
 
-  test('gaps and overlaps are told', () => {
+  test('gaps and overlaps are reported', () => {
     const evaluate = (...froms: string[]) =>
       tablets.monitor!(watched(tablets).group).after(
         0,

@@ -1,4 +1,4 @@
-/** Copies of the sharded store's slots: where they are, what they are for, and how they come back. */
+/** Replicas of the sharded store's slots: their placement, failover and re-replication. */
 import { describe, expect, test } from 'vitest';
 import { firstConfig } from '../../../models/partitioning/sharded-store/assignment.js';
 import { ownersKnown, router } from '../../../models/partitioning/sharded-store/router.js';
@@ -17,7 +17,7 @@ const lossOf = (settings: Settings, seed = '1', using: Models = models) =>
     freeze: true,
   }).record;
 
-/** A node falls after two seconds and never comes back; nothing else happens. */
+/** A node crashes permanently after two seconds. There is no other fault. */
 const SHORT: Settings = {
   duration: '8s',
   warmUp: '0s',
@@ -54,7 +54,7 @@ describe('copies of a slot', () => {
     },
   );
 
-  test('control: where nobody says that there are zones, some are in the same', () => {
+  test('control: without declared zones, some copies share a zone', () => {
     expect(Math.min(...zonesOf({ zones: 1 }))).toBe(1);
   });
 
@@ -64,7 +64,7 @@ describe('copies of a slot', () => {
   });
 });
 
-describe('a node that is gone for good', { timeout: TIMEOUT }, () => {
+describe('a permanently failed node', { timeout: TIMEOUT }, () => {
   const SEEDS = Array.from({ length: effort(2, 10) }, (_, i) => `${i + 1}`);
 
   test.each([2, 3])(
@@ -73,7 +73,7 @@ describe('a node that is gone for good', { timeout: TIMEOUT }, () => {
       for (const seed of SEEDS) {
         const record = lossOf({ [`${P}.replicas`]: `${count}` }, seed);
         expect(record.violations).toEqual([]);
-        // It is missed after a second, and what was asked of it is asked again after 300 ms.
+        // The failure is detected after a second, and requests to the node are retried after 300 ms.
         const late = record.clients[0]!.operations.filter(({ invokedAt }) => invokedAt > 3.5 * S);
         expect(late.length).toBeGreaterThan(500);
         expect(late.filter(({ outcome }) => outcome !== 'ok')).toEqual([]);
@@ -91,7 +91,7 @@ describe('a node that is gone for good', { timeout: TIMEOUT }, () => {
     expect(measured(record, 'change')).toEqual([]);
   });
 
-  test('is replaced the sooner, the more is sent per second', () => {
+  test('is replaced sooner at a higher transfer rate', () => {
     const restored = (moveRate: string) =>
       Math.max(...measured(lossOf({ [`${P}.moveRate`]: moveRate }), 'under-replicated')) / MS;
     const [slow, fast] = [restored('100KiB/s'), restored('1MiB/s')];
@@ -101,7 +101,7 @@ describe('a node that is gone for good', { timeout: TIMEOUT }, () => {
     expect(fast).toBeLessThan(slow / 3);
   });
 
-  test('has its slots without an owner until it is missed, and hardly longer', () => {
+  test('leaves its slots without an owner until the failure is detected, and barely longer', () => {
     const waits = measured(lossOf({}), 'ownerless').filter((wait) => wait > 100 * MS);
     expect(waits.length).toBeGreaterThan(0);
     expect(Math.min(...waits) / MS).toBeGreaterThan(950);
@@ -118,7 +118,7 @@ describe('the coordinator', { timeout: TIMEOUT }, () => {
     ['was paused itself', 'pause: store/1'],
     ['hears nobody', 'partition: isolate(store/1)'],
     ['was down itself', 'crash: store/1'],
-  ])('takes nobody for gone when it %s', (_, fault) => {
+  ])('declares no node dead when it %s', (_, fault) => {
     expect(shortened(fault)).toBe(0);
   });
 
@@ -127,7 +127,7 @@ describe('the coordinator', { timeout: TIMEOUT }, () => {
   });
 });
 
-describe('a newcomer that is gone for good in the middle of its copies', { timeout: TIMEOUT }, () => {
+describe('a joining node that fails permanently while it receives its copies', { timeout: TIMEOUT }, () => {
   const GONE: Settings = {
     [`${P}.replicas`]: '2',
     [`${P}.initialMembers`]: '8',
@@ -143,11 +143,11 @@ describe('a newcomer that is gone for good in the middle of its copies', { timeo
       return late.filter(({ outcome }) => outcome !== 'ok').length;
     });
 
-  test('is waited for until it is missed, and no longer', () => {
+  test('is waited for only until the failure is detected', () => {
     expect(Math.max(...unanswered())).toBe(0);
   });
 
-  test('control: some slots wait for ever where owners are not told that it is gone', () => {
+  test('control: some slots wait indefinitely if owners are not notified of the failure', () => {
     const deaf = storeWith('config', (_state, message, _ctx, right) =>
       right({ ...message, config: { ...message.config, gone: [] } }),
     );
@@ -155,7 +155,7 @@ describe('a newcomer that is gone for good in the middle of its copies', { timeo
   });
 });
 
-test('every copy costs a write the way to it and a read as well', { timeout: TIMEOUT }, () => {
+test('replication adds a round trip to both writes and reads', { timeout: TIMEOUT }, () => {
   const meanMs = (replicas: string, f: string) =>
     meanOf(
       lossOf({ [`${P}.replicas`]: replicas, faults: '[]', duration: '3s', 'clients.app.until': '3s' })
@@ -172,7 +172,7 @@ test('every copy costs a write the way to it and a read as well', { timeout: TIM
   }
 });
 
-test('a router knows what it was told last, whatever comes late', () => {
+test('a router keeps the newest layout even if an older one arrives late', () => {
   const group = groupWith({});
   const { config } = firstConfig(group);
   const key = 'a';
@@ -188,7 +188,7 @@ test('a router knows what it was told last, whatever comes late', () => {
 test.each([
   ['moveRate', '0'],
   ['nodeTimeout', '60ms'],
-])('%s of %s makes no sense, and the file is told so', (param, value) => {
+])('%s of %s is rejected as meaningless', (param, value) => {
   const read = load('partitioning/node-loss.yaml', { [`${P}.${param}`]: value });
   expect(read.ok ? [] : read.problems.map(({ path }) => path)).toEqual([`${P}.${param}`]);
 });

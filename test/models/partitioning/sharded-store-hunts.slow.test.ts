@@ -1,4 +1,4 @@
-/** Hunts of the sharded store: one store whatever goes wrong while slots move and nodes fall, with any number of copies. */
+/** The sharded store stays linearizable in hunts while slots move and nodes fail, with any number of copies. */
 import { describe, expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
 import { hunted } from '../../support/hunted.js';
@@ -8,9 +8,9 @@ const FILE = 'partitioning/sharded-hunt.yaml';
 const DB = 'nodes.db.params';
 const SEEDS = 150;
 const TIMEOUT = 120_000;
-/** Not in every few hundred seeds. */
+/** Conditions that a few hundred seeds do not always reach. */
 const RARE = ['a chunk of an earlier attempt arrives late'];
-/** With one copy these need somebody who gets one at that moment. */
+/** With one copy, these conditions need a node that is receiving a copy at that moment. */
 const WITH_COPIES = [
   'uncommitted operations are discarded',
   'a failed owner is replaced',

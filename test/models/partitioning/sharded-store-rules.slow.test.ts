@@ -1,4 +1,4 @@
-/** The monitor of the sharded store: silent where all is right, and each rule broken by a store that breaks it. */
+/** The monitor of the sharded store accepts a correct store, and each rule fails for a store that breaks it. */
 import { describe, expect, test } from 'vitest';
 import { RULES } from '../../../models/partitioning/sharded-store/types.js';
 import type { Models } from '../../../src/experiment/simulate.js';
@@ -6,7 +6,7 @@ import { JOIN, P, runOf, storeWith } from './sharded-store.js';
 
 /**
  * Two copies, sent a key at a time, so that there is always a middle of a move; and an owner that the coordinator cannot
- * reach, and everybody else can: it is replaced, and does not know.
+ * reach although all other nodes can. That owner is replaced without knowing it.
  */
 const SMALL = {
   ...JOIN,
@@ -80,7 +80,7 @@ const BROKEN: readonly (readonly [rule: string, how: string, models: Models])[] 
 ];
 
 describe('each rule', () => {
-  test('is put to the test by a change of members and a replaced owner, and kept', () => {
+  test('is exercised by a membership change and a replaced owner, and holds', () => {
     const record = runOf(SMALL);
     expect(record.violations).toEqual([]);
     const informational = record.rules.filter((each) => each.checked > 0).map(({ rule }) => rule);
@@ -92,7 +92,7 @@ describe('each rule', () => {
     expect(violations.map((each) => each.rule)).toContain(rule);
   });
 
-  test('has such a store', () => {
+  test('has a broken store that violates it', () => {
     expect(BROKEN.map(([rule]) => rule)).toEqual([...RULES]);
   });
 });

@@ -1,11 +1,11 @@
-/** The sharded store: who answers, what a change of members moves, how fast, and what it does to requests. */
+/** The sharded store: which node responds, and what a membership change moves, how fast, and its effect on requests. */
 import { describe, expect, test } from 'vitest';
 import { JOIN, meanOf, measured, P, runOf, S } from './sharded-store.js';
 
 const TIMEOUT = 60_000;
 const NOTHING = { ...JOIN, duration: '2s', faults: '[]' };
 
-/** The nodes that answered for each key. */
+/** The nodes that responded for each key. */
 function answeredBy(record: ReturnType<typeof runOf>): ReadonlyMap<string, ReadonlySet<string>> {
   const nodes = new Map<string, Set<string>>();
   for (const { key, outcome, node } of record.clients[0]!.operations) {
@@ -17,7 +17,7 @@ function answeredBy(record: ReturnType<typeof runOf>): ReadonlyMap<string, Reado
 }
 
 describe('while nothing moves', () => {
-  test.each(['forward', 'redirect'])('each key is answered by one node (%s)', (routing) => {
+  test.each(['forward', 'redirect'])('each key is served by one node (%s)', (routing) => {
     const nodes = answeredBy(runOf({ ...NOTHING, [`${P}.routing`]: routing }));
     expect(nodes.size).toBeGreaterThan(250);
     expect([...nodes.values()].every((each) => each.size === 1)).toBe(true);
@@ -25,7 +25,7 @@ describe('while nothing moves', () => {
     expect([...all].sort()).toEqual(['store/2', 'store/3', 'store/4', 'store/5', 'store/6']);
   });
 
-  test('clients that are told whom to ask wait longer for it than those whose request is handed on', () => {
+  test('redirected requests take longer than forwarded ones', () => {
     const meanMs = (routing: string) =>
       meanOf(
         runOf({ ...NOTHING, [`${P}.routing`]: routing }).clients[0]!.operations.flatMap(
@@ -33,7 +33,7 @@ describe('while nothing moves', () => {
             outcome === 'ok' && completedAt !== undefined ? [(completedAt - invokedAt) / 1e6] : [],
         ),
       );
-    // One way more: half a millisecond and a bit.
+    // A redirect adds one hop of slightly over half a millisecond.
     const difference = meanMs('redirect') - meanMs('forward');
     expect(difference).toBeGreaterThan(0.3);
     expect(difference).toBeLessThan(2);
@@ -52,7 +52,7 @@ describe('a node that joins', { timeout: TIMEOUT }, () => {
   const joined = (partitioner: string, settings = {}) =>
     runOf({ ...JOIN, [`${P}.partitioner`]: partitioner, ...settings });
 
-  // Five in six by remainder; a sixth with whatever moves least, and as much less or more as 128 slots leave room for.
+  // Modulo moves five in six keys. Minimal algorithms move a sixth, within the granularity of 128 slots.
   test.each([
     ['modulo', 0.75, 0.92],
     ['ring', 0.05, 0.3],
@@ -74,7 +74,7 @@ describe('a node that joins', { timeout: TIMEOUT }, () => {
     expect(owners.has('store/7')).toBe(true);
   });
 
-  test('has its keys the sooner, the more of them are sent per second', () => {
+  test('gets its keys sooner at a higher transfer rate', () => {
     const seconds = (moveRate: string) =>
       meanOf(measured(joined('modulo', { [`${P}.moveRate`]: moveRate }), 'change')) / S;
     const [slow, fast] = [seconds('20KiB/s'), seconds('200KiB/s')];
@@ -84,14 +84,14 @@ describe('a node that joins', { timeout: TIMEOUT }, () => {
     expect(fast).toBeLessThan(slow / 3);
   });
 
-  test('is found by clients that look keys up: old owners tell them, the more of them the more moves', () => {
+  test('is found through redirects from old owners, which increase with the keys moved', () => {
     const byKey = { [`${P}.routing`]: 'redirect', 'clients.app.balance': 'by-key' };
     const [many, few] = ['modulo', 'ring'].map((each) => meanOf(measured(joined(each, byKey), 'forwarded')));
     expect(many).toBeGreaterThan(20);
     expect(few).toBeLessThan(many! / 2);
   });
 
-  test('takes slots over without leaving them to nobody', () => {
+  test('takes over slots without leaving them unowned', () => {
     expect(Math.max(...measured(joined('modulo'), 'ownerless')) / 1e6).toBeLessThan(50);
   });
 });
@@ -104,7 +104,7 @@ test('nodes that leave hand over everything first', { timeout: TIMEOUT }, () => 
   expect(new Set(late.flatMap(({ node }) => node ?? []))).toEqual(new Set(['store/3', 'store/4']));
 });
 
-test('the coordinator alone cannot hold keys, and who asks for it is told', () => {
+test('the coordinator alone cannot hold keys, and such a request is rejected', () => {
   const faults = '[{ at: 200ms, request: coordinator(store), f: change-membership, nodes: [store/1] }]';
   const record = runOf({ ...NOTHING, faults });
   expect(record.faults.map(({ affected }) => affected)).toEqual([0]);

@@ -1,6 +1,6 @@
 /**
- * Stations of any kind under any treatment: the counters balance, nothing is thrown, and every queue of events gives
- * the same run. Through the whole door, clients and faults included.
+ * For any station and faults, the counters balance, nothing is thrown, and every event queue gives
+ * the same run. The tests run whole scenarios, including clients and faults.
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -115,7 +115,7 @@ function unbalanced({ audits, violations, stopped }: RunRecord): readonly string
   ];
 }
 
-test('whatever is asked of it, the counters of every station balance', () => {
+test('the counters of every station balance for any workload', () => {
   let customers = 0;
   let dropped = 0;
   fc.assert(
@@ -140,7 +140,7 @@ test('control: counters with one customer too many do not balance', () => {
   expect(unbalanced({ ...record, audits }).length).toBe(1);
 });
 
-test('a finite population is clients that think, and what they come to is in the record', () => {
+test('a finite population is modelled by clients with think time, and their results are recorded', () => {
   const text = `
 duration: 4s
 warmUp: 200ms

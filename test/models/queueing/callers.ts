@@ -1,7 +1,7 @@
 /**
- * Who asks, in tests: at random or a fixed number of them in turns, and how long they wait is a resource's time.
+ * Test callers, either with random arrivals or a fixed population. Their waiting time is recorded by a resource.
  *
- * So that what a model answers through others is measured without clients.
+ * This measures, without clients, the response time of a model that calls other models.
  */
 import { type AnyModel, count, delay, type Model, names, nodes, SECOND } from '../../../src/model/index.js';
 

@@ -1,4 +1,4 @@
-/** Who is served next: one server under every discipline, against what is known of their waits and sojourns. */
+/** One server under every queue discipline, against known results for waits and sojourns. */
 import { describe, expect, test } from 'vitest';
 import { birthDeath, expectation } from './markov.js';
 import { average, metrics, misfits, simulated, type Tally } from './simulated.js';
@@ -19,7 +19,7 @@ const MS = 1e3;
 const ofClass = (values: readonly number[], q: Tally, name: string): number =>
   MS * average(values.filter((_, i) => q.classes[i] === name));
 
-describe('in order, the last first, or at random: the same mean wait, but not the same chance of a long one', () => {
+describe('FIFO, LIFO and random order have the same mean wait but different tails', () => {
   const rho = 0.6;
   const square = (2 * rho * rho * rho) / ((1 - rho) * (1 - rho));
   const truth = {
@@ -62,13 +62,13 @@ describe('two classes, the first more urgent', () => {
     plainMs: 1 / (1 - gold) + (found.gold + found.plain) / ((1 - gold) * (1 - gold - plain)),
   };
 
-  test('who is in service stays there (Cobham, Operations Research 2(1), 1954)', () => {
+  test('non-preemptive priority (Cobham, Operations Research 2(1), 1954)', () => {
     const of = measured(station('priority'), take);
     expect(misfits(of, cobham)).toEqual([]);
     expect(misfits(of, preemptive).length).toBeGreaterThan(0);
   });
 
-  test('who is more urgent takes over (Kleinrock, volume 2, §3.4)', () => {
+  test('preemptive priority (Kleinrock, volume 2, §3.4)', () => {
     const of = measured(station('preemptive'), take);
     expect(misfits(of, preemptive)).toEqual([]);
     expect(misfits(of, cobham).length).toBeGreaterThan(0);
@@ -99,7 +99,7 @@ describe('processor sharing', () => {
     expect(misfits(of, { short: 0.2 + wait, long: 1 + wait, present: rho + wait }).length).toBe(3);
   });
 
-  test('two servers: nobody faster than one', () => {
+  test('with two servers, no job runs faster than on one', () => {
     const truth = (servers: number) => ({
       present: expectation(
         birthDeath(
@@ -141,7 +141,7 @@ test('the shortest work left first: Schrage and Miller, Operations Research 14(4
   expect(misfits(of, { sojournMs: rho / (1 - rho) }).length).toBe(1); // any order that knows no sizes
 });
 
-describe('contention and crosstalk: each that works slows the others down', () => {
+describe('contention and crosstalk: each job in service slows the others', () => {
   /** Gunther's law as the speed of n in service; the chain is that of M/M/c with these speeds. */
   const truth = (servers: number, kappa: number) => {
     const pace = (n: number) => 1 / (1 + 0.05 * (n - 1) + kappa * n * (n - 1));
@@ -161,7 +161,7 @@ describe('contention and crosstalk: each that works slows the others down', () =
     expect(misfits(of, truth(8, 0)).length).toBe(2);
   });
 
-  test('what gets through is as the law says, as many as there are', () => {
+  test('throughput follows the law for each number of jobs', () => {
     const throughput = (population: number) => {
       const nodes = `
   users: { model: test/asker, params: { population: ${population}, pause: 1ns, targets: [q] } }

@@ -1,10 +1,10 @@
-/** Dispatching: by chance, in turn, by load, and redundantly; against chains and closed forms. */
+/** Random, round-robin, load-based and redundant dispatch, against Markov chains and closed forms. */
 import { describe, expect, test } from 'vitest';
 import { chiSquare } from '../../kernel/goodness.js';
 import { shortest } from './markov.js';
 import { average, LEVEL, metrics, misfits, simulated } from './simulated.js';
 
-/** Customers at 1 per ms ask a dispatcher with so many servers. */
+/** Customers arrive at 1 per ms at a dispatcher with the given number of servers. */
 const farm = (servers: number, service: string, params: string, pause = 'exponential(1ms)') => `
   users: { model: test/asker, params: { pause: ${pause}, targets: [front] } }
   front: { model: queueing/dispatcher, params: { upstream: [q], ${params} } }
@@ -16,7 +16,7 @@ const sojourns = (nodes: string) =>
     present: outcome('q.servers').present,
   }));
 
-describe('one server for each', () => {
+describe('one server per request', () => {
   test('at random: as many queues as servers', () => {
     const of = sojourns(farm(2, 'exponential(1.2ms)', 'balance: random'));
     const truth = (rho: number) => ({ sojournMs: 1.2 / (1 - rho), present: (2 * rho) / (1 - rho) });
@@ -62,7 +62,7 @@ describe('one server for each', () => {
     ).toEqual([]);
   });
 
-  test('of servers that have as few, each as often as any other', () => {
+  test('ties between servers are broken uniformly', () => {
     const nodes = farm(4, '1ms', 'balance: least-connections', '2ms');
     simulated(nodes, { seed: '1', warmUp: 0, duration: 8 }, (world) => {
       const audits = world.stations.audits().filter(({ node }) => node.startsWith('q/'));
@@ -71,7 +71,7 @@ describe('one server for each', () => {
     });
   });
 
-  test('the fewer of two that were drawn of three', () => {
+  test('power of two choices among three servers', () => {
     const of = sojourns(farm(3, 'exponential(2ms)', 'balance: power-of-d, choices: 2'));
     // Longest first: the longest never, the middle one only together with the longest.
     expect(
@@ -95,7 +95,7 @@ describe('one server for each', () => {
   });
 });
 
-describe('copies for several', () => {
+describe('redundant copies', () => {
   const redundant = (cancel: string) => `balance: redundant, choices: 2, cancel: ${cancel}`;
 
   /**
@@ -112,21 +112,21 @@ describe('copies for several', () => {
     return { sojournMs: present };
   }
 
-  test('taken back when one is answered', () => {
+  test('cancelled when one completes', () => {
     const of = sojourns(farm(3, 'exponential(1.5ms)', redundant('on-completion')));
     expect(misfits(of, truth(3, 2, 1 / 1.5))).toEqual([]);
     expect(misfits(of, truth(3, 3, 1 / 1.5)).length).toBe(1);
     expect(misfits(of, truth(4, 2, 1 / 1.5)).length).toBe(1);
   });
 
-  test('of two servers, taken back when one begins: one queue for both', () => {
+  test('on two servers, cancelled when one starts, act as one shared queue', () => {
     const of = sojourns(farm(2, 'exponential(1.6ms)', redundant('on-start')));
     const rho = 0.8;
     expect(misfits(of, { sojournMs: 1.6 / (1 - rho * rho) })).toEqual([]); // M/M/2
     expect(misfits(of, { sojournMs: 1.6 / (1 - rho) }).length).toBe(1);
   });
 
-  test('nothing is worked on in vain if it is taken back in time, and everything if never', () => {
+  test('waste no work if cancelled in time, and waste every extra copy if never cancelled', () => {
     const busyMs = (cancel: string) => {
       const nodes = farm(4, '1.5ms', redundant(cancel), '1ms');
       const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true });
@@ -159,7 +159,7 @@ test.each(['random', 'least-connections', 'redundant'])(
   },
 );
 
-test('a server that refuses fails the request; one that never answers is given up', () => {
+test('a server that refuses fails the request, and one that never responds times out', () => {
   const refusing = simulated(
     farm(1, '1h', 'balance: random', '1ms').replace('service: 1h', 'service: 1h, queueLimit: 0'),
     { seed: '1', warmUp: 0, duration: 1, freeze: true },

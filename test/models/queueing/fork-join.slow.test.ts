@@ -1,4 +1,4 @@
-/** Fork and join: as slow as the slowest that is needed, hedged, cancelled, refused, given up. */
+/** Fork-join latency is that of the slowest required leaf. Also hedging, cancellation, refusals and timeouts. */
 import { describe, expect, test } from 'vitest';
 import { average, metrics, misfits, share, simulated } from './simulated.js';
 
@@ -64,7 +64,7 @@ describe('leaves without queues: order statistics of exponentials', () => {
 
 describe('hedging', () => {
   const AFTER = 2;
-  /** P(a leaf has answered by t), ms, if after that long a second one is asked. */
+  /** P(a leaf has responded by t), in ms, if a hedge is sent after the given delay. */
   const byThen = (t: number, after: number): number =>
     1 - Math.exp(-t) * (t > after ? Math.exp(-(t - after)) : 1);
   const late = (t: number, after: number): number => 1 - byThen(t, after) ** 20;
@@ -96,7 +96,7 @@ describe('hedging', () => {
     expect(average(hedged.late!)).toBeLessThan(average(plain.late!) / 4);
   });
 
-  test('asks again only for those that are late', () => {
+  test('hedges only the late requests', () => {
     const nodes = `
   users: { model: queueing/source, params: { interarrival: 10ms, upstream: [root] } }
   root: { model: queueing/fork-join, params: { upstream: [quick, slow], hedgeAfter: 2ms } }
@@ -109,7 +109,7 @@ describe('hedging', () => {
     expect(new Set(outcome('root.join').sojourns)).toEqual(new Set([0.003])); // by the hedge
   });
 
-  test('asks another leaf, once, and what is not needed any more is taken back', () => {
+  test('calls another leaf once, and cancels the request that is no longer needed', () => {
     const nodes = (cancel: boolean) =>
       tree(`hedgeAfter: 2ms, fanOut: 1, cancelLosers: ${cancel}`, 'service: 5ms', 2, '10ms');
     const run = (cancel: boolean) => {
@@ -131,7 +131,7 @@ describe('hedging', () => {
   });
 });
 
-test('what is over is forgotten, by the root and by the leaves', () => {
+test('the root and the leaves free completed requests', () => {
   const nodes = tree(
     'hedgeAfter: 2ms, cancelLosers: true, quorum: 2',
     'service: exponential(1.5ms)',
@@ -158,8 +158,8 @@ describe('what goes wrong', () => {
     return { joined: sojourns.length, lost: dropped.get('cancelled') ?? 0 };
   };
 
-  test('leaves that refuse fail the request, unless enough others answer', () => {
-    // One leaf is busy for ever after the first request, the others are not asked for more than they can do.
+  test('leaves that refuse fail the request, unless enough others respond', () => {
+    // One leaf stays busy after the first request. The others are not overloaded.
     const oneShot = 'service: 1h, queueLimit: 0';
     expect(run('', oneShot, 2)).toEqual({ joined: 0, lost: 99 });
     expect(run('', 'service: 1ms, queueLimit: 0', 2)).toEqual({ joined: 99, lost: 0 });
@@ -172,11 +172,11 @@ describe('what goes wrong', () => {
       simulated(mixed.replace('NEED', need), { seed: '1', warmUp: 0, duration: 1, freeze: true });
     const answered = (need: string) => joined(need)('users.asked').sojourns.length;
     expect([answered('2'), answered('3')]).toEqual([99, 0]);
-    // The very first request was taken by the bad leaf, and waits for ever.
+    // The first request went to the stuck leaf, and never completes.
     expect(joined('3')('users.asked').dropped.get('cancelled')).toBe(99);
   });
 
-  test('leaves that do not answer in time', () => {
+  test('leaves that do not respond in time cause a timeout', () => {
     expect(run('timeout: 50ms', 'service: 60ms, servers: 9', 3)).toEqual({ joined: 0, lost: 95 });
     expect(run('timeout: 70ms', 'service: 60ms, servers: 9', 3)).toEqual({ joined: 94, lost: 0 });
   });

@@ -1,8 +1,8 @@
 /**
- * The long run of a finite Markov chain in continuous time, from its rates alone: the tests' own truth.
+ * The stationary distribution of a finite continuous-time Markov chain, as an independent reference for tests.
  *
  * The state reduction of Grassmann, Taksar and Heyman (Operations Research 33(5), 1985), which subtracts nothing
- * and so loses no digits. Chains without end are cut where nobody ever is.
+ * and so loses no digits. Infinite chains are truncated where the probability is negligible.
  */
 
 /** Probabilities of states 0 .. size - 1, given the rate from one to another. */

@@ -1,4 +1,4 @@
-/** Networks of stations: open with feedback, closed with think time; who asked is answered by the last one. */
+/** Networks of stations: open with feedback, and closed with think time. The last station responds to the caller. */
 import { describe, expect, test } from 'vitest';
 import { chiSquare } from '../../kernel/goodness.js';
 import { birthDeath, expectation, stationary } from './markov.js';
@@ -51,7 +51,7 @@ describe('closed networks', () => {
     expect(misfits(of, truth(3)).length).toBe(3);
   });
 
-  test('a central server with think time, against the chain of all who are in it', () => {
+  test('a central server with think time matches the Markov chain of the whole network', () => {
     const N = 5;
     const nodes = `
   users: { model: test/asker, params: { population: ${N}, pause: exponential(3ms), targets: [cpu] } }
@@ -82,7 +82,7 @@ describe('closed networks', () => {
   });
 });
 
-test('a request goes through all stations, and the last one answers who asked', () => {
+test('a request goes through all stations, and the last one responds to the caller', () => {
   const nodes = `
   users: { model: test/asker, params: { pause: 10ms, targets: [a] } }
   a: { model: queueing/station, params: { service: 1ms, next: { b: 100% } } }
@@ -96,7 +96,7 @@ test('a request goes through all stations, and the last one answers who asked', 
   expect(outcome('b.servers').came).toBe(99);
 });
 
-test('of those served, each group gets its share, its members alike, and the rest is answered', () => {
+test('served requests are routed to each group by its share, evenly over members, and the rest get a response', () => {
   const nodes = `
   source: { model: queueing/source, params: { interarrival: 0.1ms, upstream: [a] } }
   a: { model: queueing/station, params: { reply: false, service: 0s, next: { b: 30%, c: 20%, d: 10% } } }
@@ -112,7 +112,7 @@ test('of those served, each group gets its share, its members alike, and the res
   });
 });
 
-test('a request that is refused on the way fails for who asked', () => {
+test('a request that any station refuses fails at the caller', () => {
   const nodes = `
   users: { model: test/asker, params: { pause: 1ms, targets: [a] } }
   a: { model: queueing/station, params: { service: 0.1ms, next: { b: 50% } } }

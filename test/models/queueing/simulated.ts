@@ -1,8 +1,8 @@
 /**
  * Small networks of stations, written as scenario files, run with several seeds and measured at their resources.
  *
- * The world is put together here and watched by a tally of the test's own, so that what is compared with theory
- * is only the models and the world beneath them. Figures are judged over independent runs.
+ * This file builds the world and counts events itself, so that the comparison with theory covers
+ * only the models and the simulator. Metrics are checked over independent runs.
  */
 import { builtinModels } from '../../../models/index.js';
 import { mean } from '../../../src/analysis/stats/interval.js';
@@ -15,20 +15,20 @@ import type { World } from '../../../src/sim/world/world.js';
 import { createWorld } from '../../support/world.js';
 import { askers } from './callers.js';
 
-/** A true figure is outside its interval once in a thousand times. */
+/** A correct value falls outside its interval once in a thousand times. */
 export const LEVEL = 1e-3;
 
 const S = 1e9;
 const models = new Map<string, AnyModel>([...builtinModels, ...askers].map((model) => [model.name, model]));
 
-/** What came to one resource of a group after the warm-up. Times in seconds. */
+/** The statistics of one resource of a group after the warm-up. Times are in seconds. */
 export interface Tally {
   came: number;
-  /** How often customers who come back found no room. */
+  /** The number of retrials that found no room. */
   noRoom: number;
-  /** Of those who came: not served, by why. */
+  /** The arrivals that were not served, by reason. */
   readonly dropped: Map<string, number>;
-  /** Of those served to the end, in the order in which they left. */
+  /** Times of the completed customers, in departure order. */
   readonly sojourns: number[];
   readonly waits: number[];
   readonly delayed: boolean[];
@@ -49,7 +49,7 @@ interface Run {
   readonly freeze?: boolean;
 }
 
-/** Runs `nodes`, a section of a scenario file, once. `see` looks at the world when it is over. */
+/** Runs the `nodes` mapping of a scenario file once. `see` inspects the world after the run. */
 export function simulated(nodes: string, run: Run, see: (world: World) => void = () => undefined): Outcome {
   const parsed = parseScenario(`duration: 1h\nnodes:\n${nodes}`, {
     file: 'x',
@@ -93,7 +93,7 @@ export function simulated(nodes: string, run: Run, see: (world: World) => void =
   };
 }
 
-/** Everyone who came is accounted for, and L = lambda W. */
+/** Checks that every arrival is accounted for, and that L = lambda W. */
 function balance(audit: ReturnType<World['stations']['audits']>[number]): void {
   const { arrivals, completed, dropped, inSystem, numberInSystem, lambdaTimesW } = audit;
   const flow = arrivals === completed + dropped + inSystem;
@@ -174,7 +174,7 @@ class Watch implements StationWatch {
   }
 }
 
-/** Figures of several runs, by name; each list in the order of the seeds. */
+/** Metrics of several runs, by name. Each list is in seed order. */
 export type Metrics = Readonly<Record<string, readonly number[]>>;
 
 interface Plan {
@@ -183,7 +183,7 @@ interface Plan {
   readonly duration: number;
 }
 
-/** Runs it with seeds 1, 2, … and takes the same figures of each run. */
+/** Runs the network with seeds 1, 2, … and collects the same metrics from each run. */
 export function metrics(
   nodes: string,
   { runs = 10, ...plan }: Plan,
@@ -204,7 +204,7 @@ export function fits(values: readonly number[] | undefined, truth: number): bool
   return Math.abs(centre - truth) <= studentQuantile(1 - LEVEL / 2, values.length - 1) * spread;
 }
 
-/** Which figures do not fit their truth, in words; nothing if all do. */
+/** Describes the metrics that do not match their expected values. Empty if all match. */
 export function misfits(of: Metrics, truths: Readonly<Record<string, number>>): readonly string[] {
   return Object.entries(truths)
     .filter(([name, truth]) => !fits(of[name], truth))

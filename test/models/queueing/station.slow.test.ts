@@ -81,7 +81,7 @@ describe('other distributions than exponential', () => {
   });
 });
 
-test('a limit on the queue: M/M/2/4 turns away as many as it should', () => {
+test('a bounded queue rejects the fraction that M/M/2/4 predicts', () => {
   const truth = (room: number) => {
     const p = birthDeath(
       room + 1,
@@ -98,7 +98,7 @@ test('a limit on the queue: M/M/2/4 turns away as many as it should', () => {
   expect(misfits(of, truth(5)).length).toBe(2);
 });
 
-test('as many servers as customers: nobody waits, and their number is Poisson', () => {
+test('with unlimited servers no customer waits, and the number in service is Poisson', () => {
   const of = measured(open('servers: unlimited, service: uniform(1ms, 5ms)'), 10, (q) => ({
     present: q.present,
     delayed: q.delayed.filter(Boolean).length,
@@ -140,7 +140,7 @@ describe('balking', () => {
     return { balked: expectation(p, (n) => 1 - join(n)), present: expectation(p, (n) => n) };
   };
 
-  test('discouraged arrivals: as many there as with endless servers (Kleinrock, volume 1, §3.3)', () => {
+  test('discouraged arrivals give the same population as infinite servers (Kleinrock, volume 1, §3.3)', () => {
     const of = measured(open('balking: discouraged, service: exponential(1.5ms)'), 10, take);
     expect(
       misfits(
@@ -206,7 +206,7 @@ describe('retrials: those who find the server busy come back', () => {
       },
     );
 
-  test('for ever, until it is free (Falin and Templeton, Retrial Queues, §1.2)', () => {
+  test('indefinitely, until it is free (Falin and Templeton, Retrial Queues, §1.2)', () => {
     const rho = 0.6;
     const { present, busy } = truth(false);
     expect(present - busy).toBeCloseTo((rho * rho) / (1 - rho) + (2 * rho) / (1 - rho), 6);

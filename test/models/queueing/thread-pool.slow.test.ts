@@ -34,7 +34,7 @@ describe('as many requests as there are threads', () => {
   });
 
   test('cores x utilisation x (1 + wait / compute) threads keep them that busy', () => {
-    // Goetz's rule knows nothing of requests that wait for a core: it is a bound from above, and near for few.
+    // Goetz's rule ignores requests that wait for a core. It is an upper bound, and is close when few wait.
     const utilisation = (threads: number) => average(saturated(threads).busy!) / 2;
     const rule = (target: number) => Math.ceil(2 * target * (1 + 4));
     expect(utilisation(rule(0.3))).toBeGreaterThan(0.27);
@@ -53,7 +53,7 @@ test('a request computes and waits in turns, and holds its thread all the time',
   expect(outcome('app.cores').sojourns).toEqual(Array.from({ length: 27 }, () => 0.002));
 });
 
-test('it may call others instead of waiting; what they refuse or do not answer fails the request', () => {
+test('a request may call other services, and fails if they refuse or time out', () => {
   const run = (db: string) => {
     const nodes = `
   users: { model: test/asker, params: { pause: 100ms, targets: [app] } }
@@ -68,7 +68,7 @@ test('it may call others instead of waiting; what they refuse or do not answer f
   expect(run('service: 1h, queueLimit: 0')).toEqual([new Set(), 9]);
 });
 
-test('without a thread in time it is refused', () => {
+test('a request that gets no thread in time is refused', () => {
   const nodes = pool('threads: 1, queueLimit: 0, cores: 1', 2);
   const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 0.1, freeze: true });
   expect(outcome('app.threads').dropped.get('full')).toBeGreaterThan(1000);

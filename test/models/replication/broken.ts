@@ -1,4 +1,4 @@
-/** Ways to resolve conflicts with a mistake in each: what the tests of the right ones must find. */
+/** Conflict resolution strategies with one bug each, as negative controls. */
 import {
   applyToOrSet,
   dotsOf,
@@ -59,7 +59,7 @@ export const setRemovesUnseen: typeof crdtSet = {
   },
 };
 
-/** An element goes right behind the one that it follows, whoever is there. */
+/** Inserts an element directly after its predecessor, ignoring concurrent insertions. */
 export const listWithoutOrder: typeof crdtList = {
   ...crdtList,
   apply(list: Rga, { effect }: Op): Rga {

@@ -1,4 +1,4 @@
-/** Chain replication: one store whatever goes wrong, by its conditions, and what its length costs. */
+/** Chain replication stays linearizable under faults and reaches its conditions. Also the cost of a longer chain. */
 import { describe, expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
 import { once } from '../../support/once.js';
@@ -19,7 +19,7 @@ describe('a chain is linearizable, and each node has what its successor has', ()
     expect([...evaluated]).toEqual(['invariant(db)', 'linearizable(app)']);
   });
 
-  // Leases last as long as clocks are within the bound (`assumes`); far beyond it a dropped tail answers on.
+  // Leases are safe while clocks stay within the bound (`assumes`). Far beyond it, a removed tail keeps serving reads.
   test('but not if clocks drift far beyond the bound', { timeout: TIMEOUT }, () => {
     const faults = (drift: string) =>
       `[{ at: 1s, for: 1500ms, clock: [db/2, db/3, db/4], drift: ${drift} }, { at: 1300ms, for: 1s, partition: 'split(db/4, [db/1, db/2, db/3])' }]`;
@@ -53,7 +53,7 @@ describe('the chain', () => {
     expect(writtenAfter(record, 2.5 * S)).toBeGreaterThan(5);
   });
 
-  test('stays as it is while its master is down, and answers no reads when the leases are over', () => {
+  test('is unchanged while its master is down, and serves no reads after the leases expire', () => {
     const record = recordOf('chain-hunt', { faults: '[{ at: 1s, for: 2s, crash: db/1 }]' });
     const reads = answeredOk(record, 'read').filter(
       ({ completedAt }) => completedAt > 1.4 * S && completedAt < 3 * S,
@@ -77,7 +77,7 @@ test('all reads go to the tail, or are spread over the chain (CRAQ)', () => {
   expect([...nodes('any')].sort()).toEqual(['db/2', 'db/3', 'db/4']);
 });
 
-test('a write down the chain takes longer than one to all followers at once, and a longer chain longer', () => {
+test('a chain write is slower than a parallel write to all followers, and slower still for a longer chain', () => {
   const run = once((count: string) => recordOf('chain-latency', { 'nodes.chain.count': count }));
   const write = (client: number, count: string) =>
     medianMs(

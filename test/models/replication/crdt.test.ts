@@ -1,5 +1,5 @@
 /**
- * CRDTs: their laws over histories drawn at random, against what these come to by definition.
+ * The laws of CRDTs over random histories, checked against their definitions.
  *
  * Each property is shown to fail for a variant with a mistake in it. Seeds are fixed.
  */
@@ -44,7 +44,7 @@ import {
 } from './histories.js';
 
 const RUNS = { seed: 2011, numRuns: 300 };
-/** By what it comes to, not by a slip of the test's own. */
+/** The property must fail on its result, not because of an error in the test. */
 const fails = (property: fc.IProperty<unknown>): boolean => {
   const { failed, errorInstance } = fc.check(property, RUNS);
   return failed && errorInstance instanceof Error && errorInstance.name === 'AssertionError';
@@ -56,7 +56,7 @@ const COUNTER = ['add', 'inc', 'dec'];
 const SET = ['add', 'add', 'remove'];
 const LIST = ['append', 'insert', 'insert', 'remove'];
 
-/** Operations delivered in any causal order come to what they must, whoever has seen them. */
+/** Operations delivered in any causal order give the defined result at every replica. */
 function converges<S, E>(resolution: Resolution<S, E>, names: readonly string[], oracle: Oracle) {
   const chances = fc.array(fc.nat(100), { minLength: 1, maxLength: 30 });
   return fc.property(stepsOf(names), chances, (steps, order) => {
@@ -68,7 +68,7 @@ function converges<S, E>(resolution: Resolution<S, E>, names: readonly string[],
   });
 }
 
-/** Merging is commutative, associative and idempotent, and comes to all that either has seen. */
+/** Merging is commutative, associative and idempotent, and includes everything that either side has seen. */
 function merges<S, E, T>(
   resolution: Resolution<S, E>,
   names: readonly string[],
@@ -151,7 +151,7 @@ describe('states merge', () => {
   });
 });
 
-describe('what is right by the definitions', () => {
+describe('specified behaviour', () => {
   test('a G-counter only grows', () => {
     const a = deltaOfG(EMPTY_G_COUNTER, 0, 3);
     const b = deltaOfG(deltaOfG(EMPTY_G_COUNTER, 2, 4), 2, 1);

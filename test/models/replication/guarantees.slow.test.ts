@@ -10,7 +10,7 @@ import { load, pointOf } from '../../support/small-scenario.js';
 const FILE = 'replication/guarantees.yaml';
 const EXPECTATION_KEYWORDS = ['linearizable', 'read-your-writes', 'monotonic-reads', 'converges'] as const;
 
-/** One letter for each of the claims: h(olds), v(iolated), n(ot asked). */
+/** One letter per expectation: h(olds), v(iolated), n(othing to check). */
 const TABLE: readonly (readonly [mode: string, condition: string, findings: string, seed?: string])[] = [
   ['Raft', 'partition', 'hhhh'],
   ['leader sync', 'crash', 'hhhh'],
@@ -20,7 +20,7 @@ const TABLE: readonly (readonly [mode: string, condition: string, findings: stri
   ['leader async', 'crash', 'vvhh'],
   ['async reads anywhere', 'healthy', 'vvvh'],
   ['async reads by token', 'partition', 'vhhh'],
-  // One run in six stays apart.
+  // One run in six does not converge.
   ['semi-sync without fencing', 'partition', 'vvvv', '8'],
   ['CRAQ', 'crash', 'hhhh'],
   ['multi-leader LWW', 'partition', 'vvvh'],
@@ -50,7 +50,7 @@ describe.each(TABLE)('%s, %s', (mode, condition, findings, seed) => {
   });
 });
 
-test('what is not linearizable is faster, and answers more often in a partition', () => {
+test('non-linearizable modes are faster, and more available in a partition', () => {
   const statistic = (mode: string, condition: string, metric: string, operation: string, quantile?: number) =>
     pointAt(mode, condition, '1').rows.find(
       (row) => row.metric === metric && row.operation === operation && row.quantile === quantile,
@@ -64,7 +64,7 @@ test('what is not linearizable is faster, and answers more often in a partition'
   expect(served('R+W>N vectors')).toBeLessThan(0.9);
 });
 
-test('control: a guarantee that is demanded makes the point invalid where it is violated', () => {
+test('control: a violated guarantee fails the point if it is expected', () => {
   const at = { mode: 'leader async', condition: 'partition' };
   const demanded = pointOf(FILE, at, { runs: 2, expect: ['linearizable(app)'] });
   expect(demanded.verdict).toBe('fail');

@@ -1,4 +1,4 @@
-/** Histories of a few replicas of one CRDT, drawn at random, and what they must come to by brute force. */
+/** Random histories of a few replicas of one CRDT, and their expected results by brute force. */
 import * as fc from 'fast-check';
 import type { Resolution } from '../../../models/replication/multi-leader/resolution.js';
 import type { Op } from '../../../models/replication/multi-leader/types.js';
@@ -12,7 +12,7 @@ type Step =
   | { readonly kind: 'ask'; readonly at: number; readonly ask: RequestSpec }
   | { readonly kind: 'deliver'; readonly from: number; readonly to: number };
 
-/** An operation, what was asked, and which ones its replica had seen. */
+/** An operation, its request, and the operations that its replica had seen. */
 export interface Event {
   readonly op: Op;
   readonly ask: RequestSpec;
@@ -107,13 +107,13 @@ export function inSomeOrder(events: readonly Event[], chances: readonly number[]
 export const heldAfter = <S, E>(resolution: Resolution<S, E>, events: readonly Event[]): S =>
   events.reduce((content, { op }) => resolution.apply(content, op, [op]), resolution.empty);
 
-/** The events that somebody has seen. */
+/** The events that at least one replica has seen. */
 export const seenBy = (events: readonly Event[], seen: readonly number[]): readonly Event[] =>
   events.filter(({ op }) => op.stamp.number <= seen[op.stamp.origin]!);
 
 const knows = (later: Event, { op }: Event): boolean => later.op.deps[op.stamp.origin]! >= op.stamp.number;
 
-// ---- what a set of events comes to, by definition
+// ---- the result of a set of events, by definition
 
 export type Oracle = (events: readonly Event[]) => Json;
 

@@ -10,7 +10,7 @@ export const P = 'nodes.db.params';
 export const MS = 1_000_000;
 export const S = 1_000_000_000;
 
-/** Seeds 1 to `seeds` of a scenario of replication; no further than the first to fail `until`. */
+/** Hunts seeds 1 to `seeds` of a replication scenario, stopping at the first that fails `until`. */
 export const hunted = (file: string, settings: Settings, seeds: number, until?: string): Hunted =>
   huntedFrom(`replication/${file}.yaml`, settings, seeds, { until });
 
@@ -21,7 +21,7 @@ export const covered = (file: string, settings: Settings, seeds: number): Hunted
 export const recordOf = (file: string, settings: Settings = {}, seed = '1'): RunRecord =>
   simulate(scenarioOf(`replication/${file}.yaml`, settings), models, { seed, freeze: true }).record;
 
-/** Operations of that kind that were answered ok. */
+/** The successful operations of that kind. */
 export const answeredOk = ({ clients }: RunRecord, f: string, client = 0) =>
   clients[client]!.operations.flatMap(({ completedAt, ...operation }) =>
     operation.outcome === 'ok' && operation.f === f && completedAt !== undefined

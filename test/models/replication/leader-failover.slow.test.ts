@@ -1,4 +1,4 @@
-/** What failovers cost, and that the monitor's figures are those that clients see. */
+/** The cost of failovers, and that the monitor's metrics match what clients see. */
 import { describe, expect, test } from 'vitest';
 import { answeredOk, MS, medianMs, P, recordOf, S } from './leader-chain-hunted.js';
 
@@ -17,7 +17,7 @@ describe('the writes that an asynchronous failover loses', () => {
   test('are those that the old leader acknowledged while it was cut off', () => {
     const between = (from: number, to: number) =>
       ofOldLeader.filter(({ completedAt }) => completedAt > from && completedAt < to).length;
-    // Cut off from 5 s to 8 s; what it acknowledged a moment before may have reached nobody, too.
+    // The leader is cut off from 5 s to 8 s. Writes acknowledged just before may also be unreplicated.
     expect(between(5.02 * S, 8 * S)).toBeGreaterThan(20);
     expect(sum(rpo(record))).toBeGreaterThanOrEqual(between(5.02 * S, 8 * S));
     expect(sum(rpo(record))).toBeLessThanOrEqual(between(4.95 * S, 8.1 * S));
@@ -36,7 +36,7 @@ test('the recovery time after a crash is what clients wait for', () => {
   const crashed = record.faults.find(({ kind }) => kind === 'crash')!;
   const times = answeredOk(record, 'write').map(({ completedAt }) => completedAt);
   const next = Math.min(...times.filter((at) => at > crashed.from + 20 * MS));
-  // The answer takes a message's time to its client.
+  // The response takes one message delay to reach the client.
   const beyond = next - crashed.from - rto(record).at(-1)!;
   expect(beyond).toBeGreaterThan(0);
   expect(beyond).toBeLessThan(20 * MS);
@@ -102,7 +102,7 @@ describe('split brain', () => {
   });
 });
 
-test('all nodes hold the same after a failover, what the old leader had alone is gone', () => {
+test('all nodes converge after a failover, and the unreplicated writes of the old leader are lost', () => {
   const settings = { expect: '["converges(db) within 2s"]', 'clients.app.until': '17s' };
   const { contents } = recordOf('leader-async-failover', settings);
   const ends = contents[0]!.members.map(({ last }) => JSON.stringify(last));

@@ -28,7 +28,7 @@ describe('what is not promised breaks', () => {
   test.each([
     ['without fencing', 'leader-hunt', { [`${P}.fencing`]: 'false' }, 'linearizable(app)'],
     ['asynchronously', 'leader-hunt', { [`${P}.replication`]: 'async' }, 'linearizable(app)'],
-    // Whoever has more is told to drop it, and then too few have what is acknowledged.
+    // A follower with a longer log must truncate it, which leaves too few copies of acknowledged writes.
     [
       'if the first is promoted',
       'leader-hunt',

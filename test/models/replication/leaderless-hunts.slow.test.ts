@@ -1,6 +1,6 @@
 /**
- * What a leaderless store promises depends on its settings: each promise holds over drawn cases, and each setting
- * that gives it up is found out, by the checker that names what is wrong.
+ * The guarantees of a leaderless store depend on its settings. Each holds over generated cases, and each setting
+ * that breaks it is detected by the corresponding checker.
  */
 
 import { describe, expect, test } from 'vitest';
@@ -13,7 +13,7 @@ import { load, models } from '../../support/small-scenario.js';
 const FILE = 'scenarios/replication/leaderless-hunt.yaml';
 const DELETES = 'scenarios/replication/leaderless-deletes.yaml';
 const RUNS = 200;
-/** Cases of a promise that holds, and the operations that they must judge. */
+/** The number of cases for a guarantee that holds, and of operations that they must check. */
 const CLEAN_RUNS = effort(25, RUNS);
 const OPERATIONS_MIN = 50 * CLEAN_RUNS;
 const SESSIONS = [
@@ -33,16 +33,18 @@ const fails = (file: string, set: Settings, expectations: readonly string[]) =>
     assertHolds(loadScenario(file, { set }), { expectations, runs: RUNS, shrinkTries: 0, out: 'out/tests' }),
   );
 
-describe('holds whatever goes wrong', () => {
+describe('guarantees that hold under any faults', () => {
   // Attiya, Bar-Noy and Dolev 1995.
-  test('r + w > N with blocking repair: registers, and all that sessions want', { timeout: 60_000 }, () => {
+  test('r + w > N with blocking repair gives atomic registers and all session guarantees', {
+    timeout: 60_000,
+  }, () => {
     const settings = { [param('readRepair')]: 'blocking' };
     expect(holds(FILE, settings, ['linearizable(app)', ...SESSIONS, ...ALWAYS])).toBeGreaterThan(
       OPERATIONS_MIN,
     );
   });
 
-  test('asking as few as are needed promises the same', { timeout: 60_000 }, () => {
+  test('contacting only a quorum gives the same guarantees', { timeout: 60_000 }, () => {
     const settings = { [param('send')]: 'quorum' };
     expect(holds(FILE, settings, ['linearizable(app)', 'invariant(db)'])).toBeGreaterThan(OPERATIONS_MIN);
   });
@@ -52,7 +54,7 @@ describe('holds whatever goes wrong', () => {
     expect(holds(FILE, settings, ALWAYS)).toBeGreaterThan(OPERATIONS_MIN);
   });
 
-  test('so does the last write by the clock', { timeout: 60_000 }, () => {
+  test('last-write-wins by clock guarantees only convergence', { timeout: 60_000 }, () => {
     expect(holds(FILE, { [param('conflicts')]: 'lww' }, ALWAYS)).toBeGreaterThan(OPERATIONS_MIN);
   });
 
@@ -61,7 +63,7 @@ describe('holds whatever goes wrong', () => {
   });
 });
 
-describe('is found out', () => {
+describe('a violation is detected for', () => {
   test.each([
     ['R + W = N', { [param('r')]: '1', [param('readRepair')]: 'none' }, 'linearizable(app)'],
     ['R + W = N in a session', { [param('r')]: '1', [param('readRepair')]: 'none' }, 'read-your-writes(app)'],
@@ -107,7 +109,7 @@ describe('is found out', () => {
     fails(DELETES, { [param('tombstoneTtl')]: 'none' }, ['invariant(db)']).toThrow('deleted-stays-deleted');
   });
 
-  test('replicas that nobody brings up to date', { timeout: 60_000 }, () => {
+  test('replicas that are never repaired', { timeout: 60_000 }, () => {
     const settings = { [param('antiEntropy')]: 'none', [param('hintedHandoff')]: 'false' };
     fails(FILE, settings, ['converges(db) within 2.5s']).toThrow('converges(db) within 2.5s does not hold');
   });

@@ -1,5 +1,5 @@
 /**
- * The simulated store beside the WARS model: the share of reads that see a write t after it was acknowledged, and
+ * The simulated store against the WARS model: the share of reads that see a write t after it was acknowledged, and
  * how long reads and writes take.
  *
  * Both are samples of the same distribution, so shares are compared at 3.5 standard errors of their difference: with
@@ -33,7 +33,7 @@ const theory = once((file: string, r: number, w: number): WarsResult => {
   });
 });
 
-/** Standard errors between a share of so many and that of the trials. */
+/** The difference between an observed fraction and that of the WARS trials, in standard errors. */
 function apart(share: number, of: number, expected: number): number {
   const spread = Math.max(expected * (1 - expected), 1 / TRIALS);
   return Math.abs(share - expected) / Math.sqrt(spread * (1 / of + 1 / TRIALS));
@@ -84,7 +84,7 @@ describe('t-visibility', () => {
     expect(times).toEqual([0, 1, 2, 5, 10, 20, 50, 100]);
   });
 
-  test('another quorum is told apart', { timeout: 60_000 }, () => {
+  test('control: another quorum does not match', { timeout: 60_000 }, () => {
     const { share, of } = measured(1, 1).get(5)!;
     expect(apart(share, of, theory(FILE, 1, 2).consistentAt(5 * MS).value)).toBeGreaterThan(2 * ERRORS);
     expect(apart(share, of, theory(FILE, 1, 1).consistentAt(7 * MS).value)).toBeGreaterThan(ERRORS);
@@ -154,7 +154,9 @@ describe('k-staleness', () => {
     expect(off(stale, 1 - kStaleness({ replicas: 4, r, w, k: 1 }))).toBeGreaterThan(ERRORS);
   });
 
-  test('quorums that are asked of all, or always of the same, are told apart', { timeout: 60_000 }, () => {
+  test('control: quorums that contact all replicas, or always the same ones, do not match', {
+    timeout: 60_000,
+  }, () => {
     expect(mean(shares(1, 1, 'all').stale)).toBe(0);
     // Itself first, and then in the order of the ring: some replicas are left out of two writes in three, one of none.
     const { within } = shares(1, 2, 'quorum');

@@ -20,7 +20,7 @@ interface Parts {
   readonly operations?: string;
   readonly rate?: string;
   readonly faults?: string;
-  /** With `front` clients ask a service that hands their requests on. */
+  /** With `front`, clients call a service that forwards their requests. */
   readonly target?: 'db' | 'front';
 }
 
@@ -57,7 +57,7 @@ function run(parts: Parts) {
 
 const CUT = '{ at: 1s, for: 2s, partition: isolate(db/3) }';
 
-describe('answers', () => {
+describe('responses', () => {
   test.each(['cas', 'increment'])(
     '%s is an error in the file, and refused where a service hands it on',
     (f) => {
@@ -72,7 +72,7 @@ describe('answers', () => {
     },
   );
 
-  test('a quorum that cannot be is refused', () => {
+  test('an impossible quorum is refused', () => {
     expect(run({ count: 2, params: 'replicas: 0, r: 3' }).operations[0]!.error).toContain('there are only 2');
   });
 
@@ -84,8 +84,8 @@ describe('answers', () => {
     expect(operations.every(({ outcome }) => outcome === 'ok')).toBe(true);
   });
 
-  // §4.4: versions that nobody had seen together are siblings.
-  test('siblings are kept, and returned if one asks for them', () => {
+  // §4.4: concurrent versions are siblings.
+  test('siblings are kept, and returned on request', () => {
     const settings = { params: 'readResult: siblings, context: coordinator, r: 1, w: 1', rate: '400/s' };
     const lists = run(settings)
       .operations.filter(({ f }) => f === 'read')
@@ -124,7 +124,7 @@ describe('replicas that were away', () => {
     expect(apart(params)).toBe(0);
   });
 
-  test('and not by nothing', () => {
+  test('stay stale without any repair mechanism', () => {
     // What is written again after the fault reaches all, so the last writes come before it ends.
     const parsed = parse({
       faults: CUT,
@@ -148,7 +148,7 @@ describe('replicas that were away', () => {
 describe('the ring', () => {
   const members = [4, 5, 6, 7, 8];
 
-  test('a key has N replicas, and everybody else stands in, in order', () => {
+  test('a key has N replicas, and the other nodes are fallbacks in ring order', () => {
     for (let key = 0; key < 50; key++) {
       const { owners, others } = preference(String(key), members, 3);
       expect([...owners, ...others].sort()).toEqual(members);
@@ -205,7 +205,7 @@ describe.each(['lww', 'version-vector'] as const)('merging, %s', (rule) => {
     );
   });
 
-  test('what overwrites instead is no join', () => {
+  test('control: overwriting is not a join', () => {
     const overwrite = (_old: readonly Version[], incoming: readonly Version[]) => incoming;
     const x = [version(0, 1)];
     const y = [version(1, 1)];

@@ -1,6 +1,6 @@
 /**
- * Multi-leader replication under faults drawn at random: what it promises holds, and mistakes planted in it are found
- * by the checker whose business they are. Seeds are fixed.
+ * Multi-leader replication keeps its guarantees under random faults, and planted bugs are found
+ * by the corresponding checker. Seeds are fixed.
  */
 import { describe, expect, test } from 'vitest';
 import { crdtSet } from '../../../models/replication/multi-leader/crdts.js';
@@ -45,7 +45,7 @@ const LIST = {
 /** Often enough for what is rare to happen. */
 const busy = { 'clients.app.arrivals': 'poisson(400/s)' };
 
-/** Members hear of each other late and out of order, and their clients look often meanwhile. */
+/** Members receive updates late and out of order, while their clients read often. */
 const late = {
   ...busy,
   'nodes.db.disk.sync': 'uniform(0.2ms, 2ms)',
@@ -63,7 +63,7 @@ interface Case {
   readonly network?: boolean;
 }
 
-/** What the file expects of registers is not said of other objects. */
+/** The file's expectations for registers do not apply to other objects. */
 const hold = ({ set = {}, expectations, model = multiLeader, runs = RUNS, network = true }: Case) =>
   assertHolds(
     loadScenario(FILE, { set: { expect: `[${CONVERGES}]`, ...set }, models: { [model.name]: model } }),
@@ -192,7 +192,7 @@ const removesUnseen = multiLeaderWith((choice) => {
 });
 const addsUp = multiLeaderWith(() => counterMergedBySum);
 
-/** What comes again because it was not acknowledged in time counts as new. */
+/** Treats a retransmitted update as new. */
 const appliedAgain: AnyModel = {
   ...right,
   on: {
@@ -209,7 +209,7 @@ const appliedAgain: AnyModel = {
   },
 };
 
-/** Once it has sent something on, it takes it for received. */
+/** Treats an update as received as soon as it is sent. */
 const relayForgets: AnyModel = {
   ...right,
   on: {
@@ -221,7 +221,7 @@ const relayForgets: AnyModel = {
   },
 };
 
-/** Answers before the disk has it. */
+/** Responds before the write is on disk. */
 const answersAtOnce: AnyModel = {
   ...right,
   on: {

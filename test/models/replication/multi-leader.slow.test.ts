@@ -1,4 +1,4 @@
-/** Multi-leader replication's protocol, in runs: who hears of what how often, what is lost, and what is refused. */
+/** The multi-leader protocol in simulated runs: how updates spread, what is lost, and what is refused. */
 import { describe, expect, test } from 'vitest';
 import { REUSED } from '../../../models/kit/key-value.js';
 import { mergedValue } from '../../../models/replication/multi-leader/plain.js';
@@ -46,7 +46,7 @@ const heldBy = ({ record }: Run): Json => {
 describe.each(['all-to-all', 'ring', 'star'])('%s', (topology) => {
   const calm = { ...params({ topology, antiEntropy: 'none' }), 'network.duplicate': '0%' };
 
-  test('everybody hears of everything once', () => {
+  test('every member receives every update once', () => {
     const run = runHunted(calm);
     expect(times(run, 'a duplicate operation arrives')).toBe(0);
     expect(times(run, 'an operation is sent again')).toBe(0);
@@ -56,7 +56,7 @@ describe.each(['all-to-all', 'ring', 'star'])('%s', (topology) => {
     expect(heldBy(run)).toHaveLength(3);
   });
 
-  test('what is lost on the way is sent again until it is there', () => {
+  test('lost updates are retransmitted until they arrive', () => {
     const run = runHunted({ ...calm, 'network.loss': '20%' });
     expect(times(run, 'an operation is sent again')).toBeGreaterThan(0);
     expect(times(run, 'a duplicate operation arrives')).toBeGreaterThan(0);
@@ -96,7 +96,7 @@ describe('counters', () => {
   });
 });
 
-test('clocks that differ lose as much as a partition, and stamps that follow what was seen do not', () => {
+test('skewed clocks lose as many writes as a partition, but causal stamps do not', () => {
   const run = runScenario(loadScenario(scenarioFile('multi-leader-partition')));
   const lost = (group: string) => meanOf(run, group, 'lost');
   expect(lost('in-step')).toBeGreaterThan(0.05);
@@ -134,7 +134,7 @@ describe('siblings are merged', () => {
   });
 });
 
-describe('what is asked', () => {
+describe('a request', () => {
   const answers = (settings: Settings) => runHunted(settings).record.clients[0]!.operations;
 
   test('is refused if the object has no such operation', () => {
@@ -175,7 +175,7 @@ describe('what is asked', () => {
   });
 });
 
-describe('what tests are told', () => {
+describe('test support', () => {
   test('conditions are all reached by a few runs with faults', () => {
     const settings = {
       ...params({ timestamps: 'wall', topology: 'ring' }),
@@ -190,7 +190,7 @@ describe('what tests are told', () => {
     expect(missed).toEqual([]);
   });
 
-  test('who may be gone for good depends on the topology', () => {
+  test('the nodes that may fail permanently depend on the topology', () => {
     const gone = (topology: string, antiEntropy = 1) =>
       multiLeader.assumes!({ topology, antiEntropy }).goneMax;
     expect([gone('all-to-all'), gone('ring'), gone('star')]).toEqual([undefined, 1, 0]);

@@ -98,7 +98,7 @@ describe('picking', () => {
     );
   });
 
-  test('only the first backup works, unless all are asked to', () => {
+  test('only the first backup is used, unless all are enabled', () => {
     const setup = { servers: 1, spare: 2, faults: [command(0, 'disable', 1)] };
     expect(haproxy('backup: spare', every(1, 4), setup).order).toBe('bbbb');
     expect(haproxy('backup: spare, backups: all', every(1, 4), setup).order).toBe('bcbc');
@@ -157,7 +157,7 @@ describe('queues', () => {
     expect(served('priorityOffset: 1ms', [0, 0, 0, -15])).toEqual([0, 1, 3, 2]);
   });
 
-  test('maxconn of the frontend delays, and refuses nobody', () => {
+  test('maxconn of the frontend delays requests, and refuses none', () => {
     expect(haproxy('maxRequests: 2', atOnce(8, { takes: 0.3 })).times).toEqual([
       0.3, 0.3, 0.6, 0.6, 0.9, 0.9, 1.2, 1.2,
     ]);

@@ -43,7 +43,7 @@ describe('picking', () => {
     expect(countOf(order[0]!, order)).toBe(1);
   });
 
-  test('least time leaves a server after one slow answer, and returns when that has faded', () => {
+  test('peak EWMA avoids a server after one slow response, and returns when that has decayed', () => {
     const behave: Setup['behave'] = (server, now) =>
       server === 'b' ? 0.002 : Math.abs(now - 2) < 0.06 ? 0.04 : 0.001;
     const { share } = balance('balance: peak-ewma, decay: 2s', every(0.1, 120), { servers: 2, behave });
@@ -53,7 +53,7 @@ describe('picking', () => {
     expect(share('a', 8, 9)).toBeGreaterThan(0);
   });
 
-  test('least time weighs latency by load', () => {
+  test('peak EWMA weights latency by load', () => {
     const { order } = balance('balance: peak-ewma', [...every(0.1, 2), ...atOnce(12, { at: 1 })], {
       servers: 2,
       behave: (server) => (server === 'a' ? 0.01 : 0.03),
@@ -154,7 +154,7 @@ describe('health', () => {
     expect([0, 2, 4].map((i) => Math.round(rotation[i + 1]![0] - rotation[i]![0]))).toEqual([2, 4, 6]);
   });
 
-  test('at most maxEjected are ejected, and none for a negative answer', () => {
+  test('at most maxEjected are ejected, and none for a negative result', () => {
     expect(balance('maxFails: 1', every(0.1, 7), only('abc', 'error')).order).toBe('a!b!c!b!c!b!c!');
     expect(balance('maxFails: 1, attempts: 3, retryErrors: true', every(0.1, 4), only('a', 'no')).paths).toBe(
       'a! b c a!',
@@ -313,7 +313,7 @@ describe('scenario files', () => {
     });
   });
 
-  test('a command for a node that is no server says so', () => {
+  test('a command for a node that is not a server is reported', () => {
     expect(() =>
       balance('', atOnce(1), { faults: ['at: 0s, request: lb, f: drain-server, nodes: spare'] }),
     ).toThrow(/spare.* is not a server/);

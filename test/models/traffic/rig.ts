@@ -25,11 +25,11 @@ export interface Setup {
   readonly servers?: number;
   /** Further servers, in the group `spare`. */
   readonly spare?: number;
-  /** Balancers, which the client asks in turn. */
+  /** The number of balancers, which the client calls in turn. */
   readonly workers?: number;
   readonly faults?: readonly string[];
   readonly latency?: string;
-  /** How a server treats a request or check, if it does not simply answer. */
+  /** How a server treats a request or check, if it does not simply respond. */
   readonly behave?: (server: string, now: number) => 'error' | 'hang' | 'no' | number | false;
 }
 

@@ -1,4 +1,4 @@
-/** Sagas: their course, their claims with negative controls, and what their scenarios say. */
+/** Sagas: their execution, their expectations with negative controls, and the results of their scenarios. */
 
 import { describe, expect, test } from 'vitest';
 import { sagasOf } from '../../../models/transactions/plugin/sagas.js';
@@ -72,7 +72,7 @@ describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
     expect(evaluations[1]!.reason).toContain('a stock of 1, but 2 were sold');
   });
 
-  test('a client that asks again joins its saga', () => {
+  test('a client that retries joins its existing saga', () => {
     const { record, order } = run({
       'nodes.orders.count': '3',
       'clients.app.timeout': '30ms',
@@ -85,7 +85,7 @@ describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
     expect(run({ faults: '[{ at: 50ms, for: 100ms, disk: ledger, sync: 6s }]' }).verdicts).toEqual(VALID);
   });
 
-  test('a fault that never ends leaves the claim undecided', () => {
+  test('a fault that never ends leaves the expectation inconclusive', () => {
     expect(run({ faults: '[{ at: 50ms, crash: orders }]' }).verdicts[0]).toBe('inconclusive');
   });
 });

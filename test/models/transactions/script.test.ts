@@ -1,4 +1,4 @@
-/** Scripts: errors, printing, claims, and the history. */
+/** Scripts: errors, printing, expectations, and the history. */
 import { expect, test } from 'vitest';
 import { recordEvents } from '../../../src/analysis/history/record-history.js';
 import { pairTransactions } from '../../../src/analysis/history/transaction.js';

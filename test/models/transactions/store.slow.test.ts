@@ -89,7 +89,7 @@ test('a sweep has the maximum of each measure whose maximum is bounded', () => {
   expect(maxima[0]!.value).toBeGreaterThan(2990);
 });
 
-test('doubt is short before the prepare or with replicas, and counts to the end if the coordinator stays away', () => {
+test('the in-doubt time is short before the prepare or with replicas, and lasts to the end if the coordinator stays down', () => {
   const early = dying('for: 3s, crash: executing(db)');
   expect(early.doubt).toBeLessThan(0.05);
   expect(early.waited).toBeGreaterThan(0.3);
@@ -132,7 +132,7 @@ clients:
   expect(record.clients[0]!.operations[0]!.error).toMatch(/snapshot too old/);
 });
 
-// Only a phantom tells repeatable-read from serializable: see anomalies.test.ts.
+// Only a phantom distinguishes repeatable-read from serializable: see anomalies.test.ts.
 test.each([
   ['read-uncommitted', ['read-committed']],
   ['read-committed', ['cursor-stability', 'read-atomic', 'repeatable-read', 'snapshot-isolation']],

@@ -55,7 +55,7 @@ mutants:
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "Math.max(latency, "
     replace: "Math.max(0, "
-    foundBy: ["least time leaves"]
+    foundBy: ["peak EWMA avoids a server after one slow response, and returns when that has decayed"]
   - name: random ignores weights
     source: docs/how-to/load-balancers.md
     file: src/model/balancing/random.ts

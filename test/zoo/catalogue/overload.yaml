@@ -20,7 +20,7 @@ mutants:
     test: test/models/kit/limiters.test.ts
     find: "= now + reset"
     replace: "= now + ahead + cost * interval"
-    foundBy: ["GCRA tells"]
+    foundBy: ["GCRA reports limit, remaining, reset and retry after"]
   - name: limit_req counts refused requests
     source: nginx 1.22.1, measured
     file: models/kit/limiters/buckets.ts

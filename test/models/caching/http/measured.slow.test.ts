@@ -29,9 +29,12 @@ describe('Varnish', () => {
     expect(fetches(`${VARNISH}, rush: ${rush}`, `0: ${GOOD} set-cookie`, requests)).toBe(expected);
   });
 
-  test.each(['private', 'no-store', 'no-cache', 'max-age=0', 's-maxage=0'])('so does %s', (header) => {
-    expect(fetches(VARNISH, `0: 200 1s ${header}`, '0: 20')).toBe('0.0 9*1.0 10*2.0');
-  });
+  test.each(['private', 'no-store', 'no-cache', 'max-age=0', 's-maxage=0'])(
+    'clients are also released in rounds with %s',
+    (header) => {
+      expect(fetches(VARNISH, `0: 200 1s ${header}`, '0: 20')).toBe('0.0 9*1.0 10*2.0');
+    },
+  );
 
   test.each([
     ['3.6: 1; 4.4: 1; 4.7: 1', 'v0.0@3.6 v0.0@4.4 v3.6@4.7'],
@@ -52,7 +55,7 @@ describe('Varnish', () => {
     ['close', '0.0 2.0 10.5 11.5', 'v0.0@10.5; 503@11.5'],
     ['503', '0.0 2.0 10.5 11.5', '503@10.5; 503@11.5'],
     ['404', '0.0 2.0', '404@10.5; 404@11.5'],
-  ])('grace hides a failed fetch, but no answer: %s', (status, fetched, later) => {
+  ])('grace hides a failed fetch, but not an error response: %s', (status, fetched, later) => {
     expect(play(VARNISH, `0: 200 0s max-age=1; 1: ${status} 0s`, '0: 1; 2: 1; 10.5: 1; 11.5: 1')).toEqual([
       fetched,
       `v0.0@0.0; v0.0@2.0; ${later}`,
@@ -81,7 +84,7 @@ describe('nginx', () => {
     expect(fetches(params, `0: 200 ${service} max-age=60`, '0: 50')).toBe(expected);
   });
 
-  test('waiting clients look again every 0.5 s, for 5 s', () => {
+  test('waiting clients poll every 0.5 s, for 5 s', () => {
     expect(answers(LOCK, '0: 200 50ms max-age=60', '0: 50')).toEqual(['v0.0@0.1 49*v0.0@0.5']);
     expect(answers(LOCK, '0: 200 7s max-age=60', '0: 50')).toEqual(['v0.0@7.0 49*v5.0@12.0']);
   });
@@ -125,7 +128,7 @@ clients: { users: { target: proxy, arrivals: constant(1000/s), operations: { rea
   });
 });
 
-test('Squid collapses only if told so', () => {
+test('Squid collapses requests only if configured to', () => {
   const both = (responses: string, requests: string) =>
     [SQUID, COLLAPSED].map((params) => fetches(params, responses, requests));
   expect(both(`0: ${GOOD}`, '0: 50')).toEqual(['50*0.0', '0.0']);
@@ -189,7 +192,7 @@ describe('compared', () => {
     ['503 0s', []],
     ['302 0s', []],
     ['302 0s max-age=60', FOUR],
-  ])('who caches %s', (response, expected) => {
+  ])('which proxies cache %s', (response, expected) => {
     expect(FOUR.filter((params) => count(params, `0: ${response}`, '0: 1; 0.5: 1') === 1)).toEqual(expected);
   });
 

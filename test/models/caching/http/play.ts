@@ -34,7 +34,7 @@ clients: { ${clients} }
 faults: [${faults}]`;
 }
 
-/** The times of the fetches, and the answers of each batch of requests. */
+/** The times of the fetches, and the responses to each batch of requests. */
 export function play(tiers: string, responses: string, requests: string): [string, string] {
   const fetches: string[] = [];
   const request: typeof httpOrigin.on.request = (state, message, ctx) => {

@@ -36,7 +36,7 @@ test.each(
   expect(play(params, responses, requests)).toEqual([fetches, answers]);
 });
 
-test('every read is answered, whatever the parameters and responses', () => {
+test('every read gets a response, for any parameters and origin responses', () => {
   const one = (...words: string[]) => fc.constantFrom(...words);
   const settings =
     'collapse: true|lockPoll: 0s|lockTimeout: 700ms|lockAge: 0s|rush: 1|capacity: 0|staleWhileRevalidate: unlimited|errorTtl: 1s|uncacheableTtl: 0s|backgroundUpdate: false|inactive: 0s';

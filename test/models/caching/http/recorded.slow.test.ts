@@ -1,4 +1,4 @@
-/** Scripts that were played against real proxies: the model fetches as often, and gives the same answers at the same times. */
+/** Scripts recorded against real proxies. The model makes as many fetches, and gives the same responses at the same times. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { agree, play } from './play.js';

@@ -16,7 +16,7 @@ import { kept, range } from './measured.js';
 
 const NAMES = POLICIES.map(({ name }) => name);
 
-/** Random operations beside a map that follows the cache’s answers and callbacks. Returns the most that was ever used. */
+/** Runs random operations and mirrors the cache's results and callbacks in a map. Returns the peak usage. */
 function exercise(policy: PolicyName, settings: Settings, keys: number, sizeMax: number): number {
   const random = createStreams(policy).named(String(settings.capacity));
   const below = (limit: number) => Math.floor(random() * random() * limit);
@@ -55,7 +55,7 @@ function exercise(policy: PolicyName, settings: Settings, keys: number, sizeMax:
   return peak;
 }
 
-test.each(NAMES)('%s holds what it says, and fills its capacity but no more', (policy) => {
+test.each(NAMES)('%s contains what it reports, and fills its capacity but no more', (policy) => {
   for (const capacity of [0, 1, 2, 3, 10, 120])
     expect(exercise(policy, { capacity, repair: true }, 5 + 4 * capacity, 1)).toBe(capacity);
   expect(exercise(policy, { capacity: Infinity, repair: true }, 20, 1)).toBeGreaterThan(15);

@@ -30,7 +30,7 @@ test('LFU recovers from a change of popularity', () => {
   expect(ratios).toEqual(measured.map((ratio) => expect.closeTo(ratio, 2)));
 });
 
-test('LRU tells old keys from new ones only if a second lies between them', () => {
+test('LRU distinguishes old keys from new ones only if they are a second apart', () => {
   const newerLost = (pause: number) => {
     const cache = createKeyCache('redis-lru', { capacity: 10_000 });
     for (const key of range(13_083)) {

@@ -1,6 +1,6 @@
 /**
- * What every algorithm promises: an owner among the members, all of them in order, no more moved than must be, and loads
- * in proportion to weights. Modulo is the one that breaks its word.
+ * Guarantees of every algorithm: the owner is a member, all members are ranked, movement is minimal, and loads are
+ * proportional to weights. Modulo is the exception.
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -13,7 +13,7 @@ import type { Algorithm, Change, Layout, Settings } from '../../../../models/kit
 import { randomKeys } from './keys.js';
 
 const KEYS = randomKeys(2000, 'algorithms');
-/** Small tables, so that there is something to be wrong with. */
+/** Small tables, so that errors become visible. */
 const SETTINGS: Partial<Settings> = { points: 40, tableSize: 5003 };
 const RUNS = { seed: 1, numRuns: 25 };
 const ids = (count: number) => Array.from({ length: count }, (_, i) => member(`n${i}`));
@@ -63,7 +63,7 @@ function movements(algorithm: Algorithm, count: number, steps: readonly Step[]):
 }
 
 describe.each(ALGORITHMS.map((each) => [each.name, each] as const))('%s', (_, algorithm) => {
-  test('the owner comes first, and everybody comes once', () => {
+  test('the owner comes first, and each member appears once', () => {
     const partitioner = partitionerOf(layoutOf(algorithm.name, ids(7), SETTINGS));
     for (let i = 0; i < 100; i++) {
       const key = KEYS.at(i);
@@ -111,7 +111,7 @@ describe.each(ALGORITHMS.map((each) => [each.name, each] as const))('%s', (_, al
       const { minOverMean, maxOverMean } = balanceOf(loads, members);
       expect(minOverMean).toBeGreaterThan(0.75);
       expect(maxOverMean).toBeLessThan(1.25);
-      // Equal shares would be found out.
+      // Control: equal shares are rejected.
       expect(balanceOf([1, 1, 1, 1], members).maxOverMean).toBeGreaterThan(2);
     });
 });
@@ -129,7 +129,7 @@ test('replicas are in different zones as long as there are zones', () => {
       expect(new Set(zones).size).toBe(3);
     }
   }
-  // The plain order would not do.
+  // Control: the plain order does not separate zones.
   const plain = partitionerOf(layoutOf('ring', members, SETTINGS));
   const alike = Array.from({ length: 50 }, (_, i) => [...plain.order(KEYS.at(i))].slice(0, 3)).filter(
     (chosen) => new Set(chosen.map((at) => members[at]!.zone)).size < 3,

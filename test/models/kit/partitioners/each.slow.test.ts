@@ -35,7 +35,7 @@ const balance = (layout: Layout, keys = KEYS) =>
 
 describe('bounded loads', () => {
   // Theorem 1 of the paper asks for no more than this.
-  test('nobody is above its limit, whatever the keys, and everybody finds a place', () => {
+  test('no member exceeds its limit for any keys, and every key is placed', () => {
     const skewed = fc.array(fc.nat(20), { minLength: 1, maxLength: 300 });
     const weights = fc.array(fc.constantFrom(1, 2, 5), { minLength: 1, maxLength: 8 });
     const overloads = (
@@ -82,7 +82,7 @@ describe('anchor', () => {
     come.reduce((before, id) => changed(before, { kind: 'add', member: member(id) }), layout);
 
   // Mendelson et al., §4: buckets come back in the opposite order in which they went.
-  test('whoever comes back in the opposite order finds its keys', () => {
+  test('members that return in reverse order get their keys back', () => {
     const { owners } = owned(start);
     const ownerIds = (layout: Layout) => Array.from(owned(layout).owners, (at) => layout.members[at]!.id);
     const before = Array.from(owners, (at) => start.members[at]!.id);
@@ -90,7 +90,7 @@ describe('anchor', () => {
     expect(ownerIds(add(drop(start, 'n3', 'n7'), 'n3', 'n7'))).not.toEqual(before);
   });
   // Algorithms 1 and 2: what is left when a bucket goes is remembered whole, and the key is hashed into that.
-  test('the working sets that it does not store', () => {
+  test('the implicit working sets match explicitly stored ones', () => {
     const steps = fc.array(fc.nat(1000), { minLength: 1, maxLength: 30 });
     fc.assert(
       fc.property(
@@ -168,7 +168,7 @@ describe('jump', () => {
 
 describe('multi-probe', () => {
   // Appleton & O'Reilly, abstract: 1 + 1/ε probes for a peak of 1 + ε; 21 for 1.05, asymptotically and on average.
-  test('more probes, more even', () => {
+  test('more probes give a more even load', () => {
     const peak = (probes: number) => {
       const layout = layoutOf('multi-probe', ids(50), { probes });
       return balance(layout, randomKeys(100_000, 'probes')).maxOverMean;
@@ -294,7 +294,7 @@ test.each([
   const keys = randomKeys(100_000, 'even');
   const { standardError } = balance(layoutOf(name, ids(20), { slots: 1000 }), keys);
   expect(standardError).toBeLessThan(bound);
-  // One member with half as much more would be found out.
+  // Control: a member with 50 % more is detected.
   const off = balanceOf([1.5 * 5000, ...new Array<number>(19).fill(5000)], ids(20)).standardError;
   if (bound < 0.1) expect(off).toBeGreaterThan(bound);
 });

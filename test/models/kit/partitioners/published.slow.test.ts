@@ -112,7 +112,7 @@ describe('maglev (NSDI 2016)', () => {
     expect([...fillTable([B0, B1, B2], [1, 1, 1], 7)]).toEqual([1, 0, 1, 0, 2, 2, 0]);
     expect([...fillTable([B0, B2], [1, 1], 7)]).toEqual([0, 0, 0, 0, 1, 1, 1]);
   });
-  test('everybody has as many entries as anybody, or one less', () => {
+  test('the numbers of entries per backend differ by at most one', () => {
     const table = partitionerOf(
       layoutOf(
         'maglev',

@@ -50,13 +50,13 @@ describe('Count-Min', () => {
       expect(beyond(epsilon, () => countMin.createFor(epsilon, delta))).toBeLessThanOrEqual(delta);
   });
 
-  test('a table that is too narrow does not keep it', () => {
+  test('control: a table that is too narrow breaks the bound', () => {
     const { width, depth } = countMin.createFor(0.002, 0.05);
     expect([width, depth]).toEqual([1360, 3]);
     expect(beyond(0.002, () => countMin.create(Math.floor(width / 10), depth))).toBeGreaterThan(0.05);
   });
 
-  test('what is long ago fades', () => {
+  test('old counts decay', () => {
     const sketch = countMin.create(100, 3);
     countMin.add(sketch, hashOf('a'), 8);
     countMin.halve(sketch);
@@ -74,7 +74,7 @@ describe('Space-Saving', () => {
   };
 
   // Theorem 2, and lemma 3.4.
-  test('has everybody with more than 1/k of all, and no count is off by more than it says', () => {
+  test('contains every item above 1/k of the total, and each count is within its error bound', () => {
     for (const capacity of [20, 100, 400]) {
       const found = watch(capacity);
       const names = new Set(found.map(({ item }) => item));
@@ -119,13 +119,13 @@ describe('Bloom filters', () => {
     [100_000, 7],
     [60_000, 4],
     [200_000, 3],
-  ])('with %i bits and %i hashes as often wrong as the formula says', (bits, hashes) => {
+  ])('with %i bits and %i hashes the false positive rate matches the formula', (bits, hashes) => {
     const expected = formula(bits, inside.length, hashes);
     const tolerance = 4 * Math.sqrt((expected * (1 - expected)) / outside.length) + 0.04 * expected;
     expect(Math.abs(falsePositives(bloom.create(bits, hashes), 1) - expected)).toBeLessThan(tolerance);
   });
 
-  test('the optimal number of hashes is better than one more or less by three, and as good as was asked for', () => {
+  test('the optimal number of hashes beats three more or fewer, and meets the requested error rate', () => {
     const filter = bloom.createFor(inside.length, 0.01);
     const { bits, hashes } = filter;
     expect([bits, hashes]).toEqual([95_851, 7]);
@@ -153,7 +153,7 @@ describe('cuckoo filters', () => {
     mean(items(40_000, 'out ').map((item) => (cuckoo.has(filter, hashOf(item)) ? 1 : 0)));
 
   // §4 of the paper: ε ≤ 2b/2^f, and near to it at full load. Four standard errors, a level below 1e-4.
-  test.each([8, 10, 12])('with %i bits at most 2b/2^f of the others seem to be in it', (bits) => {
+  test.each([8, 10, 12])('with %i bits the false positive rate is at most 2b/2^f', (bits) => {
     const { filter, taken } = fill(4096, bits, 15_500);
     expect(taken.length).toBe(15_500);
     const bound = (2 * cuckoo.BUCKET_SIZE) / 2 ** bits;
@@ -168,14 +168,14 @@ describe('cuckoo filters', () => {
   });
 
   // Table 2 of the paper: with four places in a bucket 95 % can be filled.
-  test('is filled to 95 %, says when it is full, and loses nobody then', () => {
+  test('fills to 95 %, reports when it is full, and loses no item', () => {
     const { filter, taken } = fill(1024, 16, 4200);
     expect(taken.length).toBeLessThan(4097);
     expect(taken.length).toBeGreaterThan(0.95 * 4096);
     expect(taken.filter((item) => !cuckoo.has(filter, hashOf(item)))).toEqual([]);
   });
 
-  test('whoever is taken out is out, and all others are still in', () => {
+  test('a deleted item is absent, and all others remain', () => {
     const { filter, taken } = fill(1024, 20, 3000);
     for (const item of taken.slice(0, 1500)) expect(cuckoo.remove(filter, hashOf(item))).toBe(true);
     expect(taken.slice(1500).filter((item) => !cuckoo.has(filter, hashOf(item)))).toEqual([]);
@@ -224,7 +224,7 @@ describe('HyperLogLog', () => {
     expect(spread(20_000, 6).deviation).toBeGreaterThan((1.3 * 1.04) / Math.sqrt(2 ** 10));
   });
 
-  test('seeing something again changes nothing, and two can be put together', () => {
+  test('duplicates change nothing, and two sketches can be merged', () => {
     const seen = (from: number, to: number) => {
       const sketch = hyperLogLog.create(10);
       for (let i = from; i < to; i++) hyperLogLog.add(sketch, hashOf(`${i}`));

@@ -1,4 +1,4 @@
-/** The queue keeps its promises under drawn faults, and is empty some time after they have ended. */
+/** The queue keeps its guarantees under generated faults, and drains some time after they have ended. */
 
 import { expect, test } from 'vitest';
 import { runCase } from '../../../../src/experiment/hunt/case.js';

@@ -98,7 +98,7 @@ export function experiment(given: Experiment, seed = '1') {
   };
 }
 
-/** So many messages at one instant. */
+/** The given number of messages at one instant. */
 export const burst = (count: number, at = 0.1) => [{ at, count }];
 
 /** The messages of each subscription. */
