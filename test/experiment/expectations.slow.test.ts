@@ -81,7 +81,7 @@ describe('session guarantees', () => {
     ['registers', undefined],
     ['lists', '{ read: 50%, append: 50% }'],
   ])(
-    'who reads from any replica loses sight of own writes and earlier reads, but replicas apply in order: %s',
+    'reads from any replica violate read-your-writes and monotonic reads, but replicas apply in order: %s',
     (_, operations) => {
       const scenario = raft({
         params: 'reads: stale',
@@ -189,7 +189,7 @@ describe('convergence', () => {
   });
 
   test.each(['partition: isolate(db/2)', 'crash: db/2', 'pause: db/2', 'delay: db/2, by: 1s'])(
-    'one that suffers to the end does not count: %s',
+    'a replica whose fault lasts to the end does not count: %s',
     (what) => {
       const [evaluation] = evaluations(
         raft({ expect: expectations, faults: [`at: 1s, ${what}`], until: '4s' }),

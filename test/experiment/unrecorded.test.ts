@@ -25,7 +25,7 @@ const keeping = (scenario: Scenario, history: boolean): Scenario => ({
 
 /** Includes faults, because attributing an operation to a fault must not depend on when that is computed. */
 test.each(['examples/frontend.yaml', 'consensus/raft-leader-partition.yaml', 'examples/station.yaml'])(
-  '%s comes to the same with and without a history',
+  '%s gives the same result with and without a history',
   (file) => {
     const [kept, passing] = [true, false].map((history) => {
       const scenario = keeping(load(file), history);

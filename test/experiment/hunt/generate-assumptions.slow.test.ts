@@ -160,7 +160,7 @@ describe('clocks', () => {
 const HEALED = 2.5 * S;
 const PROGRESS = 1.2 * S; // a quarter more is the calm phase
 
-/** Faults that were under way in the calm phase, and all nodes that they had hit. */
+/** Faults that were active in the calm phase, and all nodes that they had affected. */
 function lingering(
   scenario: Scenario,
   known = models,

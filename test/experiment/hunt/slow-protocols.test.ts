@@ -102,7 +102,7 @@ function found(lease: string, wall: boolean, seeds = 200): number | undefined {
 }
 
 test.each(['2s', '10s', '30s'])(
-  'leases of %s that go by the wall clock are found',
+  'leases of %s that use the wall clock are found to be unsafe',
   { timeout: 60_000 },
   (lease) => {
     expect(found(lease, true)).toBeDefined();
@@ -110,7 +110,7 @@ test.each(['2s', '10s', '30s'])(
 );
 
 test.each(['2s', '10s'])(
-  'control: leases of %s that go by the monotonic clock are not accused',
+  'control: leases of %s that use the monotonic clock pass',
   { timeout: 60_000 },
   (lease) => {
     expect(found(lease, false, effort(40, 200))).toBeUndefined();

@@ -112,7 +112,7 @@ test('a model that exits the process in every run does not pass, even with exit 
   expect(run(file, '--jobs', '1').status).toBe(2);
 });
 
-test('Ctrl-C finishes the runs under way and keeps what is done', async () => {
+test('Ctrl-C finishes the runs in progress and keeps the completed results', async () => {
   const file = own('chatty', "} process.stderr.write('.'); {");
   const child = spawn(
     'node',

@@ -155,7 +155,7 @@ test('a design that sustains no load fails, also with two threads', () => {
 });
 
 test.runIf(effort(0, 1))(
-  'the search ends for a design that holds everything, with more in flight than clients allow by default',
+  'the search ends for a design that sustains any load, with more in flight than clients allow by default',
   () => {
     const text = station('servers: unlimited, service: 500ms', 'arrivals: poisson(7000/s)');
     const found = limit(text, '--slo', 'mean(users) < 1s', '--runs', '2', '--confidence', '70%');
@@ -190,7 +190,7 @@ test.each([
 });
 
 test.runIf(effort(0, 1))(
-  'the order service holds 700 to 745/s, threads give first, and 1,500/s needs seven servers',
+  'the order service sustains 700 to 745/s, threads are the bottleneck, and 1,500/s needs seven servers',
   () => {
     const found = limit(
       readFileSync(new URL('../../../scenarios/services/orders.yaml', import.meta.url), 'utf8'),

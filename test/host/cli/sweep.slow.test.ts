@@ -90,7 +90,7 @@ describe('a sweep', () => {
   });
 
   test.each(['SIGINT', 'SIGKILL'] as const)(
-    'goes on after %s at any moment, to the same bytes',
+    'resumes after %s at any moment, and gives the same bytes',
     async (signal) => {
       rmSync(join(DIR, 'out'), { recursive: true });
       const [points, delay] = [Math.floor(Math.random() * 9), Math.random() * 60];

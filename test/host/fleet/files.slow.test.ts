@@ -21,7 +21,7 @@ function optionsIn(text: string): readonly (readonly [command: string, option: s
 }
 
 test.each([GUIDE, 'kubernetes.yaml', 'kubernetes-hunt.yaml', 'slurm.sh'])(
-  '%s: there are such commands and options',
+  '%s uses only commands and options that exist',
   (name) => {
     const options = optionsIn(textOf(name));
     expect(options.length).toBeGreaterThan(0);

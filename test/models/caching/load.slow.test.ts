@@ -65,7 +65,7 @@ const many = {
 };
 
 test.each(ALGORITHMS.map(({ name }) => name))(
-  '%s: each key is fetched once, whichever node is asked',
+  '%s: each key is fetched once, whichever node gets the request',
   (partitioner) => {
     const { arrivalsAt } = run({ ...many, params: { partitioner } });
     expect(arrivalsAt('db')).toEqual([20]);

@@ -218,7 +218,7 @@ describe('hunted', () => {
       );
 
   test.each(['lamport', 'hybrid', 'vector'] as const)(
-    'a node that forgets its %s stamp in a crash is found, and one that does not is not accused',
+    'a node that loses its %s stamp in a crash fails, and one that keeps it passes',
     (clock) => {
       // A hybrid stamp that is forgotten is missed only while the node's clock has not caught up.
       const settings = { 'hunt.kinds': '[crash]', 'nodes.node.clock.offset': 'uniform(0ms, 1s)' };

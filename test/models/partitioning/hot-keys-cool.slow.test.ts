@@ -18,7 +18,7 @@ const params = (more: string) => ` coldBelow: 80%, window: 200ms, requestsMin: 6
 
 describe('guarantees', () => {
   test.each(['mitigation: split', 'mitigation: copy, cleanReads: true', 'mitigation: none'])(
-    '%s: nobody misses a write while keys become hot and cool down',
+    '%s: no read misses a write while keys become hot and cool down',
     (mitigation) => {
       for (const seed of effort(['1'], ['1', '2', '3'])) {
         const {

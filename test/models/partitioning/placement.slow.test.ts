@@ -155,7 +155,7 @@ describe('the monitor', () => {
   });
 });
 
-test('what is not told is not measured', () => {
+test('a quantity that is not specified is not measured', () => {
   const metrics = (told: 'balance' | 'movement' | 'cost') =>
     Object.keys(measure(layout('ring', 5, 0), randomKeys(100, 'm'), 1, told));
   expect(metrics('balance')).toEqual(['keys', 'lost', 'balance']);

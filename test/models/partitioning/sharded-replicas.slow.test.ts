@@ -29,7 +29,7 @@ const SHORT: Settings = {
   faults: "[{ at: 2s, crash: 'random(others(coordinator(store)))' }]",
 };
 
-/** Nine nodes beside the coordinator. */
+/** Nine nodes in addition to the coordinator. */
 const groupWith = (params: Partial<Group['params']>): Group => ({
   params: {
     ...{ partitioner: 'ring', virtualNodes: 50, slots: 64, initialMembers: 0, replicas: 3, zones: 3 },
@@ -67,22 +67,19 @@ describe('copies of a slot', () => {
 describe('a permanently failed node', { timeout: TIMEOUT }, () => {
   const SEEDS = Array.from({ length: effort(2, 10) }, (_, i) => `${i + 1}`);
 
-  test.each([2, 3])(
-    'costs nothing that was acknowledged, and nobody waits after a while (%i copies)',
-    (count) => {
-      for (const seed of SEEDS) {
-        const record = lossOf({ [`${P}.replicas`]: `${count}` }, seed);
-        expect(record.violations).toEqual([]);
-        // The failure is detected after a second, and requests to the node are retried after 300 ms.
-        const late = record.clients[0]!.operations.filter(({ invokedAt }) => invokedAt > 3.5 * S);
-        expect(late.length).toBeGreaterThan(500);
-        expect(late.filter(({ outcome }) => outcome !== 'ok')).toEqual([]);
-        // Every slot that it held has all its copies again.
-        expect(measured(record, 'change')).toHaveLength(1);
-        expect(measured(record, 'under-replicated').length).toBeGreaterThan(0);
-      }
-    },
-  );
+  test.each([2, 3])('loses no acknowledged write, and requests soon stop waiting (%i copies)', (count) => {
+    for (const seed of SEEDS) {
+      const record = lossOf({ [`${P}.replicas`]: `${count}` }, seed);
+      expect(record.violations).toEqual([]);
+      // The failure is detected after a second, and requests to the node are retried after 300 ms.
+      const late = record.clients[0]!.operations.filter(({ invokedAt }) => invokedAt > 3.5 * S);
+      expect(late.length).toBeGreaterThan(500);
+      expect(late.filter(({ outcome }) => outcome !== 'ok')).toEqual([]);
+      // Every slot that it held has all its copies again.
+      expect(measured(record, 'change')).toHaveLength(1);
+      expect(measured(record, 'under-replicated').length).toBeGreaterThan(0);
+    }
+  });
 
   test('control: with one copy its keys are gone', () => {
     const record = lossOf({ [`${P}.replicas`]: '1' });

@@ -146,7 +146,7 @@ test('two choices instead of one: the queues of many servers nearly vanish', () 
 });
 
 test.each(['random', 'least-connections', 'redundant'])(
-  'the answer may come from elsewhere: %s',
+  'the response may come from another node: %s',
   (policy) => {
     const nodes = `
   users: { model: test/asker, params: { pause: 10ms, targets: [front] } }
@@ -175,7 +175,7 @@ test('a server that refuses fails the request, and one that never responds times
 });
 
 test.each(['never', 'on-start', 'on-completion'])(
-  'what is over is forgotten: copies taken back %s',
+  'completed requests are freed when copies are cancelled %s',
   (cancel) => {
     const nodes = farm(4, 'exponential(2.5ms)', `balance: redundant, choices: 3, cancel: ${cancel}`, '4ms');
     simulated(nodes, { seed: '1', warmUp: 0, duration: 4 }, (world) => {

@@ -83,10 +83,10 @@ describe('a violation is detected for', () => {
     fails(FILE, settings, [expectation]).toThrow(`${expectation} does not hold`);
   });
 
-  // It had read a write that was still under way, and wrote over it without knowing: reads are regular, not atomic
+  // The client read a write that was still in flight, and overwrote it unknowingly: reads are regular, not atomic
   // (Lamport, "On Interprocess Communication", 1986), and so a session may see again what it replaced. One case in some
   // hundred shows it, so it is named.
-  test('a write that was read while it was under way', () => {
+  test('a write that was read while it was in flight', () => {
     const failures = (readRepair: string) => {
       const parsed = load('replication/leaderless-hunt.yaml', {
         [param('readRepair')]: readRepair,

@@ -135,7 +135,7 @@ describe('k-staleness', () => {
     const of = (key: string) => measures.find((each) => each.key === key)!.values;
     return { stale: of('stale'), within: (k: number) => of(`within-${k}`) };
   };
-  /** Reads between two writes see the same copies; so many of them count as one, to be on the safe side. */
+  /** Reads between two writes see the same copies, so this many of them conservatively count as one sample. */
   const ALIKE = 4;
   const off = (values: readonly number[], expected: number) =>
     Math.abs(mean(values) - expected) /

@@ -81,7 +81,7 @@ describe('counters', () => {
     (heldBy(run) as readonly (readonly [Json, number])[]).reduce((sum, [, value]) => sum + value, 0);
 
   test.each([1, 2, 3])(
-    'as CRDTs count what was acknowledged, and no more than was asked for: seed %i',
+    'as CRDTs count at least the acknowledged increments, and at most the requested ones: seed %i',
     (seed) => {
       const run = runHunted({ ...counter, ...params({ conflicts: 'crdt' }) }, seed);
       const { operations } = run.record.clients[0]!;

@@ -19,7 +19,7 @@ describe.each(['read-committed', 'snapshot-isolation', 'serializable-snapshot'])
     expect(differences(GET_OR_CREATE, `isolation: ${level}`)).toBe('');
   });
 
-  test('a duplicate key is reported at once beside a row lock, but waits for a writer', () => {
+  test('a duplicate key is reported immediately despite a row lock, but waits for a writer', () => {
     const script = `
       insert into t values (1, 10);
       begin; -- T1

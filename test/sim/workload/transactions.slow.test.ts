@@ -119,7 +119,7 @@ test.each([
 });
 
 test.each(['null', '[["r",1,null]]', '[["r",1,null],["append",1,[1]]]', '[["r",1,7],["append",1,1]]'])(
-  'the answer %s is malformed',
+  'the response %s is malformed',
   (answer) => {
     const { evaluations } = scripted(
       '',

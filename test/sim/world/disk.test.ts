@@ -172,7 +172,7 @@ describe('syncs', () => {
     expect(found).toEqual([[], 5 * MS, ['synced', 'pending'], ['synced']]);
   });
 
-  test('a sync under way at a crash neither completes nor makes anything durable', () => {
+  test('a sync in progress at a crash neither completes nor makes anything durable', () => {
     const world = createWorld();
     const synced: number[] = [];
     const model = modelOf({

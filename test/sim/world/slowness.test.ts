@@ -29,7 +29,7 @@ function workshop(discipline: Discipline, services: readonly number[]) {
 
 describe('a slow node', () => {
   test.each(['fifo', 'processor-sharing'] as const)(
-    'works %s at its speed, half done or not',
+    'runs %s jobs at its reduced speed, including jobs already in progress',
     (discipline) => {
       const { world, db, when, done } = workshop(discipline, [10]);
       const by = effect(4);
@@ -90,7 +90,7 @@ describe('a slow node', () => {
   const services = fc.array(fc.integer({ min: 1, max: 30 }), { minLength: 1, maxLength: 5 });
 
   test.each(['fifo', 'preemptive', 'srpt', 'processor-sharing'] as const)(
-    'does as much %s work as its speeds add up to, whatever befalls it',
+    'completes as much %s work as the integral of its speed, under any faults',
     (discipline) => {
       fc.assert(
         fc.property(phases, services, (script, jobs) => {

@@ -34,7 +34,7 @@ const balance = (layout: Layout, keys = KEYS) =>
   balanceOf(loadsOf(owned(layout, keys).owners, layout.members.length), layout.members);
 
 describe('bounded loads', () => {
-  // Theorem 1 of the paper asks for no more than this.
+  // Theorem 1 of the paper guarantees no more than this.
   test('no member exceeds its limit for any keys, and every key is placed', () => {
     const skewed = fc.array(fc.nat(20), { minLength: 1, maxLength: 300 });
     const weights = fc.array(fc.constantFrom(1, 2, 5), { minLength: 1, maxLength: 8 });
@@ -181,7 +181,7 @@ describe('multi-probe', () => {
 });
 
 describe('maglev', () => {
-  // Eisenbud et al., §5.3: a larger table changes less beside what must change.
+  // Eisenbud et al., §5.3: a larger table has fewer changes beyond the necessary ones.
   test('when one of 100 leaves, few entries of others move, fewer in a larger table', () => {
     const strays = (tableSize: number) => {
       const start = layoutOf('maglev', ids(100), { tableSize });

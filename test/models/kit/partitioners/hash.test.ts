@@ -75,7 +75,7 @@ const bytesOf = (...words: readonly number[]) =>
   Uint8Array.from(words.flatMap((x) => [x, x >>> 8, x >>> 16, x >>> 24]));
 const bytesOf64 = (...words: readonly Word[]) => bytesOf(...words.flatMap(({ high, low }) => [low, high]));
 
-// SMHasher, main.cpp: the codes by which its table tells the functions.
+// SMHasher, main.cpp: the verification codes that identify the functions in its table.
 test('SMHasher’s verification codes', () => {
   expect(verification(4, (key, seed) => bytesOf(murmur3x32(key, seed)))).toBe('b0f57ee3');
   expect(verification(16, (key, seed) => bytesOf64(...murmur3x128(key, seed)))).toBe('6384ba69');

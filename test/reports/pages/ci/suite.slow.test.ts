@@ -12,7 +12,7 @@ const failed = (suite: ReturnType<typeof suiteOfHunt>) =>
   suite.checks.filter(({ problems }) => problems.length > 0).map(({ name }) => name);
 
 test.each(Object.entries(suites))(
-  '%s: the checks come to the verdict, and all passed if it is valid',
+  '%s: the checks match the verdict, and all pass if the verdict is pass',
   (_, make) => {
     const suite = make();
     expect(worst(suite.checks.map(verdictOf))).toBe(suite.verdict);
