@@ -159,7 +159,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
 
   test('the editor explains, reports mistakes, and completes', async () => {
     await page.locator('.cm-content').getByText('threads', { exact: true }).hover();
-    await sees('.help', 'Number of threads');
+    await sees('.help', 'processes concurrently');
     await page.press('.cm-content', 'Control+End');
     await page.keyboard.type('warm');
     await sees('#problems', /Line 16: expected/);
@@ -172,8 +172,8 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
 
   test.each([
     ['a model', linkTo(SHOP.replace('service', './mine.js')), '#problems', 'runs no code'],
-    ['words', linkTo(`${SHOP}plugins: [./mine.js]`), '#status', 'Refused: the plugins ./mine.js'],
-    ['many nodes', linkTo(SHOP.replace('db: {', 'db: { count: 2001,')), '#status', 'asks for 2,003 nodes'],
+    ['words', linkTo(`${SHOP}plugins: [./mine.js]`), '#status', 'plugins ./mine.js cannot be loaded'],
+    ['many nodes', linkTo(SHOP.replace('db: {', 'db: { count: 2001,')), '#status', 'has 2,003 nodes'],
     ['a long run', linkTo(SHOP.replace('4s', '10h')), '#status', 'events in a run'],
     [
       'a data file',
@@ -218,7 +218,7 @@ clients: { users: { target: server, arrivals: poisson(100/s), operations: { requ
       .toContain('Content Security Policy');
   });
 
-  test.each(SHIPPED)('the digest of %s is that of the command line', async (path) => {
+  test.each(SHIPPED)('the digest of %s matches that of the command line', async (path) => {
     await open(SCENARIOS + path);
     expect(await answer()).toBe(answerOfCommand(SCENARIOS + path));
   });
