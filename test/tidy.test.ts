@@ -10,7 +10,7 @@ interface Source {
   readonly text: string;
 }
 
-interface ProbedBehaviour {
+interface Convention {
   readonly name: string;
   readonly applies: (path: string) => boolean;
   /** What is wrong with a file, if anything. */
@@ -35,7 +35,7 @@ const forbids =
   ({ text }: Source) =>
     code(text).match(pattern)?.[0];
 
-const HABITS: readonly ProbedBehaviour[] = [
+const CONVENTIONS: readonly Convention[] = [
   {
     name: 'no wall clock and no randomness but our own',
     applies: isPure,
@@ -53,8 +53,8 @@ const HABITS: readonly ProbedBehaviour[] = [
   {
     name: 'no async in pure folders, but for experiments, which wait for runs',
     applies: (path) => isPure(path) && !WAITING.test(path),
-    // A quoted scenario keyword with the same name is allowed.
-    breach: forbids(/(?<!')\basync\b(?!')|\bawait\b|\bPromise\b|\bsetTimeout|queueMicrotask/),
+    // The scenario keyword with the same name is allowed: it is quoted, or it ends a line of YAML.
+    breach: forbids(/\basync\b(?!['`\n])|\bawait\b|\bPromise\b|\bsetTimeout|queueMicrotask/),
     bad: { path: 'src/sim/world/x.ts', text: 'export const f = async () => 1;' },
   },
   {
@@ -109,13 +109,15 @@ test('there are files to check', () => {
   expect(sources.filter(({ path }) => isPure(path)).length).toBeGreaterThan(50);
 });
 
-for (const habit of HABITS) {
-  test(habit.name, () => {
+for (const convention of CONVENTIONS) {
+  test(convention.name, () => {
     const breaches = sources
-      .filter(({ path }) => habit.applies(path))
-      .map((source) => ({ path: source.path, found: habit.breach(source) }))
+      .filter(({ path }) => convention.applies(path))
+      .map((source) => ({ path: source.path, found: convention.breach(source) }))
       .filter(({ found }) => found !== undefined);
     expect(breaches).toEqual([]);
-    expect(habit.applies(habit.bad.path) && habit.breach(habit.bad) !== undefined).toBe(true); // negative control
+    expect(convention.applies(convention.bad.path) && convention.breach(convention.bad) !== undefined).toBe(
+      true,
+    ); // negative control
   });
 }

@@ -1,7 +1,4 @@
-/**
- * Arbitrary scenarios, with everything that a scenario file can say but what needs a data file. Made from the example and the
- * tiny models beside it.
- */
+/** Arbitrary scenarios over the example models, with every feature of scenario files that needs no data file. */
 import * as fc from 'fast-check';
 import { parseScenario } from '../../src/host/builtin.js';
 import type { Arrivals, SingleArrivals } from '../../src/language/arrivals/index.js';

@@ -1,3 +1,4 @@
+/** Parameters of chain replication. */
 import { shared } from '../../kit/params.js';
 
 export const params = {

@@ -12,7 +12,7 @@ import type { Cause, Policy } from '../../model/policy.js';
 import { after } from './balance.js';
 import { Attempt, add, type Edge, firstOf, Operation, remove, underWay } from './edge.js';
 import { type Engine, nothing, type Step, TIMEOUT } from './engine.js';
-import { joined, wasAsked } from './fallback.js';
+import { failureOf, joined, substituted, wasAsked } from './fallback.js';
 import { passGates } from './gates.js';
 import { joinTokens } from './identity.js';
 import { Ledger } from './ledger.js';
@@ -339,26 +339,14 @@ export class Calls implements Engine {
     // A hedged request that is still in progress may take effect.
     if (operation.last !== undefined) operation.unknownOutcome ??= answer;
     while (operation.last !== undefined) this.withdraw(operation.last);
-    const { unknownOutcome, tokens } = operation;
-    const weakest: Response =
-      unknownOutcome === undefined
-        ? answer
-        : { ...answer, status: 'unknown', error: unknownOutcome.error, code: unknownOutcome.code };
-    this.fallBack(operation, weakest.tokens === tokens ? weakest : { ...weakest, tokens });
+    this.fallBack(operation, failureOf(operation, answer));
   }
 
   private fallBack(operation: Operation, answer: Response): void {
     const { edge, policy, question: outgoing } = operation;
     const { fallback } = policy;
     if (fallback.kind === 'none') this.finish(operation, answer);
-    else if (fallback.kind === 'value')
-      this.finish(operation, {
-        ...answer,
-        status: 'ok',
-        value: fallback.value,
-        degraded: true,
-        meta: undefined,
-      });
+    else if (fallback.kind === 'value') this.finish(operation, substituted(answer, fallback.value));
     else if (wasAsked(operation, fallback.group)) this.finish(operation, answer);
     else {
       const rest = { ...outgoing, until: operation.until };

@@ -20,6 +20,20 @@ export const FALLBACKS: readonly Variant[] = [
   },
 ];
 
+/** The outcome of an operation whose attempts all failed. It is unknown if any attempt may have taken effect. */
+export function failureOf({ unknownOutcome, tokens }: Operation, last: Response): Response {
+  const weakest: Response =
+    unknownOutcome === undefined
+      ? last
+      : { ...last, status: 'unknown', error: unknownOutcome.error, code: unknownOutcome.code };
+  return weakest.tokens === tokens ? weakest : { ...weakest, tokens };
+}
+
+/** Replaces a failure with the value of a fallback. */
+export function substituted(failure: Response, value: Response['value']): Response {
+  return { ...failure, status: 'ok', value, degraded: true, meta: undefined };
+}
+
 /** Whether the group was already called for this operation. Two groups may be each other's fallback. */
 export function wasAsked(operation: Operation, group: string): boolean {
   for (let each: Operation | undefined = operation; each !== undefined; each = each.insteadOf)

@@ -16,10 +16,10 @@ mutants:
     foundBy: [linearizable(app)]
   - name: of several attempts the last outcome stands, not the weakest
     source: 'Herlihy and Wing 1990: what was not answered may have happened'
-    file: src/sim/calls/calls.ts
+    file: src/sim/calls/fallback.ts
     test: test/sim/calls/outcomes.test.ts
-    find: 'unknownOutcome === undefined ? answer :'
-    replace: 'unknownOutcome !== null ? answer :'
+    find: unknownOutcome === undefined
+    replace: unknownOutcome !== null
     foundBy: ['one may have happened and the last was refused: nobody knows']
   - name: a redirect begins a new operation
     source: Raft §8
