@@ -92,7 +92,7 @@ describe('the page on property tests', () => {
     writeFileSync(join(project.folder, 'register.mjs'), buggy.text);
     const replayed = project.run(command);
     expect(replayed.output).toMatch(/^FAIL/m);
-    expect(replayed.output).toMatch(/the same run as was written down/);
+    expect(replayed.output).toMatch(/reproduced the recorded run/);
   });
 });
 
@@ -122,7 +122,7 @@ describe('the page on histories', () => {
   test('the harness finds the stale replica, and mistakes in the history are reported', () => {
     expect(ran.map(({ code }) => code)).toEqual([0, 1, 1]);
     expect(ran[2]!.output).toMatch(
-      /order of their times[\s\S]*milliseconds since 1970[\s\S]*answered write "OK"/,
+      /not in time order[\s\S]*milliseconds since 1970[\s\S]*completed write "OK"/,
     );
   });
 });
