@@ -1,4 +1,4 @@
-/** Parses sections of a file: reads nodes against field definitions, and collects all problems with positions. */
+/** Parses YAML mappings against field definitions, and collects all problems with their positions. */
 import type { z } from 'zod';
 import { invariant } from '../kernel/invariant.js';
 import type { Json } from '../kernel/json.js';
@@ -61,7 +61,7 @@ export type Fields = Readonly<Record<string, z.ZodType>>;
 /** The parsed values; fields with problems are absent. */
 export type Values<F extends Fields> = { readonly [K in keyof F]?: z.output<F[K]> };
 
-/** A parsed section: its values and their positions. */
+/** A parsed mapping: its values and their positions. */
 export interface Section<F extends Fields> {
   readonly values: Values<F>;
   /** The node of a field, if present in the file. */
@@ -69,8 +69,8 @@ export interface Section<F extends Fields> {
 }
 
 /**
- * Parses a map: reports unknown keys, missing ones, and each field's own problems. `null` counts as absent, because an
- * empty YAML section is `null`. Missing keys are reported at `at`. `former` has hints for keys of earlier versions.
+ * Parses a mapping, and reports unknown keys, missing keys and invalid values. `null` counts as absent, because YAML
+ * parses an empty value as `null`. Missing keys are reported at the offset `at`. `former` has hints for renamed keys.
  */
 export function readFields<F extends Fields>(
   context: ParseContext,

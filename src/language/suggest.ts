@@ -4,7 +4,7 @@ import { listed } from '../kernel/text.js';
 /** Maximum length of a word to compare, because the cost grows with the product of the lengths. */
 const LONGEST = 64;
 
-/** The most similar word within an edit distance of a third of the length, the first of equals; or `undefined`. */
+/** Returns the most similar known word, or `undefined` if the edit distance exceeds a third of the word's length. */
 export function nearest(word: string, known: Iterable<string>): string | undefined {
   if (word.length > LONGEST) return undefined;
   const limit = Math.max(1, Math.floor(word.length / 3));
@@ -51,7 +51,7 @@ export function editDistance(a: string, b: string): number {
   return last[b.length] ?? 0;
 }
 
-/** Joins words as `a, b or c`: the first `most`, and the number of others. */
+/** Joins words as `a, b or c`. After `most` words, only the number of remaining words is shown. */
 export function oneOf(words: Iterable<string>, most = 18): string {
   const all = [...words];
   return all.length === 0 ? 'nothing' : listed(all, most, 'or');

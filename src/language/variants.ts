@@ -1,7 +1,7 @@
 /**
- * Parses and prints expressions with a fixed set of words and simple arguments: `exponential(10ms, 2s)`, `none`.
+ * Parses and prints expressions with a fixed set of keywords and simple arguments: `exponential(10ms, 2s)`, `none`.
  *
- * The words are defined in a table. The parsed value is `{ kind, ...arguments }`.
+ * The keywords are defined in a table. The parsed value is `{ kind, ...arguments }`.
  */
 import type { Json } from '../kernel/json.js';
 import type { ArgumentSpec, ArgumentSpecs } from './argument-spec.js';
@@ -14,7 +14,7 @@ import { readValue } from './read-value.js';
 
 export interface Variant extends Keyword {
   readonly arguments: ArgumentSpecs;
-  /** Changes the defaults that would override a written argument. */
+  /** Adjusts defaults that would conflict with an explicitly set argument. */
   fit?(data: object, isWritten: (name: string) => boolean): object;
   /** Finds arguments that cannot work together. */
   check?(data: object): { readonly expected: string; readonly hint: string } | undefined;
@@ -27,7 +27,7 @@ export function readVariant<T extends { readonly kind: string }>(
   what: string,
 ): Read<T> {
   return andThen(parseExpression(text), (expression) => {
-    // A word alone is a call without arguments.
+    // A bare keyword is a call without arguments.
     const call: Expression =
       expression.kind === 'word'
         ? { kind: 'call', name: expression.text, args: [], offset: expression.offset }
@@ -54,7 +54,7 @@ function readData(call: Call, word: Variant): Read<object> {
   return andThen(readValue(list, spec, { name }), (counts) => ok({ kind, [name]: counts }));
 }
 
-/** Prints a variant without its default arguments. Those after the second or after an omitted one have their names. */
+/** Prints a variant, omitting default arguments. Arguments after the second, or after an omitted one, are named. */
 export function printVariant(data: { readonly kind: string }, variants: readonly Variant[]): string {
   const word = variants.find(({ name }) => name === data.kind)!;
   const parts: string[] = [];
@@ -99,7 +99,7 @@ function printArgument(value: Json, { is, or }: ArgumentSpec): string {
   return isQuantityKind(is) ? notation(is, value as number) : String(value);
 }
 
-/** Its arguments that are durations, without 0 and 1 ns, which turn a feature off. */
+/** Returns the variant's duration arguments, except 0 and 1 ns, which turn a feature off. */
 export function durationsIn(
   data: { readonly kind: string },
   variants: readonly Variant[],
@@ -136,7 +136,7 @@ export function defaultingTo(word: Variant, values: object): Variant {
   return { ...word, arguments: Object.fromEntries(specs) };
 }
 
-/** All variants with default arguments. */
+/** Appends the default arguments to the description of each variant. */
 export const withDefaults = (variants: readonly Variant[]): readonly Keyword[] =>
   variants.map((word) => {
     const defaults = Object.entries(word.arguments).flatMap(([key, { byDefault }]) =>

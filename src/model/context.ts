@@ -1,8 +1,8 @@
 /**
- * The `ctx` that each handler receives: all effects that a model can have.
+ * The context `ctx` that each handler receives. It provides every effect that a model can have.
  *
- * An interface only, implemented by `src/sim/world`, which records and carries out the effects. So a crash can drop them, a
- * seed can replay them and a trace can show them.
+ * `src/sim/world` implements this interface. Because all effects pass through the simulator, it can drop them in a
+ * crash, replay them from a seed and show them in a trace.
  */
 
 import type { Json } from '../kernel/json.js';
@@ -36,42 +36,47 @@ import type { Callee, Policy } from './policy.js';
 import type { Call, Process } from './process.js';
 
 /**
- * A node's disk: named values and named append-only logs. Writes are visible to the node at once but
- * pending until a sync that was started after them completes; a crash may lose or tear what is pending.
+ * A node's disk, which stores named values and named append-only logs. The node can read a write immediately, but the
+ * write is durable only when a sync that started after it has completed. A crash may lose or tear unsynced writes.
  */
 export interface Disk<M extends Message> {
   /** Replaces the value `name`. */
   write(name: string, value: unknown): void;
-  /** The value `name` as last written (after a crash: as it survived), or `undefined`. */
+  /** Returns the value `name`, or `undefined`. After a crash, this is the version that survived. */
   read(name: string): unknown;
   /** Adds one record at the end of the log `name`. */
   append(name: string, record: unknown): void;
   /** Cuts the log `name` to its first `length` records. */
   truncate(name: string, length: number): void;
-  /** Drops the first `records` records of the log `name` (after a snapshot); later records move down. */
+  /** Removes the first `records` records of the log `name`, as after a snapshot. The rest are renumbered from 0. */
   discard(name: string, records: number): void;
-  /** The records of the log `name`, oldest first. Do not change it. */
+  /** Returns the records of the log `name`, oldest first. Do not modify the array. */
   log(name: string): readonly unknown[];
   /**
-   * Makes all writes so far durable. Sends `done` to this node when that is complete. Syncs count as work of the resource
-   * `disk`, unless `isGroupCommit`: such a sync takes all writes that have waited, so a busy disk does not limit their rate.
+   * Makes all earlier writes durable, then delivers `done` to this node. Syncs count towards the utilisation of the
+   * resource `disk`, unless `isGroupCommit` is set. A group commit covers all waiting writes, so a busy disk does not
+   * limit the write rate.
    */
   sync(done: M, isGroupCommit?: boolean): void;
 }
 
-/** Optional data of a value. */
+/** Options of `ctx.measure`. */
 export interface MeasureOptions {
-  /** For a curve over time: the time since the event. */
+  /** For a measure that is plotted against the time since an event: that time. */
   readonly after?: Duration;
-  /** The mean according to a closed form, shown beside the value. The last value noted counts. */
+  /** The theoretical mean, which results show next to the measured mean. The last recorded value is used. */
   readonly theory?: number | undefined;
 }
 
-/** @typeParam T the types of the model */
+/**
+ * The interface through which a handler sends messages, sets timers, uses resources and records metrics.
+ *
+ * @typeParam T the types of the model
+ */
 export interface Context<T extends ModelTypes> {
   /** This node's id. */
   readonly self: NodeId;
-  /** All nodes of this node's group in order, itself included; the same array for all of them. */
+  /** All nodes of this node's group in order, including this node. All members share the same array. */
   readonly members: readonly NodeId[];
   readonly params: ParamsIn<T>;
 
@@ -85,31 +90,33 @@ export interface Context<T extends ModelTypes> {
   /** Sends to each other member of the group, in order. */
   broadcast(message: MessagesOf<T>): void;
   /**
-   * Keeps a connection to another node, like TCP with a peer that always reconnects. From now on, messages between the
-   * two arrive in order and once; lost ones are retransmitted, unless one of the two crashes. Until this node crashes, it
-   * gets a `ConnectionEvent` when the peer is up and when it has crashed. Only a `Ping` detects pauses and partitions.
+   * Opens a persistent connection to another node, like a TCP connection that always reconnects. Messages between the
+   * two nodes then arrive in order and exactly once: lost messages are retransmitted, unless either node crashes. Until
+   * this node crashes, it receives a `ConnectionEvent` whenever the peer comes up or crashes. To detect pauses and
+   * partitions, send a `Ping`.
    */
   connect(peer: NodeId): void;
   /** Another member, chosen uniformly at random; this node if there is no other. */
   randomPeer(): NodeId;
 
   /**
-   * Responds to a request: the operation took effect, with this result. The `token`, if any, comes back with the session's
-   * next request to any node of this group, for stores that track what a session has seen. It is a number or a list of
-   * numbers, compared lexicographically; the larger is the later.
+   * Responds that the operation took effect, with this result. `token` is for stores that track what a session has
+   * seen: the session sends it with its next request to any node of this group. A token is a number or a list of
+   * numbers. Tokens are compared lexicographically, and a larger token is more recent.
    */
   ok(request: Request, value: Json, token?: Json): void;
-  /** Responds to a request with a substitute, such as a default or an old value. Counts as answered, and as degraded. */
+  /** Responds with a fallback, such as a default or a stale value. The request counts as successful but degraded. */
   degraded(request: Request, value: Json): void;
   /**
-   * Responds to a request negatively in a way that the operation provides for: a failed compare-and-set, a lock already
-   * held, a sold-out ticket. Nothing changed, and availability counts it like {@link ok}. Recorded as `fail` in
-   * histories.
+   * Responds with a negative result that is a normal outcome of the operation, such as a failed compare-and-set or a
+   * lock that is already held. The operation changed nothing. It counts as available, like {@link ok}, and histories
+   * record it as `fail`.
    */
   no(request: Request, why: string): void;
   /**
-   * Responds to a transaction: concurrency control rolled it back, and the client may restart it. With the code
-   * `deadlock` it counts in `deadlocks`. Models that call see a `no` with that code and the error `aborted: why`.
+   * Responds that concurrency control rolled the transaction back, so the client may restart it. With the code
+   * `deadlock`, the abort counts in the metric `deadlocks`. A calling model receives a `no` with this code and the
+   * error `aborted: why`.
    */
   abort(request: Request, why: string, code?: 'aborted' | 'deadlock'): void;
   /**
@@ -117,44 +124,45 @@ export interface Context<T extends ModelTypes> {
    * `failure` gives details for the caller's retries, such as `{ kind: 'throttled', retryAfter: 3 * SECOND }`.
    */
   fail(request: Request, error: string, failure?: Failure): void;
-  /** Responds to a request: it may have taken effect. */
+  /** Responds that the outcome is unknown: the operation may or may not have taken effect. */
   unknown(request: Request, error: string | UnknownOutcome, failure?: Failure): void;
   /** Responds to a request with the result of a call, unchanged. */
   respond(request: Request, result: Relayed): void;
   /**
-   * Responds to a request: it had no effect here; the client should ask `to`, or any other node if `undefined`. `news`
-   * updates the client's `router`.
+   * Responds that the request had no effect here, and that the client should send it to the node `to`. If `to` is
+   * `undefined`, the client tries any other node. `news` updates the client's `router`.
    */
   redirect(request: Request, to: NodeId | undefined, news?: Json): void;
-  /** Forwards a request unchanged, and answers it with the callee's answer. */
+  /** Forwards a request unchanged, and passes the callee's response back to the caller. */
   forward(request: Request, to: Callee, policy?: Partial<Policy>): void;
   /** The `token` that the request's session last received from this group; see {@link ok}. */
   token(request: Request): Json | undefined;
   /**
-   * A uniform draw in [0, 1) that is the same for every attempt of this request, on any server. Use it for what decides
-   * which operations are done, and {@link random} for how long they take.
+   * Returns a uniform random number in [0, 1) that is the same for every attempt of this request, on any server. Use it
+   * to decide which work a request causes, and use {@link random} to decide how long the work takes.
    */
   draw(request: Request, purpose: string): number;
   /** Time until the caller's deadline; `Infinity` if it has none. */
   timeLeft(request: Request): Duration;
   /**
-   * The effect that a fault of the model's family has on this node now, or `undefined`. Of several, the last to begin
-   * applies. Call it once per request, because each result counts as affected by the fault.
+   * Returns the current effect on this node of a fault that the model's family defines, or `undefined`. If several such
+   * faults are active, the most recent applies. Call this once per request, because each call that returns an effect
+   * counts as one affected request.
    */
   fault<Value>(effect: FaultEffect<Value>): Value | undefined;
-  /** Sends a request and ignores the answer. */
+  /** Sends a request and ignores the response. */
   notify(to: Callee, request: RequestSpec): void;
 
-  /** Arms the timer of `message.kind`; setting it again moves it. Runs on the node's monotonic clock. */
+  /** Sets a timer that delivers `message`, replacing any timer of the same kind. Uses the monotonic clock. */
   setTimer(message: MessagesOf<T>, after: Duration): void;
-  /** Disarms the timer of that kind, if armed. */
+  /** Cancels the timer of this kind, if one is set. */
   cancelTimer(kind: MessagesOf<T>['kind']): void;
-  /** Delivers `message` to this node after a delay; any number may be pending. Monotonic clock. */
+  /** Delivers `message` to this node after a delay on the monotonic clock. Any number of them may be pending. */
   after(delay: Duration, message: MessagesOf<T>): void;
   /**
-   * Queues a job of length `service` at the resource, and delivers `done`, if any, to this node when it is complete.
-   * Returns a ticket, or `undefined` if the queue is full, which counts as a refusal. Servers stand still while the
-   * node is paused. A job of length `Infinity` holds its server until it is released.
+   * Queues a job with the service time `service` at the resource, and delivers `done` to this node when the job is
+   * complete. Returns a ticket, or `undefined` if the queue is full, which counts as a rejection. Jobs make no progress
+   * while the node is paused. A job with the service time `Infinity` occupies its server until it is released.
    */
   serve(
     resource: ResourcesOf<T>,
@@ -163,8 +171,8 @@ export interface Context<T extends ModelTypes> {
     options?: ServeOptions<MessagesOf<T>>,
   ): Ticket | undefined;
   /**
-   * Ends a job early: `finished` counts as served (as for a server that was held), `cancelled` as withdrawn. Its `done`
-   * is not delivered. Returns false if the job is no longer there.
+   * Ends a job early, without delivering its `done` message. With `finished`, the job counts as served; use this to free
+   * an acquired server. With `cancelled`, it counts as withdrawn. Returns false if the job has already left.
    */
   release(resource: ResourcesOf<T>, ticket: Ticket, how: 'finished' | 'cancelled'): boolean;
   /** Counts a job that left the resource without queueing, with a reason such as `balked`. */
@@ -178,13 +186,13 @@ export interface Context<T extends ModelTypes> {
   wallClock(): Instant;
   /** The node's monotonic clock, which may drift but never jumps. Starts from 0 with each incarnation. */
   monotonicClock(): Duration;
-  /** A uniform draw in [0, 1) from this node's own stream. */
+  /** Returns a uniform random number in [0, 1) from this node's random stream. */
   random(): number;
 
   readonly disk: Disk<MessagesOf<T>>;
   /**
-   * Replaces the whole durable state by a copy of `value`: written and synced in an instant. `init` receives it after a
-   * crash.
+   * Replaces the node's durable state with a copy of `value`. The write is durable immediately and takes no simulated
+   * time. After a crash, `init` receives the value.
    */
   persist(value: unknown): void;
 
@@ -192,8 +200,8 @@ export interface Context<T extends ModelTypes> {
   count(name: string, by?: number): void;
   /**
    * Records a value of one of the model's `measures`: ns for a duration, a number for a count, a boolean for a share.
-   * Values of the warm-up are left out, unless the measure is recorded only at time 0.
-   * The duration of work that will never finish is `Infinity`; it counts as slower than any bound.
+   * Values recorded during the warm-up are ignored, unless the measure is recorded only at time 0.
+   * For work that will never finish, record the duration `Infinity`, which exceeds every bound.
    */
   measure(measure: MeasuresOf<T>, value: number | boolean, options?: MeasureOptions): void;
   /** Reports an event on a channel. Does nothing unless an expectation or a chart needs the channel. */
@@ -201,14 +209,14 @@ export interface Context<T extends ModelTypes> {
   /** Records that one of the model's `sometimes` conditions was reached. */
   sometimes(condition: ConditionsOf<T>): void;
   /**
-   * Records that this version of the key took effect, and its position in the order of versions: ranks are compared
-   * lexicographically, such as `[term, index]` or a timestamp. Several nodes may report the same version. Used to
-   * measure staleness; free if no expectation needs it.
+   * Records that this version of the key took effect, so that staleness can be measured. `rank` orders the versions
+   * and is compared lexicographically; examples are `[term, index]` and a timestamp. Several nodes may report the same
+   * version. The call does nothing unless an expectation needs it.
    */
   version(key: Json, value: Json, rank: readonly number[]): void;
   /**
-   * Starts a wait of request `id` in traces and critical paths; `cause` names it, as in `a lock`. A call without `cause`
-   * ends the wait. The request may be at another node. Changes nothing in the run.
+   * Marks request `id` as waiting, for traces and critical paths. `cause` names what it waits for, such as `a lock`. A
+   * call without `cause` ends the wait. The request may be at another node. This does not affect the simulation.
    */
   waiting(id: number, cause?: string): void;
   /** Records the current value of a series of this node: a role, a term, a queue length. */
@@ -218,39 +226,40 @@ export interface Context<T extends ModelTypes> {
   sleep(duration: Duration): Process;
   /**
    * In a process: sends a request and waits for the result. The scenario's `calls` policy for the callee takes
-   * precedence over `policy`. What applies to the callee as a whole (budget, hedge, breaker, limit, balance) is taken
-   * from the first call.
+   * precedence over `policy`. Settings that all calls to a callee share (budget, hedge, breaker, limit and balance) are
+   * taken from the first call.
    */
   call(to: Callee, request: RequestSpec, policy?: Partial<Policy>): Process<CallResult>;
   /**
-   * In a process: passes a request on unchanged, as {@link forward} does, but returns the result instead of answering.
-   * For proxies: if the server crashes meanwhile, the connection is reset and the result is `unknown` at once.
+   * In a process: forwards a request as {@link forward} does, but returns the result instead of responding with it. Use
+   * it in proxies. If the server crashes during the call, the connection is reset and the result is `unknown` immediately.
    */
   relay(request: Request, to: Callee, policy?: Partial<Policy>): Process<Relayed>;
-  /** In a process: makes several calls concurrently and waits for all; results in the same order. */
+  /** In a process: makes several calls concurrently, waits for all of them, and returns the results in call order. */
   callAll(calls: readonly Call[]): Process<readonly CallResult[]>;
   /**
-   * In a process: makes several calls concurrently and continues when `need` of them were answered `ok`, or no longer
-   * can be. Calls still outstanding then have the result `unknown`.
+   * In a process: makes several calls concurrently, and resumes when `need` of them have returned `ok` or when that has
+   * become impossible. Calls that are still outstanding at that time have the result `unknown`.
    */
   firstOf(need: number, calls: readonly Call[]): Process<readonly CallResult[]>;
   /**
-   * In a process: runs several processes concurrently and waits for all. With `need` it continues when that many were
-   * `ok`, or no longer can be, and stops the others, but not requests that they have sent.
+   * In a process: runs several processes concurrently and waits for all of them. With `need`, it resumes when that many
+   * have returned `ok` or when that has become impossible. It then stops the remaining processes, but does not cancel
+   * the requests that they have sent.
    */
   together(work: readonly Process<CallResult>[], need?: number): Process<readonly CallResult[]>;
   /**
-   * In a process: runs `work`, unless another process of this node is running it under the same key; both get its
-   * result.
+   * In a process: runs `work` and returns its result. If another process of this node is already running work under
+   * the same key, waits for that result instead (request coalescing).
    */
   share<R>(key: string, work: () => Process<R>): Process<R>;
-  /** In a process: occupies a server of the resource for `service`; false at once if the queue is full. */
+  /** In a process: occupies a server of the resource for `service`. Returns false immediately if the queue is full. */
   work(resource: ResourcesOf<T>, service: Duration, options?: WorkOptions): Process<boolean>;
-  /** In a process: waits for a server and holds it until `release`; `undefined` at once if the queue is full. */
+  /** In a process: waits for a server and holds it until `release`. Returns `undefined` if the queue is full. */
   acquire(resource: ResourcesOf<T>, options?: WorkOptions): Process<Ticket | undefined>;
 }
 
-// ---- the type of `ctx.params`, which refers back to `Context` because steps run with a `ctx`
+// The type of `ctx.params` is defined here because it refers to `Context`: steps run with a `ctx`.
 
 /** The parameters as the model sees them. */
 export type ParamsIn<T extends ModelTypes> = IfAny<T, Unknown, ParamsOf<T['params']>>;
@@ -286,7 +295,7 @@ export type SettingsOf<S extends ParamsSpec> = {
   readonly [K in keyof S]: ParamValue<S[K]> extends number | string | boolean ? ParamValue<S[K]> : unknown;
 };
 
-/** Runs the scenario's steps for a request, and returns the result to answer with: `ctx.respond(request, result)`. */
+/** Runs the scenario's steps for a request. Pass the returned result to `ctx.respond(request, result)`. */
 export interface StepsByOperation {
   // biome-ignore lint/suspicious/noExplicitAny: steps work for every model that has the resources they name
   (request: Request, ctx: Context<any>, caller?: Caller): Process<CallResult>;

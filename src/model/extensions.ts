@@ -1,14 +1,14 @@
 /**
  * Typed keys with which a family adds its own data to models, messages and runs, so that the core needs no field for it.
  *
- * Keys are compared by name. Use the name of the family in it, as in `locks/granted`.
+ * Keys are compared by name, so prefix the name with the family, as in `locks/granted`.
  */
 
 /** A stream of events that models report with `ctx.emit`. Expectations and charts read it with `eventsOf`. */
 export interface Channel<Event> {
   readonly kind: 'channel';
   readonly name: string;
-  /** Never set; it carries the type. */
+  /** Never set. This field exists only for type inference. */
   readonly event?: Event;
 }
 
@@ -19,10 +19,11 @@ export const defineChannel = <Event>(name: string): Channel<Event> => ({ kind: '
 export interface FaultEffect<Value> {
   readonly kind: 'effect';
   readonly name: string;
-  /** Never set; it carries the type. */
+  /** Never set. This field exists only for type inference. */
   readonly value?: Value;
 }
 
+/** Defines the key under which a fault passes its effect to models. */
 export const defineFaultEffect = <Value>(name: string): FaultEffect<Value> => ({ kind: 'effect', name });
 
 /** An entry of a model's `traits`. */
@@ -45,14 +46,14 @@ export const defineTrait = <Value>(name: string): Trait<Value> =>
   });
 
 /**
- * Declares that the model stores every request, even a read, to be processed later. Its reply `ok` is a confirmation and
- * has no result.
+ * Declares that the model queues every request, including reads, for later processing. Its reply `ok` only acknowledges
+ * the request and carries no result.
  */
 export const enqueues = defineTrait<true>('enqueues');
 
-/** Data of families that travels with a request or a reply. `ctx.forward`, `ctx.relay` and `ctx.respond` pass it on. */
+/** Family-specific data in a request or a reply. `ctx.forward`, `ctx.relay` and `ctx.respond` pass it on. */
 export interface Meta {
-  /** For a request that stands for an earlier one: its `operationSeed`, which then stays the same under every call policy. */
+  /** If this request replays an earlier one: the earlier `operationSeed`, which is kept under every call policy. */
   readonly operationSeed?: number;
   readonly [slot: string]: unknown;
 }

@@ -2,33 +2,33 @@
 import type { Duration } from '../kernel/time.js';
 import type { Message } from './message.js';
 
-/** Identifies a job at a resource, from 1. Stale tickets are ignored. */
+/** Identifies a job at a resource. Tickets start at 1. The ticket of a job that has left is ignored. */
 export type Ticket = number;
 
 export interface WorkOptions {
-  /** For the disciplines `priority` and `preemptive`: smaller is served sooner. Default 0. */
+  /** For the disciplines `priority` and `preemptive`: jobs with smaller values are served first. The default is 0. */
   readonly priority?: number;
-  /** Class under which waiting and sojourn times are also reported, such as the operation's name. */
+  /** A label, such as the operation's name. Waiting and response times are also reported for each label. */
   readonly class?: string;
 }
 
-/** How often and when a job is retried that found the queue full. */
+/** The retry policy for a job that finds the queue full. */
 export interface ComesBack<M extends Message> {
   /** Maximum number of retries; may be `Infinity`. */
   readonly times: number;
-  /** Draws the pause before each retry. */
+  /** Returns the delay before the next retry. */
   readonly after: () => Duration;
   /** Delivered when the last retry has failed too. */
   readonly refused: M | undefined;
 }
 
 export interface ServeOptions<M extends Message> extends WorkOptions {
-  /** Leaves the queue if its service has not begun after this long; then `gaveUp` is delivered instead of `done`. */
+  /** The queue timeout. If service has not begun by then, the job leaves and `gaveUp` is delivered instead of `done`. */
   readonly patience?: Duration;
   readonly gaveUp?: M;
-  /** Delivered when its service begins for the first time. */
+  /** Delivered when the job's service begins for the first time. */
   readonly started?: M;
-  /** Retries when the queue is full; refused at once if omitted. The waiting time counts from the first attempt. */
+  /** Retries the job if the queue is full, instead of rejecting it. Waiting time counts from the first attempt. */
   readonly comesBack?: ComesBack<M>;
 }
 

@@ -1,26 +1,26 @@
 /**
  * Messages between nodes, requests and replies.
  *
- * Plain JSON-shaped data. Sender and receiver must treat a sent message as frozen, which runs with `freeze` enforce, as
- * in the tests.
+ * Messages are plain JSON-compatible data. Neither sender nor receiver may modify a message after it is sent. The run
+ * option `freeze`, which the tests use, enforces this.
  */
 import type { ErrorCode } from '../kernel/error-code.js';
 import type { Json } from '../kernel/json.js';
 import type { Duration, Instant } from '../kernel/time.js';
 import type { Meta } from './extensions.js';
 
-/** A node's number in the world, from 0. For its name, such as `db/1`, see `ctx.name(id)`. */
+/** The id of a node, counted from 0 across all groups. `ctx.name(id)` returns its name, such as `db/1`. */
 export type NodeId = number;
 
-/** Anything with a `kind`; the kind selects the handler. */
+/** A message is any object with a `kind`, which selects the handler. */
 export interface Message {
   readonly kind: string;
 }
 
-/** A message with its sender. For timers, sync completions and messages to itself, that is the node itself. */
+/** A message with its sender. For timers and sync completions, the sender is the receiving node itself. */
 export type Received<M extends Message> = M & { readonly from: NodeId };
 
-/** An operation to request. */
+/** The content of a request: the operation and its arguments. */
 export interface RequestSpec {
   /** Name of the operation: `read`, `write`, `cas`, `append`, or any other that the model handles. */
   readonly f: string;
@@ -30,14 +30,14 @@ export interface RequestSpec {
 }
 
 /**
- * A request as a node receives it. Keep it to answer later: `ctx.ok(request, value)`.
+ * A request as a node receives it. A node may store it and respond later, as in `ctx.ok(request, value)`.
  *
  * Services need only `f`, `key` and `value`. Stores recognise a repeated request by `session` and `sequence`.
- * `ctx.call` and `ctx.forward` take care of the rest.
+ * `ctx.call` and `ctx.forward` manage the other fields.
  */
 export interface Request extends Message, RequestSpec {
   readonly kind: 'request';
-  /** Sender, who receives the reply. */
+  /** The node that sent the request and receives the reply. */
   readonly from: NodeId;
   /** Id of this attempt, unique in the run; repeated in the reply. */
   readonly id: number;
@@ -59,18 +59,19 @@ export interface Request extends Message, RequestSpec {
   readonly left?: Duration | undefined;
   /** The deadline, by the receiver's clock. */
   readonly until?: Instant | undefined;
-  /** Whether it may be cancelled, and when: see `Cancel`. */
+  /** When the sender may cancel this request; see `Cancel`. Absent if it is never cancelled. */
   readonly revocable?: 'on-answer' | 'on-start' | undefined;
-  /** Whether its sender sent no idempotency key, so that a proxy has none to pass on. */
+  /** Set if the sender used no idempotency key, so a proxy has no key to pass on. */
   readonly keyless?: true | undefined;
-  /** Whether the network delivers it twice: refusing one copy then says nothing about the other. */
+  /** Set if the network duplicates this request. Rejecting one copy then does not prove that it had no effect. */
   readonly twice?: true | undefined;
 }
 
 /**
- * An answer. `ok`: the operation took effect. `no`: it did not, in a way that the operation provides for. `fail`: it
- * did not and never will, because of a failure. `unknown`: it may have. `redirect`: it did not; ask the node `to`
- * instead, or any other if absent.
+ * The response to a request. The status `ok` means that the operation took effect. `no` is a normal negative result,
+ * such as a failed compare-and-set. `fail` means that an error occurred and the operation will never take effect.
+ * `unknown` means that it may have taken effect. `redirect` means that it had no effect, and that the client should
+ * send it to the node `to`, or to any other node if `to` is absent.
  */
 export interface Reply extends Message {
   readonly kind: 'reply';
@@ -80,7 +81,7 @@ export interface Reply extends Message {
   readonly error?: string | undefined;
   /** The kind of `error`, if behaviour depends on it. It is passed on together with the error. */
   readonly code?: ErrorCode | undefined;
-  /** With `fail` or `unknown`; absent for an ordinary error. */
+  /** Details for the statuses `fail` and `unknown`. Absent for an ordinary error. */
   readonly failure?: Failure | undefined;
   readonly meta?: Meta | undefined;
   readonly to?: NodeId | undefined;
@@ -88,26 +89,26 @@ export interface Reply extends Message {
   readonly news?: Json | undefined;
   /** Tokens that the session sends along with its next requests. */
   readonly tokens?: Readonly<Record<string, Json>> | undefined;
-  /** Whether the answer is a substitute for the real one. */
+  /** Set if the value comes from a fallback. */
   readonly degraded?: true | undefined;
-  /** As in the request. */
+  /** Copied from the request. */
   readonly twice?: true | undefined;
 }
 
-/** The details of a failure that retry policies look at. */
+/** The details of a failure, which retry policies use. */
 export interface Failure {
   /**
-   * `error`: as HTTP 503; `throttled`: as 429; `permanent`: as 400, a retry will not help; `refused`: no connection;
-   * `reset`: the connection broke after the request was sent.
+   * `error` corresponds to HTTP 503, `throttled` to 429, and `permanent` to 400, where a retry will not help. `refused`
+   * means that no connection was established. `reset` means that the connection broke after the request was sent.
    */
   readonly kind: 'error' | 'throttled' | 'permanent' | 'refused' | 'reset';
-  /** The pause that the server asks for, as in the header `Retry-After`. */
+  /** The delay that the server requests before a retry, as in the header `Retry-After`. */
   readonly retryAfter?: Duration | undefined;
 }
 
 /**
- * Why it is unknown whether an operation took effect. An object instead of a string, so that it cannot be passed on as
- * the reason of a definite failure: `ctx.fail(request, result.error)` does not compile, and throws in a run.
+ * The reason why the outcome of an operation is unknown. It is an object rather than a string so that a model cannot
+ * report it as a definite failure by mistake: `ctx.fail(request, result.error)` does not compile, and throws at run time.
  */
 export interface UnknownOutcome {
   readonly why: string;
@@ -117,15 +118,15 @@ export interface UnknownOutcome {
 export const unknownOutcome = (why: string): UnknownOutcome => ({ why, toString: () => why });
 
 /**
- * A TCP handshake: `ctx.call(node, CONNECT)`. The node's operating system answers, so a paused or failing node accepts,
- * a crashed one refuses, and one that is cut off is silent.
+ * A TCP handshake, sent with `ctx.call(node, CONNECT)`. The node's operating system handles it, so a paused or failing
+ * node accepts the connection, a crashed node refuses it, and a partitioned node does not respond.
  */
 export const CONNECT: RequestSpec = { f: 'connect' };
 
-/** A heartbeat on a connection. Any node that runs answers with `pong` and the same `id`; its model is not involved. */
+/** A heartbeat on a connection. A running node responds with a `pong` of the same `id`, without calling its model. */
 export type Ping = { readonly kind: 'ping'; readonly id: number };
 
-/** What a node receives from a peer after `ctx.connect`. `incarnation`: how often the peer has crashed. */
+/** An event that a node receives after `ctx.connect`. `incarnation` is the number of times the peer has crashed. */
 export type ConnectionEvent =
   | { readonly kind: 'connected'; readonly incarnation: number }
   | { readonly kind: 'disconnected'; readonly incarnation: number }
@@ -135,12 +136,12 @@ export type ConnectionEvent =
 export const READS: readonly string[] = ['read', 'r', 'get', 'peek'];
 
 /**
- * Result of a call, as a value: calls never throw. `no`: a negative answer that the operation provides for, see
- * `ctx.no`; `failed`: it had no effect and never will; `unknown`: it may have taken effect. `ctx.respond(request,
- * result)` passes it on unchanged.
+ * The result of a call. Calls return errors as values and never throw. The status `no` is a normal negative result (see
+ * `ctx.no`). `failed` means that the operation had no effect and never will. `unknown` means that it may have taken
+ * effect. `ctx.respond(request, result)` passes a result on unchanged.
  */
 export type CallResult =
-  /** `degraded`: the value comes from a fallback, here or at a service further down. */
+  /** `degraded`: the value comes from a fallback, in this call or in a nested call. */
   | { readonly ok: true; readonly value: Json; readonly degraded: boolean }
   | {
       readonly ok: false;
@@ -155,7 +156,10 @@ export type CallResult =
       readonly code?: ErrorCode | undefined;
     };
 
-/** Result of `ctx.relay`. `broken` tells why the server gave no answer; an error that it passes on is an answer. */
+/**
+ * The result of `ctx.relay`. If the server did not respond, the field `broken` contains the reason. An error response
+ * from the server does not set `broken`.
+ */
 export type Relayed = CallResult & {
   readonly broken?: 'refused' | 'reset' | 'timeout' | undefined;
   /** Details of the server's error, which `ctx.respond` passes on. */

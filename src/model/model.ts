@@ -1,8 +1,7 @@
 /**
- * Models: an object of functions over explicit, JSON-shaped state.
+ * The definition of a model: an object of functions that operate on explicit, JSON-compatible state.
  *
- * This is what authors of models write. All effects go through `ctx`.
- * A crash drops the state; `init` receives what was written to disk.
+ * All effects go through `ctx`. A crash discards the state, and `init` rebuilds it from what was written to disk.
  */
 
 import type { Json } from '../kernel/json.js';
@@ -18,7 +17,7 @@ import type { Process } from './process.js';
 // biome-ignore lint/suspicious/noConfusingVoidType: a handler without a return statement has type void
 type Handled = undefined | void | Process;
 
-/** Handles one message; runs to completion. As a generator function it becomes a process instead. */
+/** Handles one message and runs to completion. A handler that is a generator function starts a process instead. */
 export type Handler<T extends ModelTypes, M extends Message = MessagesOf<T>> = (
   state: T['state'],
   message: Received<M>,
@@ -32,10 +31,10 @@ export interface NodeView<State> {
 }
 
 /**
- * Order of service. `priority`: the smallest `priority` first, first come first served within it; `preemptive`: the
- * same, and a more urgent job interrupts the least urgent one in service, which resumes later. `processor-sharing`: all
- * jobs are served at once and share the servers evenly, each at most at the speed of one server. `srpt`: shortest
- * remaining processing time first, preemptive.
+ * The order in which a resource serves jobs. `priority` serves the smallest `priority` value first, and equal values in
+ * arrival order. `preemptive` also lets a more urgent job interrupt the least urgent job in service, which resumes
+ * later. `processor-sharing` serves all jobs concurrently and divides the servers evenly, with at most one server per
+ * job. `srpt` serves the job with the shortest remaining processing time, with preemption.
  */
 export type Discipline =
   | 'fifo'
@@ -46,13 +45,16 @@ export type Discipline =
   | 'processor-sharing'
   | 'srpt';
 
-/** Overload control of a queue. A job that is shed gets its `gaveUp`; a process goes on as if the queue had been full. */
+/**
+ * Overload control for a queue. When a job is shed, its `gaveUp` message is delivered. A process whose job is shed
+ * resumes as if the queue had been full.
+ */
 export interface Overload {
-  /** Adaptive LIFO (Maurer, Fail at Scale, 2015): the newest job is served first while the oldest has waited longer, ns. */
+  /** Adaptive LIFO (Maurer, Fail at Scale, 2015): serves the newest job first while the oldest is over this age in ns. */
   readonly lifoAfter?: number;
-  /** RFC 8289, in ns. Evaluates and sheds the oldest job, whatever the discipline. */
+  /** CoDel (RFC 8289), with times in ns. It always examines and sheds the oldest job, whatever the discipline. */
   readonly codel?: { readonly target: number; readonly interval: number };
-  /** A job that finds the queue full displaces the newest of the least urgent ones, if it is more urgent. */
+  /** If the queue is full, an arriving job replaces the newest job of the lowest priority, provided it is more urgent. */
   readonly byPriority?: boolean;
 }
 
@@ -65,20 +67,21 @@ export interface Resource {
   readonly discipline?: Discipline;
   readonly overload?: Overload | undefined;
   /**
-   * Speed of each job while `inService` jobs are in service, 1 being full speed; default 1. For contention: locks,
-   * caches, coherence traffic. Called when the number in service changes.
+   * Returns the speed of each job when `inService` jobs are in service. Full speed is 1, which is the default. Use it to
+   * model contention for locks or caches. It is called whenever the number of jobs in service changes.
    */
   readonly pace?: (inService: number) => number;
   /** Whether its jobs are reported as waiting instead of in service; see {@link OWN_QUEUE}. */
   readonly isQueue?: boolean;
 }
 
-/** The resource of a model that queues requests itself. Hold one job in it for each request while it waits. */
+/** A resource for a model that implements its own request queue. Hold one job in it for each waiting request. */
 export const OWN_QUEUE: Resource = { servers: Infinity, queueLimit: 0, isQueue: true };
 
 /**
- * The parameters, by name, that make a model a queue with known theory: a station with its first resource, a source of
- * customers, or a node in front of stations. `plain` tells whether all other parameters are compatible with the theory.
+ * Maps the parameters of a model to the terms of queueing theory, so that results can be compared with formulas. The
+ * model is a `station` (its first resource), a `source` of arrivals, or a `front` node that distributes requests.
+ * `plain` returns whether the remaining parameters meet the assumptions of the theory.
  */
 export type Queue<P extends ParamsSpec = ParamsSpec> =
   | {
@@ -94,7 +97,7 @@ export type Queue<P extends ParamsSpec = ParamsSpec> =
       /** Parameters for retries when the queue is full: how often, and after how long. */
       readonly retries?: keyof P & string;
       readonly retryAfter?: keyof P & string;
-      /** The parameter that tells whether the caller gets an answer. */
+      /** The parameter that determines whether the caller receives a response. */
       readonly answer?: keyof P & string;
       readonly plain: (settings: SettingsOf<P>) => boolean;
     }
@@ -112,27 +115,27 @@ export type Queue<P extends ParamsSpec = ParamsSpec> =
       readonly spread: (settings: SettingsOf<P>) => Spread | undefined;
     };
 
-/** How a front node distributes requests, for those ways with a known closed form. */
+/** How a front node distributes requests. Only strategies with a known formula are listed. */
 export type Spread =
   | { readonly kind: 'random' | 'in turn' }
-  /** To the node with the shortest queue of `of` random ones. */
+  /** Samples `of` random nodes and picks the one with the shortest queue. */
   | { readonly kind: 'shortest'; readonly of: number }
-  /** Copies to `of` random nodes; the first answer counts and the others are cancelled. */
+  /** Sends copies to `of` random nodes, uses the first response and cancels the other copies. */
   | { readonly kind: 'first'; readonly of: number }
-  /** To `of` random nodes, or all if there are fewer; the last answer counts. */
+  /** Sends copies to `of` random nodes, or to all if there are fewer, and waits for every response. */
   | { readonly kind: 'last'; readonly of: number };
 
-/** A node group that a parameter of the kind `nodes` names. `isOwn`: it is the group that has the parameter. */
+/** A node group named by a parameter of the kind `nodes`. `isOwn` is true if the parameter names its own group. */
 export interface NamedGroup {
   readonly name: string;
-  /** `undefined` if the file's count is wrong. */
+  /** The number of nodes, or `undefined` if the count in the scenario file is invalid. */
   readonly count: number | undefined;
   readonly isOwn: boolean;
   /** Whether its model has the trait `enqueues`. */
   readonly isQueue: boolean;
-  /** The operations that its model declares or that the file has steps for; `undefined` if it accepts any. */
+  /** The operations that its model declares or that the scenario defines steps for. `undefined` if it accepts any. */
   readonly operations?: readonly string[] | undefined;
-  /** Its model, for traits; `undefined` if unknown. */
+  /** The group's model, from which traits can be read. `undefined` if the model was not found. */
   readonly model?: Pick<AnyModel, 'name' | 'operations' | 'traits'> | undefined;
 }
 
@@ -149,88 +152,93 @@ export type FaultKind =
   /** Synced records are gone at the next restart. */
   | 'record-lost';
 
-/** Assumptions of a protocol. Its guarantees hold only under them, so hunts draw no fault that violates them. */
+/** The assumptions on which a protocol's guarantees depend. Hunts generate no faults that violate them. */
 export interface Assumptions {
-  /** Faults that never happen; default `message-altered` and `record-lost`. */
+  /** Faults that are assumed never to happen. The default is `message-altered` and `record-lost`. */
   readonly never?: readonly FaultKind[];
   /** Largest relative error of a clock's rate; no limit if omitted. */
   readonly clockDriftMax?: number;
-  /** How many members may fail permanently while the others still make progress and agree; default a minority. */
+  /** How many members may fail permanently while the rest still make progress and agree. The default is a minority. */
   readonly goneMax?: number;
 }
 
 /** A request that an administrator may send at any time, as in `{ request: leader(db), f: transfer }`. */
 export interface AdminRequest {
   readonly f: string;
-  /** The node that receives it: a selector of the model such as `leader`; default any member. */
+  /** A selector of the model, such as `leader`, for the node that receives the request. The default is any member. */
   readonly of?: string;
   /** The minimum number of members to name in the request; none are named if omitted. */
   readonly nodesMin?: number;
 }
 
 /**
- * A client's view of the data layout, to find the node for a key with `balance: by-key`. It may be out of date.
- * Immutable: an update returns a new one.
+ * A client's view of the data layout, which `balance: by-key` uses to find the node for a key. The view may be stale.
+ * A router is immutable, so `learn` returns a new router.
  */
 export interface Router {
   readonly whom: (request: RequestSpec) => NodeId;
-  /** The router updated with the `news` of a redirect, which may arrive late. */
+  /** Returns a router that includes the `news` of a redirect. Redirects may arrive late. */
   readonly learn: (news: Json) => Router;
 }
 
 /**
+ * A model defines the behaviour of the nodes in a group: their parameters, initial state and message handlers.
+ *
  * @typeParam T the types of the model, see {@link ModelTypes}
  * @typeParam P its parameters, repeated because {@link defineModel} infers them first
  */
 export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']> {
   /** `family/name`, as in scenario files. */
   readonly name: string;
-  /** What it models, in one sentence. */
+  /** A one-sentence description of the modelled system. */
   readonly about: string;
-  /** Its source: paper and section. */
+  /** The paper or specification that the model follows, with the section. */
   readonly source: string;
-  /** What it omits. */
+  /** The aspects of the real system that are not modelled. */
   readonly leavesOut: string;
-  /** Operations that clients and services may request, with descriptions; any if omitted. */
+  /** The operations that the model accepts, with descriptions. If omitted, it accepts any operation. */
   readonly operations?: Readonly<Record<string, string>>;
   /** Maximum number of nodes in a group; no limit if omitted. */
   readonly countMax?: number;
   readonly params: P;
-  /** Other defaults, in scenario notation, by the value of the parameter `like`: those of a real program. */
+  /** Presets that imitate real programs. The parameter `like` selects one, and its values replace the defaults. */
   readonly like?: Readonly<Record<string, Readonly<Record<string, string | number | boolean>>>>;
-  /** When parameters have an effect, as in `{ beta: { stampede: ['xfetch'] } }`. Writing one that has none is an error. */
+  /**
+   * The conditions under which each parameter has an effect, as in `{ beta: { stampede: ['xfetch'] } }`. Setting a
+   * parameter that has no effect is an error.
+   */
   readonly appliesWhen?: AppliesWhen<NoInfer<P>>;
   /**
-   * Checks what the kinds of parameters cannot express; returns a problem or `false` for each rule. A problem with
-   * `causes` says that `param` has no effect because of these parameters. If an experiment varies one of them, `param`
-   * gets its default instead of an error.
+   * Checks constraints that the parameter kinds cannot express. Returns a problem, or `false`, for each constraint. A
+   * problem with `causes` means that those parameters leave `param` without effect. If an experiment varies one of
+   * them, `param` is reset to its default and no error is reported.
    */
   readonly checkParams?: (
     params: ParamsOf<P>,
     groupsOf: (param: string) => readonly NamedGroup[],
   ) => readonly (false | ParamProblem<keyof P & string>)[];
   /**
-   * The groups that it calls: the groups that its parameters and steps have `named`, and the `peers` in its own group. A policy
-   * under `calls` for another group is an error. If omitted, it may call any group.
+   * The groups that the model calls. `named` stands for the groups named in its parameters and steps, and `peers` for its
+   * own group. A policy under `calls` for any other group is an error. If omitted, the model may call any group.
    */
   readonly callees?: readonly ('named' | 'peers')[];
-  /** Its measures, recorded by `ctx.measure` or by its monitor, in the order of tables. */
+  /** The metrics that `ctx.measure` or the monitor records. Tables show them in this order. */
   readonly measures?: Readonly<Record<MeasuresOf<T>, MeasureSpec>>;
   /** Resources of each node, by name. */
   readonly resources?: (params: ParamsOf<P>) => Readonly<Record<ResourcesOf<T>, Resource>>;
   /**
-   * Conditions that tests should reach at least once, in words: `a snapshot is installed`. Recorded by `ctx.sometimes`;
-   * a hunt reports those that it never reached. A function if parameters or the number of nodes make some impossible,
-   * with `false` in their place.
+   * Conditions that testing should reach at least once, such as `a snapshot is installed`. `ctx.sometimes` records them,
+   * and a hunt reports the conditions that it never reached. If the parameters or the number of nodes can make a
+   * condition impossible, use a function that returns `false` in its place.
    */
   readonly sometimes?:
     | readonly ConditionsOf<T>[]
     | ((params: SettingsOf<P>, nodes: number) => readonly (ConditionsOf<T> | false)[]);
-  /** Invariants of the group, checked by its `monitor`: names for `expect: - invariant(db.NAME)`. */
+  /** The names of the invariants that the `monitor` checks. Scenarios refer to them as `invariant(db.NAME)`. */
   readonly rules?: readonly RulesOf<T>[];
-  /** Facts that families read, each made by a trait; see `defineTrait`. */
+  /** Properties that the model declares for its family's code to read; see `defineTrait`. */
   readonly traits?: readonly TraitValue[];
-  /** Describes the model to queueing theory. */
+  /** Maps the model to queueing theory, so that results can be compared with formulas. */
   readonly queue?: Queue<P>;
   /** Creates the state when a node starts or restarts. `durable` is what it last persisted, if anything. */
   readonly init: (durable: unknown, ctx: Context<T>) => T['state'];
@@ -238,12 +246,12 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly on: {
     readonly [K in MessagesOf<T>['kind']]: Handler<T, Extract<MessagesOf<T>, { readonly kind: K }>>;
   };
-  /** Run before and after each handler and each step of a process, for example to sync writes. */
+  /** Hooks that run before and after each handler and each step of a process, for example to sync writes. */
   readonly before?: (state: T['state'], ctx: Context<T>) => void;
   readonly after?: (state: T['state'], ctx: Context<T>) => void;
   /** Size of a message in bytes, for links with limited bandwidth; default 256. */
   readonly bytes?: (message: MessagesOf<T>) => number;
-  /** Selectors for fault plans, such as `leader(db)`. */
+  /** Node selectors that faults can use, such as `leader` in `leader(db)`. */
   readonly selectors?: Readonly<
     Record<string, (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[]>
   >;
@@ -251,24 +259,24 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly router?: (group: Pick<Context<T>, 'params' | 'members' | 'name'>) => Router;
   /** The assumptions under which its guarantees hold; hunts respect them. */
   readonly assumes?: (params: SettingsOf<P>) => Assumptions;
-  /** Requests of administrators that a hunt may send. */
+  /** Administrative requests that a hunt may send. */
   readonly admin?: readonly AdminRequest[];
-  /** The data that clients could read at this node, JSON-shaped: replicas with equal contents have converged. */
+  /** Returns the data that clients could read at this node, as JSON. Replicas with equal contents have converged. */
   readonly contents?: (state: T['state']) => unknown;
-  /** The nodes that currently hold a copy, if not all do: spare and removed nodes need not converge. */
+  /** Returns the nodes that currently hold a replica, by default all. Spare and removed nodes need not converge. */
   readonly replicas?: (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[];
   /** Creates the monitor of a group, for each run. */
   readonly monitor?: (group: Watched<T>) => Monitor<T>;
 }
 
-/** A model of any type, as registries hold them. */
+/** A model with any types. Registries store models under this type. */
 // biome-ignore lint/suspicious/noExplicitAny: a registry holds models of different types; the world pairs each state with its own model
 export type AnyModel = Model<any>;
 
 /**
- * Defines a model: checks its shape and the names in it, and returns it unchanged. A model with messages of its own
- * states its types instead: `const cache: Model<Cache> = { … }`. Write declarations before `init` and `on`, because
- * names are inferred in that order.
+ * Type-checks a model and returns it unchanged. Put the declarations before `init` and `on`, because TypeScript infers
+ * the names in that order. A model with custom message types does not use this function, and declares its types
+ * explicitly: `const cache: Model<Cache> = { … }`.
  */
 export const defineModel = <
   const P extends ParamsSpec,

@@ -1,27 +1,27 @@
 /**
  * Monitors: observe all nodes of a group from outside.
  *
- * A monitor checks invariants, and may measure what no single node can.
+ * A monitor checks invariants, and can record metrics that need a global view.
  */
 import type { Instant } from '../kernel/time.js';
 import type { MeasureOptions } from './context.js';
 import type { NodeId } from './message.js';
 import type { MeasuresOf, ModelTypes, RulesOf } from './names.js';
 
-/** A violated invariant, with an explanation for readers. */
+/** A violated invariant, with an explanation for the user. */
 export interface Violation<Rule extends string = string> {
   readonly rule: Rule;
   readonly explanation: string;
 }
 
-/** An account of work. The run fails unless `entered` is the sum of the other numbers. */
+/** A conservation check for units of work. The run fails unless `entered` equals `pending` plus the sum of `ended`. */
 export interface Balance {
-  /** What is counted, in the plural. */
+  /** The name of the unit in the plural, such as `messages`. */
   readonly of: string;
   readonly entered: number;
-  /** By outcome, such as `dropped`. */
+  /** The number of finished units for each outcome, such as `dropped`. */
   readonly ended: Readonly<Record<string, number>>;
-  /** Must be counted where the work waits, not computed from the other numbers. */
+  /** The number of unfinished units. Count them where they are stored; do not derive this from the other fields. */
   readonly pending: number;
 }
 
@@ -32,8 +32,8 @@ export interface Watched<T extends ModelTypes> {
   /** Checks an invariant; returns a violation if it does not hold. */
   check(rule: RulesOf<T>, holds: boolean, explanation: () => string): Violation<RulesOf<T>> | undefined;
   /**
-   * How often each invariant was checked in a case where it could fail. {@link check} counts this; monitors that create
-   * violations themselves must do so too. An invariant with count 0 does not count as held.
+   * How often each invariant was checked in a state where it could have failed. {@link check} increments the count. A
+   * monitor that creates violations directly must increment it too. An invariant with the count 0 does not pass.
    */
   readonly checked: Record<RulesOf<T>, number>;
   /** Records a value of a measure, as `ctx.measure` does. */
@@ -41,8 +41,8 @@ export interface Watched<T extends ModelTypes> {
 }
 
 /**
- * Must not change the nodes' state. Called after every handler of every member, so it should check only what can have
- * changed.
+ * A monitor observes all nodes of a group and checks invariants. It must not modify their state. It runs after every
+ * handler of every member, so it should check only what that handler can have changed.
  */
 export interface Monitor<T extends ModelTypes> {
   /** Called after `node` handled a message or started; returns a violation, if any. */
@@ -51,6 +51,6 @@ export interface Monitor<T extends ModelTypes> {
   crashed?(node: NodeId, now: Instant): void;
   /** Called at the end of the run, for measures that need the whole run. */
   ended?(now: Instant): void;
-  /** Called at the end of the run, for the audit of the work that the group keeps, such as the messages of a broker. */
+  /** Called at the end of the run. Returns conservation checks for the work that the group stores, such as messages. */
   balances?(): readonly Balance[];
 }

@@ -1,7 +1,7 @@
 /**
  * Types of a model: parameters, messages, and the names that it declares.
  *
- * A model with messages of its own defines them in one interface, from which `Context` and `Model` are derived:
+ * A model with custom messages declares its types in one interface, from which `Context` and `Model` are derived:
  *
  *     interface Cache {
  *       params: typeof params;
@@ -15,12 +15,12 @@
 import type { Message, Request } from './message.js';
 import type { ParamsSpec } from './params.js';
 
-/** The types of one model. Omit what it does not have. */
+/** The types of one model. Omit the optional fields that the model does not need. */
 export interface ModelTypes {
   readonly params: ParamsSpec;
-  /** State of a node in memory; JSON-shaped. */
+  /** The in-memory state of a node. It must be JSON-compatible. */
   readonly state: unknown;
-  /** Messages that it handles, including its timers and sync completions; default only requests. */
+  /** The messages that the model handles, including timers and sync completions. The default is `Request`. */
   readonly messages?: Message;
   /** Messages that it sends to other models and does not handle. */
   readonly sends?: Message;
@@ -32,9 +32,9 @@ export interface ModelTypes {
   readonly rules?: string;
 }
 
-// biome-ignore lint/suspicious/noExplicitAny: of any model nothing is known
+// biome-ignore lint/suspicious/noExplicitAny: the types of an arbitrary model are not known
 export type Unknown = any;
-/** For `T = any`, the type `Yes`, so that nothing is checked. */
+/** Evaluates to `Yes` if `T` is `any`, and to `No` otherwise. It turns off type checks for `AnyModel`. */
 export type IfAny<T, Yes, No> = 0 extends 1 & T ? Yes : No;
 
 export type MessagesOf<T> = IfAny<T, Unknown, T extends { messages: infer M extends Message } ? M : Request>;

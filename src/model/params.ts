@@ -9,7 +9,7 @@ import type { CallResult, NodeId, RequestSpec } from './message.js';
 import type { Callee } from './policy.js';
 import type { Process } from './process.js';
 
-/** The definition of one parameter. `none`: see {@link orNone}. */
+/** The definition of one parameter. The field `none` is set by {@link orNone}. */
 export type ParamSpec = KindSpec & { readonly none?: number };
 
 type KindSpec =
@@ -56,15 +56,15 @@ type KindSpec =
 type CountDefault = number | 'unlimited' | 'none';
 
 /**
- * A condition on a parameter: it has one of these values, it is a number `above` this one, it is not `unlimited`
- * (`limited`), or it is a list of node groups that is not empty (`named`).
+ * A condition on the value of a parameter. A list requires one of the listed values, and `above` requires a larger
+ * number. `limited` requires any value except `unlimited`. `named` requires at least one node group.
  */
 export type ParamCondition = readonly (string | boolean)[] | { readonly above: number } | 'limited' | 'named';
 
 /** Conditions by parameter, which must all hold. */
 export type ParamConditions<P> = { readonly [K in keyof P]?: ParamCondition };
 
-/** For parameters that have an effect only with other settings: their conditions, or a list of alternative ones. */
+/** Maps a parameter to the conditions under which it has an effect. In a list of alternatives, one must hold. */
 export type AppliesWhen<P> = { readonly [K in keyof P]?: ParamConditions<P> | readonly ParamConditions<P>[] };
 
 /** A problem that `checkParams` finds. `problem` is what was expected of `param`. */
@@ -74,7 +74,7 @@ export interface ParamProblem<Name extends string = string> {
   readonly causes?: readonly string[];
 }
 
-/** The maximum of a count that states no other. */
+/** The default maximum of a count parameter. */
 export const COUNT_MAX = 1_000_000_000;
 
 /** Why the value of a {@link list} is invalid. */
@@ -92,11 +92,11 @@ export type Draw = () => Duration;
 /** A random delay that depends on the operation. Each operation of each node has its own stream. */
 export interface DrawByOperation {
   (operation: string): Duration;
-  /** Operations with a delay of their own. */
+  /** The operations for which the scenario sets a separate delay. */
   readonly operations: readonly string[];
 }
 
-/** Makes the calls of steps; by default the node's `ctx`. */
+/** The object through which steps make their calls. The default is the node's `ctx`. */
 export interface Caller {
   call(to: Callee, request: RequestSpec): Process<CallResult>;
 }
@@ -105,16 +105,17 @@ export interface Caller {
 export interface Route {
   readonly group: string;
   readonly members: readonly NodeId[];
-  /** 0..1. All shares together are at most 1; the remaining requests go nowhere. */
+  /** A fraction from 0 to 1. The shares of all routes add up to at most 1, and the rest is not forwarded. */
   readonly share: number;
 }
 
-/** Tolerance for the sum of shares, because a third is not a decimal. */
+/** Tolerance for the sum of shares, because fractions such as 1/3 have no exact decimal form. */
 export const SHARE_TOLERANCE = 1e-9;
 
 /**
- * A measure of a model. A share is the mean of booleans; durations and counts have percentiles too. Expectations use
- * its key, as in `max(db.rto) < 5s`; tables and charts show `doc`.
+ * The definition of a metric that a model records. A share is the fraction of recorded values that are true. Durations
+ * and counts have a mean and percentiles. Expectations refer to a measure by its key, as in `max(db.rto) < 5s`. Tables
+ * and charts label it with `doc`.
  */
 export interface MeasureSpec {
   readonly kind: 'share' | 'duration' | 'count';
@@ -124,15 +125,15 @@ export interface MeasureSpec {
   readonly elapsed?: true;
 }
 
-/** A measure that is also counted in time windows, for charts. Values after the duration are left out. */
+/** Also aggregates a measure by time window, for charts. The windows end with the scenario's `duration`. */
 export const overTime = (measure: MeasureSpec): MeasureSpec => ({ ...measure, overTime: true });
 
-/** A duration that ends when it is recorded. Like a latency, it counts only if it began after the warm-up. */
+/** Marks a duration that ends when it is recorded. Like a latency, it counts only if it began after the warm-up. */
 export const elapsed = (measure: MeasureSpec): MeasureSpec => ({ ...measure, elapsed: true });
 
 export type MeasuresSpec = Readonly<Record<string, MeasureSpec>>;
 
-/** Whether `unlimited` may be written; the model then sees `Infinity`. */
+/** Whether a scenario may set the parameter to `unlimited`. The model then receives `Infinity`. */
 export interface Limit {
   readonly unlimited?: boolean;
 }
@@ -143,16 +144,16 @@ export interface Limit {
  */
 export const orNone = <const S extends KindSpec>(spec: S, off: number): S => ({ ...spec, none: off });
 
-/** A measure: how often something is true, as in `share('reads answered from the cache')`. */
+/** Defines a measure of how often something is true, as in `share('reads served from the cache')`. */
 export const share = (doc: string): MeasureSpec => ({ kind: 'share', doc });
 
-/** Range of a count; by default from 0 to {@link COUNT_MAX}. State a lower `max` if memory or time grows with it. */
+/** Range of a count; by default from 0 to {@link COUNT_MAX}. Set a lower `max` if memory or time grows with it. */
 export interface Range extends Limit {
   readonly min?: number;
   readonly max?: number;
 }
 
-/** A parameter: a fixed duration, such as `50ms`. Without a default: a measure. */
+/** Defines a parameter that is a fixed duration, such as `50ms`. With only `doc`, defines a measure of durations. */
 export function duration(doc: string): MeasureSpec & { readonly kind: 'duration' };
 export function duration<const D extends string>(
   byDefault: D,
@@ -165,37 +166,37 @@ export function duration(first: string, doc?: string, limit: Limit = {}): object
     : { kind: 'duration', default: first, doc, ...limit };
 }
 
-/** An ordered list of durations, such as `[0ms, 5ms, 20ms]`; default empty. */
+/** Defines a parameter that is a list of durations, such as `[0ms, 5ms, 20ms]`. The default is empty. */
 export const durations = (doc: string) => ({ kind: 'durations', default: '', doc }) as const;
 
-/** A distribution of durations, such as `uniform(150ms, 300ms)`; each call draws anew. */
+/** Defines a random delay, such as `uniform(150ms, 300ms)`. The model receives a function that samples it. */
 export const delay = <const D extends string>(byDefault: D, doc: string, limit: Limit = {}) =>
   ({ kind: 'delay', default: byDefault, doc, ...limit }) as const;
 
 /**
- * A delay that may depend on the operation: one distribution for all of them, or a section
+ * Defines a random delay that may depend on the operation. A scenario sets either one distribution, or a mapping such as
  * `{ read: 1ms, write: uniform(1ms, 9ms), other: 5ms }`.
  */
 export const delays = <const D extends string>(byDefault: D, doc: string) =>
   ({ kind: 'delays', default: byDefault, doc }) as const;
 
-/** A share between 0 and 1, such as `1%`. */
+/** Defines a parameter that is a fraction between 0 and 1, such as `1%`. */
 export const ratio = <const D extends string>(byDefault: D, doc: string) =>
   ({ kind: 'ratio', default: byDefault, doc }) as const;
 
-/** A rate, such as `200/s`. */
+/** Defines a parameter that is a rate, such as `200/s`. */
 export const rate = <const D extends string>(byDefault: D, doc: string) =>
   ({ kind: 'rate', default: byDefault, doc }) as const;
 
-/** An amount of data, such as `64KiB`. */
+/** Defines a parameter that is an amount of data, such as `64KiB`. */
 export const size = <const D extends string>(byDefault: D, doc: string) =>
   ({ kind: 'size', default: byDefault, doc }) as const;
 
-/** An amount of data per second, such as `10MB/s` or `100Mbit/s`; `Infinity` for `unlimited`. */
+/** Defines a parameter that is a bandwidth, such as `10MB/s` or `100Mbit/s`. `unlimited` becomes `Infinity`. */
 export const bandwidth = <const D extends string>(byDefault: D, doc: string) =>
   ({ kind: 'bandwidth', default: byDefault, doc }) as const;
 
-/** A parameter: a whole number. Without a default: a measure that is a number. */
+/** Defines a parameter that is an integer. With only `doc`, defines a numeric measure. */
 export function count(doc: string): MeasureSpec & { readonly kind: 'count' };
 export function count(
   byDefault: CountDefault,
@@ -208,37 +209,38 @@ export function count(first: number | string, doc?: string, range: Range = {}): 
     : { kind: 'count', default: first, doc, max: COUNT_MAX, ...range };
 }
 
-/** A list of whole numbers from 0, such as `[5, 1, 1]`; default empty. */
+/** Defines a parameter that is a list of non-negative integers, such as `[5, 1, 1]`. The default is empty. */
 export const counts = (doc: string) => ({ kind: 'counts', default: '', doc }) as const;
 
-/** A boolean. */
+/** Defines a boolean parameter. */
 export const flag = (byDefault: boolean, doc: string) => ({ kind: 'flag', default: byDefault, doc }) as const;
 
-/** One of several words. */
+/** Defines a parameter whose value is one of `options`. */
 export const choice = <const O extends readonly string[]>(options: O, byDefault: O[number], doc: string) =>
   ({ kind: 'choice', options, default: byDefault, doc }) as const;
 
-/** The members of another node group, named in the scenario. */
+/** Defines a parameter that names node groups. The model receives the ids of their members. */
 export const nodes = (doc: string) => ({ kind: 'nodes', default: '', doc }) as const;
 
 /**
- * Where requests go next: shares by node group, such as `{ disk: 30%, cpu: 20% }`; the remaining requests go nowhere.
+ * Defines a parameter that routes a share of the requests to each node group, such as `{ disk: 30%, cpu: 20% }`. The
+ * remaining requests are not forwarded.
  */
 export const routes = (doc: string) => ({ kind: 'routes', default: '', doc }) as const;
 
-/** An ordered list of distinct words, such as `[gold, silver]`. */
+/** Defines a parameter that is an ordered list of distinct names, such as `[gold, silver]`. */
 export const names = (doc: string) => ({ kind: 'names', default: '', doc }) as const;
 
-/** Like {@link names}, for operations. The parser rejects names that nothing in the scenario sends. */
+/** Like {@link names}, but for operation names. The parser rejects an operation that the scenario never sends. */
 export const operationNames = (doc: string) => ({ ...names(doc), ofOperations: true }) as const;
 
-/** A list of texts in a notation of the model's own; default empty. `read` gets the YAML value, a text or a list. */
+/** Defines a list parameter with a custom syntax, empty by default. `read` parses the YAML string or list. */
 export const list = (doc: string, read: (given: unknown) => readonly string[] | ListProblem) =>
   ({ kind: 'list', default: '', read, doc }) as const;
 
 /**
- * The steps for a request: `[compute 1ms, call db]`, or a section of them by operation. The model must have the
- * resources `cores` for computing and `waits` for waiting.
+ * Defines a parameter that lists the steps for handling a request, such as `[compute 1ms, call db]`, or maps each
+ * operation to such a list. The model must have the resources `cores` for computing and `waits` for waiting.
  */
 export const steps = <const D extends string>(byDefault: D, doc: string) =>
   ({ kind: 'steps', default: byDefault, doc }) as const;

@@ -1,19 +1,19 @@
 /**
- * Call policies as data: how a client or a node calls a group of nodes. `src/sim/calls` has their syntax.
+ * Call policies, which control how a client or a node calls a node group. Their syntax is defined in `src/sim/calls`.
  *
- * Durations in ns, ratios 0..1. Without a policy there is only a timeout. Optional arguments have the same defaults
- * as in scenario files.
+ * Durations are in ns, and ratios are from 0 to 1. The default policy has only a timeout. Optional arguments have the
+ * same defaults as in scenario files.
  */
 import type { Json } from '../kernel/json.js';
 import type { Duration } from '../kernel/time.js';
 import type { Failure, NodeId } from './message.js';
 
 export interface Policy {
-  /** A measured library, such as `got@16`, that supplies the properties and arguments that are left out; or `none`. */
+  /** A client library, such as `got@16`, whose measured behaviour supplies the defaults, or `none`. */
   readonly like: string;
-  /** Of one attempt, redirects included. */
+  /** The time limit for one attempt, including redirects. */
   readonly timeout: Duration;
-  /** Of the whole operation, with all attempts and the pauses between them; may be `Infinity`. */
+  /** The time limit for the whole operation, including all attempts and backoff. May be `Infinity`. */
   readonly deadline: Duration;
   /** Whether requests carry the remaining time, so that no callee starts work after the deadline. */
   readonly passDeadline: boolean;
@@ -33,17 +33,20 @@ export interface Policy {
   /** How long a member that refuses connections is skipped. */
   readonly reconnect: Backoff;
   readonly fallback: Fallback;
-  /** Whether all attempts carry the id of their operation, by which a store recognises repetitions. */
+  /** Whether all attempts carry the id of their operation, so that a store can deduplicate them. */
   readonly idempotencyKeys: boolean;
 }
 
 /**
- * Which attempts are retried: `any` without an answer; `failed`: those that certainly had no effect; `safe`: as
- * `failed`, and reads always. A `no` is an answer and never retried.
+ * Which unsuccessful attempts are retried. `any` retries all of them. `failed` retries only attempts that certainly had
+ * no effect. `safe` retries those, and also all reads. A `no` is a normal response and is never retried.
  */
 export type RetryRule = 'any' | 'safe' | 'failed' | RetryOn;
 
-/** Why an attempt failed. `timeout`: the caller's own; `unsent`: its breaker or its pool stopped the attempt. */
+/**
+ * Why an attempt failed. `timeout` means that the caller's timeout expired. `unsent` means that the caller's circuit
+ * breaker or connection pool rejected the attempt.
+ */
 export type Cause = Failure['kind'] | 'timeout' | 'unsent';
 
 /** Retries by cause and operation, as client libraries do. */
@@ -52,33 +55,33 @@ export interface RetryOn {
   readonly causes: readonly Cause[];
   /** The operations that `causes` applies to. */
   readonly operations?: readonly string[] | 'all';
-  /** The causes for all other operations. */
+  /** The causes that are retried for all other operations. */
   readonly others?: readonly Cause[];
   /** Upper limit on `attempts`, hedged requests included. */
   readonly most?: number;
-  /** Whether a pause that would outlast the deadline fails the call at once, and not at the deadline. */
+  /** Whether the call fails immediately, rather than at the deadline, if the backoff would end after the deadline. */
   readonly failEarly?: boolean;
 }
 
-/** `base` is the first pause; each next one is `factor` times as long, up to `cap`. */
+/** Exponential growth of a delay. The first delay is `base`, and each retry multiplies it by `factor`, up to `cap`. */
 export interface Growth {
   readonly base: Duration;
   readonly cap: Duration;
   readonly factor?: number;
 }
 
-/** Pause before a retry. */
+/** The delay before a retry. */
 export type Backoff =
   | { readonly kind: 'none' }
   | { readonly kind: 'constant' | 'linear'; readonly base: Duration }
-  /** Random parts: `jitter` is a share in both directions, `extra` a share on top, `noise` a time on top. */
+  /** Randomisation: `jitter` adds or subtracts up to this fraction, `extra` adds a fraction, `noise` adds a duration. */
   | ({
       readonly kind: 'exponential';
       readonly jitter?: number;
       readonly extra?: number;
       readonly noise?: Duration;
     } & Growth)
-  /** `throttled`: the base after throttling. Pauses are rounded down to multiples of `step`. */
+  /** `throttled` is the base delay after a throttling response. Delays are rounded down to multiples of `step`. */
   | ({
       readonly kind: 'full-jitter';
       readonly throttled?: Duration | 'same';
@@ -87,20 +90,23 @@ export type Backoff =
   | ({ readonly kind: 'equal-jitter' | 'smooth-jitter' } & Growth)
   | { readonly kind: 'decorrelated'; readonly base: Duration; readonly cap: Duration };
 
-/** What the caller does when the server requests a pause. */
+/** What the caller does when the server requests a delay before the retry, as with `Retry-After`. */
 export type Pushback =
   | { readonly kind: 'ignore' }
-  /** Waits that long, up to `cap`; no retry if it is above `giveUp`. `restart`: the backoff starts again. */
+  /** Waits for the requested delay, up to `cap`. Does not retry if it exceeds `giveUp`. `restart` resets the backoff. */
   | {
       readonly kind: 'exactly';
       readonly cap: Duration;
       readonly giveUp: Duration | 'timeout';
       readonly restart: boolean;
     }
-  /** Extends the backoff to that pause, by at most `extra`. */
+  /** Extends the backoff to the requested delay, by at most `extra`. */
   | { readonly kind: 'at-least'; readonly extra: Duration };
 
-/** Limit on the rate of attempts. Throttling cuts it to the share `keep`; it grows by `growth` per second cubed. */
+/**
+ * Client-side rate limiting of attempts. With `cubic`, a throttling response multiplies the rate by `keep`, and the
+ * rate then recovers along a cubic curve scaled by `growth`.
+ */
 export type Pace =
   | { readonly kind: 'none' }
   | { readonly kind: 'cubic'; readonly keep: number; readonly growth: number }
@@ -111,7 +117,7 @@ export type Budget =
   | { readonly kind: 'none' }
   /** Each first attempt adds `share` of a retry to the budget, which holds at most `saved`. */
   | { readonly kind: 'share'; readonly share: number; readonly saved: number }
-  /** A retry costs one token, after a timeout `timeout` tokens; an operation that succeeds at once returns some. */
+  /** A retry costs `retry` tokens, or `timeout` tokens after a timeout. A successful first attempt adds `refund`. */
   | {
       readonly kind: 'tokens';
       readonly tokens: number;
@@ -123,34 +129,34 @@ export type Budget =
   /** A failure costs one token and a success adds `ratio`; retries need more than half of the tokens. */
   | { readonly kind: 'throttling'; readonly tokens: number; readonly ratio: number };
 
-/** Hedging: sends the same request to another node while the first has not answered. */
+/** Hedging: sends the same request to another node if the first node is slow to respond. */
 export type Hedge =
   | { readonly kind: 'none' }
-  /** `onFailure`: a retryable failure starts the next request at once, and any other ends the call. */
+  /** `onFailure`: a retryable failure starts the next request immediately, and any other failure ends the call. */
   | { readonly kind: 'after'; readonly delay: Duration; readonly most: number; readonly onFailure?: boolean }
-  /** Delay: a percentile of the last answers' latencies; no hedging before there are that many. */
+  /** The delay is a percentile of the `last` most recent latencies. Hedging starts once that many are known. */
   | { readonly kind: 'percentile'; readonly quantile: number; readonly last: number; readonly most: number };
 
 /**
- * When unneeded attempts are cancelled: never; when another was answered; or already when another begins to be served.
- * The cancellation is a message like any other, and may arrive too late.
+ * When redundant attempts are cancelled. `on-answer` cancels them when another attempt receives a response, and
+ * `on-start` when a server starts working on another attempt. A cancellation is a network message and may arrive too late.
  */
 export type Cancel = 'never' | 'on-answer' | 'on-start';
 
 interface BreakerLibraryDefaults {
-  /** An answer that took longer than this counts as a failure; `Infinity` for no limit. */
+  /** A response that took longer than this counts as a failure; `Infinity` for no limit. */
   readonly slow: Duration;
-  /** How long it stays open before it lets probes through. */
+  /** How long the breaker stays open before it lets probes through. */
   readonly open: Duration;
-  /** Number of successful probes that close it. */
+  /** Number of successful probes that close the breaker. */
   readonly probes: number;
-  /** Whether the caller's timeouts count as failures. Otherwise a callee that never answers does not open it. */
+  /** Whether timeouts count as failures. If not, a callee that never responds does not open the breaker. */
   readonly timeouts: boolean;
   /** Share of the probes that may fail. */
   readonly tolerate?: number;
   /** Whether other calls wait for the probes, instead of failing. */
   readonly wait?: boolean;
-  /** Attempts that began before the last change of state are ignored, counted, or even taken for probes. */
+  /** How attempts that began before the last state change are treated: ignored, counted, or counted as probes. */
   readonly late?: 'ignored' | 'counted' | 'probes';
   /** Whether calls that a full pool rejects count as failures. */
   readonly full?: boolean;
@@ -160,7 +166,7 @@ interface BreakerLibraryDefaults {
 export type Breaker =
   | { readonly kind: 'none' }
   | ({ readonly kind: 'failures'; readonly inRow: number } & BreakerLibraryDefaults)
-  /** Opens by the share of failures among the last calls, or within a time window; at least `min` calls are needed. */
+  /** Opens on the failure rate of the `last` calls or of the time window `within`, once there are `min` calls. */
   | ({
       readonly kind: 'share';
       readonly share: number;
@@ -182,11 +188,11 @@ export type Limit =
       readonly size: number;
       /** Maximum number of waiting calls. */
       readonly queueLimit: number;
-      /** How long they wait; then the attempt fails without having been sent. */
+      /** How long a call may wait. After that, the attempt fails without being sent. */
       readonly queueTimeout: Duration;
     };
 
-/** A limit on concurrent calls that follows their latency and failures. `keep` and `smoothing` are 0..1. */
+/** A limit on concurrent calls that adapts to their latency and failures. `keep` and `smoothing` are 0..1. */
 export type AdaptiveLimit = { readonly initial: number; readonly min: number; readonly max: number } & (
   | { readonly kind: 'aimd'; readonly keep: number; readonly slow: Duration }
   | ({ readonly kind: 'vegas' } & Readonly<Record<'alpha' | 'beta' | 'smoothing' | 'probe', number>>)
@@ -211,22 +217,22 @@ export type Balance =
     }
   /** Smooth weighted round robin. */
   | { readonly kind: 'weighted'; readonly weights: readonly number[] }
-  /** Weighted round robin; a connection error costs `penalty`, and a new connection returns it. */
+  /** Weighted round robin; a connection error costs `penalty`, and a new connection restores that weight. */
   | { readonly kind: 'penalties'; readonly weight: number; readonly penalty: number; readonly idle: Duration }
-  /** The node with the fewest outstanding requests of `of` random ones. */
+  /** Samples `of` random nodes and picks the one with the fewest outstanding requests. */
   | { readonly kind: 'power-of-d'; readonly of: number }
-  /** The node with the lowest moving average of latency times its outstanding requests. */
+  /** Picks the node with the lowest product of average latency and outstanding requests. */
   | { readonly kind: 'peak-ewma'; readonly decay: Duration };
 
 interface Ejection {
   /** Time between checks. */
   readonly every: Duration;
-  /** A member stays out for `base` times the number of its ejections, up to `cap`. */
+  /** A member is ejected for `base` times the number of its ejections so far, up to `cap`. */
   readonly base: Duration;
   readonly cap: Duration;
-  /** No more members are ejected once this share is out. */
+  /** No more members are ejected once this fraction of them is ejected. */
   readonly most: number;
-  /** A check needs `members` members with `min` attempts each. */
+  /** A check runs only if at least `members` members have had at least `min` attempts each. */
   readonly min: number;
   readonly members: number;
 }
@@ -237,11 +243,11 @@ export type Eject =
   | ({ readonly kind: 'share'; readonly share: number } & Ejection)
   | ({ readonly kind: 'outliers'; readonly deviations: number } & Ejection);
 
-/** Substitute response when the call fails. Marked as degraded in all callers up to the client. */
+/** The response to use when the call fails. Every caller up to the client sees it as degraded. */
 export type Fallback =
   | { readonly kind: 'none' }
   | { readonly kind: 'value'; readonly value: Json }
   | { readonly kind: 'call'; readonly group: string };
 
-/** One node, or several from which the policy's `balance` chooses: a parameter of kind `nodes`. */
+/** The target of a call: one node, or a list such as a `nodes` parameter, from which the policy's `balance` picks. */
 export type Callee = NodeId | readonly NodeId[];

@@ -1,9 +1,9 @@
 /**
  * Generator processes: sequential behaviour, suspended at each `yield*`.
  *
- * A handler that is a generator function becomes a process, which ends if its node crashes. It yields what it waits
- * for, and the world resumes it. There are no promises, because JavaScript does not let us control the order of
- * microtasks.
+ * A handler that is a generator function becomes a process, which ends if its node crashes. The process yields the event
+ * that it waits for, and the simulator resumes it. Promises are not used, because the simulator could not control the
+ * order of their microtasks.
  */
 import type { Duration } from '../kernel/time.js';
 import type { WorkOptions } from './job.js';
@@ -24,7 +24,7 @@ export type Wait =
   | ({ readonly kind: 'call' } & Call)
   /** A call that keeps the identity of the request. */
   | ({ readonly kind: 'relay'; readonly request: Request } & Call)
-  /** All calls, or until `need` of them are answered `ok`. */
+  /** Waits for all calls, or until `need` of them return `ok`. */
   | { readonly kind: 'calls'; readonly calls: readonly Call[]; readonly need: number | undefined }
   | {
       readonly kind: 'serve';
@@ -43,9 +43,10 @@ export type Wait =
   | { readonly kind: 'share'; readonly key: string; readonly work: () => Process<unknown> };
 
 /**
- * What a `Wait` resumes with: the result of `call`, those of `calls` in order, whether `serve` was admitted, a ticket, the result of
- * shared work, or nothing.
+ * The value with which a process resumes. Depending on the `Wait`, it is a call result, a list of call results, whether
+ * the job was admitted, a ticket, the result of shared work, or `undefined`.
  */
 export type Resumed = unknown;
 
+/** A generator that runs in simulated time and returns a `T`. Call one process from another with `yield*`. */
 export type Process<T = void> = Generator<Wait, T, Resumed>;

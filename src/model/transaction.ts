@@ -2,16 +2,17 @@
  * Transactions as models receive them: a request `txn` whose value is a list of micro-operations, as in Elle.
  *
  * Every key starts as `null`, which counts as an empty list or as 0. A store decides which version each operation
- * meets; these functions compute the rest.
+ * sees, and these functions compute the results.
  */
 import type { Json } from '../kernel/json.js';
 import type { RequestSpec } from './message.js';
 
 /**
- * `r` reads; `r-for-update` reads and locks as a write does; `w` sets a register; `append` adds to a list. `add` adds
- * to the number that it overwrites, as `SET v = v + 5`. `w+` adds to the number that this transaction saw last, as an
- * application does. `scan` reads a row, or the gap in its place, for a predicate; only scripts send it, and
- * its value may be a {@link ScanPurpose}, which a store is free to ignore.
+ * A micro-operation on one key. `r` reads the key, and `r-for-update` also takes a write lock. `w` sets a register, and
+ * `append` adds to a list. `add` increments the stored number, like `SET v = v + 5`. `w+` increments the number that
+ * this transaction last saw, like a read-modify-write in an application. `scan` is a predicate read of a row, or of the
+ * gap if the row does not exist. Only scripts send `scan`. Its value may be a {@link ScanPurpose}, which a store may
+ * ignore.
  */
 export type Access = readonly [
   f: 'r' | 'scan' | 'r-for-update' | 'w' | 'append' | 'add' | 'w+',
@@ -19,18 +20,18 @@ export type Access = readonly [
   value: Json,
 ];
 
-/** `update`: an `r-for-update` follows if the row exists. `insert`: one follows if it does not. */
+/** Announces an `r-for-update` after a scan: with `update` if the row exists, and with `insert` if it does not. */
 export type ScanPurpose = 'update' | 'insert';
 
-/** A bound on the sum of what the transaction saw last of these keys. If it does not hold, the answer is `ctx.no`. */
+/** A bound on the sum of the values that the transaction last saw for these keys. If violated, respond with `ctx.no`. */
 export type Condition = readonly [f: 'at-least' | 'at-most', keys: readonly number[], bound: number];
 
 export type MicroOp = Access | Condition;
 
-/** Name of the operation. */
+/** The operation name of a transaction request. */
 export const TXN = 'txn';
 
-/** The micro-operations of a request. Throws if it is no transaction. */
+/** Returns the micro-operations of a request. Throws if the request is not a transaction. */
 export function microOpsOf({ f, value }: RequestSpec): readonly MicroOp[] {
   if (!Array.isArray(value))
     throw new Error(`${f} is no transaction: define it under transactions of the clients`);
@@ -49,7 +50,7 @@ export function holds([f, keys, bound]: Condition, done: readonly MicroOp[]): bo
   return f === 'at-least' ? sum >= bound : sum <= bound;
 }
 
-/** The key's value after the operation, if it was `current` before. `done`: the {@link completed} operations so far. */
+/** Returns the key's value after `op`, given its `current` value and the {@link completed} operations `done`. */
 export function valueAfter(op: Access, current: Json | undefined, done: readonly MicroOp[]): Json {
   switch (op[0]) {
     case 'w':
@@ -65,15 +66,15 @@ export function valueAfter(op: Access, current: Json | undefined, done: readonly
   }
 }
 
-/** The operation as it stands in the answer, given its {@link valueAfter}. */
+/** Returns the operation as it appears in the response. `value` is the result of {@link valueAfter}. */
 export const completed = (op: Access, value: Json): Access =>
   op[0] === 'w' || op[0] === 'append' ? op : [op[0], op[1], value];
 
 /** The result of {@link runBuffered}. */
 export interface Buffered {
-  /** For `ctx.ok`. */
+  /** The completed operations, to pass to `ctx.ok`. */
   readonly answer: readonly MicroOp[];
-  /** The new value of each key that was written, and the old one of each that was only read for update. */
+  /** The new value of each key that was written, and the unchanged value of each key that was only read for update. */
   readonly writes: readonly (readonly [key: number, value: Json])[];
 }
 

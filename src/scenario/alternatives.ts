@@ -1,5 +1,5 @@
 /**
- * Named alternatives: several settings under one name, listed in `sweep:` below a word.
+ * Named alternatives: several settings under one name, listed in `sweep:` under a custom key.
  *
  *     sweep:
  *       mode:
@@ -16,7 +16,7 @@ export type Choice =
   | { readonly ok: true; readonly settings: readonly Entry[] }
   | { readonly ok: false; readonly problem: FoundProblem };
 
-/** The settings of an alternative; `undefined` if the file has no alternatives under this word. */
+/** The settings of an alternative; `undefined` if the file has no alternatives under this key. */
 export function chosenAlternative(root: Node, word: string, name: Node): Choice | undefined {
   const alternatives = entryOf(entryOf(root, 'sweep'), word);
   if (alternatives?.kind !== 'map') return undefined;
@@ -30,7 +30,7 @@ export function chosenAlternative(root: Node, word: string, name: Node): Choice 
   return { ok: false, problem };
 }
 
-/** Paths with their values; empty if it is not a map, which is reported where the section is read. */
+/** Returns the paths and values of an alternative. Returns none for a non-mapping, which the `sweep` parser reports. */
 export const settingsOf = (alternative: Node): readonly Entry[] =>
   alternative.kind === 'map' ? alternative.entries : [];
 

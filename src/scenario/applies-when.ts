@@ -5,7 +5,7 @@ import type { ParamSetting } from './scenario.js';
 
 export interface UnusedParam {
   readonly param: string;
-  /** Its conditions in words. */
+  /** A description of the conditions under which the parameter has an effect. */
   readonly needs: string;
   /** The parameters in these conditions. */
   readonly causes: readonly string[];

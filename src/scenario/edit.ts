@@ -6,7 +6,7 @@ import { applySettings, type Setting } from './settings.js';
 import type { Models } from './source.js';
 import { upgrade } from './upgrade.js';
 
-/** The file with any settings applied, without its comments and its section `sweep`; unchanged if there are none. */
+/** Applies the settings to the text, and drops comments and `sweep`. Without settings, returns the text unchanged. */
 export function rewritten(text: string, settings: readonly Setting[]): string {
   const read = readDocument(text);
   if (!read.ok || settings.length === 0) return text;
@@ -15,7 +15,7 @@ export function rewritten(text: string, settings: readonly Setting[]): string {
   return stringify(rest, { lineWidth: 0 });
 }
 
-/** The file with current names, without its comments; unchanged if it uses no former name. */
+/** Replaces deprecated names and drops comments. Returns the text unchanged if it has no deprecated names. */
 export function upgraded(text: string, renames: readonly Rename[], models: Models): string {
   const read = readDocument(text);
   if (!read.ok) return text;
@@ -35,14 +35,14 @@ function dataOf(node: Node): unknown {
   );
 }
 
-/** Replaces a single value that the file has by one of the same form. Comments and layout stay, unless it spans lines. */
+/** Replaces an existing scalar value. Comments and layout are preserved, unless the value spans several lines. */
 export function withValue(text: string, setting: Setting): string {
   const node = nodeAt(text, setting.path);
   if (node?.kind !== 'scalar' || !node.exact) return rewritten(text, [setting]);
   return text.slice(0, node.offset) + setting.value + text.slice(node.offset + node.text.length);
 }
 
-/** Adds a fault such as `{ at: 1s, crash: db }` after the others. Comments and layout stay, unless `faults` is in brackets. */
+/** Appends a fault such as `{ at: 1s, crash: db }`. Preserves comments and layout, unless `faults` is in flow style. */
 export function withFault(text: string, fault: string): string {
   const read = readDocument(text);
   if (!read.ok) return text;

@@ -41,20 +41,20 @@ export const SELECTORS: readonly Keyword[] = [
   {
     name: 'leader',
     example: 'leader(db)',
-    about: 'The nodes with this role at that moment; foretell models NAME lists the roles of a model.',
+    about: 'The nodes that have this role when the fault begins. The command foretell models NAME lists the roles of a model.',
   },
   {
     name: 'random',
     example: 'random(db, 2)',
     about: 'The given number of these nodes, chosen at random. The default is one.',
   },
-  { name: 'majority', example: 'majority(db)', about: 'More than half of them, chosen at random.' },
-  { name: 'minority', example: 'minority(db)', about: 'Fewer than half of them, chosen at random.' },
+  { name: 'majority', example: 'majority(db)', about: 'More than half of these nodes, chosen at random.' },
+  { name: 'minority', example: 'minority(db)', about: 'Fewer than half of these nodes, chosen at random.' },
   {
     name: 'others',
     example: 'others(leader(db))',
     about:
-      'The other nodes of the same group. With two arguments, the nodes of the first that are not in the second.',
+      'The other nodes of the same group. With two arguments, the nodes in the first argument that are not in the second.',
   },
 ];
 

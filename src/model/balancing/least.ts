@@ -4,10 +4,10 @@ import { type Duration, SECOND } from '../../kernel/time.js';
 import type { Candidate, Picker } from './picker.js';
 import { Ranking } from './ranking.js';
 
-/** Latency assumed of a server that has requests and has not yet answered one. */
+/** The latency assumed for a server that has outstanding requests but has never responded. */
 const UNKNOWN_LATENCY: Duration = 1000 * SECOND;
 
-/** As in HAProxy: idle servers first, whatever their weights; ties go to the server that has waited longest. */
+/** Least connections, as in HAProxy. Idle servers come first, whatever their weight. Ties go to the longest waiting. */
 export function leastConnections<S extends Candidate>(servers: readonly S[]): Picker<S> {
   const ranking = new Ranking(servers.length);
   const rank = ({ index, load, weight }: S): void => {
@@ -23,8 +23,8 @@ export function leastConnections<S extends Candidate>(servers: readonly S[]): Pi
 }
 
 /**
- * Finagle's peak EWMA: the least product of latency and load. The average follows a rise at once. It decays while a
- * server gets no requests, so that a slow server is tried again.
+ * Finagle's peak EWMA, which picks the lowest product of latency and load. The average jumps immediately to any higher
+ * latency. It decays while a server receives no requests, so that a slow server is eventually tried again.
  */
 export function peakEwma<S extends Candidate>(
   servers: readonly S[],

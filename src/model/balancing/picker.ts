@@ -1,19 +1,19 @@
 /** The interface of balancing algorithms. Call policies and the load balancer use the same algorithms. */
 import type { Duration } from '../../kernel/time.js';
 
-/** A server as an algorithm sees it. */
+/** The state of a server that balancing algorithms use. */
 export interface Candidate {
   /** Its position in the algorithm's list. */
   readonly index: number;
-  /** The current weight: 0 out of rotation, a fraction in slow start. */
+  /** The current weight. It is 0 while the server is out of rotation, and reduced during slow start. */
   weight: number;
-  /** Requests that it works on or that wait for it; or its connections. */
+  /** The number of active and queued requests, or the number of connections. */
   load: number;
   /** Weight that nginx has deducted for failures. */
   penalty: number;
 }
 
-/** Its user changes the servers, and reports each change. */
+/** A balancing algorithm. The caller updates the servers' weights and loads, and reports each change to the picker. */
 export interface Picker<S extends Candidate> {
   /** One of the allowed servers, or `undefined`. A server with weight 0 is never allowed. */
   pick(allowed: (server: S) => boolean): S | undefined;

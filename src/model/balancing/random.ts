@@ -6,10 +6,13 @@
 import { type Candidate, isBusier, type Picker } from './picker.js';
 import { firstWhere } from './ranking.js';
 
-/** Draws among all servers before the allowed ones are listed, which takes longer. */
+/** How often to sample from all servers before falling back to the slower method of listing the allowed servers. */
 const DRAWS_MAX = 4;
 
-/** The least busy of `choices` different servers. In nginx a tie goes to the last, which is rarely a heavy server. */
+/**
+ * Picks the least busy of `choices` distinct random servers. `tie` selects which sample wins a tie. nginx uses the
+ * last sample, which is less likely to have a high weight.
+ */
 export function powerOfChoices<S extends Candidate>(
   servers: readonly S[],
   choices: number,

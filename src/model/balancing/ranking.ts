@@ -1,8 +1,8 @@
 /**
- * Servers in the order of a key; those with the same key in the order in which they got it.
+ * Keeps servers sorted by a key. Servers with equal keys are in the order in which their keys were set.
  *
- * Each key has a linked list of its servers. The cost of a change depends on the number of different keys, which is small
- * for numbers of connections, and not on the number of servers.
+ * Each key has a linked list of servers. The cost of an update therefore depends only on the number of distinct keys,
+ * which is small when the keys are connection counts.
  */
 
 interface Bucket {
@@ -14,7 +14,7 @@ interface Bucket {
 export const NO_SERVER = -1;
 
 export class Ranking {
-  /** In ascending order of keys; none is empty. */
+  /** In ascending order of keys; no bucket is empty. */
   private readonly buckets: Bucket[] = [];
   private readonly bucketOf: (Bucket | undefined)[];
   private readonly next: Int32Array;

@@ -1,7 +1,7 @@
 /** Round robin with weights: interleaved, or smooth as in nginx. */
 import type { Candidate, Picker } from './picker.js';
 
-/** Visits the servers in order. A server saves up its weight at each visit, and a request costs the largest weight. */
+/** Weighted round robin. Each visit adds a server's weight to its credit, and a request costs the largest weight. */
 export function roundRobin<S extends Candidate>(servers: readonly S[]): Picker<S> {
   const credits = servers.map(() => 0);
   let cost: number | undefined;
@@ -24,7 +24,10 @@ export function roundRobin<S extends Candidate>(servers: readonly S[]): Picker<S
   };
 }
 
-/** Each score grows by its weight; the highest wins, and pays the sum of the weights. A penalty shrinks by 1 per pick. */
+/**
+ * Smooth weighted round robin, as in nginx. Each pick adds every server's weight to its score, selects the highest
+ * score, and subtracts the total weight from it. Penalties decrease by 1 per pick.
+ */
 export function smoothWeighted<S extends Candidate>(servers: readonly S[]): Picker<S> {
   const scores = servers.map(() => 0);
   return {

@@ -37,14 +37,14 @@ const expectation = (
 };
 
 export const progress = expectation('progress', '5s', {
-  about: 'After the last fault, some operation succeeds at least once in every such interval.',
+  about: 'After the last fault, at least one operation succeeds in every interval of the given length.',
   evaluate: evaluateProgress,
   summary: 'the longest',
 });
 
 export const recovers = expectation('recovers', '1min', {
   about:
-    'Within this time after the last fault or load peak, as many operations succeed as in the same run without it. At most 1 % of them may take longer than 1.5 times the p99 of that run, allowing for chance. It needs the history of these clients, so do not set history: false.',
+    'Within this time after the last fault or load peak, as many operations succeed as in a baseline run without the fault or peak. At most 1 % of them may take longer than 1.5 times the baseline p99, with a margin for random variation. The check needs the history of these clients, so do not set history: false.',
   evaluate: evaluateRecovery,
   summary: 'operations',
 });
