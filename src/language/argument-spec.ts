@@ -1,14 +1,14 @@
 /**
- * The declaration of an argument: of an expression such as `erlang(3, 20ms)`, of a key in a scenario file, or of an
- * option of `foretell theory`. `read-value.ts` reads the values.
+ * Declares an argument of an expression such as `erlang(3, 20ms)`, a key in a scenario file, or an option of
+ * `foretell theory`. `read-value.ts` parses the values.
  */
 import type { Json } from '../kernel/json.js';
 import type { Read } from './problem.js';
 import type { ReadKind } from './quantity.js';
 
 /**
- * An `amount` is a quantity whose kind depends on the place: the mean of a distribution is a duration or a ratio.
- * `counts` are all arguments of a call. A function parses a syntax of its own.
+ * An `amount` is a quantity whose kind depends on the context; for example, the mean of a distribution may be a duration
+ * or a ratio. `counts` collects all arguments of a call. A function parses a custom syntax.
  */
 type Kind =
   | ReadKind
@@ -27,31 +27,31 @@ export interface ArgumentSpec {
   readonly is: Kind;
   /** Documentation, for editors and the help. */
   readonly about?: string;
-  /** What error messages ask for, if the kind and the range do not say enough. */
+  /** The `expected` text of error messages, if the text derived from the kind and range is not specific enough. */
   readonly expected?: string;
   /** Values that editors suggest. */
   readonly examples?: readonly string[];
-  /** Stands for the value in the help of a command, if the kind does not say enough. */
+  /** The placeholder for the value in a command's help. The default is derived from the kind. */
   readonly placeholder?: string;
   /** Whether a count or a quantity must be greater than zero. */
   readonly positive?: boolean;
   /** Whether a quantity may be negative. */
   readonly signed?: boolean;
-  /** The least count or number. */
+  /** The minimum of a count or number. */
   readonly min?: number;
-  /** The greatest count or number; one billion for counts if absent. */
+  /** The maximum of a count or number. For counts, the default is one billion. */
   readonly max?: number;
-  /** A number without `min` must be greater than this; 0 if absent. */
+  /** The exclusive lower bound of a number without `min`. The default is 0. */
   readonly above?: number;
   /** The allowed names; any if absent. */
   readonly options?: readonly string[] | undefined;
   /** Whether `unlimited` is allowed, for `Infinity`. */
   readonly unlimited?: true;
-  /** A word that is allowed in place of a value, such as `auto`. */
+  /** A keyword that is allowed in place of a value, such as `auto`. */
   readonly or?: string;
-  /** In the notation of the file. */
+  /** The default value, in scenario notation. */
   readonly byDefault?: string;
-  /** Whether it may be left out although it has no default. */
+  /** Whether the argument may be omitted although it has no default. */
   readonly optional?: true;
   /** Whether an option of a command may be given several times. */
   readonly repeats?: true;
@@ -92,7 +92,7 @@ export const isRequired = ({ byDefault, optional }: ArgumentSpec): boolean =>
 
 const COUNT_MAX = 1_000_000_000;
 
-/** The least and the greatest value of a count. */
+/** The minimum and maximum of a count. */
 export const countRange = ({ positive, min = positive ? 1 : 0, max = COUNT_MAX }: ArgumentSpec) => ({
   min,
   max,

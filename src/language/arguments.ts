@@ -1,4 +1,4 @@
-/** Arguments of expressions: matched to names, and read as they are declared. */
+/** Binds the arguments of an expression to their names, and parses them according to their declarations. */
 
 import type { Json } from '../kernel/json.js';
 import { type ArgumentSpec, type ArgumentSpecs, isRequired, type ValuesOf } from './argument-spec.js';

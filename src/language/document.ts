@@ -37,16 +37,16 @@ export type Node =
       /** As written in the file, without quotes. */
       readonly text: string;
       readonly offset: number;
-      /** Whether `text` is in the file character by character from `offset` on, without escapes. */
+      /** Whether `text` appears verbatim in the file at `offset`, without escapes. */
       readonly exact: boolean;
-      /** For a literal block: the spaces before each further line, which `text` lacks. */
+      /** For a literal block: the indentation that was removed from each line of `text`. */
       readonly indent?: number;
     };
 
 export interface Entry {
   readonly key: string;
   readonly keyOffset: number;
-  /** If a setting or a sweep has changed the value: the offset of the value that it put in. */
+  /** If a setting or a sweep has changed the value: the offset of the new value. */
   readonly setAt?: number;
   readonly value: Node;
 }

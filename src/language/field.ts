@@ -32,7 +32,7 @@ export const quantityPattern = (kind: ReadKind): string => UNIT_PATTERN[kind];
 
 /** The schema of a key whose value is declared by `spec`. */
 export function field<const A extends ArgumentSpec>(spec: A): Schema<ValueOf<A>> {
-  // YAML has read these already, and each further layer of a schema slows parsing down.
+  // YAML has already parsed flags and text. Skip the transform, because each schema layer slows parsing down.
   if (spec.is === 'flag' || spec.is === 'text')
     return scalarOf(spec).meta({ description: spec.about, ...keywordsOf(spec) }) as Schema<ValueOf<A>>;
   return scalarOf(spec)
@@ -65,7 +65,7 @@ function rangeKeywords(spec: ArgumentSpec) {
   return { type: 'integer', minimum: min, maximum: Math.min(max, Number.MAX_SAFE_INTEGER) };
 }
 
-/** What editors check or suggest. */
+/** The JSON Schema keywords that editors use for validation and completion. */
 function keywordsOf(spec: ArgumentSpec): object {
   const { is, options, examples, unlimited } = spec;
   if (is === 'count' || is === 'number') return {};

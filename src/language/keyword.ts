@@ -1,4 +1,4 @@
-/** Words of the language: name, meaning and example. Each list of words defines one kind of expression. */
+/** Keywords of the scenario language, with name, description and example. Each kind of expression has a list of them. */
 import { invariant } from '../kernel/invariant.js';
 import type { Call } from './arguments.js';
 import { type Expression, fail, ok, show } from './expression.js';
@@ -12,7 +12,7 @@ export interface Keyword {
   readonly example: string;
 }
 
-/** Parses a call of one of the words. `what` names the kind in messages: `keys`, `arrivals`. */
+/** Parses a call of one of the keywords. `what` names the kind in messages: `keys`, `arrivals`. */
 export function readCall<W extends Keyword>(
   expression: Expression,
   words: readonly W[],
@@ -37,14 +37,14 @@ export function readCall<W extends Keyword>(
     : fail(expression, `${name} with its arguments`, name, keyword.example);
 }
 
-/** Data of a user-defined keyword, which contains the word itself. */
+/** The parsed data of a user-defined keyword, together with that keyword's definition. */
 export interface Own<W extends Keyword> {
   readonly kind: 'own';
   readonly keyword: W;
   readonly of: { readonly kind: string };
 }
 
-/** The word that some data belongs to, and the data in the word's own format. */
+/** Returns the keyword that parsed this data, and the data in the format that the keyword's functions take. */
 export function keywordOf<W extends Keyword>(
   words: readonly W[],
   data: { readonly kind: string } | Own<W>,
@@ -55,7 +55,7 @@ export function keywordOf<W extends Keyword>(
   invariant(false, `${kind} is a word`);
 }
 
-/** Adds the word to the parsed data if it is user-defined. */
+/** Attaches the keyword to the parsed data if the keyword is user-defined. */
 export const withKeyword = <W extends Keyword, D extends { readonly kind: string }>(
   words: readonly W[],
   keyword: W,

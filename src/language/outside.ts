@@ -1,4 +1,4 @@
-/** What a scenario loads from outside its file: data files and the words of families. */
+/** What a scenario loads from outside its file: data files and the keywords of families. */
 import { invariant } from '../kernel/invariant.js';
 import type { ReadFile } from './data-file.js';
 import type { Keyword } from './keyword.js';
@@ -22,7 +22,7 @@ export type KeywordKind = (typeof KEYWORD_KINDS)[number];
 
 export type OwnKeywords = Readonly<Partial<Record<KeywordKind, readonly Keyword[]>>>;
 
-/** No files and no words: for defaults and documentation. */
+/** An environment without files or custom keywords, for parsing defaults and generating documentation. */
 export const NOTHING_OUTSIDE: Outside = { readFile: () => undefined, keywords: {} };
 
 /** A user-defined keyword, as exported by a module. */
@@ -49,7 +49,7 @@ export const isOwnKeyword = (data: unknown): data is OwnKeyword =>
   'name' in data &&
   KEYWORD_KINDS.some((kind) => kind === data.keyword);
 
-/** The data with its words replaced; the same object if there are none. */
+/** The data with its keywords replaced; the same object if there are none. */
 function replaced<T>(data: T, other: (keyword: OwnKeyword) => object): T {
   if (typeof data !== 'object' || data === null) return data;
   if (Array.isArray(data)) {

@@ -3,7 +3,7 @@ import type { QuantityProblem } from './quantity.js';
 
 export interface Problem {
   readonly file: string;
-  /** For a value from the command line: the setting as written; `column` then counts in it. */
+  /** For a value from the command line: the setting as written; `column` is then a position in that text. */
   readonly setting?: string;
   /** From 1. */
   readonly line: number;

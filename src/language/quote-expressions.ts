@@ -31,7 +31,7 @@ export function guardExpressions(text: string): Guarded {
   return { text: guarded + text.slice(done), restore: (part) => replaceAll(part, STAND_INS, MEANINGFUL) };
 }
 
-/** Maximum length of a call that continues on the next line. */
+/** Maximum length of a call that spans several lines. */
 const LONGEST_WRAPPED = 300;
 const PLAIN_ARGUMENTS = /^[\w\s.,%/=()µ+-]*$/;
 

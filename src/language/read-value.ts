@@ -1,4 +1,4 @@
-/** Reads the value of a declared argument, and says what was expected if it is wrong. */
+/** Parses the value of a declared argument, and reports what was expected if the value is invalid. */
 import type { Json } from '../kernel/json.js';
 import { type ArgumentSpec, countRange, isInRange, type ValueOf } from './argument-spec.js';
 import { type Expression, fail, ok, show } from './expression.js';
@@ -8,7 +8,7 @@ import { expectedQuantity, parseQuantity, type ReadKind } from './quantity.js';
 import { didYouMean, oneOf } from './suggest.js';
 
 interface Place {
-  /** Names a count or a number in messages, where one line has several. */
+  /** The argument's name. Messages include it, because one expression may contain several numbers. */
   readonly name?: string;
   /** The kind of an `amount`; a duration if absent. */
   readonly amount?: ReadKind | undefined;
@@ -63,7 +63,7 @@ function read(given: Expression, spec: ArgumentSpec, place: Place): Read<unknown
   }
 }
 
-/** What error messages ask for: `a whole number from 1 to 10, or unlimited`. */
+/** The `expected` text of an error message, such as `a whole number from 1 to 10, or unlimited`. */
 export function expectedOf(spec: ArgumentSpec, place: Place = {}): string {
   if (spec.expected !== undefined) return spec.expected;
   const other = spec.unlimited ? 'unlimited' : spec.or;

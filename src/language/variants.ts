@@ -144,5 +144,5 @@ export const withDefaults = (variants: readonly Variant[]): readonly Keyword[] =
     );
     return defaults.length === 0
       ? word
-      : { ...word, about: `${word.about} If left out: ${defaults.join(', ')}.` };
+      : { ...word, about: `${word.about} Defaults: ${defaults.join(', ')}.` };
   });

@@ -1,4 +1,4 @@
-/** Families of models: how one is defined, and what the core looks up in a list of them. */
+/** Defines families of models, and looks up their models, keywords and datasets. */
 
 import { isRecorded, type Observed } from '../analysis/observed.js';
 import { cached } from '../kernel/cached.js';
@@ -32,7 +32,7 @@ export const defineKeyword = <K extends keyof Definitions>(
 });
 
 export interface FamilyDefinition extends Partial<Omit<Family, keyof OwnKeyword>> {
-  /** Unique. By convention the names of its models begin with it, as in `locks/lease`. */
+  /** A unique name. By convention it prefixes the names of the family's models, as in `locks/lease`. */
   readonly name: string;
   readonly steps?: readonly AnyStep[];
   readonly expectations?: readonly AnyExpectation[];
@@ -45,8 +45,8 @@ const NO_PARTS: Required<Omit<FamilyDefinition, 'name'>> = {
 };
 
 /**
- * Defines a family. A built-in one is listed in `models/index.ts`; any other is the export of a module that a scenario
- * lists under `plugins`. Throws for an unknown key.
+ * Defines a family. Built-in families are listed in `models/index.ts`. A custom family is exported by a module that a
+ * scenario lists under `plugins`. Throws if the definition has an unknown key.
  */
 export function defineFamily(definition: FamilyDefinition): Family {
   const unknown = Object.keys(definition).find((key) => key !== 'name' && !(key in NO_PARTS));
@@ -69,7 +69,7 @@ export function defineFamily(definition: FamilyDefinition): Family {
   };
 }
 
-/** Defines a dataset. `in` returns its data from the data of a report or from a point of a sweep. */
+/** Defines a dataset. Its method `in` extracts the dataset from the data of a report or from a sweep point. */
 export const defineDataset = <Data, OfRun = never>(dataset: Dataset<Data, OfRun>) => ({
   ...dataset,
   in: (holder: object) => (holder as Readonly<Record<string, Data | undefined>>)[dataset.name],
@@ -79,7 +79,7 @@ export const defineDataset = <Data, OfRun = never>(dataset: Dataset<Data, OfRun>
 export const modelsOf = (families: readonly Family[]): Map<string, AnyModel> =>
   new Map(families.flatMap(({ models }) => models.map((model) => [model.name, model])));
 
-/** The words of the families by kind, and the families themselves. */
+/** The keywords of the families by kind, and the families themselves. */
 export const keywordsOf = cached((families: readonly Family[]): OwnKeywords => {
   const all = [...families, ...families.flatMap(({ keywords }) => keywords)];
   return Object.fromEntries(
@@ -90,7 +90,7 @@ export const keywordsOf = cached((families: readonly Family[]): OwnKeywords => {
 const chartsOf = (families: readonly Family[]) =>
   families.flatMap(({ charts, sweepCharts }) => [...charts, ...sweepCharts]);
 
-/** The datasets of the charts with these names; of all charts without names. */
+/** The datasets of the named charts, or of all charts if `charts` is omitted. */
 export const datasetsOf = (families: readonly Family[], charts?: readonly string[]): readonly Dataset[] => [
   ...new Set(
     chartsOf(families).flatMap(({ name, dataset }) =>
@@ -101,6 +101,6 @@ export const datasetsOf = (families: readonly Family[], charts?: readonly string
 
 const allDatasets = cached((families: readonly Family[]) => datasetsOf(families));
 
-/** The datasets whose needs the run has recorded. */
+/** The datasets for which the run recorded all required data. */
 export const datasetsIn = (families: readonly Family[], record: Observed): readonly Dataset[] =>
   allDatasets(families).filter(({ needs = [] }) => needs.every((each) => isRecorded(record, each)));

@@ -1,8 +1,7 @@
 /**
  * All keys of a scenario file: type, default, examples and one line of documentation.
  *
- * Both the parser and the JSON Schema use these definitions. Rules that involve several keys are in the readers of the
- * sections.
+ * Both the parser and the JSON Schema use these definitions. Rules that involve several keys are in `read/`.
  */
 
 import * as z from 'zod';
@@ -31,7 +30,7 @@ const topFields = {
   name: field({
     is: 'text',
     expected: 'a title in words',
-    about: 'What the scenario is called; the file’s name if left out.',
+    about: 'The title of the scenario. The default is the file name.',
   }).optional(),
   question: byDefault(
     field({ is: 'text', expected: 'a question in words', about: 'The question that this scenario answers.' }),
@@ -42,7 +41,7 @@ const topFields = {
       is: 'duration',
       positive: true,
       about:
-        'Length of a run, in virtual time. The load continues after it until the measured operations have ended.',
+        'The length of a run in simulated time. The load continues beyond this time until all measured operations have ended.',
     }),
     '60s',
   ),
@@ -51,16 +50,22 @@ const topFields = {
       is: parseWarmUp,
       expected: 'a duration such as 5s, a number of operations such as 1000 operations, or mser-5',
       examples: ['5s', '1000 operations', 'mser-5'],
-      about: 'The warm-up, which is left out of the metrics; mser-5 determines its end in each run.',
+      about:
+        'The initial period that is excluded from the metrics. With mser-5, the end of the warm-up is detected automatically.',
     }),
     '0s',
   ),
   seed: z
     .union([z.string(), z.number()], { error: 'a string or an integer' })
     .default('1')
-    .meta({ description: 'Seed of all random numbers; a string or an integer.' }),
+    .meta({ description: 'The seed for all random numbers, as a string or an integer.' }),
   runs: byDefault(
-    field({ is: 'count', min: 1, max: 1_000_000, about: 'Number of runs, each with a seed of its own.' }),
+    field({
+      is: 'count',
+      min: 1,
+      max: 1_000_000,
+      about: 'The number of runs. Each run has a different seed.',
+    }),
     1,
   ),
   maxEvents: byDefault(
@@ -68,7 +73,8 @@ const topFields = {
       is: 'count',
       min: 1,
       max: MANY,
-      about: 'Limit on the events of a run; beyond it the run ends with the verdict INCONCLUSIVE.',
+      about:
+        'The maximum number of simulation events in a run. A run that exceeds it ends with the verdict INCONCLUSIVE.',
     }),
     100_000_000,
   ),
@@ -88,11 +94,14 @@ const networkFields = (outside: Outside) => {
   };
 };
 
-/** `network.links`: an exception from the network’s defaults; omitted properties keep the default. */
+/** An entry of `network.links`, which overrides the network's defaults for some links. */
 const linkRuleFields = (outside: Outside) => ({
-  from: selector('Nodes at one end.'),
-  to: selector('Nodes at the other end.'),
-  both: byDefault(field({ is: 'flag', about: 'Also applies in the opposite direction.' }), true),
+  from: selector('The nodes at the sending end of the link.'),
+  to: selector('The nodes at the receiving end of the link.'),
+  both: byDefault(
+    field({ is: 'flag', about: 'Whether the override also applies in the opposite direction.' }),
+    true,
+  ),
   ...optionalLinkFields(outside),
 });
 
@@ -100,7 +109,7 @@ const nodeFields = {
   model: field({
     is: 'text',
     expected: 'the name of a model, such as consensus/raft',
-    about: 'Model that the nodes run: a name, or a file such as ./register.mjs.',
+    about: 'The model that the nodes run: the name of a model, or a file such as ./register.mjs.',
   }),
   count: byDefault(
     field({ is: 'count', min: 1, max: MOST_NODES, about: 'Number of nodes in the group.' }),
@@ -114,10 +123,21 @@ const nodeFields = {
 
 const clockFields = (outside: Outside) => ({
   offset: byDefault(
-    distribution('duration', 'Offset of each node’s clock, ahead or behind; drawn once per node.', outside),
+    distribution(
+      'duration',
+      'How far each node’s clock is ahead or behind. It is sampled once per node, with a random sign.',
+      outside,
+    ),
     '0s',
   ),
-  drift: byDefault(distribution('ratio', 'Drift of each node’s clock; drawn once per node.', outside), '0%'),
+  drift: byDefault(
+    distribution(
+      'ratio',
+      'How much each node’s clock runs fast or slow. It is sampled once per node, with a random sign.',
+      outside,
+    ),
+    '0%',
+  ),
 });
 
 const diskFields = (outside: Outside) => ({
@@ -126,7 +146,8 @@ const diskFields = (outside: Outside) => ({
     field({
       is: 'name',
       options: ['lose', 'tear'],
-      about: 'What a crash does to unsynced writes: lose all, or tear: some of them survive.',
+      about:
+        'What a crash does to unsynced writes. With lose, all are lost. With tear, a random prefix of them survives.',
     }),
     'tear',
   ),
@@ -137,13 +158,13 @@ const clientFields = (outside: Outside) => ({
   target: field({
     is: 'text',
     expected: 'the name of a node group',
-    about: 'Node group that gets the requests.',
+    about: 'The node group that receives the requests.',
   }),
   arrivals: field({
     is: (value) => parseArrivals(value, outside),
     expected: 'arrivals such as poisson(200/s), constant(50/s) or closed(think=10ms)',
     examples: ARRIVALS.map(({ example }) => example),
-    about: 'When operations arrive, for the whole group together.',
+    about: 'When operations start. Rates apply to the client group as a whole.',
   }),
   operations: z.unknown().optional(),
   transactions: z.unknown().optional(),
@@ -152,14 +173,15 @@ const clientFields = (outside: Outside) => ({
     expected: 'lines of SQL after script: |',
     examples: [],
     about:
-      'SQL statements of several connections that run once, in this order, in place of arrivals and operations. One on each line, as in: begin; -- T1',
+      'SQL statements that run once, in order, instead of arrivals and operations. Write one statement per line and name its connection in a comment, as in "begin; -- T1".',
   }).optional(),
   restarts: byDefault(
     field({
       is: 'count',
       min: 0,
       unlimited: true,
-      about: 'How often an aborted transaction is started again, after the backoff and within the deadline.',
+      about:
+        'The maximum number of times that an aborted transaction is restarted. Restarts wait for the backoff and stop at the deadline.',
     }),
     0,
   ),
@@ -168,7 +190,7 @@ const clientFields = (outside: Outside) => ({
       is: (value) => parseKeys(value, outside),
       expected: 'keys such as uniform(100), zipf(20, 0.99)',
       examples: KEY_CHOICES.map(({ example }) => example),
-      about: 'Which keys they use.',
+      about: 'The distribution from which each operation picks its key.',
     }),
     'uniform(10)',
   ),
@@ -176,7 +198,7 @@ const clientFields = (outside: Outside) => ({
     is: 'name',
     options: OBJECT_NAMES,
     about:
-      'The data type of each key, for the checkers; follows from the operations if these are read, write, cas and append.',
+      'The data type of each key, which the checkers need. It is inferred if the only operations are read, write, cas and append.',
   }).optional(),
   ...policyFields(CLIENT_DEFAULTS),
   priority: field({
@@ -184,19 +206,22 @@ const clientFields = (outside: Outside) => ({
     min: 0,
     max: 1000,
     about:
-      'Priority of the requests: the smaller, the more urgent; 0 if left out. Used by models that serve or shed by priority.',
+      'The priority of the requests, for models that serve or shed by priority. Smaller values are more urgent. The default is 0.',
   }).optional(),
-  from: byDefault(field({ is: 'duration', about: 'When the first operation may start.' }), '0s'),
+  from: byDefault(
+    field({ is: 'duration', about: 'The time at which the group starts sending operations.' }),
+    '0s',
+  ),
   until: field({
     is: 'duration',
-    about: 'When the last operation may start; the run’s end if left out.',
+    about: 'The time after which no new operation starts. The default is the end of the run.',
   }).optional(),
   maxInFlight: byDefault(
     field({
       is: 'count',
       min: 1,
       max: 10_000_000,
-      about: 'Concurrent operations of the group; more are shed.',
+      about: 'The maximum number of concurrent operations in the group. Further arrivals are shed.',
     }),
     10_000,
   ),
@@ -205,7 +230,7 @@ const clientFields = (outside: Outside) => ({
       is: 'count',
       min: 1,
       unlimited: true,
-      about: 'Operations after which the group stops.',
+      about: 'The number of operations after which the group stops.',
     }),
     'unlimited',
   ),
@@ -213,7 +238,7 @@ const clientFields = (outside: Outside) => ({
     field({
       is: 'flag',
       about:
-        'Whether to record every operation for checkers and reports; with false, memory use does not grow with the number of operations.',
+        'Whether to record every operation for checkers and reports. With false, memory use does not grow with the number of operations.',
     }),
     true,
   ),
@@ -230,9 +255,12 @@ export const transactionField = field({
 });
 
 /** The shares in `operations`. */
-export const weightField = field({ is: 'ratio', about: 'Share of the operations; all of them sum to 100%.' });
+export const weightField = field({
+  is: 'ratio',
+  about: 'The share of this operation. All shares must add up to 100%.',
+});
 
-/** Faults that hunts draw only if the file lists them. */
+/** Faults that hunts generate only if the file lists them. */
 const namedOnly = ({ fault }: Outside['keywords']): readonly string[] =>
   faultsWith(fault).flatMap(({ name, isDrawnByDefault }) => (isDrawnByDefault === false ? name : []));
 
@@ -241,7 +269,8 @@ const huntFields = ({ keywords }: Outside) => ({
     is: parseFaultCount,
     expected: 'a number of faults such as 3, or a range such as 0..4',
     examples: ['0..4', '2'],
-    about: 'Number of faults generated, in addition to those of the file; 0..12 if left out.',
+    about:
+      'The number of random faults for each seed, in addition to the faults in the file. The default is 0..12.',
   }).optional(),
   kinds: list(
     field({
@@ -249,11 +278,11 @@ const huntFields = ({ keywords }: Outside) => ({
       options: faultsWith(keywords.fault).map(({ name }) => name),
       about: 'A kind of fault.',
     }),
-    `Kinds of faults that are generated; if left out, all but ${oneOf(namedOnly(keywords))}.`,
+    `The kinds of fault to generate. By default, a hunt generates any kind other than ${oneOf(namedOnly(keywords))}.`,
   ),
   targets: list(
     field({ is: 'text', expected: 'the name of a node group', about: 'A node group.' }),
-    'Node groups that the faults affect; all if left out.',
+    'The node groups that generated faults may affect. The default is all node groups.',
   ),
   network: field({
     is: 'name',
@@ -270,7 +299,7 @@ const huntFields = ({ keywords }: Outside) => ({
     is: 'duration',
     positive: true,
     about:
-      'After a phase with faults a majority is healed, and from then on some operation must succeed at least once in every such interval.',
+      'Enables a liveness check. After a phase with faults, the hunt heals a majority of the nodes. From then on, at least one operation must succeed in every interval of this length.',
   }).optional(),
   sometimes: list(
     field({
@@ -278,13 +307,13 @@ const huntFields = ({ keywords }: Outside) => ({
       expected: 'a condition in quotes, such as "db: a leader is elected during partition"',
       about: 'A condition.',
     }),
-    'Conditions that some seed must reach, as models declare them: GROUP: CONDITION [during KIND].',
+    'Conditions that at least one seed must reach. Write each as "GROUP: CONDITION", where the group’s model declares the condition. Append "during KIND" to require that a fault of that kind is active.',
   ),
 });
 
 const callFields = policyFields(POLICY_DEFAULTS);
 
-/** All fields. Created for each file, because some of them read its data files. */
+/** All fields. They are created for each scenario, because some fields read the scenario's data files. */
 export const allFields = (outside: Outside) => ({
   top: topFields,
   node: nodeFields,

@@ -53,7 +53,7 @@ function details({ expected, received, hint }: Problem): readonly string[] {
 const LINES_KEPT = 1_048_577;
 const TAB_WIDTH = 1;
 
-/** The line with a caret under the column, shortened at the left if necessary. `bar` ends the gutter of both. */
+/** The source line with a caret under the column, truncated if necessary. `bar` is the separator after the gutter. */
 function excerpt(source: string | undefined, gutter: string, bar: string, column: number): readonly string[] {
   if (source === undefined || source.trim() === '') return [];
   const room = WIDTH - gutter.length;

@@ -1,4 +1,4 @@
-/** What the JSON Schema says about a place in a scenario's text. The text may be unfinished, so it is not parsed. */
+/** Editor completions from the JSON Schema. The text may be incomplete, so it is scanned rather than parsed. */
 
 /** The part of JSON Schema that `json-schema.ts` writes. */
 export interface Schema {
@@ -61,7 +61,7 @@ const isSingle = (value: unknown): boolean => value !== undefined && typeof valu
 /** Comments, calls, indentation with dashes, keys, and punctuation. */
 const TOKEN = /#.*|\([^()\n]*\)|\n[ -]*(?![ #\n-])|[\w-]+:(?=\s)|[{}[\],]/g;
 
-/** The keys that lead to the end of this text; lists add none. */
+/** The path of keys at the end of this text. List indices are not included. */
 function pathAt(text: string): readonly string[] {
   let blocks: { readonly key: string; readonly indent: number }[] = [];
   /** The current key inside each open bracket. */

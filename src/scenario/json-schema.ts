@@ -39,7 +39,7 @@ import type { Family } from './scenario.js';
 type Schema = { readonly [key: string]: Json };
 
 const DRAFT = 'https://json-schema.org/draft/2020-12/schema';
-/** A user-defined model is a file beside the scenario. */
+/** A user-defined model is a file path relative to the scenario. */
 const MODEL_FILE = '^\\.\\.?/';
 const GROUP_NAME = '^[A-Za-z][A-Za-z0-9_-]*$';
 
@@ -65,9 +65,16 @@ export function scenarioJsonSchema(
       examples: [['./my-family.js']],
     },
     nodes: named('Node groups by name.', '#/$defs/nodeGroup', 1),
-    network: { $ref: '#/$defs/network', description: 'Properties of all links, and links that differ.' },
+    network: {
+      $ref: '#/$defs/network',
+      description: 'The default properties of all links, and overrides for specific links.',
+    },
     clients: named('Client groups by name.', '#/$defs/clientGroup', 0),
-    faults: { type: 'array', description: 'Faults, each with its time.', items: { $ref: '#/$defs/fault' } },
+    faults: {
+      type: 'array',
+      description: 'The faults to inject, and when to inject them.',
+      items: { $ref: '#/$defs/fault' },
+    },
     expect: {
       type: 'array',
       description: 'The expectations. A run fails if any of them fails.',
@@ -75,21 +82,20 @@ export function scenarioJsonSchema(
     },
     observe: {
       type: 'array',
-      description:
-        'Conditions that are checked and reported, but do not make a run fail: pass, fail, inconclusive, or not checked.',
+      description: 'Expectations that are checked and reported, but do not affect the verdict of the run.',
       items: expressionRef('expectation'),
     },
     report: {
       type: 'array',
       description:
-        'Charts to draw; all that apply if left out. They are written as SVG, and with --png as PNG too.',
+        'The charts to draw. The default is all applicable charts. They are written as SVG, and also as PNG with --png.',
       items: { type: 'string', ...charts },
     },
     sweep: {
       type: 'object',
       additionalProperties: { anyOf: [...listed, alternatives] },
       description:
-        'What foretell sweep varies by default. Each entry is a path with its values, or a key with named alternatives that each list their settings. A range with a number of steps may appear anywhere in a value, as in poisson(100/s..900/s:9). 1..1000:4log uses a constant factor. To run a single alternative, use foretell run FILE --set size=small.',
+        'The settings that foretell sweep varies by default. Each entry is either a path with its values, or a key with named alternatives that each list their settings. A range with a number of steps may appear anywhere in a value, as in poisson(100/s..900/s:9). For logarithmic steps, write 1..1000:4log. To run a single alternative, use foretell run FILE --set size=small.',
       examples: [
         { 'nodes.db.count': [3, 5, 7] },
         { size: { small: { 'nodes.db.count': 3 }, large: { 'nodes.db.count': 7 } } },
@@ -107,7 +113,7 @@ export function scenarioJsonSchema(
         },
       }),
       description:
-        'What foretell hunt randomises for each seed. The faults in the file are kept; --set faults=[] leaves them out.',
+        'What foretell hunt randomises for each seed. The faults in the file are injected too, unless you pass --set faults=[].',
     },
   };
   return {
@@ -120,7 +126,7 @@ export function scenarioJsonSchema(
         ...section(fields.client, {
           operations: operations(),
           transactions: named(
-            'Transactions by name. Each name is an operation; without operations, all have the same share. The target receives them as txn.',
+            'Transactions by name. Use these names under operations to set their shares, which are otherwise equal. The target receives every transaction as the operation txn.',
             '#/$defs/transaction',
             1,
           ),
@@ -131,12 +137,12 @@ export function scenarioJsonSchema(
       policy: {
         ...section(fields.call),
         description:
-          'How requests are sent: by a node group, under calls for each group that it calls, and by clients. From the outermost to the innermost: deadline, fallback, attempts with backoff and budget, pace, hedge, breaker, limit, timeout, balance with eject and reconnect. So a breaker counts each attempt, and a request that waits for a connection has not been counted yet. Each client and each node keeps breakers, budgets, connections and past latencies of its own.',
+          'A call policy controls how requests are sent. A client group takes these keys directly, and a node group takes them under calls, once for each group that it calls. The mechanisms wrap each other in this order, from outermost to innermost: deadline, fallback, attempts with backoff and budget, pace, hedge, breaker, limit, timeout, and balance with eject and reconnect. For example, the breaker is inside the retry loop, so it counts each attempt. Each client and each node has its own breakers, budgets, connections and latency statistics.',
       },
       network: section(fields.network, {
         links: {
           type: 'array',
-          description: 'Links that differ; the first that matches decides.',
+          description: 'Overrides for specific links. The first matching entry applies.',
           items: { $ref: '#/$defs/link' },
         },
       }),
@@ -160,7 +166,7 @@ const RESULTS: Readonly<Record<string, z.ZodType>> = {
   sweep: sweepResult,
   comparison: comparisonResult,
   sizing: sizingResult,
-  capacity: limitResult, // limit is a word of call policies
+  capacity: limitResult, // limit is a key of call policies
   hunt: huntResult,
   theory: theoryResult,
   determinism: determinismResult,
@@ -221,7 +227,7 @@ function section(fields: Fields, more: Schema = {}, required: readonly string[] 
 }
 
 /**
- * Renames `samples` to `examples`; for expressions, adds a reference to the documentation of their words. `ifLeftOut`
+ * Renames `samples` to `examples`; for expressions, adds a reference to the documentation of their keywords. `ifLeftOut`
  * is a default that the parser computes.
  */
 const withExamples = ([key, property]: [string, Json]): [string, Json] => {
@@ -243,7 +249,7 @@ const expressionRef = (kind: string): Schema => ({ $ref: `#/$defs/${kind}` });
 
 const listOf = (items: Schema): Schema => ({ type: 'array', minItems: 1, items });
 
-/** Definitions that accept any value: they document the words in editors, while the parser checks the syntax. */
+/** Definitions that accept any value: they document the keywords in editors, while the parser checks the syntax. */
 const expressionSchemas = (others: OwnKeywords): Schema =>
   Object.fromEntries(
     EXPRESSIONS.map(([kind, { about, keywords, type = ['string', 'number'] }]) => {
@@ -280,7 +286,8 @@ function operations(): Schema {
 /** The valid parameters depend on the model. */
 function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
   const model: Schema = {
-    description: 'Model that the nodes run: a name, or a file such as ./register.mjs for one of your own.',
+    description:
+      'The model that the nodes run: the name of a model, or a file with a custom model, such as ./register.mjs.',
     anyOf: [
       ...models.map(({ name, about }) => ({ const: name, description: about })),
       { type: 'string', pattern: MODEL_FILE },
@@ -291,7 +298,7 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
     params: { type: 'object', description: 'Parameters of the model.' },
     calls: {
       type: 'object',
-      description: 'How the nodes call other node groups: a policy for each.',
+      description: 'The call policy for each node group that these nodes call.',
       propertyNames: { pattern: GROUP_NAME },
       additionalProperties: { $ref: '#/$defs/policy' },
     },

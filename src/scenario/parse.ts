@@ -44,13 +44,13 @@ export interface ParseOptions {
   readonly readFile: ReadFile;
   /** The built-in families, and those that the scenario lists under `plugins`. */
   readonly families: readonly Family[];
-  /** Former names to accept; none if omitted. */
+  /** Deprecated names that are still accepted. */
   readonly renames?: readonly Rename[];
   /** Valid names for `report:`; any if omitted. */
   readonly charts?: readonly string[];
-  /** Applied to the document before it is read. The file's own section `sweep` is then ignored. */
+  /** Applied to the document before it is read. The file's own `sweep` is then ignored. */
   readonly settings?: readonly Setting[];
-  /** Paths whose values the caller has varied in the text. Like settings, they may leave others without effect. */
+  /** Paths that the caller has changed in the text. Settings that lose their effect as a result are not errors. */
   readonly varied?: readonly string[] | undefined;
 }
 
@@ -58,9 +58,9 @@ export type ParseResult =
   | {
       readonly ok: true;
       readonly scenario: Scenario;
-      /** The file's section `sweep`: values by path, in the notation of settings. */
+      /** The file's `sweep`: values by path, in the notation of settings. */
       readonly sweep: readonly SweptPath[];
-      /** The file's section `hunt`, with defaults. */
+      /** The file's `hunt`, with defaults. */
       readonly hunt: Hunting;
       /** Uses of former names, sorted by position. */
       readonly warnings: readonly Warning[];
@@ -70,7 +70,7 @@ export type ParseResult =
 /** Maximum number of problems returned. */
 const MOST_PROBLEMS = 100;
 
-/** The part of parsing that settings do not change, and most of its cost. A sweep does it once for all points. */
+/** The costly part of parsing, which does not depend on settings. A sweep runs it once for all points. */
 export function prepare(text: string, { readFile, families }: Pick<ParseOptions, 'readFile' | 'families'>) {
   const outside = { readFile, keywords: keywordsOf(families) };
   return { document: readDocument(text), outside, fields: allFields(outside) };
@@ -114,7 +114,7 @@ type FileContext = ScenarioContext & { readonly used: FormerName[] };
 const currentPathIn = (root: Node, path: string, { renames = [], models }: ParseOptions): string =>
   currentPath(path, renames, (group) => models.get(textIn(root, `nodes.${group}.model`) ?? ''));
 
-/** Reads the section `sweep`; each value is checked by parsing the file with it. */
+/** Reads `sweep`; each value is checked by parsing the file with it. */
 function sweepOf(context: FileContext, root: Node, options: ParseOptions): readonly SweptPath[] {
   const check: Check = (path, value, offset) =>
     readWith(context, root, { path, value, offset }, options).problems;
@@ -122,7 +122,7 @@ function sweepOf(context: FileContext, root: Node, options: ParseOptions): reado
 }
 
 /**
- * Reads the section `hunt`. With settings, its varied values are not checked, because the settings may replace them.
+ * Reads `hunt`. If there are settings, the varied values are not checked, because the settings may replace them.
  */
 function huntOf(
   context: FileContext,

@@ -1,4 +1,4 @@
-/** How a scenario uses its call policies. The parser and the printer decide by this which properties have an effect. */
+/** How a scenario uses its call policies. The parser and the printer use this to find properties that have no effect. */
 import type { AnyModel } from '../model/model.js';
 import { CLIENT_DEFAULTS, POLICY_DEFAULTS } from '../sim/calls/defaults.js';
 import type { Usage } from '../sim/calls/no-effect.js';
@@ -9,7 +9,7 @@ import type { NodeGroup } from './scenario.js';
 /** The size of a group; `undefined` if unknown. */
 export type CountOf = (group: string) => number | undefined;
 
-/** Scripts and restarts of transactions repeat operations by themselves. */
+/** Scripts and transaction restarts repeat operations even if the policy has no retries. */
 export const usageByClients = (
   {
     target = '',
@@ -23,7 +23,7 @@ export const usageByClients = (
   timeout: CLIENT_DEFAULTS.timeout,
 });
 
-/** A parameter may name further groups that are called as one. A model in a file may state attempts in its code. */
+/** A parameter may list several groups that form one callee. A custom model may set `attempts` in its code. */
 export function usageByNodes(
   { model, params }: Pick<NodeGroup, 'model' | 'params'>,
   callee: string,
@@ -36,7 +36,7 @@ export function usageByNodes(
     names.reduce((sum, name) => sum + (countOf(name) ?? Infinity), 0),
   );
   const isOwn = model.startsWith('.');
-  // Steps use the default timeout, while the code of a model may give its calls another.
+  // Steps use the default timeout, but model code may pass a different timeout.
   const isBySteps =
     !isOwn && groupsCalled(stepsIn(params)).includes(callee) && !groupsIn(params).includes(callee);
   return {

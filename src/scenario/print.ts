@@ -1,9 +1,9 @@
 /**
  * Prints a scenario as YAML that parses back to the same scenario.
  *
- * Used by `new`, shrinking and replay. States every parameter except those that are `unlimited` by default or
- * have no effect, and other values only where they differ from the defaults. Values with commas are quoted inside
- * braces, as other YAML tools need.
+ * Used by `new`, shrinking and replay. Prints every model parameter, except those that have no effect or are turned off
+ * by default. Prints other values only if they differ from the default. Values with commas are quoted inside braces,
+ * because other YAML tools require that.
  */
 
 import { Document, isMap, isSeq, type Node, Scalar, visit } from 'yaml';
@@ -120,7 +120,7 @@ function inEffect<P extends Partial<Policy>>(policy: P, usage: Usage): P {
   return { ...policy, ...Object.fromEntries(unusedIn(policy, usage).map(({ key }) => [key, undefined])) };
 }
 
-/** The parameters without those that have no effect. Leaving one out may take the effect from another. */
+/** Drops the parameters that have no effect. It repeats, because dropping one may leave another without effect. */
 function paramsInEffect(model: AnyModel, params: NodeGroup['params']): NodeGroup['params'] {
   const unused = unusedParams(model, { ...defaultSettings(model), ...params }).map(({ param }) => param);
   const rest = Object.entries(params).filter(([name]) => !unused.includes(name));

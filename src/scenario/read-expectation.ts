@@ -1,5 +1,5 @@
 /**
- * Parses an additional expectation for a parsed scenario, as tests can add them.
+ * Parses an expectation that is added to a parsed scenario, for example by a test.
  *
  * Names are resolved as in the file's own expectations.
  */

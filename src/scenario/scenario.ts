@@ -36,7 +36,7 @@ export interface Scenario {
   readonly question: string;
   /** End of the run. */
   readonly duration: Instant;
-  /** Operations that should have started before this instant are not measured; 0 until it is determined. */
+  /** Operations scheduled before this instant are not measured. It is 0 until pilot runs have determined it. */
   readonly warmUp: Instant;
   readonly warmUpBy: WarmUpBy;
   readonly seed: string;
@@ -50,11 +50,11 @@ export interface Scenario {
   readonly observe: readonly Expectation[];
   /** Names of the charts to draw; all applicable ones if empty. */
   readonly report: readonly string[];
-  /** Maximum number of events; a run with more ends as `unknown`. */
+  /** Maximum number of events; a run that exceeds it is inconclusive. */
   readonly maxEvents: number;
 }
 
-/** What a family contributes; see `defineFamily`, which makes it. Threads pass it by name. */
+/** The parts of a family, as `defineFamily` returns them. Worker threads refer to a family by its name. */
 export interface Family extends OwnKeyword {
   readonly models: readonly AnyModel[];
   /** Its distributions, arrival processes, key choices, steps, faults and expectations. */
@@ -80,7 +80,7 @@ export interface Product {
   readonly snippet: string;
 }
 
-/** A chart of a family. `dataset`: the data that it reads besides the core's. */
+/** A chart of a family. `dataset` is the family-specific data that the chart reads. */
 export interface FamilyChart<Data = ReportData> extends Chart<Data> {
   readonly dataset?: Dataset;
 }
@@ -95,9 +95,9 @@ export interface DatasetRun {
 export interface Dataset<Data = unknown, OfRun = unknown> {
   /** Its key in the data of a report and in the points of a sweep. */
   readonly name: string;
-  /** What it reads. That is recorded if `report` names one of its charts, or if an expectation needs it too. */
+  /** The recordings that the dataset reads. They are made if `report` names one of its charts or an expectation needs them. */
   readonly needs?: readonly Recording[];
-  /** Reduces each run to little data, in the thread of that run; `undefined` if the run has none. */
+  /** Reduces a run to a small summary, in that run's thread. Returns `undefined` if the run has no relevant data. */
   collect?(run: DatasetRun & { readonly metrics: Metrics }): OfRun | undefined;
   /** Combines the data of the runs, in the order of seeds. `metrics` are merged over all runs. */
   merge?(runs: readonly OfRun[], scenario: Scenario, metrics: Metrics): Data | undefined;
@@ -112,8 +112,8 @@ export interface Dataset<Data = unknown, OfRun = unknown> {
 }
 
 /**
- * Computes theoretical values for rows of the result, in the units of those rows. Called only for scenarios without faults
- * and message loss. `quantiles`: those that rows may have.
+ * Computes theoretical values for rows of the result, in the units of those rows. It is called only for scenarios
+ * without faults or message loss. `quantiles` lists the percentiles that rows may have.
  */
 export type Predictor = (
   scenario: Scenario,
@@ -124,9 +124,9 @@ export type Predictor = (
 /** How the end of the warm-up is determined: stated, or by pilot runs. */
 export type WarmUpBy =
   | { readonly kind: 'time' }
-  /** After this many operations of all clients, or customers of all stations if there are no clients. */
+  /** After this many operations of all clients, or jobs at all resources if there are no clients. */
   | { readonly kind: 'operations'; readonly count: number; readonly found: WarmUpFound }
-  /** Where MSER-5 truncates the latencies, or sojourn times if there are no clients. */
+  /** Where MSER-5 truncates the latencies, or the response times at resources if there are no clients. */
   | { readonly kind: 'mser-5'; readonly found: WarmUpFound };
 
 /** Result of the pilot runs; `late`: the warm-up ends in the second half of the run or not at all. */
@@ -168,7 +168,7 @@ export interface NodeGroup {
   readonly disk: Disk;
 }
 
-/** Errors of a node's clock against virtual time; each node draws its own. */
+/** The error of a node's clock relative to simulated time. It is sampled separately for each node. */
 export interface Clock {
   /** Initial offset in ns, drawn once per node; the sign is random. */
   readonly offset: Distribution;
@@ -184,7 +184,7 @@ export interface Disk {
 }
 
 export interface Network extends Link {
-  /** Exceptions: the first rule whose ends match applies, otherwise the defaults above. */
+  /** Overrides for specific links. The first rule that matches both ends applies. */
   readonly links: readonly (Link & {
     readonly from: Selector;
     readonly to: Selector;
@@ -192,19 +192,19 @@ export interface Network extends Link {
   })[];
 }
 
-/** The section `hunt`: what a hunt varies from seed to seed. Other commands ignore it. */
+/** The settings under `hunt`, which define what a hunt randomises for each seed. Other commands ignore them. */
 export interface Hunting {
   /** Number of random faults, in addition to those of the file. */
   readonly faults: { readonly min: number; readonly max: number };
-  /** Kinds of faults to draw; those that the models do not tolerate are omitted anyway. */
+  /** The kinds of fault to generate. Kinds that violate a model's assumptions are never generated. */
   readonly kinds: readonly string[];
-  /** User-defined kinds among them. */
+  /** The kinds of fault that families define. */
   readonly ownFaults: readonly AnyFault[];
-  /** Node groups to hit. */
+  /** The node groups that faults may affect. */
   readonly targets: readonly string[];
-  /** Whether to draw loss, duplication, reordering and latency of the network. */
+  /** Whether to randomise loss, duplication, reordering and latency of the network. */
   readonly network: boolean;
-  /** Whether to draw the number of clients, their arrivals, operations, keys, retries and balancing. */
+  /** Whether to randomise the number of clients, their arrivals, operations, keys, retries and balancing. */
   readonly workload: boolean;
   /** Paths of varied values, in the notation of settings; for a range, both ends. */
   readonly vary: readonly {
@@ -213,7 +213,7 @@ export interface Hunting {
     readonly range?: Varied;
   }[];
   /**
-   * After a first phase with faults, a majority works without any; then clients must get an answer at least this often.
+   * The liveness bound. After the phase with faults, a majority is healed, and an operation must then succeed this often.
    */
   readonly progress: Duration | undefined;
   /** Conditions that some seed must reach, such as `db: a snapshot is installed during partition`. */

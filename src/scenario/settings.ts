@@ -5,8 +5,8 @@
  *     --set network.latency=5ms                --set faults.0.for=20s
  *     --set mode=quorum                        an alternative that the file's sweep names
  *
- * A setting becomes part of the document with a position of its own. So the parser checks it like the file, and
- * problems refer to the setting. Groups must exist; optional sections are created.
+ * A setting becomes part of the document and has its own position. The parser therefore checks it like the rest of the
+ * file, and problems point to the setting. A setting creates missing mappings, but not missing node or client groups.
  */
 import { type Entry, type FoundProblem, type Node, readDocument } from '../language/document.js';
 import { join, quoted, received } from '../language/section.js';
@@ -20,7 +20,7 @@ export interface Setting {
   readonly value: string;
   /** What the user wrote before the path; default `--set `. */
   readonly before?: string;
-  /** Whether the value is text, whatever it looks like; `before` then precedes the value without the path. */
+  /** Whether to take the value as a string without parsing it. Messages then show `before` and the value, but no path. */
   readonly literal?: boolean;
 }
 
@@ -106,7 +106,7 @@ export function moved(node: Node, by: number): Node {
   }
 }
 
-/** The value at a path of a file as text; `undefined` if there is none, or not a single one. */
+/** The value at a path of a file as text; `undefined` if it is missing or not a scalar. */
 export function textAt(text: string, path: string): string | undefined {
   const document = readDocument(text);
   return document.ok ? textIn(document.root, path) : undefined;
@@ -121,7 +121,7 @@ export function textIn(root: Node, path: string): string | undefined {
   return node?.kind === 'scalar' && node.value !== null ? node.text : undefined;
 }
 
-/** Every single value of a file after these settings, in the order of the file. */
+/** Every scalar value of a file after these settings, in the order of the file. */
 export function valuesIn(text: string, settings: readonly Setting[]): readonly Setting[] {
   const below = (node: Node, keys: readonly (string | number)[]): readonly Setting[] => {
     if (node.kind === 'scalar') return [{ path: keys.join('.'), value: node.text }];

@@ -2,8 +2,7 @@
 import { UsageError } from '../kernel/thrown.js';
 import type { AnyModel } from '../model/index.js';
 import type { SweptPath } from './read/sweep.js';
-import type { Rename } from './rename.js';
-import type { Family, Hunting, Scenario } from './scenario.js';
+import type { Hunting, Scenario } from './scenario.js';
 import type { Setting } from './settings.js';
 
 /** Models by the names that scenarios use. */
@@ -31,15 +30,15 @@ export interface LoadedScenario {
   /** The file's section `hunt`. */
   readonly hunting: Hunting;
 }
-
+  /** The paths and values under `sweep`. Empty if there are settings. */
 /** A scenario file that can be loaded repeatedly with different settings. */
-export interface ScenarioFile {
+  /** The settings under `hunt`. */
   readonly file: string;
   /** The former names that the file and its settings may use. */
   readonly renames: readonly Rename[];
   /** Throws a `UsageError` with all problems of the file and the settings. */
   load(settings?: readonly Setting[]): Promise<LoadedScenario>;
-  /** Like `load`, but synchronous; needs no models that were not loaded before. */
+  /** Like `load`, but synchronous. All required models must have been loaded before. */
   loadAgain(settings: readonly Setting[]): LoadedScenario;
   /** Like `load`, but synchronous and with the caller's models. */
   loadWith(models: Models, settings: readonly Setting[], families: readonly Family[]): LoadedScenario;
@@ -47,13 +46,13 @@ export interface ScenarioFile {
   modelFiles(settings: readonly Setting[]): ModelFiles;
   /** The value at a path of the file as text; `undefined` if there is none. */
   valueAt(path: string): string | undefined;
-  /** Every single value with its path, after these settings. */
+  /** Every scalar value with its path, after these settings. */
   values(settings: readonly Setting[]): readonly Setting[];
   /** Texts of everything that was loaded: the file, its data files and the user's modules, by path. */
   sources(): readonly (readonly [path: string, text: string])[];
 }
 
-/** A scenario file with its data files, as the page of `foretell open` holds it. Plain data. */
+/** A scenario file with its data files, as embedded in the page of `foretell open`. Plain data. */
 export interface PackedFile {
   readonly file: string;
   readonly text: string;
@@ -70,11 +69,11 @@ export function accepts(source: ScenarioFile, settings: readonly Setting[]): boo
   }
 }
 
-/** The file's section `sweep`; empty if the file is valid only with settings. */
+/** The file's `sweep`; empty if the file is valid only with settings. */
 export const sweepOf = (source: ScenarioFile): Promise<readonly SweptPath[]> =>
   source.load().then(({ sweep }) => sweep, ifMistake([]));
 
-/** An error handler that returns `value` for a mistake in a file or setting, and throws other errors again. */
+/** An error handler that returns `value` for a mistake in a file or setting, and rethrows other errors. */
 export const ifMistake =
   <T>(value: T) =>
   (error: unknown): T => {

@@ -6,8 +6,8 @@
  *     10ms..100ms:4                    10ms, 40ms, 70ms, 100ms
  *     1..1000:4log                     1, 10, 100, 1000: a constant factor
  *
- * A range includes both ends. Values between them are rounded to few digits; between whole numbers without a unit they
- * stay whole, and duplicates are removed.
+ * A range includes both ends. Intermediate values are rounded to a few digits, or to integers if both ends are integers
+ * without a unit. Duplicates are removed.
  */
 import { pow } from '../kernel/math.js';
 import { fail, ok } from '../language/expression.js';
@@ -127,5 +127,5 @@ function readable(value: number, step: number, whole: boolean): number {
   return Number(value.toFixed(digits));
 }
 
-/** Without an exponent where possible, and without rounding errors of conversions. */
+/** Formats a number without the rounding errors of unit conversions, and without an exponent where possible. */
 export const written = (value: number): string => String(Number(value.toPrecision(12)));

@@ -134,7 +134,7 @@ function upgradeFaults(pass: Pass, faults: Node): Node {
 const upgradeFaultNames = (pass: Pass, names: Node): Node =>
   ofKind(pass.renames, 'fault').reduce((node, rename) => replace(pass, node, rename, '^', '$'), names);
 
-/** If a key is present under both names, the one that was set last wins. If neither was set, that is a problem. */
+/** If a key appears under both names, the latest setting wins. If the file itself has both, that is reported. */
 function renameKeys(pass: Pass, node: Node, path: string, known: readonly KeyRename[]): Node {
   if (node.kind !== 'map' || known.length === 0) return node;
   const byName = new Map<string, { readonly entry: Entry; readonly rename: KeyRename | undefined }>();

@@ -13,14 +13,14 @@ import type { Read } from '../language/problem.js';
 import { parseQuantity, type QuantityKind } from '../language/quantity.js';
 import { endsOf, FROM, NUMBER, ratioOf, written } from './sweep-values.js';
 
-/** Plain data. */
+/** A number to vary within a setting, and its range. */
 export interface Varied {
   readonly path: string;
   readonly from: number;
   readonly to: number;
   /** Whether only whole numbers are allowed. */
   readonly whole: boolean;
-  /** Whether the range was not given. */
+  /** Whether the range is a default, because the user gave none. */
   readonly open: boolean;
   /** The text around the number, including its unit. */
   readonly before: string;
@@ -39,9 +39,9 @@ export interface Current {
   readonly max?: number | undefined;
 }
 
-/** Default range of whole numbers: up to this, or this many times the value in the file. */
+/** The default range of an integer ends here, or at `AROUND` times the current value if that is larger. */
 const FAR = 1024;
-/** Default range of quantities: this factor up and down. */
+/** The default range of a quantity extends by this factor above and below the current value. */
 const AROUND = 32;
 
 const RANGE = new RegExp(String.raw`${FROM}\s*\.\.\s*${NUMBER}`);

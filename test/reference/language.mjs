@@ -75,7 +75,7 @@ function faults() {
     '# Faults',
     'Each entry under `faults` has one key that names the kind of fault, as in `{ at: 5s, for: 2s, crash: db/1 }`. These keys set its timing:',
     keysTable({ properties: times, required: ['at'] }),
-    'Three faults make a service unavailable, and callers can tell them apart:',
+    'Three faults make a service unavailable, each with a different effect on callers:',
     [
       '- `crash: payments` makes the nodes refuse calls immediately.',
       '- `pause: payments` suspends the nodes. Nothing is lost, and waiting calls get their responses when the nodes resume.',

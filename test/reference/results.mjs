@@ -1,4 +1,4 @@
-/** The reference page of the JSON that commands print, from the remaining definitions of the schema. */
+/** The reference page of the JSON that commands print, from the result definitions in the schema. */
 import { anchorOf, code, plain, table } from './markdown.mjs';
 import { PARTS, schema } from './schema.mjs';
 

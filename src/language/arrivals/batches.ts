@@ -37,7 +37,7 @@ export const printSize = (size: BatchSize): string =>
 
 export const isOne = (size: BatchSize): boolean => (size.kind === 'fixed' ? size.count : size.mean) === 1;
 
-/** Repeats each instant of `next` as often as `size` draws. */
+/** Repeats each arrival time of `next` once for every operation in the batch. */
 export function inBatches(next: NextArrival, size: BatchSize, draw: Stream): NextArrival {
   const count = sizes(size, draw);
   let left = 0;
@@ -52,7 +52,7 @@ export function inBatches(next: NextArrival, size: BatchSize, draw: Stream): Nex
   };
 }
 
-/** Draws batch sizes with one uniform each, constant sizes too, so that two variants see the same instants. */
+/** Draws batch sizes. Even a fixed size consumes one random number, so that variants see the same arrival times. */
 function sizes(size: BatchSize, draw: Stream): () => number {
   if (size.kind === 'fixed' || size.mean === 1) {
     const count = size.kind === 'fixed' ? size.count : 1;

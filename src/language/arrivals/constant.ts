@@ -13,13 +13,13 @@ export interface ConstantRate {
 
 export const constant: SingleProcess<ConstantRate> = {
   name: 'constant',
-  about: 'Evenly spaced, at this rate. Also takes batch=.',
+  about: 'Operations arrive at equal intervals, at the given rate. The argument batch works as for poisson.',
   example: 'constant(50/s)',
   argument: 'rate',
   read: (argument) =>
     andThen(quantityOf(argument, 'rate', { positive: true }), (rate) => ok({ kind: 'constant', rate })),
   print: ({ rate }) => notation('rate', rate),
-  // Counted from the first, so that rounding errors do not add up.
+  // Times are computed from the first arrival, so that rounding errors do not accumulate.
   next({ rate }) {
     let first: Instant | undefined;
     let count = 0;

@@ -19,7 +19,7 @@ export type { BatchSize } from './batches.js';
 
 export type SingleArrivals = Poisson | ConstantRate | Renewal;
 
-/** Closed loop: each client waits for its answer, thinks, and sends the next operation. */
+/** Closed loop: each client waits for its response, thinks, and sends the next operation. */
 interface Closed {
   readonly kind: 'closed';
   readonly think: Distribution;
@@ -34,7 +34,7 @@ export type Arrivals =
   | Own<AnyProcess>
   | Closed;
 
-// biome-ignore-start lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
+// biome-ignore-start lint/suspicious/noExplicitAny: each keyword has a different data type.
 export type AnyProcess = ArrivalProcess<any>;
 const SINGLE: readonly SingleProcess<any>[] = [poisson, constant, renewal];
 // biome-ignore-end lint/suspicious/noExplicitAny: as above

@@ -1,4 +1,4 @@
-/** Poisson arrivals: independent exponential gaps, as many independent users cause them. */
+/** Poisson arrivals: independent exponential gaps, as produced by many independent users. */
 import { Exponentials } from '../../kernel/exponentials.js';
 import { SECOND } from '../../kernel/time.js';
 import { andThen, quantityOf } from '../arguments.js';
@@ -15,7 +15,7 @@ export interface Poisson {
 export const poisson: SingleProcess<Poisson> = {
   name: 'poisson',
   about:
-    'Open loop, a Poisson process with this mean rate: operations arrive whether or not earlier ones have completed. With batch=5, five operations arrive together. With batch=geometric(mean=3), three arrive together on average.',
+    'An open-loop Poisson process with the given mean rate. Operations arrive whether or not earlier ones have completed. With batch=5, five operations arrive together. With batch=geometric(mean=3), three arrive together on average.',
   example: 'poisson(200/s)',
   argument: 'rate',
   read: (argument) =>

@@ -13,8 +13,8 @@ export type NextArrival = (previous: Instant) => Instant | undefined;
 interface Process<A extends { readonly kind: string }> extends Keyword {
   readonly name: A['kind'];
   /**
-   * Instants of open-loop arrivals. The first call takes the instant at which clients start. One uniform per draw, by
-   * inversion, so that variants with different rates stay comparable.
+   * Returns a generator of arrival times, whose first call receives the clients' start time. Each arrival must be computed
+   * from exactly one random number by inversion, so that variants with different rates stay comparable.
    */
   next(arrivals: A, draw: Stream): NextArrival;
 }

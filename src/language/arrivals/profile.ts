@@ -1,4 +1,4 @@
-/** Poisson arrivals at a rate that changes over time: a day, a peak, a step. */
+/** Poisson arrivals at a rate that changes over time, such as a daily cycle, a peak or a step. */
 import { invariant } from '../../kernel/invariant.js';
 import { log1p } from '../../kernel/math.js';
 import type { Stream } from '../../kernel/random.js';
@@ -11,7 +11,7 @@ import type { ArrivalProcess, NextArrival } from './process.js';
 
 export interface Profile {
   readonly kind: 'profile';
-  /** Rates in 1/s in ascending order of time, linear between the points; two at the same instant are a step. */
+  /** Rates in 1/s, sorted by time and interpolated linearly. Two points with the same time form a step. */
   readonly points: readonly { readonly at: Instant; readonly rate: number }[];
 }
 
@@ -74,7 +74,7 @@ interface Segment {
   readonly endRate: number;
 }
 
-/** The pieces of the profile after `at`, the first one cut to begin there. */
+/** The segments of the profile after `at`. The first segment is trimmed to begin at `at`. */
 function segmentsFrom(
   points: readonly { readonly at: number; readonly rate: number }[],
   at: number,
@@ -82,7 +82,7 @@ function segmentsFrom(
   const segments: Segment[] = [];
   let from = { at: 0, rate: points[0]!.rate };
   for (const to of points) {
-    // A piece without length is a step of the rate.
+    // A segment of zero length is a step in the rate.
     if (to.at > at && to.at > from.at) {
       const begin = Math.max(at, from.at);
       const share = (begin - from.at) / (to.at - from.at);
@@ -93,7 +93,7 @@ function segmentsFrom(
   return segments;
 }
 
-/** Seconds into a piece of `seconds` until `need` arrivals are expected: the root of a quadratic. */
+/** The time in seconds into a segment at which the expected number of arrivals reaches `need`. Solves a quadratic. */
 function within({ startRate, endRate }: Segment, seconds: number, need: number): number {
   if (need <= 0) return 0;
   const slope = (endRate - startRate) / seconds;

@@ -18,12 +18,13 @@ export interface Renewal {
 
 export const renewal: SingleProcess<Renewal> = {
   name: 'renewal',
-  about: 'The times between arrivals are drawn from this distribution. Also takes batch=.',
+  about:
+    'The times between arrivals are drawn from this distribution. The argument batch works as for poisson.',
   example: 'renewal(erlang(2, 10ms))',
   argument: 'interarrival',
   read: (argument, context) =>
     andThen(readDistribution(argument, { ...context, of: 'duration' }), (interarrival) =>
-      // All operations would arrive at one instant.
+      // With a mean of zero, all operations would arrive at one instant.
       mean(interarrival) > 0
         ? ok({ kind: 'renewal', interarrival })
         : fail(argument, 'times that are more than zero on average', show(argument)),

@@ -6,7 +6,7 @@ import type { Constant } from './types.js';
 
 const keyword = plainKeyword<Constant>({
   name: 'constant',
-  about: 'Always this value; 5ms alone is the same.',
+  about: 'A fixed value. You can also write the value alone, as in 5ms.',
   example: 'constant(5ms)',
   arguments: { value: { is: 'amount' } },
   law: ({ value }) => constantLaw(value),

@@ -64,7 +64,7 @@ function lastAtMost(values: Float64Array, x: number): number {
   return low;
 }
 
-/** A mixture of uniforms between neighbours, each as likely. */
+/** Computes the moments of an equally weighted mixture of uniform distributions between neighbouring samples. */
 function sampleMoments(values: Float64Array): { mean: number; variance: number } {
   const pieces = values.length - 1;
   let mean = 0;

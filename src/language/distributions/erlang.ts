@@ -16,15 +16,15 @@ const PHASES_MAX = 1000;
 export const erlang = plainKeyword<Erlang>({
   name: 'erlang',
   about:
-    'The sum of this many exponential parts; the mean is that of the sum. Varies less than a single exponential.',
+    'The sum of several exponential phases, which varies less than a single exponential. The arguments are the number of phases and the mean of the sum.',
   example: 'erlang(3, 20ms)',
   arguments: { shape: { is: 'count', min: 1, max: PHASES_MAX }, mean: { is: 'amount', positive: true } },
   law: ({ shape, mean }) => (shape === 1 ? exponentialLaw(mean) : erlangLaw(shape, mean)),
 });
 
-/** Doublings that lead from the mean past the quantile of any uniform: 2^64 means are past P(X > x) = 2^-53. */
+/** How often to double the mean when bracketing a quantile. At 2^64 times the mean, P(X > x) is below 2^-53. */
 const DOUBLINGS_MAX = 64;
-/** Up to this shape the finite sum beats the general incomplete gamma (see `bench/random.ts`). */
+/** Up to this shape the finite sum is faster than the general incomplete gamma (see `bench/random.ts`). */
 const SHORT_SHAPE_MAX = 40;
 
 function erlangLaw(shape: number, mean: number): Law {

@@ -1,4 +1,4 @@
-/** Exponential: the gaps of Poisson arrivals, and service times without memory. */
+/** Exponential: the gaps of Poisson arrivals, and memoryless service times. */
 import { exp, expm1, log } from '../../kernel/math.js';
 import { plainKeyword } from './keyword.js';
 import type { Law } from './law.js';
@@ -6,7 +6,7 @@ import type { Exponential } from './types.js';
 
 export const exponential = plainKeyword<Exponential>({
   name: 'exponential',
-  about: 'Exponential with this mean; short values are the likeliest.',
+  about: 'The exponential distribution with the given mean.',
   example: 'exponential(20ms)',
   arguments: { mean: { is: 'amount', positive: true } },
   law: ({ mean }) => exponentialLaw(mean),

@@ -10,7 +10,7 @@ const EXAMPLE = 'hyperexponential(90% 1ms, 10% 20ms)';
 
 export const hyperexponential: DistributionKeyword<Hyperexponential> = {
   name: 'hyperexponential',
-  about: 'Exponential with one of several means, chosen with these probabilities.',
+  about: 'A mixture of exponential distributions. Each argument is a probability followed by a mean.',
   example: EXAMPLE,
   read: (call, context) =>
     andThen(

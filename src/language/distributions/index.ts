@@ -1,10 +1,10 @@
 /**
  * Distributions as data, and what is computed from them. One file per distribution.
  *
- * Every draw is by inversion, X = F^-1(U), from exactly one uniform, constants included. Two variants that
- * draw from the same stream therefore stay in step, and a larger uniform never gives a smaller draw; that is
- * what common random numbers and antithetic pairs need (A. M. Law, "Simulation Modeling and Analysis", §8.2.1
- * and §11.2; R. Jain, "The Art of Computer Systems Performance Analysis", §28.1).
+ * Every sample, even of a constant, is computed by inversion, X = F^-1(U), from exactly one uniform random number. Two
+ * variants that use the same stream therefore stay synchronised, and a larger U never produces a smaller sample. Common
+ * random numbers and antithetic pairs need both properties (A. M. Law, "Simulation Modeling and Analysis", §8.2.1 and
+ * §11.2; R. Jain, "The Art of Computer Systems Performance Analysis", §28.1).
  */
 import { andThen, quantityOf } from '../arguments.js';
 import { type Expression, fail, ok, parseExpression } from '../expression.js';
@@ -33,7 +33,7 @@ export type { AnyKeyword, Distribution } from './types.js';
 /** Converts a distribution in nanoseconds (as in files) to seconds (as in `theory/`). */
 export const inSeconds = (d: Distribution): Distribution => dividedBy(d, 1e9);
 
-/** In the order of the documentation. A sum has no name of its own. */
+/** In the order of the documentation. `shifted` is not listed, because it is written as a sum. */
 export const DISTRIBUTIONS: readonly AnyKeyword[] = [
   constant,
   uniform,
@@ -55,7 +55,7 @@ export function lawOf(d: Distribution): Law {
   return keyword.law(data, lawOf);
 }
 
-/** For u in [0, 1) the least x with P(X <= x) >= u (at u = 0 the least value there is). Never decreasing in u. */
+/** The quantile function: for u in [0, 1), the smallest x with P(X <= x) >= u. It is non-decreasing in u. */
 export const quantile = (d: Distribution): ((u: number) => number) => lawOf(d).quantile;
 
 /** P(X <= x). */

@@ -3,16 +3,15 @@
  *
  * Needs only P(X <= x), P(X > x) and a bracket of the quantile.
  *
- * Works on the smaller of the two tails, v = min(u, 1 - u), where probabilities keep their relative accuracy.
- * A table of knots, filled as draws first need them, brackets the answer within 1/32 octave of v; from there
- * Chandrupatla's method (inverse quadratic interpolation with bisection as its safeguard; T. R. Chandrupatla,
- * Advances in Engineering Software 28, 1997) takes three evaluations on average. The table only saves
- * time: any point of the accepted accuracy could have come out of the bracket alone.
+ * The search uses the smaller tail, v = min(u, 1 - u), where probabilities keep their relative accuracy. A lazily filled
+ * table of knots brackets the quantile to within 1/32 octave of v. From there, Chandrupatla's method needs three
+ * evaluations on average (inverse quadratic interpolation with a fallback to bisection; T. R. Chandrupatla, Advances in
+ * Engineering Software 28, 1997). The table affects only speed, not accuracy.
  *
- * Never decreasing in u, though found by iteration: v is first rounded to 40 significant bits, and a result is
- * accepted only when its probability is within 2^-43 of v, relatively; so the results for two neighbouring v,
- * 2^-40 apart, can not change places. Where no double comes that close (a jump: an atom of probability), the
- * bracket closes down to two neighbouring doubles and the upper one is the answer.
+ * The result is non-decreasing in u, although it is found by iteration. v is first rounded to 40 significant bits, and a
+ * result is accepted only if its probability is within a relative error of 2^-43 of v. The results for neighbouring
+ * values of v, which are 2^-40 apart, therefore cannot swap order. At a jump in the distribution, no double is that
+ * close. The bracket then shrinks to two adjacent doubles, and the upper one is returned.
  */
 import { invariant } from '../../kernel/invariant.js';
 import { highWord, powerOfTwo } from '../../kernel/math/bits.js';
@@ -24,14 +23,14 @@ export interface Invertible {
   below(x: number): number;
   /** P(X > x), relatively accurate where it is below 1/2. */
   above(x: number): number;
-  /** Values around the quantile of u in (0, 1). */
+  /** An interval that contains the quantile of u in (0, 1). */
   bracket(u: number): { readonly low: number; readonly high: number };
 }
 
 const OCTAVES = 21; // draws with min(u, 1 - u) below 2^-21 start from `bracket`
 const CELLS_PER_OCTAVE = 32;
 const KNOTS = OCTAVES * CELLS_PER_OCTAVE; // index of v = 2^0; 1/2 is one octave below
-/** Biased exponent and 5 bits of fraction of 2^-OCTAVES: what knot 0 has in its high word above bit 15. */
+/** The biased exponent and first 5 fraction bits of 2^-OCTAVES, which is the high word of knot 0 shifted right by 15. */
 const KNOT_ZERO = (1023 - OCTAVES) * CELLS_PER_OCTAVE;
 const ACCEPTED = 1.1368683772161603e-13; // 2^-43
 /** Bisection alone needs 1074 + 53 steps at the very worst, from a bracket that starts at zero. */
@@ -44,11 +43,11 @@ function knot(i: number): number {
   );
 }
 
-/** One tail: where its knots lie. NaN marks a knot that is not yet known. */
+/** The positions of the knots in one tail. NaN marks a knot that has not been computed yet. */
 interface Tail {
   readonly upper: boolean;
   readonly at: Float64Array;
-  /** How far the probability at `at` is past the knot's own: 0 but for rounding, positive at an atom. */
+  /** How far the probability at `at` exceeds that of the knot. It is 0 up to rounding, except at an atom. */
   readonly excess: Float64Array;
 }
 
@@ -57,7 +56,7 @@ export function invertNumerically(of: Invertible): (u: number) => number {
   const { least, below, above } = of;
   const tails: Tail[] = [];
 
-  /** Negative left of the quantile of v, and not negative from there on. */
+  /** Negative if x is below the quantile of v, and non-negative otherwise. */
   function past(x: number, v: number, upper: boolean): number {
     return upper ? v - above(x) : below(x) - v;
   }
@@ -116,7 +115,7 @@ export function invertNumerically(of: Invertible): (u: number) => number {
     if (v === 0) return least;
     const spread = v * 8193; // 2^13 + 1: Veltkamp's split, which leaves 40 bits
     v = spread - (spread - v);
-    const upper = u > 0.5 && v < 0.5; // what rounds to 1/2 has one answer, whichever side it came from
+    const upper = u > 0.5 && v < 0.5; // all values that round to 1/2 use the lower tail
     const i = (highWord(v) >> 15) - KNOT_ZERO;
     if (i < 0) return fromBracket(v, upper);
     if (tails.length === 0) tails.push(emptyTail(false), emptyTail(true));
@@ -126,7 +125,7 @@ export function invertNumerically(of: Invertible): (u: number) => number {
     if (Number.isNaN(at[i + 1]!)) fill(tail, i + 1);
     const low = upper ? i + 1 : i;
     const high = upper ? i : i + 1;
-    // A knot is a quantile: at[low] <= answer <= at[high]. Its own excess says what `past` would.
+    // The knots bracket the result. Their stored excess gives the value of `past` without evaluating it again.
     const toLow = knot(low) - v;
     const pastLow = excess[low]! + (upper ? -toLow : toLow);
     if (pastLow >= 0 || at[low]! >= at[high]!) return at[low]!;
@@ -142,7 +141,7 @@ function emptyTail(upper: boolean): Tail {
   return { upper, at: new Float64Array(size).fill(NaN), excess: new Float64Array(size) };
 }
 
-/** Where between a (0) and b (1) to look next: inverse quadratic interpolation where that is safe, else halfway. */
+/** The next point between a (0) and b (1): inverse quadratic interpolation where that is safe, else halfway. */
 function interpolate(a: number, fa: number, b: number, fb: number, c: number, fc: number): number {
   const xi = (a - b) / (c - b);
   const phi = (fa - fb) / (fc - fb);

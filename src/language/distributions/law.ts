@@ -2,7 +2,7 @@
 export interface Law {
   /** For u in [0, 1) the least x with P(X <= x) >= u; at u = 0 the infimum. Never decreasing in u. */
   quantile(u: number): number;
-  /** Replaces each u by its quantile; for laws that do this faster for many than one by one. */
+  /** Replaces each u in the array by its quantile. Define it if a batch is faster than separate calls. */
   quantiles?(batch: number[]): void;
   /** P(X <= x), accurate where it is small. */
   below(x: number): number;

@@ -83,8 +83,8 @@ function lognormalLaw(mu: number, sigma: number): Law {
 }
 
 /**
- * u with its distance to the nearer end rounded to 44 significant bits. The normal quantile is good to a few
- * units in the last place, so that between neighbouring 53-bit uniforms it may step back; between these not.
+ * Rounds the distance of u from 0 or 1, whichever is nearer, to 44 significant bits. The normal quantile has an error of
+ * a few ulps, so it may decrease between adjacent 53-bit values. Between 44-bit values it is monotonic.
  */
 export function to44Bits(u: number): number {
   const end = Math.floor(u + 0.5); // without a branch, which the processor could not predict
@@ -93,7 +93,7 @@ export function to44Bits(u: number): number {
   return end + (spread - (spread - v));
 }
 
-/** Replaces uniform values by standard normal ones. A function of its own, so that V8 inlines all that it calls. */
+/** Replaces uniform values by standard normal ones. A separate function lets V8 inline its callees. */
 function toNormal(batch: number[]): void {
   for (let i = 0; i < batch.length; i++) batch[i] = normalQuantile(to44Bits(batch[i]!));
 }

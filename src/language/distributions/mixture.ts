@@ -9,7 +9,7 @@ const EXAMPLE = 'mixture(90% exponential(1ms), 10% uniform(5ms, 9ms))';
 
 export const mixture: DistributionKeyword<Mixture> = {
   name: 'mixture',
-  about: 'One of several distributions, chosen with these probabilities.',
+  about: 'A mixture of distributions. Each argument is a probability followed by a distribution.',
   example: EXAMPLE,
   read: (call, context) =>
     andThen(readWeighted(call, EXAMPLE, context.inner), (branches) =>

@@ -8,7 +8,7 @@ import type { Normal } from './types.js';
 
 export const normal = plainKeyword<Normal>({
   name: 'normal',
-  about: 'Normal with this mean and standard deviation; negative values become zero.',
+  about: 'The normal distribution with the given mean and standard deviation. Negative values become zero.',
   example: 'normal(10ms, 2ms)',
   arguments: { mean: { is: 'amount', positive: true }, sd: { is: 'amount', positive: true } },
   law: ({ mean, sd }) => normalLaw(mean, sd),

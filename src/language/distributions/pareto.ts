@@ -7,7 +7,8 @@ import type { Pareto } from './types.js';
 
 export const pareto = plainKeyword<Pareto>({
   name: 'pareto',
-  about: 'At least min, with a heavy tail: the smaller the shape, the heavier. max= truncates it.',
+  about:
+    'The heavy-tailed Pareto distribution, which starts at min. A smaller shape makes the tail heavier. The optional argument max truncates it.',
   example: 'pareto(min=1ms, shape=2)',
   arguments: {
     min: { is: 'amount', positive: true },

@@ -10,7 +10,7 @@ import type { Outside } from '../outside.js';
 import type { Read } from '../problem.js';
 import type { Law } from './law.js';
 
-// biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
+// biome-ignore lint/suspicious/noExplicitAny: each keyword has a different data type.
 export type AnyKeyword = DistributionKeyword<any>;
 
 export type Distribution =
@@ -104,7 +104,7 @@ export interface DistributionKeyword<D extends { readonly kind: string }> extend
   readonly name: D['kind'];
   read(call: Call, context: Context): Read<D>;
   /**
-   * Prints it so that it reads back as the same. `amount` prints a value with its unit, `inner` a nested distribution.
+   * Prints text that parses back to the same data. `amount` prints a value with its unit, and `inner` a nested distribution.
    */
   print(distribution: D, amount: Amount, inner: (of: Distribution) => string): string;
   law(distribution: D, inner: (of: Distribution) => Law): Law;

@@ -6,7 +6,7 @@ import type { Uniform } from './types.js';
 
 export const uniform = plainKeyword<Uniform>({
   name: 'uniform',
-  about: 'Any value between the two, all equally likely.',
+  about: 'The uniform distribution between a lower and an upper bound.',
   example: 'uniform(150ms, 300ms)',
   arguments: { low: { is: 'amount' }, high: { is: 'amount' } },
   expected: ({ low, high }) => (low <= high ? undefined : 'the lower end first'),

@@ -10,7 +10,7 @@ export interface HotKeys {
   readonly count: number;
   /** Number of hot keys: 0 .. hot - 1. */
   readonly hot: number;
-  /** Their share of the operations. */
+  /** The share of the operations that go to the hot keys. */
   readonly share: number;
 }
 

@@ -1,4 +1,4 @@
-/** Which key each operation uses. One file per way to choose. */
+/** Key distributions, which determine the key of each operation. Each has its own file. */
 import type { Stream } from '../../kernel/random.js';
 import { andThen } from '../arguments.js';
 import { ok, parseExpression } from '../expression.js';
@@ -22,7 +22,7 @@ export type Keys =
   | TraceKeys
   | (Own<AnyKeyChoice> & { readonly count: number });
 
-// biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
+// biome-ignore lint/suspicious/noExplicitAny: each keyword has a different data type.
 export type AnyKeyChoice = KeyChoice<any>;
 
 export const KEY_CHOICES: readonly AnyKeyChoice[] = [uniform, zipf, hot, shifting, scan, trace];
@@ -51,7 +51,7 @@ export function printKeys(keys: Keys): string {
 export const firstKeys = (keys: Keys, operations: number): Keys =>
   KEY_CHOICES.find(({ name }) => name === keys.kind)?.first?.(keys, operations) ?? keys;
 
-/** Draws keys 0 .. count - 1, one uniform each. */
+/** Returns a function that picks a key from 0 to count - 1, using at most one random number per key. */
 export function keyPicker(keys: Keys, draw: Stream): () => number {
   if (keys.count === 1) return () => 0;
   const [word, of] = keywordOf(KEY_CHOICES, keys);

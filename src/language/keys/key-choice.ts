@@ -1,4 +1,4 @@
-/** Definition of a way to choose keys: its syntax, its printed form, and how to draw. */
+/** The definition of a key distribution: its syntax, its printed form, and how to sample it. */
 import type { Stream } from '../../kernel/random.js';
 import { bind, type Call, wholeOf } from '../arguments.js';
 import type { Expression } from '../expression.js';
@@ -10,9 +10,9 @@ export interface KeyChoice<K extends { readonly kind: string; readonly count: nu
   readonly name: K['kind'];
   read(call: Call, outside: Outside): Read<K>;
   print(keys: K): string;
-  /** Draws keys 0 .. count - 1, with one uniform each at most. */
+  /** Returns a function that picks a key from 0 to count - 1, using at most one random number per key. */
   picker(keys: K, draw: Stream): () => number;
-  /** A shorter form that gives the same keys to this many operations, for the file of a failure. */
+  /** A shorter definition that yields the same keys for the first `operations` operations. Used in saved failures. */
   first?(keys: K, operations: number): K;
 }
 

@@ -13,7 +13,7 @@ const EXAMPLE = 'scan(10000)';
 export const scan: KeyChoice<ScanKeys> = {
   name: 'scan',
   about:
-    'This many keys one after the other, and then from the first again. The clients of a group share one scan.',
+    'Visits the given number of keys in order, then starts again from the first. The clients of a group share one scan.',
   example: EXAMPLE,
   read: (call) =>
     andThen(argumentsOf(call, ['count'], EXAMPLE), (given) =>

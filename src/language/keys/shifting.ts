@@ -1,4 +1,4 @@
-/** Zipf-distributed popularity that moves to other keys from time to time, as that of news does. */
+/** Zipf-distributed popularity that moves to other keys periodically, as with news articles. */
 import { andThen, wholeOf } from '../arguments.js';
 import { ok } from '../expression.js';
 import { argumentsOf, countOf, type KeyChoice } from './key-choice.js';
@@ -14,12 +14,13 @@ export interface ShiftingKeys {
 
 const EXAMPLE = 'shifting(1000, 0.99, every=5000)';
 
-/** Steps of this share of the keys stay farthest from the places of earlier steps. */
+/** Shifting by the golden ratio keeps each new set of popular keys far from all earlier ones. */
 const GOLDEN = (Math.sqrt(5) - 1) / 2;
 
 export const shifting: KeyChoice<ShiftingKeys> = {
   name: 'shifting',
-  about: 'Like zipf, but the popular keys change after each interval of every= operations.',
+  about:
+    'Like zipf, but the popular keys change periodically. The argument every is the number of operations between changes.',
   example: EXAMPLE,
   read: (call) =>
     andThen(argumentsOf(call, ['count', 'exponent', 'every'], EXAMPLE), (given) =>

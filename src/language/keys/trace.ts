@@ -1,8 +1,8 @@
 /**
  * The keys of a cache trace, in its order.
  *
- * A trace can be binary, compressed and huge. The parser therefore asks `readFile` for an excerpt, by a name such as
- * `day.csv.zst?requests=1000&column=0`. That text travels to workers, hunts and the page like any other data file.
+ * A trace can be binary, compressed and very large. The parser therefore requests an excerpt from `readFile`, with a name
+ * such as `day.csv.zst?requests=1000&column=0`. Workers, hunts and the browser page receive it like any other data file.
  */
 import { all, andThen, bind, wholeOf } from '../arguments.js';
 import type { ReadFile } from '../data-file.js';
@@ -13,7 +13,7 @@ import type { KeyChoice } from './key-choice.js';
 export interface TraceKeys {
   readonly kind: 'trace';
   readonly count: number;
-  /** The numbers of the keys, with commas. A string is cheap to copy and to compare. */
+  /** The key numbers, separated by commas. A string is cheap to copy and to compare. */
   readonly sequence: string;
   /** The name of each number, as a JSON list; absent if the numbers are final. See {@link numberedTogether}. */
   readonly names?: string;
@@ -35,7 +35,7 @@ const EXAMPLE = 'trace("requests.csv")';
 export const trace: KeyChoice<TraceKeys> = {
   name: 'trace',
   about:
-    'The keys of a trace in its order, and then from its start again: a file in any format of foretell cache, or a list such as [a, b, a]. Equal names are the same key in the traces of all client groups. first=100000 takes only so many requests; column=2 says where the keys are.',
+    'Replays the keys of a trace in order, and starts again at its end. The trace is a file in any format that foretell cache reads, or a list such as [a, b, a]. The same name refers to the same key in all client groups. first=100000 limits the number of requests that are read, and column=2 selects the column that contains the keys.',
   example: EXAMPLE,
   read: (call, { readFile }) =>
     andThen(bind(call, ['file', 'first', 'column'], 1, EXAMPLE), (given) => {
@@ -86,7 +86,7 @@ const numbered = (keys: readonly number[]): TraceKeys => ({
   sequence: keys.join(),
 });
 
-/** The traces of one scenario with their final numbers: equal names get the same number, and other names another. */
+/** Numbers the keys of all traces in a scenario, so that two keys have the same number only if their names are equal. */
 export function numberedTogether(traces: readonly TraceKeys[]): readonly TraceKeys[] {
   if (traces.length === 1) return traces.map(({ kind, count, sequence }) => ({ kind, count, sequence }));
   const taken = new Set(
@@ -106,7 +106,7 @@ export function numberedTogether(traces: readonly TraceKeys[]): readonly TraceKe
   });
 }
 
-/** The excerpt that a name asks for; `undefined` for an ordinary path. */
+/** The excerpt that a file name describes; `undefined` for an ordinary path. */
 export function excerptOf(name: string): Excerpt | undefined {
   const [, path, requests, column] = /^(.*)\?requests=(\d+)&column=(\d+)$/.exec(name) ?? [];
   return path === undefined ? undefined : { path, requests: Number(requests), column: Number(column) };

@@ -12,7 +12,7 @@ const EXAMPLE = 'uniform(100)';
 
 export const uniform: KeyChoice<UniformKeys> = {
   name: 'uniform',
-  about: 'One of this many keys, all equally likely.',
+  about: 'Picks uniformly among the given number of keys.',
   example: EXAMPLE,
   read: (call) =>
     andThen(argumentsOf(call, ['count'], EXAMPLE), (given) =>

@@ -17,7 +17,8 @@ const EXAMPLE = 'zipf(20, 0.99)';
 
 export const zipf: KeyChoice<ZipfKeys> = {
   name: 'zipf',
-  about: 'One of this many keys with Zipf-distributed popularity: the larger the exponent, the more skewed.',
+  about:
+    'Picks keys with Zipf-distributed popularity. The arguments are the number of keys and the exponent. A larger exponent increases the skew.',
   example: EXAMPLE,
   read: (call) =>
     andThen(argumentsOf(call, ['count', 'exponent'], EXAMPLE), (given) =>

@@ -1,4 +1,4 @@
-/** Properties of network links. Used by the network's defaults, its exceptions and the fault `degrade`. */
+/** Properties of network links. Used by the network's defaults, link overrides and the fault `degrade`. */
 import type { z } from 'zod';
 import { distribution } from '../distributions/field.js';
 import { type Distribution, printDistribution } from '../distributions/index.js';
@@ -25,7 +25,7 @@ export const linkFields = (outside: Outside) => ({
   latency: distribution('duration', 'One-way latency of each message.', outside),
   loss: field({ is: 'ratio', about: 'Share of messages that are lost.' }),
   duplicate: field({ is: 'ratio', about: 'Share of messages that arrive twice.' }),
-  corrupt: field({ is: 'ratio', about: 'Share of messages that are altered on the way.' }),
+  corrupt: field({ is: 'ratio', about: 'Share of messages that are corrupted in transit.' }),
   checksum: field({
     is: 'flag',
     about: 'Whether corrupted messages are dropped on arrival. With false, they are delivered corrupted.',
@@ -33,7 +33,8 @@ export const linkFields = (outside: Outside) => ({
   order: field({
     is: 'name',
     options: ['any', 'fifo'],
-    about: 'fifo: messages from one node to another arrive in the order they were sent.',
+    about:
+      'With fifo, messages from one node to another arrive in the order in which they were sent. With any, they may be reordered.',
   }),
   bandwidth: field({
     is: 'bandwidth',

@@ -21,7 +21,7 @@ import { holds } from './holds.js';
 import { formatOf, type Metric } from './metrics.js';
 import { NOT_NEGATIVE, SHARES, spreadText } from './spread.js';
 
-/** A resource of a node group, and which of its customers' times are meant. */
+/** A resource of a node group, and whether the bound is on its queueing time or its response time. */
 export interface StationPart {
   readonly resource: string;
   readonly statistic: 'wait' | 'sojourn';
@@ -33,7 +33,7 @@ export interface Bound extends Compared {
   readonly metric: Metric;
   /** A client group, or the node group if `station` is set. */
   readonly of: string;
-  /** For stations: the class of customers. */
+  /** The operation name, or for a resource the job class. */
   readonly operation: string | undefined;
   readonly station: StationPart | undefined;
   /** Selects operations by whether a fault was active at any time during them. */
@@ -47,9 +47,9 @@ type Unanswered = Extract<Measure, { kind: 'unanswered' }>;
 export const SUCCEEDED_MIN = 0.99;
 
 /**
- * Judges a bound. Operations without an answer count as slower than any bound, so they violate percentiles that fall on
- * them, and a mean or maximum if fewer than 99 % succeeded. `unknown` if there are too few operations for the
- * quantile, or if the bound lies within the histogram bucket (0.8 % wide) that contains the figure.
+ * Checks a bound. Unsuccessful operations count as slower than any bound. They therefore violate a percentile whose
+ * rank they reach, and a mean or maximum if fewer than 99 % of the operations succeeded. The verdict is inconclusive if
+ * there are too few operations for the percentile, or if the bound and the value share a histogram bucket (0.8 % wide).
  *
  * @param intervalOf the value's confidence interval, for display only
  */
@@ -85,7 +85,7 @@ export function evaluateBound(
   const { value, checked, bucket, succeeded = 1 } = measured;
   const observed = describe(bound, measured, intervalOf(measured.value));
   if (succeeded < SUCCEEDED_MIN) {
-    const reason = `observed ${observed}; it stands for all only where ${formatRatio(SUCCEEDED_MIN)} are`;
+    const reason = `observed ${observed}; the statistic is representative only if at least ${formatRatio(SUCCEEDED_MIN)} succeed`;
     return evaluation('fail', observed, checked, { value, reason });
   }
   const [low, high] = [holds(bound, bucket.low), holds(bound, bucket.high)];

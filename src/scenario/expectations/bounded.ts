@@ -1,4 +1,4 @@
-/** The common view of all expectations that bound a number: bounds on clients and stations, on measures, and expectations. */
+/** A common interface for all expectations that put a bound on a number, whichever keyword defines them. */
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { formatDuration, formatNumber, formatRate, formatRatio } from '../../analysis/format.js';
 import { sumOf } from '../../kernel/collect.js';
@@ -7,7 +7,7 @@ import { type Expectation, keywordAndDataOf } from './index.js';
 import { type BoundedMetric, withoutBound } from './keyword.js';
 import { metricKeyword } from './metrics.js';
 
-/** For each unit of metrics: its name in results, the divisor that converts to that, and the formatter. */
+/** For each unit of metrics: its name in results, the divisor that converts values to it, and the formatter. */
 export const UNITS = {
   duration: { unit: 'ms', scale: 1e6, format: formatDuration },
   ratio: { unit: 'ratio', scale: 1, format: formatRatio },
@@ -15,7 +15,7 @@ export const UNITS = {
   count: { unit: 'count', scale: 1, format: formatNumber },
 } as const;
 
-/** The metric that an expectation bounds; `undefined` if it only holds or fails. */
+/** The metric that an expectation bounds; `undefined` if the expectation has no numeric value. */
 export function boundedBy(expectation: Expectation): BoundedMetric | undefined {
   if (expectation.kind !== 'bound' && expectation.kind !== 'measured') {
     const [word, spec] = keywordAndDataOf(expectation)!;

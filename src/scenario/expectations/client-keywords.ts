@@ -1,4 +1,4 @@
-/** Requirements of expectations about client histories: a history is kept, and the checker supports the objects. */
+/** Preconditions of expectations on client histories: the history is recorded, and the checker supports the data type. */
 
 import { GUARANTEE_OBJECTS } from '../../analysis/history/guarantee-names.js';
 import { oneOf } from '../../language/suggest.js';
@@ -35,7 +35,7 @@ export function untellingObject(
   { name, operations, object, transactions }: Group,
 ): Misuse | undefined {
   const known: readonly string[] = GUARANTEE_OBJECTS;
-  // The object type, if not stated, follows from the operations; unsupported operations are reported by name.
+  // If `object` is not set, it is inferred from the operations, so the hint names the unsupported operation.
   const stranger = operations?.find((f) => !REGISTERS_AND_LISTS.includes(f));
   if (object === undefined ? stranger === undefined : known.includes(object)) return undefined;
   const does = transactions?.some((each) => each.name === stranger)

@@ -17,7 +17,7 @@ const EXAMPLE = 'converges(db) within 2s';
 
 export const converges: ExpectationKeyword<Converges> = {
   name: 'converges',
-  about: 'This long after the last write and the last fault, all replicas have the same contents.',
+  about: 'All replicas have the same contents within the given time after the last write and the last fault.',
   example: EXAMPLE,
   groups: 'nodes',
   read: (subject) =>

@@ -1,4 +1,4 @@
-/** Expectations that are checked on a client group's history: consistency models, session guarantees, and counted objects. */
+/** Expectations on a client group's history: consistency models, session guarantees and counting checkers. */
 import {
   evaluateConsistency,
   evaluateCounting,
@@ -67,10 +67,14 @@ const consistency = expectation(
   (name, group) => (name === 'sequential' ? undefined : untellingObject(name, group)),
   ['orders'],
 );
-const tally = expectation(evaluateCounting, strangeOperation, []);
+const counting = expectation(evaluateCounting, unsupportedOperation, []);
 
 /** Requires that all operations on the objects are supported by the checker. */
-function strangeOperation(name: ExpectedCountingChecker, group: Group, groups: Groups): Misuse | undefined {
+function unsupportedOperation(
+  name: ExpectedCountingChecker,
+  group: Group,
+  groups: Groups,
+): Misuse | undefined {
   const known = COUNTING_FUNCTIONS[name];
   for (const { name: other, target, operations = [] } of groups.values()) {
     const stranger = target === group.target ? operations.find((f) => !known.includes(f)) : undefined;
@@ -86,25 +90,40 @@ function strangeOperation(name: ExpectedCountingChecker, group: Group, groups: G
 
 /** Terry et al., 1994: guarantees for the reads and writes of each session. */
 const SESSION_GUARANTEES = [
-  guarantee('read-your-writes', 'A client sees what it has written.'),
-  guarantee('monotonic-reads', 'A client never sees less than it has seen before.'),
-  guarantee('monotonic-writes', 'The writes of a client take effect in their order.'),
-  guarantee('writes-follow-reads', 'A write takes effect after what its client had seen before it.'),
+  guarantee('read-your-writes', 'A client’s reads reflect its own earlier writes.'),
+  guarantee('monotonic-reads', 'A client never reads an older state than it has already read.'),
+  guarantee(
+    'monotonic-writes',
+    'The writes of a client take effect in the order in which the client issued them.',
+  ),
+  guarantee(
+    'writes-follow-reads',
+    'A write takes effect after all writes that its client had previously read.',
+  ),
 ];
 
 /** Checkers for sets, queues, counters and unique ids, defined as in Jepsen. */
 const COUNTING_CHECKERS = [
-  tally('set-full', 'Every element whose addition was acknowledged stays in the set. As Jepsen’s checker.'),
-  tally(
+  counting(
+    'set-full',
+    'Every element whose addition was acknowledged stays in the set. This matches the Jepsen checker of the same name.',
+  ),
+  counting(
     'counter',
-    'Each read lies between the sum of all acknowledged additions and that of all attempted ones. As Jepsen’s checker.',
+    'Each read lies between the sum of all acknowledged additions and the sum of all attempted additions. This matches the Jepsen checker of the same name.',
   ),
-  tally('pn-counter', 'After the last change every read is the sum of all acknowledged changes.'),
-  tally(
+  counting(
+    'pn-counter',
+    'After the last increment or decrement, every read returns the sum of all acknowledged changes.',
+  ),
+  counting(
     'total-queue',
-    'Every acknowledged element is dequeued, and nothing else is. The queue must be emptied at the end. As Jepsen’s checker.',
+    'Every acknowledged element is dequeued, and nothing else is. The queue must be emptied at the end. This matches the Jepsen checker of the same name.',
   ),
-  tally('unique-ids', 'No identifier is returned twice. As Jepsen’s checker.'),
+  counting(
+    'unique-ids',
+    'No identifier is returned twice. This matches the Jepsen checker of the same name.',
+  ),
 ];
 
 const CONSISTENCY = [

@@ -34,7 +34,7 @@ import { type Known, readBound, resolveBound } from './read-bound.js';
 import { SCRIPT_EXPECTATIONS } from './script.js';
 import { staleness } from './staleness.js';
 
-// biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
+// biome-ignore lint/suspicious/noExplicitAny: each keyword has a different data type.
 export type AnyExpectation = ExpectationKeyword<any>;
 
 /** In the order of the documentation. */
@@ -125,11 +125,11 @@ export function resolveExpectation(read: Expectation, known: Known): Expectation
   const [word, expectation] = keywordOf(EXPECTATION_KEYWORDS, read);
   const name = word.groupOf(expectation);
   const group = known.groups.get(name);
-  if (group?.kind !== word.groups) return strangeGroup(name, group, word.groups, known.groups);
+  if (group?.kind !== word.groups) return wrongGroup(name, group, word.groups, known.groups);
   return word.misuse?.(expectation, group, known.groups) ?? read;
 }
 
-function strangeGroup(name: string, group: Group | undefined, wanted: Group['kind'], groups: Groups): Misuse {
+function wrongGroup(name: string, group: Group | undefined, wanted: Group['kind'], groups: Groups): Misuse {
   const names = namesOf(groups, wanted);
   const what = wanted === 'nodes' ? 'a node group' : 'a client group';
   const hint = group === undefined ? didYouMean(name, names) : `${name} is the other kind of group`;
@@ -149,12 +149,12 @@ export function evaluate(expectation: Expectation, evidence: Evidence): Evaluati
 }
 
 /**
- * Whether it is a bound on a value, which is evaluated on all runs together; other expectations are evaluated for each run.
+ * Whether the expectation is a bound on a metric. Bounds are evaluated on all runs together, others on each run.
  */
 export const isMetric = (expectation: Expectation): expectation is Bound | Measured =>
   expectation.kind === 'bound' || expectation.kind === 'measured';
 
-/** The client or node group that it is about. */
+/** The client or node group that the expectation refers to. */
 export function groupOf(expectation: Expectation): string {
   if (expectation.kind === 'bound') return expectation.of;
   if (expectation.kind === 'measured') return expectation.group;
@@ -166,12 +166,12 @@ export function groupOf(expectation: Expectation): string {
 export const keywordAndDataOf = (expectation: Expectation): readonly [AnyExpectation, object] | undefined =>
   isMetric(expectation) ? undefined : keywordOf(EXPECTATION_KEYWORDS, expectation);
 
-/** Which value to show if all runs are valid; `undefined` for bounds. */
+/** Which value to show if all runs pass; `undefined` for bounds. */
 export function summaryOf(expectation: Expectation): AnyExpectation['summary'] | undefined {
   return isMetric(expectation) ? undefined : keywordOf(EXPECTATION_KEYWORDS, expectation)[0].summary;
 }
 
-/** The node groups that must report the order of versions or their contents, so that it can be evaluated. */
+/** The node groups that must record version order or replica contents for this expectation. */
 export function targetsOf(
   expectation: Expectation,
   need: 'orders' | 'contents',

@@ -23,16 +23,17 @@ export interface AnomalyExpectation extends ExpectationData {
 }
 
 const ABOUT: Partial<Record<LevelExpectation['kind'], string>> = {
-  'read-uncommitted': 'Transactions do not overwrite each other in a cycle (G0).',
-  'read-committed': 'Transactions read no aborted or intermediate writes, and none in a cycle (G0, G1).',
+  'read-uncommitted': 'There is no cycle of write dependencies between transactions (G0).',
+  'read-committed':
+    'Transactions read no aborted or intermediate writes, and their read and write dependencies form no cycle (G0, G1).',
   'repeatable-read':
-    'Adya’s PL-2.99: serializable on single keys. PostgreSQL’s level of this name is snapshot-isolation.',
-  'snapshot-isolation': 'Each transaction reads one snapshot, and no update is lost. Allows write skew.',
+    'Transactions are serializable except for predicate reads (Adya’s PL-2.99). For PostgreSQL’s REPEATABLE READ, use snapshot-isolation.',
+  'snapshot-isolation': 'Each transaction reads one snapshot, and no update is lost. Write skew is allowed.',
   serializable: 'Some serial order of the transactions explains all reads.',
-  'strict-serializable': 'Serializable in an order that respects real time.',
+  'strict-serializable': 'Transactions are serializable in an order that respects real time.',
 };
 
-/** The checker has no search for the others, which it knows only from the definitions of levels. */
+/** The anomalies that the checker can detect. The excluded names occur only in the definitions of isolation levels. */
 const ANOMALIES = ANOMALY_NAMES.filter(
   (name) => !/^G-(cursor|monotonic|MSR|update)$|-cycle-exists$/.test(name),
 );
@@ -70,7 +71,7 @@ const readAnomaly =
 const neverShows: ExpectationKeyword<AnomalyExpectation> = {
   ...common,
   name: 'never-shows',
-  about: 'Transactions show neither this anomaly nor a special case of it.',
+  about: 'Neither this anomaly nor a special case of it occurs.',
   example: 'never-shows(app.lost-update)',
   read: readAnomaly('never-shows'),
   evaluate: ({ client, anomaly }, evidence) => evaluateAbsence(anomaly, client, evidence),
@@ -79,7 +80,8 @@ const neverShows: ExpectationKeyword<AnomalyExpectation> = {
 const shows: ExpectationKeyword<AnomalyExpectation> = {
   ...common,
   name: 'shows',
-  about: 'Transactions show this anomaly or a special case of it: in each run, or in some seed of a hunt.',
+  about:
+    'This anomaly or a special case of it occurs in every run. In a hunt, it must occur for at least one seed.',
   example: 'shows(app.write-skew)',
   read: readAnomaly('shows'),
   evaluate({ client, anomaly }, evidence) {
@@ -87,7 +89,7 @@ const shows: ExpectationKeyword<AnomalyExpectation> = {
     const { verdict, observed, checked } = absence;
     if (verdict === 'inconclusive' || checked === 0 || observed === MALFORMED) return absence;
     if (verdict === 'fail') return evaluation('pass', observed, checked);
-    // It counts as nothing evaluated, so that a hunt goes on to the next seed.
+    // Report zero checks, so that a hunt continues with the next seed.
     const reason = `no ${anomaly} in ${observed}`;
     return evaluation('fail', reason, 0, { reason });
   },

@@ -1,5 +1,5 @@
 /**
- * Definition of an expectation, such as `linearizable(app)`: its syntax, which groups it applies to, and how to evaluate a run.
+ * The definition of an expectation such as `linearizable(app)`: its syntax, its kind of group, and its evaluation.
  */
 
 import type { ConvergenceEvidence } from '../../analysis/check/converges.js';
@@ -18,7 +18,7 @@ import type { Read } from '../../language/problem.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
 import type { Compared } from './holds.js';
 
-/** The data of one run that expectations are evaluated by. */
+/** The data of one run on which expectations are evaluated. */
 export interface Evidence {
   readonly scenario: HistoryEvidence['scenario'] & RecoveryEvidence['scenario'] & { readonly warmUp: number };
   readonly record: Pick<RunRecord, 'violations' | 'rules' | 'measures' | 'endedAt'> &
@@ -53,36 +53,36 @@ export interface BoundedMetric extends Compared {
   readonly name: string;
   readonly unit: 'duration' | 'ratio' | 'rate' | 'count';
   /**
-   * Whether it is the worst case of a run, and thus describes these runs only. An expectation's value over all runs is then
-   * that of the worst run, and otherwise the mean of the runs, weighted by `Evaluation.checked`.
+   * Whether the metric is the worst case within a run. If so, its value over all runs is that of the worst run.
+   * Otherwise it is the mean over the runs, weighted by `Evaluation.checked`.
    */
   readonly isMaximum: boolean;
-  /** The name of a chart of `run` that shows it. That chart comes first if the expectation fails. */
+  /** The chart that shows this metric. The report of `run` puts it first if the expectation fails. */
   readonly chart?: string;
 }
 
 export interface ExpectationKeyword<C extends ExpectationData> extends Keyword {
-  /** Whether it is about a client group or a node group. */
+  /** Whether the expectation refers to a client group or a node group. */
   readonly groups: 'clients' | 'nodes';
   read(subject: Subject): Read<C>;
   /** The name of that group. */
   groupOf(expectation: C): string;
-  /** Why it is not applicable to that group, which exists and is of the right kind. */
+  /** Returns why the expectation cannot apply to this group. The group is known to exist and to be of the right kind. */
   misuse?(expectation: C, group: Group, groups: Groups): Misuse | undefined;
   evaluate(expectation: C, evidence: Evidence): Evaluation;
-  /** If the expectation bounds a number: that metric. `evaluate` returns its value as `Evaluation.value`, which may be `Infinity`. */
+  /** The metric that the expectation bounds, if any. `evaluate` returns it as `Evaluation.value`, possibly `Infinity`. */
   metric?(expectation: C): BoundedMetric;
-  /** Which value to show if all runs are valid: the sum of operations or checks, one run's text, or the longest duration. */
+  /** What to show if all runs pass: the total of operations or checks, the text of one run, or the longest duration. */
   readonly summary: 'operations' | 'checks' | 'one run' | 'the longest';
   /** What the run must record: the order of versions, the contents of replicas, channels or observers. */
   readonly needs: readonly ('orders' | 'contents' | Recording)[];
-  /** Whether it is about performance. Hunts ignore it then, because random faults make any system slow. */
+  /** Marks a performance expectation. Hunts ignore these, because random faults make any system slow. */
   readonly isPerformance?: true;
-  /** For hunts: how long a run of this duration must be free of faults at its end, so that it can be checked. */
+  /** For hunts: the length of the fault-free period that the expectation needs at the end of a run of this duration. */
   calmAtEnd?(expectation: C, duration: number): Duration | undefined;
   /**
-   * For hunts, if work continues across node groups after a client's request: how long it may take. A shrunk scenario
-   * must then still pass without faults, in a run that is this much longer.
+   * For hunts: how long background work in other node groups may continue after a client's request. A shrunk scenario
+   * must still pass without faults when its run is extended by this time.
    */
   waitsFor?(expectation: C): Duration;
 }
@@ -97,7 +97,7 @@ export interface Misuse {
 /** The text of an expectation without its comparison: `p99(app) outside faults` for `p99(app) < 5ms outside faults`. */
 export const withoutBound = (text: string): string => text.replace(/\s*[<>]=?\s*\S+/, '');
 
-/** Reads an expectation about a whole group; an error if it names a single operation. */
+/** Returns an error if the expectation names a single operation rather than a whole group. */
 export function wholeGroup({ call, of, part }: Subject, what: string, hint?: string) {
   if (part === undefined) return undefined;
   return fail(call.args[0] ?? call, `${what}, as in ${call.name}(${of})`, `${of}.${part}`, hint);

@@ -85,8 +85,8 @@ const unfinishedText = ({ unfinished = 0 }: Sample): string =>
   unfinished === 0 ? '' : `, of which ${formatCount(unfinished)} never finished`;
 
 /**
- * Explains a statistic that does not exist because work never finished. A mean needs the same share of finished work as
- * that of latencies.
+ * Explains why a statistic is undefined when some work never finished. As for latencies, a mean is defined only if the
+ * fraction `SUCCEEDED_MIN` of the work finished.
  */
 function whyMissing({ metric, unit }: Measured, metrics: Sample): string | undefined {
   const { unfinished = 0 } = metrics;

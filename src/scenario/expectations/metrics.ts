@@ -1,10 +1,10 @@
-/** The metrics of bounds: each with its unit, and whether it applies to clients or stations. */
+/** The metrics of bounds: each with its unit, and whether it applies to clients or resources. */
 
 import { formatDuration, formatNumber, formatRate, formatRatio } from '../../analysis/format.js';
 import type { Keyword } from '../../language/keyword.js';
 import type { QuantityKind } from '../../language/quantity.js';
 
-/** Metrics of times: latencies of clients, waiting and sojourn times at stations, or models' measures. */
+/** Statistics of a distribution: client latencies, queueing and response times at resources, or model measures. */
 export type MeasureMetric =
   | { readonly kind: 'quantile'; readonly quantile: number }
   | { readonly kind: 'mean' }
@@ -28,14 +28,15 @@ export type Metric =
 
 interface MetricKeyword extends Keyword {
   readonly name: Metric['kind'];
-  /** Its form in lists of metrics; percentiles have many names. */
+  /** The name to show in lists of metrics, such as `p99` for all percentiles. */
   readonly shown?: string;
   /** `undefined` for a plain number. */
   readonly unit: QuantityKind | undefined;
   readonly of: 'clients' | 'stations' | 'both';
 }
 
-const TIMES = 'For a node group: the response time at its resource, or with .wait the queueing time.';
+const TIMES =
+  'For a node group, it measures the response time at the group’s resource; append .wait for the queueing time.';
 
 export const METRICS: readonly MetricKeyword[] = [
   {
@@ -77,7 +78,7 @@ export const METRICS: readonly MetricKeyword[] = [
   {
     name: 'degraded',
     about:
-      'Share of the operations with a degraded response, which comes from a fallback, or from a service that left a part out.',
+      'Share of the operations with a degraded response, which comes from a fallback, or from a service that returned a partial result.',
     example: 'degraded(app) < 1%',
     unit: 'ratio',
     of: 'clients',
@@ -92,7 +93,7 @@ export const METRICS: readonly MetricKeyword[] = [
   },
   {
     name: 'deadlocks',
-    about: 'Share of the transactions that were aborted for a deadlock.',
+    about: 'Share of the transactions that were aborted because of a deadlock.',
     example: 'deadlocks(app) < 1%',
     unit: 'ratio',
     of: 'clients',

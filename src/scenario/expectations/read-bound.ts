@@ -2,7 +2,7 @@
  * Parses bounds: `p99(app.write) < 50ms outside faults`, `mean(server.wait) < 10ms`, `max(db.rto) < 5s`.
  *
  *     METRIC(CLIENT), METRIC(CLIENT.OPERATION)                                  of a client group
- *     METRIC(GROUP), METRIC(GROUP.wait), METRIC(GROUP.RESOURCE.wait.CLASS)      of the stations of a node group
+ *     METRIC(GROUP), METRIC(GROUP.wait), METRIC(GROUP.RESOURCE.wait.CLASS)      of the resources of a node group
  *     METRIC(GROUP.MEASURE)                                                     of a model's own measures
  *
  * {@link resolveBound} decides between them, because that depends on the scenario's groups.
@@ -175,7 +175,7 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
 
 const STATISTICS = ['wait', 'sojourn'] as const;
 
-/** Resolves the parts of `server.threads.wait.gold`: resource, value, class of customers. */
+/** Resolves the parts of `server.threads.wait.gold`: resource, statistic and job class. */
 function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
   const { of, operation: part, metric, during } = bound;
   const resources = known.resources.get(of);

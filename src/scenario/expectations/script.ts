@@ -1,4 +1,4 @@
-/** Expectations that compare what the statements of a script did with their comments. */
+/** Expectations that compare the result of each statement in a script with the result stated in its comment. */
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import { formatCount } from '../../analysis/format.js';
 import type { Operation } from '../../analysis/history/history.js';
@@ -53,27 +53,27 @@ function differs({ input, output }: Operation, isExact: boolean): boolean {
   return expected.rows?.split(', ').some((row) => !actual.rows?.split(', ').includes(row)) ?? false;
 }
 
-const told = ({ input, output }: Operation): string => `"${input}": ${output}`;
+const describeResult = ({ input, output }: Operation): string => `"${input}": ${output}`;
 
 export const SCRIPT_EXPECTATIONS = [
   expectation(
     'as-scripted',
-    'Each statement of the script blocks, fails and shows rows exactly as its comment says.',
+    'Each statement of the script behaves as its comment states: whether it blocks, whether it fails, and which rows it returns.',
     (statements) => {
       const different = statements.filter((each) => differs(each, true));
       const seen = formatCount(statements.length, 'statement');
       if (different.length === 0) return evaluation('pass', seen, statements.length);
       return evaluation('fail', `${different.length} of ${seen} differ`, statements.length, {
-        reason: different.map(told).join('; '),
+        reason: different.map(describeResult).join('; '),
       });
     },
   ),
   expectation(
     'prevented',
-    'The script describes an anomaly, and it does not happen: some statement fails or does not show what its comment lists.',
+    'The anomaly that the script describes does not occur: at least one statement fails or does not return the rows listed in its comment.',
     (statements) => {
       const first = statements.find((each) => differs(each, false));
-      if (first !== undefined) return evaluation('pass', told(first), statements.length);
+      if (first !== undefined) return evaluation('pass', describeResult(first), statements.length);
       return evaluation('fail', 'it happens', statements.length, {
         reason: 'every statement has the result in its comment',
       });

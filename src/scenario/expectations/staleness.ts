@@ -17,7 +17,7 @@ export interface Staleness extends ExpectationData {
 export const staleness: ExpectationKeyword<Staleness> = {
   name: 'staleness',
   about:
-    'No read is more stale than this: a duration, or a number of versions. Some read must follow a write of its key.',
+    'No read is staler than the bound, which is a duration or a number of versions. The check needs at least one read of a key that was written earlier.',
   example: 'staleness(app) < 500ms',
   groups: 'clients',
   read: (subject) =>

@@ -1,4 +1,4 @@
-/** Parses the number of faults that a hunt draws: `3`, or `0..4`. */
+/** Parses the number of faults that a hunt generates: `3`, or `0..4`. */
 import type { Read } from '../../language/problem.js';
 import type { Hunting } from '../scenario.js';
 

@@ -1,7 +1,7 @@
 /**
- * Documentation of the words in expressions, for editors and the language reference.
+ * Documentation of the keywords in expressions, for editors and the language reference.
  *
- * A test checks that each kind's words match its examples.
+ * A test checks that each kind's keywords match its examples.
  */
 
 import { ARRIVALS } from '../../language/arrivals/index.js';
@@ -36,46 +36,47 @@ interface Kind {
 
 const distribution = {
   about:
-    'A random value, drawn again for each use. A value alone, such as 5ms, is a constant. A sum adds a constant: 75ms + exponential(5ms). Arguments go by position or by name.',
+    'A random value, drawn again for each use. A plain value, such as 5ms, is a constant. You can add a constant to a distribution, as in 75ms + exponential(5ms). Arguments can be positional or named.',
   keywords: DISTRIBUTIONS,
 };
 
 const arrivals = {
-  about: 'When operations arrive, for the whole client group together.',
+  about: 'The process that determines when operations start. Rates apply to the client group as a whole.',
   keywords: ARRIVALS,
 };
 
-const keys = { about: 'Which key an operation uses.', keywords: KEY_CHOICES };
+const keys = { about: 'The distribution from which each operation picks its key.', keywords: KEY_CHOICES };
 
 const selector: Kind = {
-  about: 'Nodes, selected at the moment when they are needed. A list such as [db/1, db/3] joins several.',
+  about:
+    'A selector picks nodes at the moment it is used, such as the start of a fault. A list such as [db/1, db/3] combines several selectors.',
   keywords: SELECTORS,
 };
 
 const partition: Kind = {
   about:
-    'Which nodes cannot reach each other. Clients reach all nodes, unless the partition names the clients. The arguments are nodes.',
+    'A partition defines which nodes cannot reach each other. Its arguments are node selectors. Clients can still reach all nodes, unless the partition names the clients.',
   keywords: PARTITIONS,
 };
 
 const expectation: Kind = {
   about:
-    'Something that must hold: a property of what clients observed, or a bound (< <= > >=) on a metric. In the examples app is a client group, db and server are node groups. (app.write) selects one operation. Bounds on clients may end in "during faults" or "outside faults".',
+    'An expectation is a property of the run, such as linearizability, or a bound (<, <=, > or >=) on a metric. In the examples, app is a client group, and db and server are node groups. Write app.write to select one operation. A bound on clients may end in "during faults" or "outside faults".',
   keywords: EXPECTATIONS,
 };
 
 const step: Kind = {
   about:
-    'What a service does, in order: steps such as compute 3ms, and steps that contain others, such as if failed: [ … ]. The response is that of the last call. A failed call ends the operation, unless the next step is if failed; if an earlier call has changed something, the outcome is reported as unknown.',
+    'Steps describe how a service handles a request, and run in order. Some steps are simple, such as compute 3ms, and some contain other steps, such as if failed: [ … ]. The service responds with the result of its last call. A failed call ends the operation, unless the next step is if failed. If an earlier call has already changed data, the outcome of the operation is reported as unknown.',
   keywords: STEPS,
   type: ['string', 'object', 'array'],
 };
 
-/** The words of policies, by the key whose values they are. */
+/** The keywords of call policies, by policy key. */
 const policies = {
   like: {
     about:
-      'Real client libraries. A name without a version means the newest. foretell models NAME shows the policy of one, how to write its options, and what is left out.',
+      'Presets that imitate real client libraries. A name without a version selects the newest version. The command foretell models NAME shows the policy of a library, how its options translate, and which features are not modelled.',
     keywords: LIKES,
   },
   retry: { about: 'Which failures are retried.', keywords: withDefaults(RETRY_RULES) },
@@ -88,13 +89,16 @@ const policies = {
   pace: { about: 'A limit on the rate of attempts.', keywords: withDefaults(PACES) },
   hedge: {
     about:
-      'When to send the same request to another member before the first has responded. A call to a single node, as in call every, is hedged to that same node.',
+      'When to send the same request to another member before the first has responded. If a call has a fixed target, as in the step call every, the hedged request goes to the same node.',
     keywords: withDefaults(HEDGES),
   },
-  breaker: { about: 'When to stop sending requests for a while.', keywords: withDefaults(BREAKERS) },
-  limit: { about: 'How many calls may be in flight at once.', keywords: withDefaults(LIMITS) },
+  breaker: { about: 'When to stop calling a failing callee temporarily.', keywords: withDefaults(BREAKERS) },
+  limit: { about: 'How many calls may be in flight concurrently.', keywords: withDefaults(LIMITS) },
   balance: { about: 'Which member of a group gets the request.', keywords: withDefaults(BALANCES) },
-  eject: { about: 'When a member that fails gets no requests for a while.', keywords: withDefaults(EJECTS) },
+  eject: {
+    about: 'When to take a failing member out of rotation temporarily.',
+    keywords: withDefaults(EJECTS),
+  },
   fallback: { about: 'The substitute response when the call fails.', keywords: withDefaults(FALLBACKS) },
 };
 
@@ -102,7 +106,10 @@ export const EXPRESSION_KINDS: Readonly<Record<string, Kind>> = {
   distribution,
   arrivals,
   keys,
-  transaction: { about: 'What a transaction of clients does.', keywords: withDefaults(TRANSACTIONS) },
+  transaction: {
+    about: 'The reads and writes that a client transaction performs.',
+    keywords: withDefaults(TRANSACTIONS),
+  },
   selector,
   partition,
   expectation,

@@ -1,4 +1,4 @@
-/** Reads the section `calls` of a node group: the policies of its nodes, by callee. */
+/** Reads the key `calls` of a node group: the policies of its nodes, by callee. */
 
 import type { Entry, Node } from '../../language/document.js';
 import {
@@ -96,14 +96,14 @@ function reportUncalled(
 /** The kinds of parameters that name node groups. */
 const NAMING: readonly ParamSpec['kind'][] = ['nodes', 'routes', 'steps'];
 
-/** The fields of a section with a policy. Its `like` changes the defaults of arguments. */
+/** The fields of a mapping that contains a call policy. Its key `like` changes the defaults of arguments. */
 export function fieldsFor<F>(section: Node, fields: F): F {
   const like = section.kind === 'map' ? section.entries.find(({ key }) => key === 'like')?.value : undefined;
   const program = like?.kind === 'scalar' ? programOf(like.text) : undefined;
   return program === undefined ? fields : { ...fields, ...fieldsLike(program) };
 }
 
-/** Checks that a policy's words fit together, its groups exist, and balancing by key has a router. */
+/** Checks that a policy's settings are compatible, that its groups exist, and that `by-key` has a router. */
 export function checkPolicy(
   context: ParseContext,
   {
@@ -137,7 +137,7 @@ export function checkPolicy(
   });
 }
 
-/** Reports the written properties that cannot take effect. `others`: further paths on which that depends. */
+/** Reports policy properties that are set but have no effect. `others` lists further paths that could enable them. */
 export function reportUnused(
   context: ScenarioContext,
   { values, node }: Section<ScenarioContext['fields']['call']>,
@@ -145,7 +145,7 @@ export function reportUnused(
   usage: Usage,
   others: readonly string[],
 ): void {
-  // An invalid value was reported already, and its default says nothing.
+  // An invalid value has already been reported, and checking its default instead would be misleading.
   if ((['attempts', 'like', 'timeout', 'deadline'] as const).some((key) => node(key) && !(key in values)))
     return;
   const pathsOf = (...keys: string[]) => ['attempts', 'like', ...keys].map((key) => join(path, key));

@@ -1,4 +1,4 @@
-/** Reads the sections `expect` (required) and `observe` (only reported). */
+/** Reads `expect`, whose expectations must pass, and `observe`, whose expectations are only reported. */
 
 import type { Node } from '../../language/document.js';
 import { itemsOf, join, type ParseContext, received } from '../../language/section.js';

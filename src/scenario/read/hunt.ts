@@ -1,5 +1,5 @@
 /**
- * Reads the section `hunt`: what `foretell hunt` varies from seed to seed. `foretell run` ignores it.
+ * Reads the key `hunt`, which defines what `foretell hunt` varies from seed to seed. `foretell run` ignores it.
  *
  *     hunt:
  *       faults: 0..4
@@ -50,13 +50,13 @@ export interface HuntSurroundings {
   readonly models: ReadonlyMap<string, AnyModel>;
   /** Checks the file with a varied value; `undefined` if settings may replace it. */
   readonly check: Check | undefined;
-  /** The scenarios with each varied value, whose conditions may be required too. */
+  /** One scenario for each varied value. `sometimes` may also name conditions that only these variants declare. */
   readonly variants: readonly Scenario[];
-  /** The value at a path of the file as text; `undefined` if there is none, or not a single one. */
+  /** The value at a path of the file as text; `undefined` if it is missing or not a scalar. */
   readonly textAt: (path: string) => string | undefined;
 }
 
-/** Reads the section of a file without other problems. */
+/** Reads `hunt`. The rest of the file must be valid. */
 export function readHunt(
   context: ScenarioContext,
   node: Node | undefined,
@@ -87,11 +87,11 @@ export function readHunt(
 
 interface Reading extends HuntSurroundings {
   readonly context: ScenarioContext;
-  /** The node of a key in the section. */
+  /** The node of a key under `hunt`. */
   at(key: string): Node | undefined;
 }
 
-/** Reports a problem at a key of the section, or at an item of its list. */
+/** Reports a problem at a key under `hunt`, or at one item of that key's list. */
 function report(
   { context, at }: Reading,
   key: string,
@@ -113,7 +113,7 @@ function checkVariants(read: Reading, vary: Hunting['vary']): void {
   report(read, 'vary', { expected: `at most ${MOST_VARIANTS} combinations of values`, hint });
 }
 
-/** Checks that the run has room for a phase with faults and one without, long enough to see an answer. */
+/** Checks that the run has room for a phase with faults and a fault-free phase, each at least `progress` long. */
 function checkProgress(read: Reading, progress: Duration): void {
   const { duration, faults } = read.scenario;
   if (duration < 2 * progress) {
@@ -127,7 +127,7 @@ function checkProgress(read: Reading, progress: Duration): void {
   report(read, 'progress', { expected, hint: `${late.text} may end too late` });
 }
 
-/** The latest possible end of a fault, which may have to wait for a matching node as long as it lasts. */
+/** The latest possible end of a fault. Its start may be delayed by up to its duration while no node matches. */
 function endOf({ at, duration, action }: Fault): Instant {
   if (duration !== undefined) return at + 2 * duration;
   const { kind } = action;

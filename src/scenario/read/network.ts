@@ -1,4 +1,4 @@
-/** Reads the section `network`: the defaults of all links, and exceptions. */
+/** Reads `network`: the defaults of all links, and overrides. */
 import type { Node } from '../../language/document.js';
 import type { Link } from '../../language/links/link.js';
 import { itemsOf, join, readFields } from '../../language/section.js';
@@ -6,7 +6,7 @@ import { checkSelector, type Groups } from '../../sim/declared-groups.js';
 import type { ScenarioContext } from '../fields.js';
 import type { Network } from '../scenario.js';
 
-/** Maximum number of exceptions, because each message may have to check all of them. */
+/** Maximum number of overrides, because each message may have to check all of them. */
 const MOST_RULES = 1000;
 
 /** Reads the network; `undefined` after an error. */

@@ -1,8 +1,8 @@
 /**
  * Reports a written setting that has no effect because of other settings.
  *
- * It is no mistake if an experiment changes one of those: a sweep over `attempts: [1, 3]` needs its `backoff` for one
- * of the points only.
+ * This is not an error if an experiment varies one of the other settings. For example, a sweep over `attempts: [1, 3]`
+ * needs `backoff` at only one of its points.
  */
 import type { Node } from '../../language/document.js';
 import { isNull, received } from '../../language/section.js';
@@ -11,7 +11,7 @@ import type { ScenarioContext } from '../fields.js';
 import type { Setting } from '../settings.js';
 
 export interface NoEffect {
-  /** What it needs, such as `stampede: xfetch`. */
+  /** What the setting needs to take effect, such as `stampede: xfetch`. */
   readonly needs: string;
   readonly hint: string;
   /** Paths of the settings that could give it an effect. */
@@ -30,7 +30,7 @@ export function reportNoEffect(
   context.report(node, path, { expected, received: received(node), hint });
 }
 
-/** A value that replaces both the setting at `path` and its cause does not count: it is evaluated like a file. */
+/** Whether an experiment varies one of the `causes`. A value that also replaces the setting at `path` does not count. */
 export const isCauseVaried = (
   { varied }: ScenarioContext,
   path: string,

@@ -1,5 +1,5 @@
 /**
- * Reads the sections `nodes` and `clients`.
+ * Reads the keys `nodes` and `clients`.
  *
  * Reads all names first, so that parameters, clients, links and faults can refer to any group.
  */

@@ -106,11 +106,11 @@ export function readParams(
   return settings;
 }
 
-/** `nginx@1.22` for `nginx`; any other word stays. */
+/** Adds the version to a name, as in `nginx@1.22` for `nginx`. Other names are returned unchanged. */
 const withVersion = (word: string, options: readonly string[]): string =>
   options.find((option) => option.split('@')[0] === word) ?? word;
 
-/** Names of the resources of each node; the first one is the station. */
+/** The names of each node's resources. The first is the default in bounds and in queueing theory. */
 export const resourcesOf = (model: AnyModel, settings: Settings): readonly string[] =>
   Object.keys(model.resources?.(visible(settings)) ?? {});
 
@@ -277,7 +277,7 @@ function visible(settings: Settings): Readonly<Record<string, unknown>> {
     const median = quantile(distribution)(0.5);
     return () => median;
   };
-  // A node group is one number, the same in all parameters.
+  // Each node group is represented by one placeholder id, which is the same in all parameters.
   const groups = Object.values(settings).flatMap((each) =>
     typeof each === 'object' && 'nodes' in each ? each.nodes : [],
   );

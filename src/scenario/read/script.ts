@@ -4,7 +4,7 @@ import { join, type ParseContext, type Section } from '../../language/section.js
 import type { Groups } from '../../sim/declared-groups.js';
 import type { AllFields } from '../fields.js';
 
-/** Fields that make no sense beside a script. */
+/** Fields that cannot be combined with a script. */
 export const NOT_WITH_SCRIPT = [
   'arrivals',
   'operations',

@@ -1,12 +1,12 @@
 /**
- * Reads the section `sweep`: the default values for `foretell sweep`, by path.
+ * Reads the key `sweep`: the default values for `foretell sweep`, by path.
  *
  *     sweep:
  *       clients.users.arrivals: poisson(100/s..900/s:9)
  *       nodes.server.params.servers: [1, 2, 4]
  *       queue: { short: { nodes.server.params.queueLimit: 10 }, none: { nodes.server.params.queueLimit: 0 } }
  *
- * The last line has named alternatives, each with its settings. `foretell run` ignores the section, but every value
+ * The last line has named alternatives, each with its settings. `foretell run` ignores this key, but every value
  * must be valid in the file.
  */
 import { type Entry, type FoundProblem, type Node, readDocument } from '../../language/document.js';
@@ -24,10 +24,10 @@ import type { ScenarioContext } from '../fields.js';
 import { moved } from '../settings.js';
 import { MOST_VALUES, parseValues } from '../sweep-values.js';
 
-/** Names of sections, which need no further explanation in labels. */
+/** Top-level keys, which cannot be used as the key of named alternatives. */
 const SECTIONS: readonly string[] = ['nodes', 'network', 'clients', 'faults', 'expect', 'observe', 'report'];
 
-/** A path, or the word for alternatives, and its values or names in the notation of settings. */
+/** A path with its values, or a key with the names of its alternatives, in the notation of settings. */
 export interface SweptPath {
   readonly path: string;
   readonly values: readonly string[];
@@ -48,7 +48,7 @@ export const NOT_SWEPT: ReadonlyMap<string, string> = new Map([
   ['hunt', 'the settings of a hunt cannot be swept'],
 ]);
 
-/** `at`: path of the section. Also used for `hunt.vary`, which has the same syntax. */
+/** Reads `sweep`, or `hunt.vary`, which has the same syntax. `at` is the path of the mapping. */
 export function readSweep(
   context: ScenarioContext,
   section: Node | undefined,
@@ -76,7 +76,7 @@ function readPath(
   for (const node of nodes) {
     const [first] = check(path, node, keyOffset);
     if (first === undefined) continue;
-    // Problems in the value itself are reported there; so are those that it causes elsewhere.
+    // Report the problem at the swept value, even if the value causes it elsewhere in the file.
     const own = first.path === '' ? here : first.path;
     const key = [keyOffset, keyOffset + path.length] as const;
     const elsewhere = !within(first.offset, key) && !within(first.offset, section(value));
@@ -88,10 +88,10 @@ function readPath(
 }
 
 const VALUES = 'a list of values, or a range such as 100/s..900/s:9';
-/** A word for alternatives must not look like a path. */
+/** The key of named alternatives must not look like a path. */
 const WORD = /^[A-Za-z][\w -]*$/;
 
-/** The names of alternatives as values; `undefined` if one of them is invalid. */
+/** The names of the alternatives as values. Empty if any alternative is invalid. */
 function namesOf(context: ScenarioContext, value: Node, path: string, here: string): readonly Node[] {
   const alternatives = settingsOf(value);
   if (Object.hasOwn(context.fields.top, path) || SECTIONS.includes(path) || !WORD.test(path)) {
@@ -177,7 +177,7 @@ function nameOf(node: Node): string {
   return same ? text : JSON.stringify(text);
 }
 
-/** The value in the notation of settings, which parses back to the same. */
+/** The value in the notation of settings, which parses back to the same value. */
 function settingOf(node: Node): string {
   if (node.kind !== 'scalar') return JSON.stringify(plain(node));
   const document = readDocument(node.text);

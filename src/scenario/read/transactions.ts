@@ -27,7 +27,7 @@ export interface Workload {
   readonly transactions: TransactionKinds | undefined;
 }
 
-/** Reads `operations` and `transactions`, each of which is a default for the other. */
+/** Reads `operations` and `transactions`. If only one of them is set, the other is derived from it. */
 export function readWorkload(
   context: ParseContext,
   { node, values }: Section<AllFields['client']>,
@@ -69,8 +69,8 @@ export const summaryOf = (transactions: TransactionKinds | undefined): Group['tr
   Object.entries(transactions).map(([name, of]) => ({ name, kind: of.kind, data: dataOf(of) }));
 
 /**
- * Reads `transactions: { pay: transfer }`; `undefined` after an error. The earlier `groups` with the same `target` share
- * its keys.
+ * Reads `transactions: { pay: transfer }`, or returns `undefined` after an error. Client groups with the same `target`
+ * share its keys, so the transactions must use the same data type as those of the earlier `groups`.
  */
 function readTransactions(
   context: ParseContext,

@@ -16,7 +16,7 @@ type Models = ReadonlyMap<string, AnyModel>;
 /** Outboxes and sources send these, although the file does not name them. */
 const IMPLIED = ['publish', 'request'];
 
-/** Empty with a user's own model, which may send anything. */
+/** Returns no operations if the scenario has a custom model, because that model may send anything. */
 export function unsentOperations({ nodes, clients, faults }: Parts, models: Models) {
   const paramsOf = (model: string) =>
     Object.entries((models.get(model)?.params ?? {}) as ParamsSpec).flatMap(([name, spec]) =>
@@ -52,12 +52,12 @@ const childOf = (node: Node, name: string): Node =>
 
 function namesIn(setting: ParamSetting): readonly string[] {
   if (typeof setting !== 'object') return [];
-  if ('steps' in setting) return setting.steps.flatMap(({ steps }) => steps.flatMap(askedBy));
+  if ('steps' in setting) return setting.steps.flatMap(({ steps }) => steps.flatMap(operationsSentBy));
   return 'names' in setting ? setting.names : [];
 }
 
-const askedBy = (step: Step): readonly string[] =>
+const operationsSentBy = (step: Step): readonly string[] =>
   insideOf(step)
     .ways.flat()
-    .flatMap(askedBy)
+    .flatMap(operationsSentBy)
     .concat(keywordOf(step).asks?.(step).f ?? []);

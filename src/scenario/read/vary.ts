@@ -1,5 +1,5 @@
 /**
- * Reads `hunt.vary`: paths with lists of values, as in a sweep, or with a range from which each seed draws.
+ * Reads `hunt.vary`: paths with lists of values, as in a sweep, or with a range that is sampled for each seed.
  *
  *     nodes.db.params.reads: [log, lease]
  *     clients.users.arrivals: poisson(50/s..400/s)

@@ -1,7 +1,7 @@
 /**
- * Reads parameters that are sections or lists: delays and steps by operation, routes, names, durations.
+ * Reads parameters that are mappings or lists: delays and steps by operation, routes, names, durations.
  *
- * Problems are reported at their position in the section.
+ * Problems are reported at their position within the value.
  */
 import { parseDistribution } from '../../../language/distributions/index.js';
 import type { Entry, Node } from '../../../language/document.js';
@@ -28,7 +28,7 @@ type DelaysSetting = Extract<ParamSetting, { delays: unknown }>;
 
 const NAMED = 'a name of letters, digits, - and _, a letter first';
 
-/** Kinds whose value is a section or a list. */
+/** Kinds whose value is a mapping or a list. */
 export type SectionSpec = Extract<ParamSpec, { kind: 'delays' | 'routes' | 'names' | 'durations' | 'steps' }>;
 
 export const isSection = (spec: ParamSpec): spec is SectionSpec => SECTIONS.includes(spec.kind);
@@ -48,7 +48,7 @@ export function defaultSection(spec: SectionSpec, outside: Outside): ParamSettin
   return read.ok ? { delays: [], other: read.value } : undefined;
 }
 
-/** Reads a section or a list; `undefined` after an error, which is reported. */
+/** Reads a mapping or a list; `undefined` after an error, which is reported. */
 export function readSection(
   context: ParseContext,
   kind: SectionSpec['kind'],
