@@ -1,4 +1,4 @@
-/** Protocols whose times are long: a hunt draws faults by them, and finds what shorter ones would miss. */
+/** For protocols with long time scales, a hunt generates long faults and finds bugs that short faults would miss. */
 import { expect, test } from 'vitest';
 import { runCase } from '../../../src/experiment/hunt/case.js';
 import { createCases, generateScenario } from '../../../src/experiment/hunt/generate.js';
@@ -21,7 +21,7 @@ interface Origin {
   readonly waiting: Request[];
 }
 
-/** A write waits until every copy that was lent has run out. */
+/** A write waits until the lease of every cached copy has expired. */
 const origin = {
   ...common,
   name: 'origin',
@@ -102,7 +102,7 @@ function found(lease: string, wall: boolean, seeds = 200): number | undefined {
 }
 
 test.each(['2s', '10s', '30s'])(
-  'leases of %s that go by the wall clock are found',
+  'leases of %s that use the wall clock are found to be unsafe',
   { timeout: 60_000 },
   (lease) => {
     expect(found(lease, true)).toBeDefined();
@@ -110,14 +110,14 @@ test.each(['2s', '10s', '30s'])(
 );
 
 test.each(['2s', '10s'])(
-  'control: leases of %s that go by the monotonic clock are not accused',
+  'control: leases of %s that use the monotonic clock pass',
   { timeout: 60_000 },
   (lease) => {
     expect(found(lease, false, effort(40, 200))).toBeUndefined();
   },
 );
 
-test('the models speak of their leases, and a run has room for many of them', () => {
+test('the models declare their lease times, and a run lasts many leases', () => {
   const { variants, hunting, probeResults } = casesOf('10s', true);
   expect(ownTimes(variants[0]!, models).map(({ name }) => name)).toEqual(['origin.lease', 'copies.lease']);
   expect(probeResults?.groups.map(({ readsWallClock }) => readsWallClock)).toEqual([false, true]);

@@ -1,4 +1,4 @@
-/** Slow nodes: their work takes so many times as long, whenever it began; their timers and clocks keep time. */
+/** Work on a slow node takes longer by a factor, whenever it began. Timers and clocks are not affected. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { AnyModel, Discipline } from '../../../src/model/index.js';
@@ -7,7 +7,7 @@ import { type Ctx, MS, modelOf, pair } from '../../support/world.js';
 
 const effect = (factor: number) => ({ factor, affected: 0 });
 
-/** Takes jobs of so many ms at the instant 1 ms, and notes when each is done, in ns. */
+/** Starts jobs of the given sizes in ms at 1 ms, and records the completion time of each in ns. */
 function workshop(discipline: Discipline, services: readonly number[]) {
   const done: number[] = [];
   const model = {
@@ -29,7 +29,7 @@ function workshop(discipline: Discipline, services: readonly number[]) {
 
 describe('a slow node', () => {
   test.each(['fifo', 'processor-sharing'] as const)(
-    'works %s at its speed, half done or not',
+    'runs %s jobs at its reduced speed, including jobs already in progress',
     (discipline) => {
       const { world, db, when, done } = workshop(discipline, [10]);
       const by = effect(4);
@@ -90,7 +90,7 @@ describe('a slow node', () => {
   const services = fc.array(fc.integer({ min: 1, max: 30 }), { minLength: 1, maxLength: 5 });
 
   test.each(['fifo', 'preemptive', 'srpt', 'processor-sharing'] as const)(
-    'does as much %s work as its speeds add up to, whatever befalls it',
+    'completes as much %s work as the integral of its speed, under any faults',
     (discipline) => {
       fc.assert(
         fc.property(phases, services, (script, jobs) => {
