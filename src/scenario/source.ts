@@ -2,7 +2,8 @@
 import { UsageError } from '../kernel/thrown.js';
 import type { AnyModel } from '../model/index.js';
 import type { SweptPath } from './read/sweep.js';
-import type { Hunting, Scenario } from './scenario.js';
+import type { Rename } from './rename.js';
+import type { Family, Hunting, Scenario } from './scenario.js';
 import type { Setting } from './settings.js';
 
 /** Models by the names that scenarios use. */
@@ -25,14 +26,14 @@ export interface LoadedScenario {
   readonly scenario: Scenario;
   readonly models: Models;
   readonly modelFiles: ModelFiles;
-  /** The file's section `sweep`; empty if there are settings. */
+  /** The paths and values under `sweep`; empty if there are settings. */
   readonly sweep: readonly SweptPath[];
-  /** The file's section `hunt`. */
+  /** The settings under `hunt`. */
   readonly hunting: Hunting;
 }
-  /** The paths and values under `sweep`. Empty if there are settings. */
+
 /** A scenario file that can be loaded repeatedly with different settings. */
-  /** The settings under `hunt`. */
+export interface ScenarioFile {
   readonly file: string;
   /** The former names that the file and its settings may use. */
   readonly renames: readonly Rename[];
@@ -69,7 +70,7 @@ export function accepts(source: ScenarioFile, settings: readonly Setting[]): boo
   }
 }
 
-/** The file's `sweep`; empty if the file is valid only with settings. */
+/** The paths and values under `sweep`; empty if the file is valid only with settings. */
 export const sweepOf = (source: ScenarioFile): Promise<readonly SweptPath[]> =>
   source.load().then(({ sweep }) => sweep, ifMistake([]));
 
