@@ -54,7 +54,7 @@ describe('the model tutorial', () => {
   });
 
   test('a command that is printed can be pasted', () => {
-    const [, again] = /Reproduce: (npx foretell .+)$/m.exec(ran[0]!.output)!;
+    const [, again] = /Replay: (npx foretell .+)$/m.exec(ran[0]!.output)!;
     expect(project.run(again!).output).toContain('A register that saves now and then');
   });
 });

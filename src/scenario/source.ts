@@ -26,9 +26,9 @@ export interface LoadedScenario {
   readonly scenario: Scenario;
   readonly models: Models;
   readonly modelFiles: ModelFiles;
-  /** The file's section `sweep`; empty if there are settings. */
+  /** The paths and values under `sweep`; empty if there are settings. */
   readonly sweep: readonly SweptPath[];
-  /** The file's section `hunt`. */
+  /** The settings under `hunt`. */
   readonly hunting: Hunting;
 }
 
@@ -39,7 +39,7 @@ export interface ScenarioFile {
   readonly renames: readonly Rename[];
   /** Throws a `UsageError` with all problems of the file and the settings. */
   load(settings?: readonly Setting[]): Promise<LoadedScenario>;
-  /** Like `load`, but synchronous; needs no models that were not loaded before. */
+  /** Like `load`, but synchronous. All required models must have been loaded before. */
   loadAgain(settings: readonly Setting[]): LoadedScenario;
   /** Like `load`, but synchronous and with the caller's models. */
   loadWith(models: Models, settings: readonly Setting[], families: readonly Family[]): LoadedScenario;
@@ -47,13 +47,13 @@ export interface ScenarioFile {
   modelFiles(settings: readonly Setting[]): ModelFiles;
   /** The value at a path of the file as text; `undefined` if there is none. */
   valueAt(path: string): string | undefined;
-  /** Every single value with its path, after these settings. */
+  /** Every scalar value with its path, after these settings. */
   values(settings: readonly Setting[]): readonly Setting[];
   /** Texts of everything that was loaded: the file, its data files and the user's modules, by path. */
   sources(): readonly (readonly [path: string, text: string])[];
 }
 
-/** A scenario file with its data files, as the page of `foretell open` holds it. Plain data. */
+/** A scenario file with its data files, as embedded in the page of `foretell open`. Plain data. */
 export interface PackedFile {
   readonly file: string;
   readonly text: string;
@@ -70,11 +70,11 @@ export function accepts(source: ScenarioFile, settings: readonly Setting[]): boo
   }
 }
 
-/** The file's section `sweep`; empty if the file is valid only with settings. */
+/** The paths and values under `sweep`; empty if the file is valid only with settings. */
 export const sweepOf = (source: ScenarioFile): Promise<readonly SweptPath[]> =>
   source.load().then(({ sweep }) => sweep, ifMistake([]));
 
-/** An error handler that returns `value` for a mistake in a file or setting, and throws other errors again. */
+/** An error handler that returns `value` for a mistake in a file or setting, and rethrows other errors. */
 export const ifMistake =
   <T>(value: T) =>
   (error: unknown): T => {

@@ -1,4 +1,4 @@
-/** Arbitrary scenarios over the example models, with every feature of scenario files that needs no data file. */
+/** Generates arbitrary scenarios from the example and the tiny models, with every feature that needs no data file. */
 import * as fc from 'fast-check';
 import { parseScenario } from '../../src/host/builtin.js';
 import type { Arrivals, SingleArrivals } from '../../src/language/arrivals/index.js';
@@ -170,7 +170,7 @@ const arrivals: fc.Arbitrary<Arrivals> = fc.oneof(
     .map(([of, mean]): Arrivals => ({ kind: 'batches', of, size: { kind: 'geometric', mean } })),
 );
 
-/** Parameters of the balancer that are sections, or may be unlimited. */
+/** Parameters of the balancer that are mappings, or may be unlimited. */
 const sections: fc.Arbitrary<Readonly<Record<string, ParamSetting>>> = fc.record(
   {
     room: fc.constantFrom(Infinity, 7),
