@@ -7,6 +7,7 @@ import {
 } from '../../../analysis/check/check-history.js';
 import type { LinearizabilityFailure } from '../../../analysis/check/explain.js';
 import type { LinearizabilityResult } from '../../../analysis/check/linearizability.js';
+import { formatCount } from '../../../analysis/format.js';
 import { GUARANTEE_OBJECTS } from '../../../analysis/history/guarantee-names.js';
 import type { ObjectName } from '../../../analysis/history/object-names.js';
 import type { ReadHistory } from '../../../analysis/history/read-history.js';
@@ -91,7 +92,7 @@ const prefixesText = ({ longestPrefixes }: LinearizabilityFailure): readonly str
   'The longest valid orders before the violation',
   ...longestPrefixes.slice(0, PREFIXES_SHOWN).flatMap(({ order, state }) => {
     const ids = order.length > 12 ? ['…', ...order.slice(-12)] : order;
-    return wrapped(`  ${order.length} operations, leading to ${state}: ${ids.join(' ')}`);
+    return wrapped(`  ${formatCount(order.length, 'operation')}, leading to ${state}: ${ids.join(' ')}`);
   }),
   '',
 ];
