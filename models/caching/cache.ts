@@ -74,7 +74,7 @@ export const cache: Model<Server> = {
   resources: ({ threads }) => ({ threads: { servers: threads, queueLimit: Infinity } }),
   router(group) {
     const holders = holdersIn(group);
-    const router: Router = { whom: ({ key = null }) => holders(key)[0]!, learn: () => router };
+    const router: Router = { nodeFor: ({ key = null }) => holders(key)[0]!, learn: () => router };
     return router;
   },
   init(_durable, ctx) {

@@ -51,7 +51,7 @@ export const station: Model<Station> = {
     service: 'service',
     queueLimit: 'queueLimit',
     discipline: 'discipline',
-    patience: 'queueTimeout',
+    queueTimeout: 'queueTimeout',
     priorities: 'priorities',
     next: 'next',
     retries: 'retries',

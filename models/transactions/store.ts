@@ -172,7 +172,7 @@ function coordinating(phase: Transaction['phase']) {
 
 function routerTo(shards: Leader['shards'], leaders: readonly NodeId[]): Router {
   return {
-    whom: ({ key }) => leaders[shardOfKey(key, shards)]!,
+    nodeFor: ({ key }) => leaders[shardOfKey(key, shards)]!,
     learn: (node) => routerTo(shards, leaders.with(shardOfNode(node as NodeId, shards), node as NodeId)),
   };
 }

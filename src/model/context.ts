@@ -176,7 +176,7 @@ export interface Context<T extends ModelTypes> {
    */
   release(resource: ResourcesOf<T>, ticket: Ticket, how: 'finished' | 'cancelled'): boolean;
   /** Counts a job that left the resource without queueing, with a reason such as `balked`. */
-  turnAway(resource: ResourcesOf<T>, why: string): void;
+  recordRejection(resource: ResourcesOf<T>, why: string): void;
   /** How many jobs are waiting and in service at the resource now. */
   occupancy(resource: ResourcesOf<T>): Occupancy;
   /** This node's meter for a resource that the model implements itself. It is created at the first call with that name. */

@@ -24,7 +24,7 @@ export interface ComesBack<M extends Message> {
 
 export interface ServeOptions<M extends Message> extends WorkOptions {
   /** The queue timeout. If service has not begun by then, the job leaves and `gaveUp` is delivered instead of `done`. */
-  readonly patience?: Duration;
+  readonly queueTimeout?: Duration;
   readonly gaveUp?: M;
   /** Delivered when the job's service begins for the first time. */
   readonly started?: M;

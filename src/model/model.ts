@@ -90,7 +90,7 @@ export type Queue<P extends ParamsSpec = ParamsSpec> =
       readonly service: keyof P & string;
       readonly queueLimit: keyof P & string;
       readonly discipline?: keyof P & string;
-      readonly patience?: keyof P & string;
+      readonly queueTimeout?: keyof P & string;
       /** The parameter that lists operations, most urgent first. */
       readonly priorities?: keyof P & string;
       readonly next?: keyof P & string;
@@ -176,7 +176,7 @@ export interface AdminRequest {
  * A router is immutable, so `learn` returns a new router.
  */
 export interface Router {
-  readonly whom: (request: RequestSpec) => NodeId;
+  readonly nodeFor: (request: RequestSpec) => NodeId;
   /** Returns a router that includes the `news` of a redirect. Redirects may arrive late. */
   readonly learn: (news: Json) => Router;
 }

@@ -22,7 +22,7 @@ export const router = (group: Group): Router =>
   routerOf(ownersKnown(firstConfig(group).config) as unknown as Owners, group);
 
 const routerOf = (known: Owners, group: Group): Router => ({
-  whom: ({ key = null }) => known.owners[slotOfKey(key, group.params)]!,
+  nodeFor: ({ key = null }) => known.owners[slotOfKey(key, group.params)]!,
   learn(news) {
     const received = news as unknown as Owners;
     return received.version > known.version ? routerOf(received, group) : routerOf(known, group);

@@ -23,7 +23,7 @@ export function serve({ silent }: State, request: Request, ctx: Ctx): void {
 /** Admits a request, with retries if the queue is full. */
 export function arrive(state: State, request: Request, ctx: Ctx): void {
   if (balks(ctx)) {
-    turnAway(request, ctx);
+    recordRejection(request, ctx);
     return;
   }
   const { params } = ctx;
@@ -36,8 +36,8 @@ export function arrive(state: State, request: Request, ctx: Ctx): void {
   if (ticket === undefined && reply) ctx.fail(request, 'queue full');
 }
 
-function turnAway(request: Request, ctx: Ctx): void {
-  ctx.turnAway('servers', 'balked');
+function recordRejection(request: Request, ctx: Ctx): void {
+  ctx.recordRejection('servers', 'balked');
   if (ctx.params.reply) ctx.fail(request, 'balked');
 }
 
@@ -58,7 +58,7 @@ function optionsOf(state: State, request: Request, ctx: Ctx): ServeOptions<Stati
   const queueTimeout = Math.min(ctx.params.queueTimeout(), ctx.timeLeft(request));
   const work = workOf(state, request, ctx);
   if (queueTimeout < Infinity)
-    return { ...work, patience: queueTimeout, gaveUp: { kind: 'gave-up', request } };
+    return { ...work, queueTimeout, gaveUp: { kind: 'gave-up', request } };
   return state.controlled ? { ...work, gaveUp: { kind: 'gave-up', request } } : work;
 }
 

@@ -22,7 +22,7 @@ export function enqueue(state: State, job: Job, server: Server | undefined, ctx:
     return false;
   }
   if (queue.length >= queueLimit && (like !== HAPROXY || server !== undefined)) {
-    ctx.turnAway('queue', 'queue full');
+    ctx.recordRejection('queue', 'queue full');
     reject(job, 'queue full', ctx);
     return false;
   }

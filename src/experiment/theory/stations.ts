@@ -40,7 +40,7 @@ function stationOf(
 ): TheoryStation {
   const at = (role: string | undefined): ParamSetting | undefined =>
     role === undefined ? undefined : params[role];
-  const [patience, priorities, next] = [at(queue.patience), at(queue.priorities), at(queue.next)];
+  const [patience, priorities, next] = [at(queue.queueTimeout), at(queue.priorities), at(queue.next)];
   const limit = at(queue.queueLimit) as number;
   const [retries, after] = [at(queue.retries), at(queue.retryAfter)];
   const isObject = (setting: ParamSetting | undefined) => typeof setting === 'object';

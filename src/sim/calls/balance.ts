@@ -179,7 +179,7 @@ export function createBalancer(data: Balance, port: BalancePort): Balancer {
     case 'by-key': {
       let router = port.router();
       return {
-        pick: (request) => router.whom(request),
+        pick: (request) => router.nodeFor(request),
         next,
         learned(news) {
           router = router.learn(news);

@@ -263,8 +263,8 @@ export class NodeContext implements ContextWithTimers {
     return this.station(resource).release(ticket, how);
   }
 
-  turnAway(resource: string, why: string): void {
-    this.station(resource).turnAway(why);
+  recordRejection(resource: string, why: string): void {
+    this.station(resource).recordRejection(why);
   }
 
   occupancy(resource: string): Occupancy {

@@ -131,7 +131,7 @@ test('the nodes of a group share one recorder, each of their resources has its o
       go(_s: unknown, _m: unknown, ctx: Ctx) {
         ctx.serve('cpu', 10 * MS, { kind: 'done' });
         ctx.serve('disk', 20 * MS, { kind: 'done' });
-        ctx.turnAway('disk', 'balked');
+        ctx.recordRejection('disk', 'balked');
       },
       done() {},
     },

@@ -150,7 +150,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       after: absent,
       serve: absent,
       release: absent,
-      turnAway: absent,
+      recordRejection: absent,
       occupancy: absent,
       wallClock: () => now,
       monotonicClock: () => now - member.startedAt,

@@ -15,7 +15,7 @@ interface SearchInput {
 
 /** Key by remainder, shifted by the generation of the layout. */
 const router = (generation: number): Router => ({
-  whom: ({ key }) => (Number(key) + generation) % SERVERS,
+  nodeFor: ({ key }) => (Number(key) + generation) % SERVERS,
   learn: (news) => (Number(news) > generation ? router(Number(news)) : router(generation)),
 });
 
@@ -39,7 +39,7 @@ function movingStore(asked: SearchInput[], { news, deaf }: Setting): AnyModel {
       request(_, request, ctx) {
         const now = ctx.monotonicClock();
         const generation = now < MOVES_AT ? 0 : 1;
-        const owner = router(generation).whom(request);
+        const owner = router(generation).nodeFor(request);
         asked.push({ at: now, key: Number(request.key), server: ctx.self });
         if (ctx.self === deaf) return;
         if (owner === ctx.self) ctx.ok(request, null);
@@ -70,7 +70,7 @@ function ask(setting: Setting) {
 
 /** The number of requests that reached a server that did not own the key. */
 const inVain = (asked: readonly SearchInput[]): number =>
-  asked.filter(({ at, key, server }) => router(at < MOVES_AT ? 0 : 1).whom({ f: '', key }) !== server).length;
+  asked.filter(({ at, key, server }) => router(at < MOVES_AT ? 0 : 1).nodeFor({ f: '', key }) !== server).length;
 
 test('requests go to the owner of the key, and one redirect updates the whole layout', () => {
   const { asked, operations } = ask({ news: true });
@@ -87,7 +87,7 @@ test('without layout updates, each request after the move goes to the wrong node
 
 test('a node that does not respond is skipped, and tried again for the next request', () => {
   const { asked } = ask({ news: true, deaf: 1 });
-  const its = asked.filter(({ at, key }) => at < MOVES_AT && router(0).whom({ f: '', key }) === 1);
+  const its = asked.filter(({ at, key }) => at < MOVES_AT && router(0).nodeFor({ f: '', key }) === 1);
   const heard = its.filter(({ server }) => server === 1);
   expect(heard.length).toBeGreaterThan(5);
   expect(its.filter(({ server }) => server === 2).length).toBeGreaterThan(5);

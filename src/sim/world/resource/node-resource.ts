@@ -19,7 +19,7 @@ export interface NodeResource {
     started?: Done,
   ): Ticket | undefined;
   release(ticket: Ticket, how: 'finished' | 'cancelled'): boolean;
-  turnAway(why: string): void;
+  recordRejection(why: string): void;
   occupancy(): Occupancy;
 
   // ---- events

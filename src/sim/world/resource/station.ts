@@ -84,7 +84,7 @@ export class Station implements NodeResource, JobOwner {
     if (options !== undefined) this.check(options);
     const full = this.present >= this.room && !this.waiting.makeRoom?.(options?.priority);
     if (full && options?.comesBack === undefined) {
-      this.turnAway('full');
+      this.recordRejection('full');
       return undefined;
     }
     const job = this.jobs.take();
@@ -103,7 +103,7 @@ export class Station implements NodeResource, JobOwner {
     if (this.ordered === true) job.order = this.order++;
     if (options !== undefined) this.fit(job, options);
     if (full) this.sendAway(job, options!);
-    else this.admit(job, options?.patience);
+    else this.admit(job, options?.queueTimeout);
     job.window = this.watch.window;
     return job.ticket;
   }
@@ -122,7 +122,7 @@ export class Station implements NodeResource, JobOwner {
     return true;
   }
 
-  turnAway(why: string): void {
+  recordRejection(why: string): void {
     if (!this.counters.measuring) return;
     this.counters.arrivals++;
     this.counters.dropped++;
@@ -195,10 +195,10 @@ export class Station implements NodeResource, JobOwner {
 
   // ---- internals
 
-  private check({ priority, patience }: JobOptions): void {
+  private check({ priority, queueTimeout }: JobOptions): void {
     if (Number.isNaN(priority)) throw new Error(`${this.name} was given a priority that is not a number`);
-    if (patience !== undefined && !(patience >= 0))
-      throw new Error(`${this.name} was given an invalid queue timeout of ${patience} ns`);
+    if (queueTimeout !== undefined && !(queueTimeout >= 0))
+      throw new Error(`${this.name} was given an invalid queue timeout of ${queueTimeout} ns`);
   }
 
   private fit(job: Job, options: JobOptions): void {
@@ -211,20 +211,20 @@ export class Station implements NodeResource, JobOwner {
   }
 
   /** The queue has room. */
-  private admit(job: Job, patience: Duration | undefined): void {
+  private admit(job: Job, queueTimeout: Duration | undefined): void {
     if (this.inService < this.slots) {
       this.begin(job);
       this.change(0, 1);
     } else {
-      this.queue(job, patience);
+      this.queue(job, queueTimeout);
       this.change(1, 0);
     }
   }
 
   /** The queue is full, and the job will retry. */
-  private sendAway(job: Job, { comesBack, patience = Number.POSITIVE_INFINITY }: JobOptions): void {
+  private sendAway(job: Job, { comesBack, queueTimeout = Number.POSITIVE_INFINITY }: JobOptions): void {
     this.watch.foundNoRoom();
-    this.orbit.enter(job, comesBack!, this.kernel.now + patience);
+    this.orbit.enter(job, comesBack!, this.kernel.now + queueTimeout);
     this.spans?.waits(job);
     this.changeAway(1);
   }
@@ -240,9 +240,9 @@ export class Station implements NodeResource, JobOwner {
       this.leaveOrbit(job, 'reneged');
       if (gaveUp !== undefined) this.port.done(this.node, gaveUp);
     } else if (this.present < this.room || this.waiting.makeRoom?.(job.priority)) {
-      const patience = this.orbit.leave(job).until - this.kernel.now;
+      const queueTimeout = this.orbit.leave(job).until - this.kernel.now;
       this.changeAway(-1);
-      this.admit(job, patience === Number.POSITIVE_INFINITY ? undefined : patience);
+      this.admit(job, queueTimeout === Number.POSITIVE_INFINITY ? undefined : queueTimeout);
     } else {
       this.watch.foundNoRoom();
       if (this.orbit.again(job)) return;
@@ -260,7 +260,7 @@ export class Station implements NodeResource, JobOwner {
   }
 
   /** All servers are busy: the job waits, or interrupts a less urgent one. */
-  private queue(job: Job, patience: Duration | undefined): void {
+  private queue(job: Job, queueTimeout: Duration | undefined): void {
     const other = this.servers.weaker(job);
     if (other !== undefined) {
       this.servers.stop(other);
@@ -274,8 +274,8 @@ export class Station implements NodeResource, JobOwner {
     job.phase = WAITING;
     this.waiting.push(job);
     this.spans?.waits(job);
-    if (patience === undefined) return;
-    const until = this.kernel.now + Math.round(patience);
+    if (queueTimeout === undefined) return;
+    const until = this.kernel.now + Math.round(queueTimeout);
     const { id, incarnation } = this.node;
     const { event } = this.port;
     job.event = this.kernel.schedule(until, event, id, incarnation, job);

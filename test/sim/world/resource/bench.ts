@@ -56,8 +56,8 @@ export function driven(spec: Partial<Resource>, options: object = {}): Driven {
 
 /** The messages of job `n`. */
 export const done = (n: number) => ({ kind: 'done', n });
-export const told = (n: number, patience?: number): Options => ({
+export const told = (n: number, queueTimeout?: number): Options => ({
   started: { kind: 'began', n },
   gaveUp: { kind: 'gaveUp', n },
-  ...(patience === undefined ? {} : { patience: patience * MS }),
+  ...(queueTimeout === undefined ? {} : { queueTimeout: queueTimeout * MS }),
 });

@@ -18,7 +18,7 @@ const stepped = fc.record(
     at: fours(20),
     work: fc.oneof(fours(10), fc.constant(Number.POSITIVE_INFINITY)),
     priority: fc.integer({ min: -1, max: 2 }),
-    patience: fours(10).map((n) => n + 1),
+    queueTimeout: fours(10).map((n) => n + 1),
     cancel: fours(30).map((n) => n + 2),
   },
   { requiredKeys: ['at', 'work'] },

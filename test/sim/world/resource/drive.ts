@@ -11,7 +11,7 @@ export interface Job {
   readonly work: number;
   readonly priority?: number;
   /** Relative to the arrival of the job. */
-  readonly patience?: number;
+  readonly queueTimeout?: number;
   /** Relative to the arrival of the job. */
   readonly cancel?: number;
   readonly class?: string;
@@ -62,13 +62,13 @@ export function drive(spec: Resource, jobs: readonly Job[], options: DriveOption
   for (const [at, run] of options.events ?? []) when(at, () => run(whole));
   const station = () => world.stations.of(db, 'cpu');
   const tickets: (number | undefined)[] = [];
-  jobs.forEach(({ at, work, priority, patience, cancel, class: of }, n) => {
+  jobs.forEach(({ at, work, priority, queueTimeout, cancel, class: of }, n) => {
     when(at, () => {
       if (db.mode === 'down') return;
       tickets[n] = station().serve(work, { kind: 'done', n } as never, {
         gaveUp: { kind: 'gaveUp', n } as never,
         ...(priority === undefined ? {} : { priority }),
-        ...(patience === undefined ? {} : { patience }),
+        ...(queueTimeout === undefined ? {} : { queueTimeout }),
         ...(of === undefined ? {} : { class: of }),
       });
       if (tickets[n] === undefined) fates[n] = ['full', at];

@@ -83,7 +83,7 @@ describe.each(ALL)('%s', (discipline) => {
 test('the queue timeout keeps running during a pause', () => {
   const jobs = [
     { at: 0, work: 50 },
-    { at: 1, work: 50, patience: 20 },
+    { at: 1, work: 50, queueTimeout: 20 },
   ];
   const events: Event[] = [
     [10, ({ world, db }) => pause(world, db)],

@@ -51,7 +51,7 @@ export function stepByStep(spec: Resource, jobs: readonly Job[], until: number):
       customer.begun = true;
     });
     for (const customer of [...waiting, ...serving]) {
-      const gives = !customer.begun && customer.patience === t - customer.at;
+      const gives = !customer.begun && customer.queueTimeout === t - customer.at;
       if (!gives && customer.cancel !== t - customer.at) continue;
       fates[customer.n] = [gives ? 'reneged' : 'cancelled', t];
       waiting = without(waiting, customer);

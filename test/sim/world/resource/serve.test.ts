@@ -31,7 +31,7 @@ describe('serve', () => {
       ctx.serve('cpu', 10 * MS, done(1), told(1, 0));
       ctx.serve('cpu', 10 * MS, done(2), told(2, 9));
       ctx.serve('cpu', 10 * MS, done(3), told(3, 11));
-      ctx.serve('cpu', 10 * MS, done(4), { patience: MS }); // says nothing
+      ctx.serve('cpu', 10 * MS, done(4), { queueTimeout: MS }); // says nothing
     });
     expect(station.run(100)).toEqual(['0 began 1', '9 gaveUp 2', '10 done 1', '10 began 3', '20 done 3']);
   });
@@ -41,8 +41,8 @@ describe('serve', () => {
       [-1, {}],
       [Number.NaN, {}],
       [1, { priority: Number.NaN }],
-      [1, { patience: Number.NaN }],
-      [1, { patience: -1 }],
+      [1, { queueTimeout: Number.NaN }],
+      [1, { queueTimeout: -1 }],
     ] as const) {
       const station = driven({});
       station.at(0, (ctx) => ctx.serve('cpu', work, done(1), options));
@@ -83,7 +83,7 @@ describe('release', () => {
 
 test('rejected customers are counted', () => {
   const station = driven({});
-  station.at(0, (ctx) => ctx.turnAway('cpu', 'balked'));
+  station.at(0, (ctx) => ctx.recordRejection('cpu', 'balked'));
   station.run(10);
   expect(station.world.stations.audits()).toEqual([
     expect.objectContaining({ arrivals: 1, completed: 0, dropped: 1, inSystem: 0 }),
