@@ -54,10 +54,10 @@ export const injectedResponse = defineFaultEffect<InjectedResponse>('caching/res
 export const takesSeconds = (name: string): boolean => TIMES.some((time) => time === name);
 
 /** Converts valid words such as `max-age=60` and `private`. */
-export const headersOf = (words: readonly string[]): HttpHeaders =>
+export const headersOf = (tokens: readonly string[]): HttpHeaders =>
   Object.fromEntries(
-    words
-      .map((word) => word.split('='))
+    tokens
+      .map((token) => token.split('='))
       .map(([name, seconds]) => [name, seconds === undefined || Number(seconds)]),
   );
 

@@ -103,9 +103,9 @@ export const forkJoin = defineModel({
       const enough = quorum === 0 ? width : Math.min(quorum, width);
       const join = (yield* ctx.acquire('join'))!;
       const results = yield* ctx.firstOf(enough, calls);
-      const answered = results.filter(({ ok }) => ok).length;
-      ctx.release('join', join, answered >= enough ? 'finished' : 'cancelled');
-      if (answered >= enough) ctx.ok(request, null);
+      const succeeded = results.filter(({ ok }) => ok).length;
+      ctx.release('join', join, succeeded >= enough ? 'finished' : 'cancelled');
+      if (succeeded >= enough) ctx.ok(request, null);
       else ctx.respond(request, results.find((result) => !result.ok && result.status !== 'no')!);
     },
   },

@@ -173,9 +173,9 @@ function differences(
 
 /** `−87.7 ms: B is lower`, `+0.02 ms: no difference shown`. */
 function differenceText({ difference, ciLow, unit, verdict }: Known): string {
-  const words = verdict === 'lower' || verdict === 'higher' ? `B is ${verdict}` : verdict;
-  if (difference === null) return words;
-  return `${signed(difference, unit)}: ${ciLow === null ? 'no interval' : words}`;
+  const description = verdict === 'lower' || verdict === 'higher' ? `B is ${verdict}` : verdict;
+  if (difference === null) return description;
+  return `${signed(difference, unit)}: ${ciLow === null ? 'no interval' : description}`;
 }
 
 /** One line per seed, from its value with A to that with B. */

@@ -53,7 +53,7 @@ export const sideText = (row: ComparedRow, side: 'a' | 'b'): string =>
   formatMissing(sideOf(row, side)) ?? quantity(row[side], row.unit);
 
 /** Whether the row is a percentile that falls on a failed operation in at least one design. */
-export const isUnanswered = (row: ComparedRow): boolean =>
+export const hasNoResponse = (row: ComparedRow): boolean =>
   row.a_at_least_ms !== undefined || row.b_at_least_ms !== undefined;
 
 const rowOf = ({ rows }: ComparisonResult, metric: MetricResult | undefined): ComparedRow | undefined =>
@@ -77,7 +77,7 @@ export function mainRow(result: ComparisonResult): ComparedRow | undefined {
   const bounded = boundedRow(result);
   if (bounded !== undefined) return bounded;
   const { rows } = result;
-  const paired = rows.filter((row) => row.pairs.length > 0 || isUnanswered(row));
+  const paired = rows.filter((row) => row.pairs.length > 0 || hasNoResponse(row));
   const candidates = paired.length > 0 ? paired : rows;
   return (
     candidates.find(({ quantile, operation }) => quantile === 0.99 && operation === 'all') ?? candidates[0]
@@ -134,7 +134,7 @@ export function comparisonFinding(result: ComparisonResult): string {
 function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): string {
   if (row === undefined) return 'There is nothing to compare';
   const what = comparedName(row);
-  if (isUnanswered(row)) return unansweredFinding(result, row, what);
+  if (hasNoResponse(row)) return noResponseFinding(result, row, what);
   if ([row.a_missing, row.b_missing].some((why) => why !== undefined && why !== 'too few'))
     return `The ${what}: ${sideText(row, 'a')} in A, ${sideText(row, 'b')} in B`;
   if (row.a === null || row.b === null || row.difference === null)
@@ -150,7 +150,7 @@ function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): 
 }
 
 /** The finding for a percentile that falls on a failed operation in either design, with the success rates. */
-function unansweredFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
+function noResponseFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
   const succeeded = result.rows.find(
     ({ metric, of, operation }) => metric === 'availability' && of === row.of && operation === row.operation,
   );

@@ -7,7 +7,7 @@
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { block, padded, pairsPanel, relative } from './comparison-panels.js';
-import { comparisonFinding, drawable, isUnanswered, mainPairs } from './comparison-text.js';
+import { comparisonFinding, drawable, hasNoResponse, mainPairs } from './comparison-text.js';
 import { frame, sentences } from './frame.js';
 import { listed, quantity, shortNames } from './text.js';
 import { ARROWS_LEGEND } from './unanswered.js';
@@ -23,7 +23,7 @@ export const comparison: Chart<ComparisonResult> = {
       'Left: each metric of A and B. Right: the difference between B and A, in percent of A. The bar is its 95 % confidence interval over pairs of runs with the same seed. If the bar crosses the zero line, the difference is not significant.',
       mainPairs(result).length > 0 &&
         'Below: each thin line is one seed, run with both designs. If nearly all lines slope the same way, the difference is unlikely to be chance.',
-      drawable(result).some(isUnanswered) && ARROWS_LEGEND,
+      drawable(result).some(hasNoResponse) && ARROWS_LEGEND,
     ),
   needs: 'metrics that both designs have',
   applies: (result) => drawable(result).length > 0,
@@ -54,7 +54,7 @@ function spec(result: ComparisonResult): Spec {
       title: comparisonFinding(result),
       subtitle: [
         bounds.length > 0 && `Black tick: the bound of ${listed(bounds)}.`,
-        rows.some(isUnanswered) && ARROWS_LEGEND,
+        rows.some(hasNoResponse) && ARROWS_LEGEND,
         left > 0 && `${left} more metrics are in the table.`,
       ],
       key: [`A: ${a}.  B: ${b}.`, ...slopes(result)],

@@ -33,7 +33,7 @@ export const heatMap: Chart<SweepResult> = {
       `Each cell is one combination. Darker cells have a higher ${levelName(level)} ${subjectName(subject)}.`,
       apart &&
         'Black cells with a dot have saturated servers. Unless the queue is bounded, their value depends on the run length.',
-      all.some(({ unanswered }) => unanswered) && `${unansweredText(level)}.`,
+      all.some(({ unanswered }) => unanswered) && `${noResponseText(level)}.`,
       all.some(({ value, unanswered }) => value === null && !unanswered) &&
         'Pale grey cells have no value and show the reason.',
     );
@@ -68,7 +68,7 @@ function finding(result: SweepResult): string {
   return `Without saturation, the ${what}; ${busy} of ${all.length} combinations saturate${rest}`;
 }
 
-const unansweredText = (level: Level): string =>
+const noResponseText = (level: Level): string =>
   `In black cells without a number, more than ${quantity(1 - (level ?? 1), 'ratio')} of the operations failed`;
 
 type Kind = 'plain' | 'busy' | 'empty' | 'unanswered';
@@ -196,7 +196,7 @@ function remarks(tiles: readonly Tile[], fits: boolean, level: Level): Remarks {
     (why) => `${why} (${counted(empty.filter((tile) => tile.why === why).length, 'cell')})`,
   );
   return [
-    open > 0 && `${unansweredText(level)} (${counted(open, 'cell')}).`,
+    open > 0 && `${noResponseText(level)} (${counted(open, 'cell')}).`,
     busy > 0 && `Black, with a dot: servers were saturated (${counted(busy, 'cell')}).`,
     reasons.length > 0 && `Pale grey${fits ? '' : ', with ×'}: no value. Reasons: ${listed(reasons)}.`,
   ];

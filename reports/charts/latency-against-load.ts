@@ -7,7 +7,7 @@
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { frame, notDrawn, sentences, stacked } from './frame.js';
-import { kneesOf, loadFinding, unansweredOf } from './load-text.js';
+import { kneesOf, loadFinding, noResponseOf } from './load-text.js';
 import { kneeAt, type LoadView, loadView } from './load-view.js';
 import { marksLegend } from './marks.js';
 import {
@@ -125,7 +125,7 @@ function remarks(result: SweepResult, view: LoadView, panels: readonly SweptPane
   });
   return [
     variants.length > 1 && kneesOf(view),
-    variants.length > 1 && unansweredOf(view),
+    variants.length > 1 && noResponseOf(view),
     variantsAll > variants.length && `${variants.length} of ${variantsAll} variants are drawn.`,
     ...marksLegend(rows, theoryMark(view)),
     notDrawn(view.subjectsLeft, 'more client group or resource'),

@@ -75,16 +75,17 @@ function finding(result: SweepResult): string {
       return latency === undefined ? [] : [{ told, ...latency }];
     })
     .sort((a, b) => slower(b, a) || (a.told < b.told ? -1 : 1));
-  const answered = metrics.filter(({ missing }) => missing === undefined);
-  const unanswered = metrics.filter(({ missing }) => missing !== undefined);
-  const times = answered.map(({ latency_ms, told }) => `${quantity(latency_ms, 'ms')} for ${told}`);
+  const measured = metrics.filter(({ missing }) => missing === undefined);
+  const withoutResponse = metrics.filter(({ missing }) => missing !== undefined);
+  const times = measured.map(({ latency_ms, told }) => `${quantity(latency_ms, 'ms')} for ${told}`);
   const said = times.length > REPORTED_MAX ? `between ${listed([times[0]!, times.at(-1)!])}` : listed(times);
-  const names = unanswered.length > REPORTED_MAX ? '' : ` (${unanswered.map(({ told }) => told).join('; ')})`;
+  const names =
+    withoutResponse.length > REPORTED_MAX ? '' : ` (${withoutResponse.map(({ told }) => told).join('; ')})`;
   const texts = [
-    answered.length > 0 && `the ${levelName(level)} ${subjectName(subject)} is ${said}`,
-    unanswered.length > 0 &&
+    measured.length > 0 && `the ${levelName(level)} ${subjectName(subject)} is ${said}`,
+    withoutResponse.length > 0 &&
       level !== null &&
-      `more than ${quantity(1 - level, 'ratio')} of operations fail for ${unanswered.length} of ${counted(all.length, 'variant')}${names}`,
+      `more than ${quantity(1 - level, 'ratio')} of operations fail for ${withoutResponse.length} of ${counted(all.length, 'variant')}${names}`,
   ];
   return capital(texts.filter((text) => text !== false).join('; '));
 }

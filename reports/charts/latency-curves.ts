@@ -3,7 +3,7 @@ import type { ReportData } from '../../src/analysis/results/result.js';
 import type { Row } from './marks.js';
 import { short } from './text.js';
 import { SERIES } from './theme.js';
-import { type Latency, raised, upToUnanswered } from './unanswered.js';
+import { type Latency, raised, upToNoResponse } from './unanswered.js';
 
 /** Maximum number of points per curve. */
 const POINTS_MAX = 500;
@@ -35,7 +35,7 @@ export function latencyCurves({ latencyPercentiles }: ReportData): LatencyCurves
   const names = [...curves.keys()].slice(0, SERIES.length);
   const rows = names.flatMap((name) => {
     const sorted = curves.get(name)!.toSorted((a, b) => a.quantile - b.quantile);
-    return upToUnanswered(sorted).slice(-POINTS_MAX);
+    return upToNoResponse(sorted).slice(-POINTS_MAX);
   });
   return { names, rows: raised(rows), left: curves.size - names.length };
 }

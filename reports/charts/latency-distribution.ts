@@ -38,9 +38,9 @@ function finding(data: ReportData): string {
     [0.99, '1 in 100 takes longer than'],
     [0.999, '1 in 1,000 longer than'],
   ] as const;
-  const said = parts.flatMap(([quantile, words]) => {
+  const said = parts.flatMap(([quantile, description]) => {
     const at = curve.find((row) => row.quantile === quantile && row.missing === undefined);
-    return at === undefined ? [] : [`${words} ${quantity(at.latency_ms, 'ms')}`];
+    return at === undefined ? [] : [`${description} ${quantity(at.latency_ms, 'ms')}`];
   });
   if (last.missing !== undefined) said.push(`more than ${quantity(1 - last.quantile, 'ratio')} fail`);
   const what = names[0] === 'all' ? 'Latency' : `Latency of ${names[0]}`;

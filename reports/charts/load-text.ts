@@ -14,12 +14,14 @@ export function loadFinding(result: SweepResult): string {
   const view = loadView(result);
   const { subject, variants, main } = view;
   if (variants.length > 1) return comparison(view);
-  const unanswered = unansweredText(result, view);
+  const noResponseNote = noResponseText(result, view);
   const all = metricsAt(variants[0]!, subject, main);
-  if (all.length === 0) return capital(unanswered);
-  const told = `The ${levelName(main)} ${subjectName(subject)} ${rise(view, all)}`;
+  if (all.length === 0) return capital(noResponseNote);
+  const description = `The ${levelName(main)} ${subjectName(subject)} ${rise(view, all)}`;
   const against = limitText(view, all);
-  return [told, unanswered || against, unreportedText(view)].filter((text) => text !== '').join('; ');
+  return [description, noResponseNote || against, unreportedText(view)]
+    .filter((text) => text !== '')
+    .join('; ');
 }
 
 /** Where the p99 exceeds the limit that is set for it. */
@@ -42,7 +44,7 @@ function unreportedText({ variants, subject, main }: LoadView): string {
 }
 
 /** The numbers at which the percentile falls on a failed operation, as in `from 700 per s on`; `undefined` if there are none. */
-function unansweredAt({ points }: Variant, { axis, subject, main }: LoadView): string | undefined {
+function noResponseAt({ points }: Variant, { axis, subject, main }: LoadView): string | undefined {
   const open = points.filter(({ point }) => latencyOf(rowAt(point, subject, main))?.missing !== undefined);
   if (open.length === 0) return undefined;
   const { label, unit } = axis.parameter;
@@ -54,8 +56,8 @@ function unansweredAt({ points }: Variant, { axis, subject, main }: LoadView): s
 }
 
 /** `from 700 per s on, more than 1 % of operations fail; throughput never exceeds 396 per s`. */
-function unansweredText(result: SweepResult, view: LoadView): string {
-  const where = unansweredAt(view.variants[0]!, view);
+function noResponseText(result: SweepResult, view: LoadView): string {
+  const where = noResponseAt(view.variants[0]!, view);
   if (where === undefined || view.main === null) return '';
   const rates = result.points
     .flatMap(({ rows }) => rows)
@@ -88,10 +90,10 @@ function comparison({ axis: { parameter, values }, subject, variants, levels }: 
     metricsAt(variant, subject, level).find((point) => point.x === x)?.y;
   const reportedAt = (level: Level) => (value: number) =>
     variants.every((variant) => at(variant, value, level) !== undefined);
-  const told = reportedAt(levels.find((level) => values.some(reportedAt(level))) ?? levels[0]!);
+  const isReported = reportedAt(levels.find((level) => values.some(reportedAt(level))) ?? levels[0]!);
   const calm = (value: number) =>
     variants.every(({ points }) => !points.some((each) => each.x === value && isSaturated(each.point)));
-  const x = values.findLast((value) => told(value) && calm(value)) ?? values.findLast(told);
+  const x = values.findLast((value) => isReported(value) && calm(value)) ?? values.findLast(isReported);
   if (x === undefined)
     return `The ${subjectName(subject)} by ${parameter.label}: ${variants.length} variants`;
   // Uses the percentile at which the variants differ most.
@@ -125,9 +127,9 @@ export function kneesOf(view: LoadView): string {
 }
 
 /** Describes where variants begin to fail operations. */
-export function unansweredOf(view: LoadView): string | false {
+export function noResponseOf(view: LoadView): string | false {
   const said = view.variants.flatMap((variant) => {
-    const where = unansweredAt(variant, view);
+    const where = noResponseAt(variant, view);
     return where === undefined ? [] : [`${variant.told} ${where}`];
   });
   return said.length > 0 && `Too many operations fail to measure ${levelName(view.main)}: ${firstOf(said)}.`;

@@ -31,14 +31,14 @@ export function loadView(result: SweepResult): LoadView {
   const axis = axisOf(result)!;
   const subjects = subjectsOf(result);
   const subject = subjects[0]!;
-  const told = variantsOf(result, axis).filter(({ points }) =>
+  const reported = variantsOf(result, axis).filter(({ points }) =>
     points.some(({ point }) =>
       point.rows.some(
         (row) => row.metric === subject.metric && row.of === subject.of && latencyOf(row) !== undefined,
       ),
     ),
   );
-  const variants = evenly(told, SERIES.length);
+  const variants = evenly(reported, SERIES.length);
   const further = subjects.slice(1);
   const byQueue = further.toSorted((a, b) => longestQueue(result, b) - longestQueue(result, a));
   const others = variants.length > 1 ? [] : atMost(further, OTHERS_MAX, byQueue);
@@ -51,7 +51,7 @@ export function loadView(result: SweepResult): LoadView {
   // logarithmic scale hides the knee.
   const mainMetrics = variants.flatMap((variant) => metricsAt(variant, subject, main).map(({ y }) => y));
   return {
-    ...{ axis, subject, others, variants, main, variantsAll: told.length },
+    ...{ axis, subject, others, variants, main, variantsAll: reported.length },
     subjectsLeft: subjects.length - 1 - others.length,
     levels: mean ? [null, ...tail] : tail,
     limit:

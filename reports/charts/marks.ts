@@ -55,9 +55,9 @@ export function dots(rows: readonly Row[], encoding: Spec, reading: Reading = {}
   const { statistic: metric = 'value', along = 'x', mark = {} } = reading;
   const { shape, ...shared } = encoding;
   const orient = along === 'x' ? 'vertical' : 'horizontal';
-  const answered = rows.filter(({ missing }) => missing === undefined);
+  const measured = rows.filter(({ missing }) => missing === undefined);
   return [
-    ...group(answered, shared, [
+    ...group(measured, shared, [
       has(rows, 'low') && {
         mark: { type: 'rule', strokeWidth: 3, opacity: 0.45 },
         encoding: interval(along),

@@ -81,10 +81,10 @@ function viewOf(result: SweepResult): View {
         found.set(JSON.stringify([row.of, row.metric]), row);
   const all = [...found.values()];
   // Omits metrics that are the same everywhere.
-  const telling = all.filter((metric) => differs(drawn.map((point) => rowAt(point, metric))));
+  const relevant = all.filter((metric) => differs(drawn.map((point) => rowAt(point, metric))));
   // The title reports the first metric, so metrics that are always 0 come last.
   const isZero = (metric: Metric) => Number(drawn.every((point) => !rowAt(point, metric)?.value));
-  const metrics = (telling.length === 0 ? all : telling.toSorted((a, b) => isZero(a) - isZero(b))).slice(
+  const metrics = (relevant.length === 0 ? all : relevant.toSorted((a, b) => isZero(a) - isZero(b))).slice(
     0,
     PANELS_MAX,
   );
@@ -217,7 +217,7 @@ function findingOf({ statistics: metrics, axis, variants }: View): string {
   const [metric] = metrics;
   if (metric === undefined) return 'Nothing was measured';
   const x = axis?.values.at(-1);
-  const told = variants
+  const descriptions = variants
     .flatMap(({ told: name, points }) => {
       const at = x === undefined ? points[0] : points.find((each) => each.x === x);
       const value = at && rowAt(at.point, metric)?.value;
@@ -229,6 +229,6 @@ function findingOf({ statistics: metrics, axis, variants }: View): string {
     axis === undefined
       ? nameOf(metric, [metric])
       : `At ${setting(axis.parameter, x!)}, the ${labelOf(metric)}`;
-  if (told.length === 0) return `${what}: no value`;
-  return `${what}: ${told.length <= REPORTED_MAX ? listed(told) : `between ${told[0]} and ${told.at(-1)}`}`;
+  if (descriptions.length === 0) return `${what}: no value`;
+  return `${what}: ${descriptions.length <= REPORTED_MAX ? listed(descriptions) : `between ${descriptions[0]} and ${descriptions.at(-1)}`}`;
 }

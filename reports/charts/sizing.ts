@@ -27,7 +27,7 @@ export const sizing: Chart<Search> = {
       }.`,
       `The horizontal line is the bound. A value passes or fails only with at least ${quantity(result.confidence, 'ratio')} confidence.`,
       result.answer !== null && 'The ring marks the chosen value.',
-      lastSteps(result).some(isUnanswered) && ARROWS_LEGEND,
+      lastSteps(result).some(hasNoResponse) && ARROWS_LEGEND,
       lastSteps(result).some(isGrowing) && GROWING_REPORTED,
     ),
   needs: 'values that were tried and measured',
@@ -36,7 +36,7 @@ export const sizing: Chart<Search> = {
   spec,
 };
 
-const isUnanswered = ({ at_least_ms }: SizingStep): boolean => at_least_ms !== undefined;
+const hasNoResponse = ({ at_least_ms }: SizingStep): boolean => at_least_ms !== undefined;
 export const isGrowing = ({ missing }: SizingStep): boolean => missing === 'growing';
 export const GROWING_REPORTED = 'Arrows at the top: the backlog grows without bound, and so does the metric.';
 
@@ -124,7 +124,7 @@ function spec(result: Search): Spec {
   const { confidence } = result;
   const all = lastSteps(result);
   const next = nextCheaperText(result);
-  const untold = all
+  const unreported = all
     .filter((step) => latencyOf(step) === undefined && !isGrowing(step))
     .map(({ text, observed }) => `${text} (${observed})`);
   return frame(
@@ -135,9 +135,9 @@ function spec(result: Search): Spec {
         next !== undefined && `${next}.`,
         `Required confidence: ${quantity(confidence, 'ratio')}.`,
         result.maximum === true && MAXIMUM_REPORTED,
-        all.some(isUnanswered) && ARROWS_LEGEND,
+        all.some(hasNoResponse) && ARROWS_LEGEND,
         all.some(isGrowing) && GROWING_REPORTED,
-        untold.length > 0 && `Not shown: ${short(listed(untold), 160)}.`,
+        unreported.length > 0 && `Not shown: ${short(listed(unreported), 160)}.`,
       ],
     },
     searchPanel(result, 340),
@@ -179,12 +179,12 @@ export function searchPanel(result: Search, height: number): Spec {
   const x = sweptAxis(xs, parameterTitle(parameter), parameter.unit);
   const y = { ...valueScale(roomy, axisTitle(result), log), field: 'y' };
   const kinds = Object.values(VERDICTS);
-  const byVerdict = (look: 'color' | 'shape') =>
+  const byVerdict = (channel: 'color' | 'shape') =>
     byName(
       'verdict',
       kinds.map(({ label }) => label),
       null,
-      kinds.map((kind) => kind[look]),
+      kinds.map((kind) => kind[channel]),
     );
   const layer = [
     ...group([bound], { y }, [

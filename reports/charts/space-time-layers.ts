@@ -110,7 +110,7 @@ function messageLayers(drawn: readonly Arrow[], kinds: readonly string[], grid: 
   const legend = byKind.legend === null ? null : { ...(byKind.legend as Spec), symbolType: 'stroke' };
   const encoding = { ...stroke(grid), color: { ...byKind, legend } };
   const mark = { type: 'rule', strokeWidth: 1.4, opacity: 0.9 };
-  const told = { ...encoding, description: { field: 'what' } };
+  const described = { ...encoding, description: { field: 'what' } };
   const shape = {
     field: 'fate',
     type: 'nominal',
@@ -120,10 +120,10 @@ function messageLayers(drawn: readonly Arrow[], kinds: readonly string[], grid: 
   return [
     ...group(
       shafts.filter((arrow) => !arrow.lost),
-      told,
+      described,
       [{ mark: { ...mark, aria: true } }],
     ),
-    ...group(lost, told, [{ mark: { ...mark, aria: true, strokeDash: [4, 3] } }]),
+    ...group(lost, described, [{ mark: { ...mark, aria: true, strokeDash: [4, 3] } }]),
     ...group(heads, encoding, [{ mark }]),
     ...group(
       lost.map(({ to_s, to }) => ({ to_s, to, fate: LOST })),

@@ -36,13 +36,13 @@ export const spaceTime: Chart = {
 function spec(data: ReportData): Spec {
   const window = data.detail.window!;
   // If there are too many nodes: first those with marks, then those with messages.
-  const telling = [
+  const relevant = [
     ...window.marks.map((mark) => mark.node),
     ...window.messages.flatMap((message) => [message.from, message.to]),
   ];
-  const isMany = window.nodes.length > NODES_MAX && telling.length > 0;
-  const taking = isMany ? window.nodes.filter((node) => telling.includes(node)) : window.nodes;
-  const nodes = atMost(taking, NODES_MAX, telling);
+  const isMany = window.nodes.length > NODES_MAX && relevant.length > 0;
+  const taking = isMany ? window.nodes.filter((node) => relevant.includes(node)) : window.nodes;
+  const nodes = atMost(taking, NODES_MAX, relevant);
   const total = window.nodes.length + window.nodesLeftOut;
   const between = window.messages.filter(
     (message) => nodes.includes(message.from) && nodes.includes(message.to),

@@ -72,9 +72,9 @@ export const levelName = (level: Level): string => (level === null ? 'mean' : qu
 
 /** The highest of p99, p90 and p50 that is a number at some point; p50 if there is none. */
 export function mainLevel(points: readonly SweepPoint[], subject: Subject): Level {
-  const told = (level: Level) => points.some((point) => rowAt(point, subject, level)?.value != null);
-  const unanswered = points.some((point) => latencyOf(rowAt(point, subject, 0.5)) !== undefined);
-  return [0.99, 0.9, 0.5].find(told) ?? (unanswered ? 0.5 : null);
+  const isReported = (level: Level) => points.some((point) => rowAt(point, subject, level)?.value != null);
+  const hasNoResponse = points.some((point) => latencyOf(rowAt(point, subject, 0.5)) !== undefined);
+  return [0.99, 0.9, 0.5].find(isReported) ?? (hasNoResponse ? 0.5 : null);
 }
 
 /** Whether some point has theory for the mean but for no quantile, so that the mean should be drawn. */

@@ -69,7 +69,7 @@ export function variantsOf(result: SweepResult, axis: Axis | undefined): readonl
     group.points.push({ x, point });
   }
   const all = [...groups.values()];
-  const [names, told] = [undefined, true].map((labelled) =>
+  const [names, reported] = [undefined, true].map((labelled) =>
     shortNames(
       all.map(({ at }) => settingsText(result, others, at, labelled)),
       labelled ? REPORTED_LENGTH : NAME_LENGTH,
@@ -77,7 +77,7 @@ export function variantsOf(result: SweepResult, axis: Axis | undefined): readonl
   );
   return all.map(({ points }, i) => ({
     name: names![i]!,
-    told: told![i]!,
+    told: reported![i]!,
     points: points.toSorted((a, b) => a.x - b.x),
   }));
 }

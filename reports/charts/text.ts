@@ -126,9 +126,9 @@ export function operationText(row: OperationRow): string {
   const key = row.key === null ? '' : ` ${value(row.key)}`;
   const input = row.input === null ? '' : ` ${row.key === null ? '' : ':= '}${value(row.input)}`;
   const same = JSON.stringify(row.output) === JSON.stringify(row.input);
-  const answered =
+  const outputText =
     row.output !== null && !same ? ` → ${value(row.output)}` : row.input === null ? ' → nil' : '';
-  const end = row.outcome === 'ok' ? answered : ` → ${row.no === true ? 'no' : row.outcome}`;
+  const end = row.outcome === 'ok' ? outputText : ` → ${row.no === true ? 'no' : row.outcome}`;
   return `${row.operation}${key}${input}${end}`;
 }
 

@@ -45,7 +45,7 @@ function spec(result: SweepResult): Spec {
     const axis = { title: i >= drawn.length - columns ? 'time (s)' : null, tickCount: 6, grid: false };
     const top = highest(byClient.get(client)!.map((panel) => highestRate(panel.rows)));
     const ended = sumOf(rows, (row) => row.rate_per_s);
-    const answered = sumOf(rows, (row) => (row.outcome === 'ok' ? row.rate_per_s : 0));
+    const succeeded = sumOf(rows, (row) => (row.outcome === 'ok' ? row.rate_per_s : 0));
     return {
       ...bars(
         rows,
@@ -56,7 +56,7 @@ function spec(result: SweepResult): Spec {
       ),
       title: {
         text: settingsText(result, varying, at),
-        subtitle: `${client}: ${Math.floor(100 * (answered / (ended || 1)))} % succeeded`,
+        subtitle: `${client}: ${Math.floor(100 * (succeeded / (ended || 1)))} % succeeded`,
         offset: 4,
         limit: width + MARGIN / 2,
       },

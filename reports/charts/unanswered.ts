@@ -6,14 +6,14 @@
  */
 import { formatMissing } from '../../src/analysis/format.js';
 import type { Spec } from '../../src/analysis/results/chart.js';
-import type { NoValue, Row, Unanswered } from '../../src/analysis/results/result.js';
+import type { NoResponse, NoValue, Row } from '../../src/analysis/results/result.js';
 import { quantity } from './text.js';
 import { INK } from './theme.js';
 
 /** A latency to draw; a lower bound if it is `missing`. */
 export interface Latency {
   readonly latency_ms: number;
-  readonly missing?: Unanswered;
+  readonly missing?: NoResponse;
 }
 
 /** Explanation below the title if there are arrows. */
@@ -45,7 +45,7 @@ export function raised<T extends { readonly missing?: NoValue }>(
 }
 
 /** The points of a curve up to the first that falls on a failed operation. All later points do too. */
-export function upToUnanswered<T extends Latency>(curve: readonly T[]): readonly T[] {
+export function upToNoResponse<T extends Latency>(curve: readonly T[]): readonly T[] {
   const first = curve.findIndex(({ missing }) => missing !== undefined);
   return first < 0 ? curve : curve.slice(0, first + 1);
 }

@@ -56,7 +56,7 @@ export interface Report {
 type Files = Map<string, string | Uint8Array>;
 type Choose<Data> = (
   data: Data,
-  asked: readonly string[] | undefined,
+  requested: readonly string[] | undefined,
   families: FamilyCharts,
 ) => Choice<Data>;
 
@@ -97,8 +97,8 @@ const reportOf =
 
 const outOf =
   <Data>(charts: readonly Chart<Data>[]): Choose<Data> =>
-  (data, asked, families) =>
-    choose(charts, data, asked, families);
+  (data, requested, families) =>
+    choose(charts, data, requested, families);
 
 export const renderReport = reportOf(
   chooseCharts,

@@ -144,10 +144,10 @@ function failures({ result, detail }: ReportData, lead: readonly Block[]): Block
   const { failure: first, violated = [] } = detail;
   const failing = detail.operations.filter((row) => row.failing);
   const isDemanded = (each: Failure) => result.expectations.some(({ text }) => text === each.expectation);
-  const isInvalid = result.verdict === 'fail';
-  const cause = isInvalid ? result.cause?.text : undefined;
+  const isFailed = result.verdict === 'fail';
+  const cause = isFailed ? result.cause?.text : undefined;
   return [
-    ...(first === undefined ? [] : failure(first, failing, isInvalid, 'failure', cause)),
+    ...(first === undefined ? [] : failure(first, failing, isFailed, 'failure', cause)),
     ...only('pages', lead),
     ...only(
       'pages',
@@ -273,7 +273,7 @@ function faults({ result, detail }: ReportData): Block[] {
       fault.text,
       few(occurrences.map(period)),
       few([...new Set(occurrences.flatMap((each) => each.nodes))]),
-      touchedCell(fault),
+      affectedCell(fault),
     ];
   });
   const columns = [right('No.', 0), 'Fault', left('When', 0), left('Nodes hit', 0), 'Affected, all runs'];
@@ -286,7 +286,7 @@ function faults({ result, detail }: ReportData): Block[] {
 }
 
 /** What a fault affected; marked as failed if it affected nothing in some run. */
-function touchedCell({ affected, unit, idleSeeds }: ReportData['result']['faults'][number]): Cell {
+function affectedCell({ affected, unit, idleSeeds }: ReportData['result']['faults'][number]): Cell {
   const text = affected === 0 ? 'the run ended before the fault' : formatPlural(affected, unit);
   if (idleSeeds.length === 0) return { text };
   const idle = `nothing with ${seedsText(idleSeeds)}`;

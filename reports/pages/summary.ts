@@ -139,12 +139,14 @@ function successful(rows: readonly (Pick<Row, 'at_least_ms' | 'successful_ms'> |
 function failures(rows: readonly Row[]): Block[] {
   const all = rows.filter(({ metric, operation }) => metric === FAILURE_LATENCY && operation === 'all');
   return [...groupedBy(all, ({ of }) => of)].slice(0, FAILURES_MAX).flatMap(([client, latencies]) => {
-    const told = latencies.flatMap(({ value, unit, quantile }) =>
+    const descriptions = latencies.flatMap(({ value, unit, quantile }) =>
       value === null || quantile === undefined
         ? []
         : [`${metricText(value, unit)} (${quantileName(quantile)})`],
     );
-    return told.length === 0 ? [] : [note(`Failed operations of ${client} ended after ${listed(told)}.`)];
+    return descriptions.length === 0
+      ? []
+      : [note(`Failed operations of ${client} ended after ${listed(descriptions)}.`)];
   });
 }
 
@@ -204,8 +206,8 @@ function stations(rows: readonly Row[], theories: ReportData['theories']): Block
 function withoutZeros(metrics: readonly StationMetric[]): readonly StationMetric[] {
   const isZero = ({ row: { value, ciHigh, theory, unit } }: StationMetric) =>
     value === 0 && (!ciHigh || unit === 'ratio') && theory === undefined;
-  const told = metrics.filter((metric) => !isZero(metric));
-  const idle = (metric: StationMetric) => told.every(({ station }) => station !== metric.station);
+  const descriptions = metrics.filter((metric) => !isZero(metric));
+  const idle = (metric: StationMetric) => descriptions.every(({ station }) => station !== metric.station);
   return metrics.filter(
     (metric, i) => !isZero(metric) || (idle(metric) && metrics[i - 1]?.station !== metric.station),
   );
@@ -220,13 +222,16 @@ function joinMissing(metrics: readonly StationMetric[]): readonly StationMetric[
   const stations = [...new Set(metrics.map(({ station }) => station))];
   return stations.flatMap((station) => {
     const own = metrics.filter((metric) => metric.station === station);
-    const untold = own.filter(
+    const unreported = own.filter(
       ({ row: { missing = '', theory } }) => theory === undefined && UNREPORTED.includes(missing),
     );
-    if (untold.length < UNREPORTED_MIN) return own;
+    if (unreported.length < UNREPORTED_MIN) return own;
     // Prefer another reason to "too few", because runs that are too short also have too few samples.
-    const reason = untold.find(({ row }) => row.missing !== 'too few') ?? untold[0]!;
-    return [...own.filter((metric) => !untold.includes(metric)), { ...reason, name: 'all other metrics' }];
+    const reason = unreported.find(({ row }) => row.missing !== 'too few') ?? unreported[0]!;
+    return [
+      ...own.filter((metric) => !unreported.includes(metric)),
+      { ...reason, name: 'all other metrics' },
+    ];
   });
 }
 

@@ -68,10 +68,10 @@ function standardMetrics(result: SweepResult): PointMetrics {
   const succeeded = metricOf('success', 5, { metric: 'availability', of: client });
   const hasRow = ({ rowOf }: PointMetric) =>
     points.map(rowOf).some((row) => row !== undefined && (row.value !== null || row.missing !== undefined));
-  const allAnswered = points.every((point) => (succeeded.rowOf(point)?.value ?? 1) === 1);
+  const allSucceeded = points.every((point) => (succeeded.rowOf(point)?.value ?? 1) === 1);
   const loads = [
     metricOf('per s', 6, { metric: 'throughput', of: client }),
-    ...(allAnswered ? [] : [succeeded]),
+    ...(allSucceeded ? [] : [succeeded]),
     metricOf('aborted', 7.5, { metric: 'aborted', of: client }),
     { title: 'busy', weight: 7, rowOf: busiest },
     { title: 'at peak', weight: 6.5, rowOf: atPeak },

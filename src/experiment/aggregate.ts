@@ -38,7 +38,7 @@ import { countsOf, type RunMetrics, rowsOf } from './aggregate/rows.js';
 import { createShares, isSteady } from './aggregate/shares.js';
 import { estimate, type Metric, metricsOf, readMetrics } from './aggregate/statistics.js';
 import { createTails } from './aggregate/tails.js';
-import { neverAnswered } from './aggregate/unanswered.js';
+import { neverSucceeded } from './aggregate/unanswered.js';
 import type { LostRun } from './run-one.js';
 import { backlogReasons, describeSteadiness } from './steadiness/text.js';
 import { type SteadinessWatch, watchSteadiness } from './steadiness.js';
@@ -109,7 +109,7 @@ export function createAggregate(
     });
     const { verdict, reasons } = outcomeOf(scenario, pooled, runs, lost, [
       ...backlogReasons(steadiness.steadiness, scenario),
-      ...neverAnswered(scenario, pooled, merged),
+      ...neverSucceeded(scenario, pooled, merged),
     ]);
     const rows = rowsOf(estimate(statistics, runs, all), runs);
     const expectations = pooled.map(({ result: own, reason = own.observed }, i): ExpectationResult => {

@@ -71,7 +71,7 @@ export function watchPrecision(
     const close = list.every(({ relative }) => relative !== null && relative <= ratio);
     return runs >= RUNS_MIN && list.length > 0 && close && (kind === 'steady' || kind === 'changing');
   };
-  const look = () => {
+  const check = () => {
     over = isMet() || steadiness.steadiness.kind === 'growing';
     if (over) return;
     // The width is proportional to 1 / sqrt(runs).
@@ -90,7 +90,7 @@ export function watchPrecision(
       runs += 1;
       watch.add(run);
       steadiness.add(run.metrics);
-      if (runs === nextCheckpoint) look();
+      if (runs === nextCheckpoint) check();
     },
     get over() {
       return over;

@@ -30,13 +30,13 @@ const LONGER_MAX = 4;
 export async function runScenario(
   source: ScenarioFile,
   loaded: LoadedScenario,
-  asked: ScenarioRequest,
+  request: ScenarioRequest,
   runner: Runner,
 ): Promise<Ran> {
   const { file } = source;
-  const { untilCi } = asked;
-  let { settings = [] } = asked;
-  let ran = await runSeeds(file, loaded, asked, runner);
+  const { untilCi } = request;
+  let { settings = [] } = request;
+  let ran = await runSeeds(file, loaded, request, runner);
   for (let times = 0; times < LONGER_MAX && ran.watch?.longer !== undefined && !runner.stopped; times++) {
     const [before, duration] = [`${ran.scenario.duration / 1e9}s`, `${ran.watch.longer / 1e9}s`];
     runner.report(
@@ -44,7 +44,7 @@ export async function runScenario(
     );
     const others = settings.filter(({ path }) => path !== 'duration');
     settings = [...others, { path: 'duration', value: duration }];
-    ran = await runSeeds(file, await source.load(settings), { ...asked, settings }, runner);
+    ran = await runSeeds(file, await source.load(settings), { ...request, settings }, runner);
   }
   const { scenario, seeds, experiment, watch } = ran;
   const { done, finished } = experiment;
@@ -58,7 +58,7 @@ export async function runScenario(
       const yearly = await lossPerYear({ ...loaded, scenario, name: file }, result.seeds, runner);
       result = { ...result, ...(yearly && { yearly }) };
     }
-    if (asked.sensitivity) {
+    if (request.sensitivity) {
       const { sensitivityOfRun } = await import('./sensitivity/paired.js');
       result = { ...result, sensitivity: await sensitivityOfRun({ source, settings }, result.seeds, runner) };
       detail = { ...detail, rerun: `${detail.rerun} --sensitivity` };
@@ -80,24 +80,24 @@ interface Runs {
 async function runSeeds(
   file: string,
   loaded: LoadedScenario,
-  asked: ScenarioRequest,
+  request: ScenarioRequest,
   runner: Runner,
 ): Promise<Runs> {
-  const seeds = seedsRequested(asked, loaded.scenario);
+  const seeds = seedsRequested(request, loaded.scenario);
   const [warm] = await warmedUp([{ ...loaded, name: file }], seeds, runner);
   const point = warm!;
   const { scenario, models } = point;
   const { version, options } = runner;
-  const settings = (asked.settings ?? []).map(settingText);
+  const settings = (request.settings ?? []).map(settingText);
   const experiment = createExperiment(scenario, models, {
     ...options,
     file,
     seeds,
     settings,
     version,
-    follow: asked.follow,
+    follow: request.follow,
   });
-  const { untilCi } = asked;
+  const { untilCi } = request;
   const watch = untilCi ? watchPrecision(scenario, untilCi, theoryOf(scenario, models, []).loads) : undefined;
   const jobs = seeds.map((seed) => ({ point, seed }));
   const work = { label: file, jobs, runs: seeds.length, atMost: watch !== undefined };

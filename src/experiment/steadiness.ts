@@ -125,18 +125,18 @@ export function watchSteadiness(
   const finals = finalPeriods(scenario).map((period) => ({ period, sums: new Map<string, BacklogSums>() }));
   const backlogs = new Map<string, BacklogSums>();
   const stations = new Map<string, StationSums>();
-  const asked = watchClients(clients, loads);
+  const clientWatch = watchClients(clients, loads);
   let runs = 0;
 
-  const asking = clients.reduce(
+  const demand = clients.reduce(
     (sum, { arrivals, count }) => sum + (arrivals.kind === 'closed' ? count : 0),
     0,
   );
 
   const all = () => [...stations.values()].filter(({ arrivals }) => arrivals > 0);
   const stationsOf = (client: string, operation?: string) =>
-    all().filter((station) => asked.waitsFor(client, operation, station));
-  const isGrowing = (each: StationSums) => grows(each, loads.get(each.group), asking);
+    all().filter((station) => clientWatch.waitsFor(client, operation, station));
+  const isGrowing = (each: StationSums) => grows(each, loads.get(each.group), demand);
   // A station's growth is assessed using its utilisation, and the scenario may state that it is stable.
   const withTrend = (trend: 'growing' | 'unclear') =>
     [...backlogs].flatMap(([key, sums]) => {
@@ -150,11 +150,11 @@ export function watchSteadiness(
   const growingAtEnd = () =>
     finals
       .flatMap(({ sums }) => [...sums.values()])
-      .filter((sums) => trendOf(sums) !== 'none' && sums.changes.last > asking * sums.changes.runs);
+      .filter((sums) => trendOf(sums) !== 'none' && sums.changes.last > demand * sums.changes.runs);
   const closed = clients.length > 0 && clients.every(({ arrivals }) => arrivals.kind === 'closed');
   const memory = (each: StationSums): Memory => {
     const own = memoryOf(each, loads.get(each.group));
-    return closed ? { ...own, correlation: Math.min(own.correlation, asked.round(runs * span)) } : own;
+    return closed ? { ...own, correlation: Math.min(own.correlation, clientWatch.round(runs * span)) } : own;
   };
   const spans = (many: number): Spans & { readonly slowest?: Queue } => {
     if (withTrend('unclear').length + growingAtEnd().length > 0)
@@ -228,7 +228,7 @@ export function watchSteadiness(
         stations.set(key, sums);
         addStation(sums, station, metrics, windows);
       }
-      asked.add(metrics);
+      clientWatch.add(metrics);
     },
     get steadiness(): Steadiness {
       const [first, ...others] = withTrend('growing').map(backlogOf);

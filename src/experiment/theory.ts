@@ -17,7 +17,7 @@ import { type Behind, behindFront } from './theory/fronts.js';
 import { knownOf } from './theory/known.js';
 import { statedQueues } from './theory/loads.js';
 import { openTheories } from './theory/open.js';
-import { answersOf } from './theory/results.js';
+import { theoryResultsOf } from './theory/results.js';
 import { type RowName, rowKey } from './theory/row-key.js';
 import { stationsOf, type TheoryStation } from './theory/stations.js';
 
@@ -102,19 +102,19 @@ function ofStations(
   quantiles: readonly number[],
 ): Behind {
   const nodes = new Map(stations.map((station) => [station.name, station.nodes]));
-  const theories = (asked: readonly number[]) =>
+  const theories = (quantiles: readonly number[]) =>
     flows.kind === 'open'
-      ? openTheories(stations, flows.flows, asked)
-      : closedTheories(stations, flows, asked);
-  const at = (asked: readonly number[]) => knownOf(theories(asked), nodes, flows.kind === 'open');
+      ? openTheories(stations, flows.flows, quantiles)
+      : closedTheories(stations, flows, quantiles);
+  const at = (quantiles: readonly number[]) => knownOf(theories(quantiles), nodes, flows.kind === 'open');
   const found = theories(quantiles);
   const known = knownOf(found, nodes, flows.kind === 'open');
-  const answers = stations.flatMap((station) => {
+  const results = stations.flatMap((station) => {
     // With priorities, each client group sees different times.
     const several = scenario.clients.filter(({ target }) => target === station.name).length > 1;
     const seen =
-      several && station.discipline !== 'fifo' ? undefined : answersOf(station, stations, known, at);
+      several && station.discipline !== 'fifo' ? undefined : theoryResultsOf(station, stations, known, at);
     return seen === undefined ? [] : [[station.name, seen] as const];
   });
-  return { found, known, answers: new Map(answers) };
+  return { found, known, answers: new Map(results) };
 }

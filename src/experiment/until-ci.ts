@@ -42,11 +42,11 @@ export function precisionNote(
   if (steadiness?.kind === 'growing')
     return `${after}: the backlog of ${steadiness.of} grows without bound, so there is no steady-state mean`;
   const known = worst.relative === null ? 'not known' : `± ${formatRatio(worst.relative)}`;
-  const asked = formatRatio(untilCi);
-  if (met) return `${after}: ${worst.what} is ${known}, within ± ${asked}`;
+  const targetText = formatRatio(untilCi);
+  if (met) return `${after}: ${worst.what} is ${known}, within ± ${targetText}`;
   if (longer !== undefined)
     return `${after}: ${worst.what} is ${known}; more runs of this length would not help; each should last ${longer / 1e9}s`;
-  return `${after}(the maximum): ${worst.what} is ${known}, not within ± ${asked}`;
+  return `${after}(the maximum): ${worst.what} is ${known}, not within ± ${targetText}`;
 }
 
 /** The options as text, to repeat the command. */

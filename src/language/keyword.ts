@@ -15,20 +15,20 @@ export interface Keyword {
 /** Parses a call of one of the keywords. `what` names the kind in messages: `keys`, `arrivals`. */
 export function readCall<W extends Keyword>(
   expression: Expression,
-  words: readonly W[],
+  keywords: readonly W[],
   what: string,
 ): Read<{ readonly call: Call; readonly keyword: W }> {
   const name = expression.kind === 'call' ? expression.name : show(expression);
-  const keyword = words.find((each) => each.name === name);
+  const keyword = keywords.find((each) => each.name === name);
   if (keyword === undefined) {
-    const expected = `${what} such as ${words.map(({ example }) => example).join(', ')}`;
+    const expected = `${what} such as ${keywords.map(({ example }) => example).join(', ')}`;
     return fail(
       expression,
       expected,
       name,
       didYouMean(
         name,
-        words.map((each) => each.name),
+        keywords.map((each) => each.name),
       ),
     );
   }
@@ -46,18 +46,18 @@ export interface Own<W extends Keyword> {
 
 /** Returns the keyword that parsed this data, and the data in the format that the keyword's functions take. */
 export function keywordOf<W extends Keyword>(
-  words: readonly W[],
+  keywords: readonly W[],
   data: { readonly kind: string } | Own<W>,
 ): readonly [word: W, of: { readonly kind: string }] {
   if ('keyword' in data) return [data.keyword, data.of];
   const { kind } = data;
-  for (let i = 0; i < words.length; i++) if (words[i]!.name === kind) return [words[i]!, data];
+  for (let i = 0; i < keywords.length; i++) if (keywords[i]!.name === kind) return [keywords[i]!, data];
   invariant(false, `${kind} is a word`);
 }
 
 /** Attaches the keyword to the parsed data if the keyword is user-defined. */
 export const withKeyword = <W extends Keyword, D extends { readonly kind: string }>(
-  words: readonly W[],
+  keywords: readonly W[],
   keyword: W,
   of: D,
-): D | Own<W> => (words.includes(keyword) ? of : { kind: 'own', keyword, of });
+): D | Own<W> => (keywords.includes(keyword) ? of : { kind: 'own', keyword, of });

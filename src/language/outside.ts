@@ -32,13 +32,12 @@ export type OwnKeyword = Keyword & { readonly keyword: KeywordKind };
  * Replaces user-defined keywords by their kind and name, because functions cannot be sent between threads. {@link
  * withKeywords} restores them.
  */
-export const withoutKeywords = <T>(data: T): T =>
-  replaced(data, ({ keyword: word, name }) => ({ keyword: word, name }));
+export const withoutKeywords = <T>(data: T): T => replaced(data, ({ keyword, name }) => ({ keyword, name }));
 
 export const withKeywords = <T>(data: T, keywords: OwnKeywords): T =>
-  replaced(data, ({ keyword: word, name }) => {
-    const found = keywords[word]?.find((each) => each.name === name);
-    invariant(found !== undefined, `the ${word} ${name} is loaded before it is needed`);
+  replaced(data, ({ keyword, name }) => {
+    const found = keywords[keyword]?.find((each) => each.name === name);
+    invariant(found !== undefined, `the ${keyword} ${name} is loaded before it is needed`);
     return found;
   });
 

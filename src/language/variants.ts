@@ -34,19 +34,19 @@ export function readVariant<T extends { readonly kind: string }>(
         : expression;
     return andThen(
       readCall(call, variants, what),
-      ({ keyword: word, call: found }) => readData(found, word) as Read<T>,
+      ({ keyword, call: found }) => readData(found, keyword) as Read<T>,
     );
   });
 }
 
-function readData(call: Call, word: Variant): Read<object> {
-  const { name: kind, arguments: specs, example } = word;
+function readData(call: Call, keyword: Variant): Read<object> {
+  const { name: kind, arguments: specs, example } = keyword;
   const [name, spec] = Object.entries(specs)[0] ?? [];
   if (name === undefined || spec?.is !== 'counts')
     return andThen(readArguments(call, specs, example), (values) => {
       const written = call.args.map((argument, i) => argument.name ?? Object.keys(specs)[i]);
-      const data = word.fit?.({ kind, ...values }, (key) => written.includes(key)) ?? { kind, ...values };
-      const problem = word.check?.(data);
+      const data = keyword.fit?.({ kind, ...values }, (key) => written.includes(key)) ?? { kind, ...values };
+      const problem = keyword.check?.(data);
       return problem === undefined ? ok(data) : fail(call, problem.expected, show(call), problem.hint);
     });
   if (call.args.length === 0) return fail(call, example, show(call));
@@ -56,28 +56,28 @@ function readData(call: Call, word: Variant): Read<object> {
 
 /** Prints a variant, omitting default arguments. Arguments after the second, or after an omitted one, are named. */
 export function printVariant(data: { readonly kind: string }, variants: readonly Variant[]): string {
-  const word = variants.find(({ name }) => name === data.kind)!;
+  const keyword = variants.find(({ name }) => name === data.kind)!;
   const parts: string[] = [];
-  const needed = neededArguments(data, word);
+  const needed = neededArguments(data, keyword);
   let inPlace = true;
-  for (const [key, spec] of Object.entries(word.arguments)) {
+  for (const [key, spec] of Object.entries(keyword.arguments)) {
     const value = (data as unknown as Readonly<Record<string, Json>>)[key]!;
     if (!needed.has(key)) inPlace = false;
     else parts.push(`${inPlace && parts.length < 2 ? '' : `${key}=`}${printArgument(value, spec)}`);
   }
-  return parts.length === 0 ? word.name : `${word.name}(${parts.join(', ')})`;
+  return parts.length === 0 ? keyword.name : `${keyword.name}(${parts.join(', ')})`;
 }
 
 /** The arguments that must be written to get this data. */
-function neededArguments(data: object, word: Variant): ReadonlySet<string> {
+function neededArguments(data: object, keyword: Variant): ReadonlySet<string> {
   const values = data as Readonly<Record<string, Json>>;
-  const specs = Object.entries(word.arguments);
+  const specs = Object.entries(keyword.arguments);
   const needed = new Set(
     specs.flatMap(([key, spec]) => (spec.byDefault !== undefined && isDefault(values[key], spec) ? [] : key)),
   );
-  for (let before = -1; word.fit !== undefined && needed.size > before; ) {
+  for (let before = -1; keyword.fit !== undefined && needed.size > before; ) {
     before = needed.size;
-    const fitted = word.fit(data, (key) => needed.has(key)) as typeof values;
+    const fitted = keyword.fit(data, (key) => needed.has(key)) as typeof values;
     for (const [key] of specs) if (fitted[key] !== values[key]) needed.add(key);
   }
   return needed;
@@ -104,8 +104,8 @@ export function durationsIn(
   data: { readonly kind: string },
   variants: readonly Variant[],
 ): readonly number[] {
-  const word = variants.find(({ name }) => name === data.kind)!;
-  return Object.entries(word.arguments)
+  const keyword = variants.find(({ name }) => name === data.kind)!;
+  return Object.entries(keyword.arguments)
     .filter(([, { is }]) => is === 'duration')
     .map(([key]) => (data as unknown as Readonly<Record<string, Json>>)[key])
     .filter((value): value is number => typeof value === 'number' && value > 1);
@@ -116,33 +116,33 @@ export const plainerVariants = <T extends { readonly kind: string }>(
   data: T,
   variants: readonly Variant[],
 ): readonly T[] => {
-  const word = variants.find(({ name }) => name === data.kind)!;
-  const plainer = Object.entries(word.arguments).flatMap(([key, spec]) => {
+  const keyword = variants.find(({ name }) => name === data.kind)!;
+  const plainer = Object.entries(keyword.arguments).flatMap(([key, spec]) => {
     const { byDefault: text } = spec;
     if (text === undefined || isDefault((data as unknown as Readonly<Record<string, Json>>)[key]!, spec))
       return [];
     const read = readDefault(spec);
     return read.ok ? [{ ...data, [key]: read.value }] : [];
   });
-  return plainer.filter((each) => word.check?.(each) === undefined);
+  return plainer.filter((each) => keyword.check?.(each) === undefined);
 };
 
 /** The variant with these values as the defaults of its arguments. */
-export function defaultingTo(word: Variant, values: object): Variant {
-  const specs = Object.entries(word.arguments).map(([key, spec]) => {
+export function defaultingTo(keyword: Variant, values: object): Variant {
+  const specs = Object.entries(keyword.arguments).map(([key, spec]) => {
     const value = (values as Readonly<Record<string, Json>>)[key];
     return [key, value === undefined ? spec : { ...spec, byDefault: printArgument(value, spec) }];
   });
-  return { ...word, arguments: Object.fromEntries(specs) };
+  return { ...keyword, arguments: Object.fromEntries(specs) };
 }
 
 /** Appends the default arguments to the description of each variant. */
 export const withDefaults = (variants: readonly Variant[]): readonly Keyword[] =>
-  variants.map((word) => {
-    const defaults = Object.entries(word.arguments).flatMap(([key, { byDefault }]) =>
+  variants.map((keyword) => {
+    const defaults = Object.entries(keyword.arguments).flatMap(([key, { byDefault }]) =>
       byDefault === undefined ? [] : [`${key}=${byDefault}`],
     );
     return defaults.length === 0
-      ? word
-      : { ...word, about: `${word.about} Defaults: ${defaults.join(', ')}.` };
+      ? keyword
+      : { ...keyword, about: `${keyword.about} Defaults: ${defaults.join(', ')}.` };
   });

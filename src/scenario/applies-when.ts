@@ -22,7 +22,7 @@ export function unusedParams(
     );
     if (alternatives.some((all) => all.every(([name, condition]) => holds(condition, settings[name]!))))
       return [];
-    const needs = alternatives.map((all) => all.map(inWords).join(' and ')).join(', or ');
+    const needs = alternatives.map((all) => all.map(describeCondition).join(' and ')).join(', or ');
     return [{ param, needs, causes: alternatives.flat().map(([name]) => name) }];
   });
 }
@@ -36,7 +36,7 @@ function holds(condition: ParamCondition, setting: ParamSetting): boolean {
     : condition.some((each) => each === setting);
 }
 
-function inWords([name, condition]: readonly [string, ParamCondition]): string {
+function describeCondition([name, condition]: readonly [string, ParamCondition]): string {
   if (condition === 'limited') return `a limited ${name}`;
   if (condition === 'named') return `a node group in ${name}`;
   return 'above' in condition ? `${name} above ${condition.above}` : `${name}: ${condition.join(' or ')}`;

@@ -83,7 +83,7 @@ export const modelsOf = (families: readonly Family[]): Map<string, AnyModel> =>
 export const keywordsOf = cached((families: readonly Family[]): OwnKeywords => {
   const all = [...families, ...families.flatMap(({ keywords }) => keywords)];
   return Object.fromEntries(
-    KEYWORD_KINDS.map((kind) => [kind, all.filter(({ keyword: word }) => word === kind)]),
+    KEYWORD_KINDS.map((kind) => [kind, all.filter(({ keyword }) => keyword === kind)]),
   );
 });
 

@@ -148,7 +148,7 @@ export function scenarioJsonSchema(
       }),
       link: section(fields.linkRule),
       fault: {
-        anyOf: faults.map((word) => section({ ...word.fields(outside), ...timeFields(word) })),
+        anyOf: faults.map((keyword) => section({ ...keyword.fields(outside), ...timeFields(keyword) })),
       },
       ...expressionSchemas(outside.keywords),
       ...Object.fromEntries(all.map((model) => [paramsName(model), paramsSchema(model)])),

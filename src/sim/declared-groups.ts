@@ -84,8 +84,8 @@ function checkNamed(
   path: string,
 ): void {
   const group = groups.get(selector.group);
-  const report = (word: string, expected: string, received: string, hint?: string): void =>
-    context.report(node, path, { expected, received, hint, offset: offsetOf(word, node) });
+  const report = (keyword: string, expected: string, received: string, hint?: string): void =>
+    context.report(node, path, { expected, received, hint, offset: offsetOf(keyword, node) });
   const eligible = namesOf(groups, allowed.clients && selector.kind !== 'role' ? undefined : 'nodes');
   if (group === undefined) {
     const hint = didYouMean(selector.group, eligible);
@@ -108,7 +108,7 @@ function checkRole(
   { role }: Extract<Selector, { kind: 'role' }>,
   { model, name }: Group,
   allowed: Allowed,
-  report: (word: string, expected: string, received: string, hint?: string) => void,
+  report: (keyword: string, expected: string, received: string, hint?: string) => void,
 ): void {
   if (!allowed.roles) {
     report(
@@ -128,15 +128,15 @@ function checkRole(
     roles.length === 0 ? `${model.name} has no roles` : `roles of ${model.name}: ${roles.join(', ')}`;
   report(
     role,
-    `one of ${known.map((word) => `${word}(…)`).join(', ')}`,
+    `one of ${known.map((keyword) => `${keyword}(…)`).join(', ')}`,
     role,
     didYouMean(role, known) ?? has,
   );
 }
 
 /** The position of a word in an expression, for the error message. */
-function offsetOf(word: string, node: Node): number {
+function offsetOf(keyword: string, node: Node): number {
   if (node.kind !== 'scalar') return 0;
-  const escaped = word.replace(/[^\w]/g, '\\$&');
+  const escaped = keyword.replace(/[^\w]/g, '\\$&');
   return Math.max(0, node.text.search(new RegExp(`(?<![\\w-])${escaped}(?![\\w-])`)));
 }

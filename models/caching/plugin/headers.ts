@@ -11,13 +11,13 @@ export function readHeaders(given: unknown): readonly string[] | QuantityProblem
   const items = [given].flat();
   if (items.some((item) => typeof item !== 'string'))
     return { expected: EXPECTED, received: JSON.stringify(given), hint: undefined };
-  const words =
+  const tokens =
     items
       .join()
       .toLowerCase()
       .match(/[^\s,]+/g) ?? [];
-  const names = words.map((word) => word.split('=')[0]!);
-  for (const [i, received] of words.entries()) {
+  const names = tokens.map((token) => token.split('=')[0]!);
+  for (const [i, received] of tokens.entries()) {
     const name = names[i]!;
     const problem = (expected: string, hint?: string) => ({ expected, received, hint });
     if (!HEADERS.includes(name)) return problem(oneOf(HEADERS), didYouMean(name, HEADERS));
@@ -26,7 +26,7 @@ export function readHeaders(given: unknown): readonly string[] | QuantityProblem
     if (takesSeconds(name) && !/^[^=]+=\d{1,10}$/.test(received))
       return problem(`whole seconds without a unit, as in HTTP: ${name}=60`);
   }
-  return words;
+  return tokens;
 }
 
 export const headersField = (doc: string): z.ZodType<readonly string[]> =>

@@ -15,7 +15,7 @@ export const monitor =
   (clockOf: ClockOf) =>
   ({ members, name, check, measure }: Watched<Stamps>): Monitor<Stamps> => {
     const truth = createTruth(members);
-    const answers = new Map<NodeId, number>();
+    const responses = new Map<NodeId, number>();
     let known: Known = { truth, recent: [], answered: undefined, topmost: undefined };
 
     function evaluate(clock: Clock<Stamp>, it: Happened): Violation<Rule> | undefined {
@@ -26,7 +26,7 @@ export const monitor =
       return found;
     }
 
-    function answer(clock: Clock<Stamp>, write: Happened, state: State, now: Instant): void {
+    function checkResponse(clock: Clock<Stamp>, write: Happened, state: State, now: Instant): void {
       const { topmost = write } = known;
       const isLater = clock.isBefore(topmost.event.stamp, write.event.stamp);
       known = { ...known, answered: write, topmost: isLater ? write : topmost };
@@ -44,9 +44,9 @@ export const monitor =
           measureEvent(measure, clock, it, known);
           known = { ...known, recent: [...known.recent, it].slice(-RECENT_MAX) };
         }
-        if (state.answered > 0 && answers.get(node) !== state.answered) {
-          answers.set(node, state.answered);
-          answer(clock, truth.find({ node, number: state.answered })!, state, now);
+        if (state.answered > 0 && responses.get(node) !== state.answered) {
+          responses.set(node, state.answered);
+          checkResponse(clock, truth.find({ node, number: state.answered })!, state, now);
         }
         return violation;
       },

@@ -43,10 +43,10 @@ export function looksOf(layout: Layout): ((key: Key) => number) | undefined {
 
 function anchorProbes(layout: Layout): (key: Key) => number {
   const find = createAnchor(layout);
-  const tally = { looks: 0 };
+  const counts = { looks: 0 };
   return (key) => {
-    find(key, tally);
-    return tally.looks;
+    find(key, counts);
+    return counts.looks;
   };
 }
 

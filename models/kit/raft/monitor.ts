@@ -39,7 +39,7 @@ import {
   checkForfeited,
   checkQuorumHeard,
   checkReadRounds,
-  checkRoundAnswered,
+  checkRoundAcknowledged,
   noteResponse,
   noteRounds,
   roundNotBegun,
@@ -214,15 +214,15 @@ function checkLeading(watch: Watch, seen: Seen, state: State, now: Instant): Fou
     if (peer.round > state.round) found ??= roundNotBegun(watch, state, peer);
   }
   const { reads, confirmedRound } = state;
-  const isAsked = reads.length > 0 && reads[reads.length - 1] !== seen.lastRead;
+  const isRequested = reads.length > 0 && reads[reads.length - 1] !== seen.lastRead;
   found ??=
     (state.transfer !== undefined ? checkForfeited(watch, seen, state) : undefined) ??
     (state.roundBegan.length > 1 ? checkQuorumHeard(watch, seen, state) : undefined) ??
-    (confirmedRound > seen.confirmedRound ? checkRoundAnswered(watch, seen, state) : undefined) ??
-    (isAsked ? checkReadRounds(watch, seen, state) : undefined);
+    (confirmedRound > seen.confirmedRound ? checkRoundAcknowledged(watch, seen, state) : undefined) ??
+    (isRequested ? checkReadRounds(watch, seen, state) : undefined);
   seen.round = state.round;
   seen.confirmedRound = confirmedRound;
-  if (isAsked) seen.lastRead = reads[reads.length - 1];
+  if (isRequested) seen.lastRead = reads[reads.length - 1];
   return found;
 }
 

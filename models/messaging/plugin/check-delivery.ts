@@ -33,15 +33,15 @@ export interface DeliveryCheckOptions {
 
 export function evaluateDelivery(
   name: DeliveryName,
-  asked: DeliveryCheckOptions,
+  options: DeliveryCheckOptions,
   record: DeliveryRecord,
 ): Evaluation {
-  const flows = flowsAbout(asked, record);
-  if (flows.length === 0) return noFlow(asked);
+  const flows = flowsAbout(options, record);
+  if (flows.length === 0) return noFlow(options);
   const checker = DELIVERY_CHECKERS[name];
   const isLoss = name === 'at-least-once';
   const found = flows.map(({ messages, down }) => {
-    const excused = [asked.unlessDropped && 'dropped', isLoss && down !== undefined && 'missing'];
+    const excused = [options.unlessDropped && 'dropped', isLoss && down !== undefined && 'missing'];
     return checker.check(
       messages.filter((each) => !excused.includes(fateOf(each))),
       settingOf(record),
@@ -56,14 +56,18 @@ export function evaluateDelivery(
     const at = Math.max(moment.at, (suspects && culprit(record.faults, ...suspects))?.from ?? 0);
     return evaluation('fail', summary.observed, checked, { reason, at, steps: stepsOf(messages, record) });
   }
-  const open = isLoss ? (overdue(flows, asked, record) ?? undecided(flows, checked)) : undefined;
+  const open = isLoss ? (overdue(flows, options, record) ?? undecided(flows, checked)) : undefined;
   if (open !== undefined) return open;
   if (checked === 0) return nothingChecked(checker.nothing);
-  const asides = isLoss ? ASIDES.map(([fate, words]) => [countOf(flows, fate), words] as const) : [];
-  const told = asides.flatMap(([count, words]) => (count === 0 ? [] : `${formatCount(count)} ${words}`));
+  const asides = isLoss
+    ? ASIDES.map(([fate, description]) => [countOf(flows, fate), description] as const)
+    : [];
+  const descriptions = asides.flatMap(([count, description]) =>
+    count === 0 ? [] : `${formatCount(count)} ${description}`,
+  );
   const unconfirmed = isLoss ? sumOf(flows, neverConfirmed) : 0;
-  if (unconfirmed > 0) told.push(`${formatCount(unconfirmed)} more never confirmed`);
-  const observed = [formatCount(checked, 'message'), ...told].join(', ');
+  if (unconfirmed > 0) descriptions.push(`${formatCount(unconfirmed)} more never confirmed`);
+  const observed = [formatCount(checked, 'message'), ...descriptions].join(', ');
   // Of several runs, the one with the most unacknowledged messages is shown.
   return evaluation('pass', observed, checked, { value: sumOf(asides, ([count]) => count) });
 }

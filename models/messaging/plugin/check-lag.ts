@@ -36,11 +36,11 @@ export interface LagCheckOptions extends DeliveryCheckOptions {
   readonly outsideFaults?: true;
 }
 
-export function evaluateLag(asked: LagCheckOptions, record: DeliveryRecord, warmUp: Instant): Evaluation {
-  const { limit, inclusive, within, outsideFaults } = asked;
+export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, warmUp: Instant): Evaluation {
+  const { limit, inclusive, within, outsideFaults } = options;
   const { faults, endedAt } = record;
-  const flows = flowsAbout(asked, record);
-  if (flows.length === 0) return noFlow(asked);
+  const flows = flowsAbout(options, record);
+  if (flows.length === 0) return noFlow(options);
   const since = within === undefined ? 0 : calmSince(record) + within;
   if (within !== undefined && since > endedAt) return tooShort(within, 0);
   const metFault = ({ from, to }: Wait) => faults.some((each) => each.from <= to && overAt(each) >= from);
@@ -49,7 +49,7 @@ export function evaluateLag(asked: LagCheckOptions, record: DeliveryRecord, warm
     .filter((wait) => (wait.from >= warmUp || wait.to === Infinity) && !(outsideFaults && metFault(wait)));
   const lagOf = ({ from, to }: Wait) => (to < since ? 0 : Math.min(to, endedAt) - from);
   const givenUp = waits.filter(({ message, to }) => to >= since && to < Infinity && isGivenUp(message));
-  const unfinished = givenUp.filter(({ message }) => !asked.unlessDropped || fateOf(message) === 'missing');
+  const unfinished = givenUp.filter(({ message }) => !options.unlessDropped || fateOf(message) === 'missing');
   if (unfinished.length > 0) {
     const acknowledged = waits.filter(({ message, to }) => to >= since && fateOf(message) === 'acknowledged');
     return neverAcknowledged(
@@ -96,7 +96,9 @@ function neverAcknowledged(
 ): Evaluation {
   const first = greatest(unfinished, ({ to }) => -to)!;
   const beside =
-    successful === undefined ? '' : `; longest lag of the acknowledged messages: ${formatDuration(successful)}`;
+    successful === undefined
+      ? ''
+      : `; longest lag of the acknowledged messages: ${formatDuration(successful)}`;
   const observed = `${formatCount(unfinished.length)} of ${formatCount(checked, 'message')} never acknowledged${beside}`;
   return evaluation('fail', observed, checked, {
     value: Infinity,

@@ -60,7 +60,7 @@ const expectation = (
     andThen(readClauses(subject.rest, clauses), (read) =>
       ok({ kind: name, text: subject.text, group: subject.of, ...read }),
     ),
-  evaluate: (asked, { record }) => evaluateDelivery(name, asked, record),
+  evaluate: (options, { record }) => evaluateDelivery(name, options, record),
   summary: 'one run',
   // Messages that a fault has delayed arrive after its end, hence the margin.
   calmAtEnd: ({ within }) => within && 1.25 * within,
@@ -100,7 +100,7 @@ export const lag: ExpectationKeyword<Lag> = {
         (read) => ok({ kind: 'lag', text: subject.text, group: subject.of, ...limit, ...read }),
       ),
     ),
-  evaluate: (asked, { record, scenario }) => evaluateLag(asked, record, scenario.warmUp),
+  evaluate: (options, { record, scenario }) => evaluateLag(options, record, scenario.warmUp),
   metric: ({ text, limit, inclusive }) => ({
     name: withoutBound(text),
     unit: 'duration',
@@ -128,12 +128,12 @@ type Clauses = Pick<Lag, 'source' | 'within' | 'unlessDropped' | 'outsideFaults'
 
 /** Reads clauses in any order, each at most once. */
 function readClauses(rest: Cursor, allowed: readonly Clause[]): Read<Clauses> {
-  const word = rest.peek();
-  if (word.kind !== 'word' || allowed.length === 0) return ok({});
+  const keyword = rest.peek();
+  if (keyword.kind !== 'word' || allowed.length === 0) return ok({});
   const firsts = allowed.map((each) => each.split(' ')[0]!);
-  const clause = allowed[firsts.indexOf(word.text)];
+  const clause = allowed[firsts.indexOf(keyword.text)];
   if (clause === undefined)
-    return fail(word, oneOf([...allowed, 'the end']), describe(word), didYouMean(word.text, firsts));
+    return fail(keyword, oneOf([...allowed, 'the end']), describe(keyword), didYouMean(keyword.text, firsts));
   const others = allowed.filter((each) => each !== clause);
   return andThen(readClause(rest, clause), (one) =>
     andThen(readClauses(rest, others), (more) => ok({ ...one, ...more })),

@@ -23,16 +23,16 @@ export function onTimeoutExpired(state: State, id: number, phase: Phase, ctx: Ct
 function sendToOthers(operation: Operation, ctx: Ctx): void {
   const { asked, owners, found } = operation;
   const silent = asked.filter((node) => !found.some((each) => each.node === node)).length;
-  const unasked = owners.filter((node) => !asked.includes(node)).slice(0, silent);
-  if (unasked.length > 0) sendToNodes(operation, unasked, ctx);
-  if (ctx.params.sloppy) sendToNodes(operation, standIns(operation, silent - unasked.length), ctx);
+  const uncontacted = owners.filter((node) => !asked.includes(node)).slice(0, silent);
+  if (uncontacted.length > 0) sendToNodes(operation, uncontacted, ctx);
+  if (ctx.params.sloppy) sendToNodes(operation, standIns(operation, silent - uncontacted.length), ctx);
 }
 
 function storeElsewhere(state: State, operation: Operation, ctx: Ctx): void {
   const { owners, stored, asked, slot, versions, answered, id } = operation;
-  const unasked = owners.filter((node) => !asked.includes(node) && !stored.includes(node));
+  const uncontacted = owners.filter((node) => !asked.includes(node) && !stored.includes(node));
   const silent = owners.filter((node) => asked.includes(node) && !stored.includes(node));
-  if (unasked.length > 0 && !answered) putNodes(operation, unasked.slice(0, silent.length), ctx);
+  if (uncontacted.length > 0 && !answered) putNodes(operation, uncontacted.slice(0, silent.length), ctx);
   const { sloppy, hintedHandoff } = ctx.params;
   if (sloppy) {
     const substitutes = standIns(operation, silent.length);

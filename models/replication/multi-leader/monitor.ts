@@ -38,7 +38,7 @@ export const monitor =
     const all = members.map((id): Seen => ({ ...fresh, id, applied: [] }));
     const texts = new WeakMap<Entry, string>();
     const measures = measureSpreading(members.length, group.measure);
-    const look: ReplicaView = { ...group, text: (entry, state) => textOf(entry, state, resolve, texts) };
+    const view: ReplicaView = { ...group, text: (entry, state) => textOf(entry, state, resolve, texts) };
     return {
       ended: measures.ended,
       crashed: (node) => {
@@ -48,16 +48,16 @@ export const monitor =
         const seen = all[members.indexOf(node)]!;
         const isStart = state !== seen.state;
         if (isStart) measures.restarted(state.self);
-        const lost = isStart ? started(look, seen, state) : undefined;
+        const lost = isStart ? started(view, seen, state) : undefined;
         seen.durable = state.durableWrites;
         if (lost !== undefined) return lost;
         if (state.log.length === seen.length) return undefined;
         const byStamp =
           state.conflicts === 'lww' || (state.conflicts === 'crdt' && state.object === 'register');
-        const broken = watchNew(look, seen, state, (op) => measures.applied(op, state.self, now, byStamp));
+        const broken = watchNew(view, seen, state, (op) => measures.applied(op, state.self, now, byStamp));
         for (const op of state.met.slice(seen.met)) measures.met(op);
         seen.met = state.met.length;
-        return broken ?? compareAll(look, seen, all);
+        return broken ?? compareAll(view, seen, all);
       },
     };
   };

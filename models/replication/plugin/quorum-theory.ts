@@ -28,15 +28,15 @@ export const quorumTheory: Predictor = (scenario, models, quantiles) => {
   return scenario.nodes.flatMap((group) => {
     const model = models.get(group.model);
     const names = quorumsTrait.of(model);
-    const asked = names?.plain(group.params);
-    if (model === undefined || names === undefined || asked === undefined || mean(group.disk.sync) > 0)
+    const params = names?.plain(group.params);
+    if (model === undefined || names === undefined || params === undefined || mean(group.disk.sync) > 0)
       return [];
     const delays = [names.write, names.ack, names.read, names.response].map((name) =>
       delayOf(group.params[name]),
     );
     const quorum = quorumOf(group, names);
     const titleOf = (measure: string): string => (model.measures as MeasuresSpec)[measure]!.doc;
-    if (asked === 'random')
+    if (params === 'random')
       return delays.every((each) => mean(each) === 0) ? versionRows(group.name, quorum, names, titleOf) : [];
     const [write, ack, read, response] = delays as [Distribution, Distribution, Distribution, Distribution];
     const result = wars({ ...quorum, write, ack, read, response, trials: TRIALS });

@@ -74,7 +74,7 @@ function curvesOf(settings: readonly Setting[]): readonly Curve[] {
 /** The sum of the operations' latencies; infinite if an operation got no response. */
 const total = ({ costs }: Setting): number =>
   costs.reduce((sum, { latency_ms, missing }) => sum + (missing === undefined ? latency_ms : Infinity), 0);
-const isUnanswered = (setting: Setting): boolean => total(setting) === Infinity;
+const hasNoResponse = (setting: Setting): boolean => total(setting) === Infinity;
 const cheapest = (settings: readonly Setting[]): Setting | undefined =>
   settings.toSorted((a, b) => total(a) - total(b) || 0)[0];
 
@@ -85,7 +85,7 @@ function finding(result: SweepResult): string {
   const strict = cheapest(settings.filter(({ always }) => always));
   if (first.always) return `${first.name} is fastest, and every write is visible immediately`;
   const seen = `${percent(first.seen[0]!.share)} of reads see a write ${soonest(first)} with ${first.name}`;
-  if (strict === undefined || first.costs.length === 0 || isUnanswered(strict)) return seen;
+  if (strict === undefined || first.costs.length === 0 || hasNoResponse(strict)) return seen;
   return `${seen}; all do with ${strict.name}, at a latency of ${quantity(total(strict), 'ms')} instead of ${quantity(total(first), 'ms')}`;
 }
 
@@ -103,7 +103,7 @@ function spec(result: SweepResult): Spec {
       subtitle: [
         drawn.length > 0 && `Sorted by the sum of the ${level} latencies of ${operations.join(' and ')}.`,
         hasTheory(settings) && 'Dashed lines and vertical ticks show theory.',
-        drawn.some(isUnanswered) && ARROWS_LEGEND,
+        drawn.some(hasNoResponse) && ARROWS_LEGEND,
         notDrawn(settings.filter(({ always }) => !always).length - CURVES_MAX, 'more curve'),
         notDrawn(rows.length - ROWS_MAX, 'more setting'),
       ],
@@ -170,7 +170,7 @@ function costPanel(
   const rows = raised(
     settings.flatMap(({ name, costs }) => costs.map((cost) => ({ series: name, ...cost }))),
   );
-  const told = settings.map((setting) => ({
+  const reported = settings.map((setting) => ({
     series: setting.name,
     told: reportedOf(setting),
     // Settings that never miss a write share one curve.
@@ -178,7 +178,7 @@ function costPanel(
       ? ALWAYS_COLOR
       : (drawn.find(({ name }) => name === setting.name)?.color ?? INK.line),
   }));
-  const width = WIDTH - Math.ceil(Math.max(...told.map((each) => textWidth(each.told, 11))));
+  const width = WIDTH - Math.ceil(Math.max(...reported.map((each) => textWidth(each.told, 11))));
   const panel = dotPanel({
     rows,
     names: settings.map(({ name }) => name),
@@ -191,7 +191,7 @@ function costPanel(
     },
     width,
   });
-  const beside = group(told, { y: { field: 'series', type: 'nominal' } }, [
+  const beside = group(reported, { y: { field: 'series', type: 'nominal' } }, [
     {
       mark: { type: 'point', shape: 'square', size: 110, color: colorIn('color') },
       encoding: { x: { value: -13 } },

@@ -38,11 +38,11 @@ export function settingsOf(result: SweepResult): readonly Setting[] {
 
 /** The highest percentile for which all points have a value. */
 export function quantileOf({ points }: SweepResult): number {
-  const told = (quantile: number) =>
+  const isReported = (quantile: number) =>
     points.every(({ rows }) =>
       rows.some((row) => costIn(row, quantile).some(({ missing }) => missing === undefined)),
     );
-  return QUANTILES.find(told) ?? 0.5;
+  return QUANTILES.find(isReported) ?? 0.5;
 }
 
 function seenIn({ after_ms, value, ciLow: low, ciHigh: high, unit, theory }: Row): readonly Seen[] {

@@ -38,8 +38,8 @@ export function enqueue(state: State, job: Job, server: Server | undefined, ctx:
   if (server !== undefined) addRequests(state, server, 1, ctx);
   const limit = queueTimeout();
   const timeout = like === HAPROXY && limit === Infinity ? connectTimeout : limit;
-  const patience = Math.min(timeout, ctx.timeLeft(request));
-  if (patience < Infinity) ctx.after(patience, { kind: 'queue-timeout', place: number });
+  const maxWait = Math.min(timeout, ctx.timeLeft(request));
+  if (maxWait < Infinity) ctx.after(maxWait, { kind: 'queue-timeout', place: number });
   return true;
 }
 

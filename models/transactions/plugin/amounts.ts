@@ -27,24 +27,24 @@ const expectation = (
   read: (subject) =>
     wholeGroup(subject, 'a node group') ?? ok({ kind: name, text: subject.text, group: subject.of }),
   groupOf: ({ group }) => group,
-  misuse({ group: word }, group, groups) {
+  misuse({ group: keyword }, group, groups) {
     if (group.model === undefined || sagaRole.of(group.model) === role) return undefined;
     // Errors in these clients have already been reported.
-    if ([...groups.values()].some((each) => each.target === word && !each.operations)) return undefined;
-    const sent = transactionsAt(word, groups);
+    if ([...groups.values()].some((each) => each.target === keyword && !each.operations)) return undefined;
+    const sent = transactionsAt(keyword, groups);
     const other = sent.find(({ kind, data }) => data !== undefined && kind !== writer);
     if (other !== undefined)
       return {
-        keyword: word,
+        keyword,
         expected: `nodes that only ${writer} writes to`,
         hint: `${other.name} writes too`,
       };
-    if (sent.some(({ kind }) => kind === needed)) return unseenWrites({ ...group, target: word }, groups);
+    if (sent.some(({ kind }) => kind === needed)) return unseenWrites({ ...group, target: keyword }, groups);
     const expected = `the target of clients with ${needed} among their transactions, or a transactions/${role}`;
     const front = [...groups.values()].find((each) =>
       each.transactions?.some(({ kind }) => kind === needed),
     )?.target;
-    return { keyword: word, expected, hint: front && `did you mean ${name}(${front})?` };
+    return { keyword, expected, hint: front && `did you mean ${name}(${front})?` };
   },
   evaluate({ group }, evidence) {
     const sagas = sagasOf(evidence.record);

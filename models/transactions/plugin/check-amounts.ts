@@ -32,9 +32,9 @@ function asBankOperation({ operation, of }: Sent, id: number): readonly Operatio
   if (of.kind === 'audit')
     return [{ ...operation, id, f: 'read', output: stepsOf(operation).map((step) => step[2] ?? 0) }];
   if (of.kind !== 'transfer') return [];
-  const asked = operation.input as ReturnType<typeof stepsOf>;
-  const [, to, amount] = asked.at(-1)!;
-  return [{ ...operation, id, f: 'transfer', input: { from: asked[0]![1], to, amount } }];
+  const input = operation.input as ReturnType<typeof stepsOf>;
+  const [, to, amount] = input.at(-1)!;
+  return [{ ...operation, id, f: 'transfer', input: { from: input[0]![1], to, amount } }];
 }
 
 /** No item may have more acknowledged reservations than its stock. */

@@ -25,14 +25,14 @@ export function monitor(group: Watched<Store>): Monitor<Store> {
     if (record.kind === 'prepare') inDoubt.set(id, { since: now, isCommitted: false });
     if (record.kind === 'commit')
       for (const { shard } of record.others) {
-        const doubt = shards[shard]!.inDoubt.get(id);
-        if (doubt === undefined)
+        const inDoubt = shards[shard]!.inDoubt.get(id);
+        if (inDoubt === undefined)
           return group.check(
             'atomic-commit',
             false,
             () => `transaction ${id} commits, but shard ${shard} is not prepared.`,
           );
-        doubt.isCommitted = true;
+        inDoubt.isCommitted = true;
       }
     if (record.kind !== 'resolve') return undefined;
     const { since = now, isCommitted = false } = inDoubt.get(id) ?? {};

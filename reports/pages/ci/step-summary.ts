@@ -15,12 +15,12 @@ const TIMELINE_MAX = 4000;
 export function stepSummaryOf(suites: readonly Suite[]): string {
   const verdict = worst(suites.map((suite) => suite.verdict));
   const parts = [
-    `## Foretell: ${word(verdict)}`,
+    `## Foretell: ${verdictText(verdict)}`,
     writeBlocks([
       table(
         ['Verdict', 'Scenario', 'File', 'Totals'],
         suites.map((suite) => [
-          verdictCell(suite.verdict, { text: word(suite.verdict) }),
+          verdictCell(suite.verdict, { text: verdictText(suite.verdict) }),
           ...[suite.title, suite.file, suite.totals],
         ]),
       ),
@@ -30,7 +30,7 @@ export function stepSummaryOf(suites: readonly Suite[]): string {
   return `${fitting(parts).join('\n\n')}\n`;
 }
 
-const word = (verdict: Verdict): string => verdict.toUpperCase();
+const verdictText = (verdict: Verdict): string => verdict.toUpperCase();
 
 function suiteParts(suite: Suite): readonly string[] {
   const { title, checks, warnings, details, rerun } = suite;
@@ -58,7 +58,7 @@ function problemPart({ verdict, title, message, timeline, replay }: Problem, ope
     ...(list.length === 0 ? [] : [list.join('\n')]),
     ...(replay === undefined ? [] : [writeBlocks([{ kind: 'code', text: replay }])]),
   ];
-  return folded(`<b>${word(verdict)}</b> ${escapeHtml(title)}`, body.join('\n\n'), open);
+  return folded(`<b>${verdictText(verdict)}</b> ${escapeHtml(title)}`, body.join('\n\n'), open);
 }
 
 const folded = (summary: string, body: string, open: boolean): string =>

@@ -54,10 +54,10 @@ function evaluateRegisters(
 }
 
 function evaluateLists(history: SessionHistory, of: (operation: number) => boolean): CheckOutcome {
-  const answers = listResponsesOf(history);
-  const { length, lists } = answers;
+  const responses = listResponsesOf(history);
+  const { length, lists } = responses;
   const beginnings = length.reduce((count, each, i) => count + (each !== NONE && of(i) ? 1 : 0), 0);
   const checked = beginnings + lists.odd.filter(({ operation }) => of(operation)).length;
-  const { found, lanes, links } = findInLists(answers, of);
+  const { found, lanes, links } = findInLists(responses, of);
   return { checked, found, causes: { history, object: 'list-append', lanes, links } };
 }

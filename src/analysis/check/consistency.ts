@@ -86,12 +86,12 @@ function describeStaleness({ checked, stale }: Staleness): string {
 
 /** Explains one stale read: how far it was behind, and what it should have returned. */
 export function explainStale({ read, missed, time, versions }: StaleRead, object: string): string {
-  const words = vocabularyForOperation(object, read.invokedAt !== 0 || missed.invokedAt !== 0);
+  const vocabularyAtRead = vocabularyForOperation(object, read.invokedAt !== 0 || missed.invokedAt !== 0);
   const behind = time === 0 ? '' : ` by ${formatDuration(time)}`;
   const count = formatCount(versions, 'version');
   const far = behind === '' ? ` by ${count}` : `${behind} (${count})`;
   return (
-    `${words(read)} is stale${far}: ${words(missed)} had been acknowledged ` +
+    `${vocabularyAtRead(read)} is stale${far}: ${vocabularyAtRead(missed)} had been acknowledged ` +
     'before the read began, and is newer than the value that the read returned.'
   );
 }

@@ -42,8 +42,8 @@ export function evaluateConvergence(
     return nothingChecked(
       `only ${formatCount(members.length, 'member')} of ${group} could reach each other at the end`,
     );
-  const looks = looksFrom(at + within, contents, members, record.endedAt);
-  const apart = looks.find((look) => differing(members, look).length > 0);
+  const snapshots = snapshotsFrom(at + within, contents, members, record.endedAt);
+  const apart = snapshots.find((snapshot) => differing(members, snapshot).length > 0);
   const compared = formatCount(members.length, 'member');
   if (apart === undefined) {
     const value = equalSince(members) - at;
@@ -76,10 +76,10 @@ function settled(
   group: string,
   { scenario, record }: ConvergenceEvidence,
 ): { readonly at: Instant; readonly after: string } {
-  const asking = new Set(scenario.clients.filter(({ target }) => target === group).map(({ name }) => name));
+  const callers = new Set(scenario.clients.filter(({ target }) => target === group).map(({ name }) => name));
   let written = record.contents.find((each) => each.group === group)?.requestedAt ?? 0;
   for (const { name, operations } of record.clients) {
-    if (!asking.has(name)) continue;
+    if (!callers.has(name)) continue;
     for (const { f, outcome, completedAt = record.endedAt } of operations)
       if (outcome !== 'fail' && !READS.includes(f)) written = Math.max(written, completedAt);
   }
@@ -90,7 +90,7 @@ function settled(
 }
 
 /** The first sample from that instant on, and all samples with changes. */
-function looksFrom(
+function snapshotsFrom(
   from: Instant,
   { every }: ContentsRecord,
   members: readonly Member[],

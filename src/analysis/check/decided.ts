@@ -28,13 +28,13 @@ export function decidedFailure(
   const { stuckAt, illegal, legal } = earliest(spec, initial, operations, whole);
   const { state, ...prefix } = longestPrefix(spec, initial, legal);
   const unexplained = { states: [state], answer: stuckAt, operations, failed };
-  const told = explainFailedEffect(spec, unexplained) ?? illegal.explain(operations, stuckAt);
-  const ids = new Set(told.window.map(({ id }) => id).concat(stuckAt.id));
+  const description = explainFailedEffect(spec, unexplained) ?? illegal.explain(operations, stuckAt);
+  const ids = new Set(description.window.map(({ id }) => id).concat(stuckAt.id));
   return {
     key,
     stuckAt,
     window: [...operations, ...failed].filter(({ id }) => ids.has(id)).sort(byStart),
-    explanation: explainContradiction(spec, key, operations, stuckAt, told),
+    explanation: explainContradiction(spec, key, operations, stuckAt, description),
     ...prefix,
   };
 }

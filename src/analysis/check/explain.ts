@@ -83,18 +83,18 @@ export function explainContradiction(
   { because, whole }: Contradiction,
 ): string {
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
-  const text = because.map((word) => {
-    if (typeof word === 'string') return word;
-    if ('nameOf' in word) return nameOf(spec, word.nameOf);
-    if ('invocationOf' in word) return when(word.invocationOf.invokedAt, word.invocationOf.start, timed);
-    return when(word.completionOf.completedAt, word.completionOf.end, timed);
+  const text = because.map((part) => {
+    if (typeof part === 'string') return part;
+    if ('nameOf' in part) return nameOf(spec, part.nameOf);
+    if ('invocationOf' in part) return when(part.invocationOf.invokedAt, part.invocationOf.start, timed);
+    return when(part.completionOf.completedAt, part.completionOf.end, timed);
   });
   // Avoids "from at 3 s", because times are formatted as "at 3 s".
   const timeline = text.join('').replace(/\b(from|to|since|and) at /g, '$1 ');
   const first = opening(spec, key, stuckAt, timed);
   if (!whole) return `${first} ${timeline}`;
   const isNamed = because.some(
-    (word) => typeof word !== 'string' && Object.values(word).some(({ id }: Operation) => id === stuckAt.id),
+    (part) => typeof part !== 'string' && Object.values(part).some(({ id }: Operation) => id === stuckAt.id),
   );
   return isNamed ? timeline : `${timeline} ${first}`;
 }

@@ -21,9 +21,9 @@ export const linearizableObject: LinearizabilityCheck = (operations, object) => 
 
 /** Object types that support all of these operations. */
 function fitting(operations: readonly Operation[]): string {
-  const asked = new Set(operations.map(({ f }) => f));
+  const functions = new Set(operations.map(({ f }) => f));
   const fit = OBJECT_NAMES.filter((name) =>
-    [...asked].every((f) => specificationOf(name).functions.includes(f)),
+    [...functions].every((f) => specificationOf(name).functions.includes(f)),
   );
   return fit.length === 0
     ? ''

@@ -40,7 +40,7 @@ export function checkLostUpdates(
   const last = isOfLists ? operations.map((_, i) => i) : lastWrites(history);
   const lost = [
     ...replacedTwice(evaluating),
-    ...(held === undefined ? goneFromAnswers(last, evaluating) : goneForGood(last, held, evaluating)),
+    ...(held === undefined ? missingFromResponses(last, evaluating) : goneForGood(last, held, evaluating)),
   ];
   const checked = operations.filter((_, i) => evaluating.of(i)).length;
   const [first] = lost;
@@ -94,17 +94,20 @@ function goneForGood(
 }
 
 /** Values missing in all reads that began after all writes of their key. */
-function goneFromAnswers(last: readonly number[], { history, vocabulary, of }: CheckContext): Explanation[] {
+function missingFromResponses(
+  last: readonly number[],
+  { history, vocabulary, of }: CheckContext,
+): Explanation[] {
   const { operations, key } = history;
-  const answers = readsAfterAll(history, ({ f }) => isRead(f));
-  const shown = answers.map(
+  const responses = readsAfterAll(history, ({ f }) => isRead(f));
+  const shown = responses.map(
     (reads) => new Set(reads.flatMap((read) => shownBy(operations[read]!)).map((v) => JSON.stringify(v))),
   );
   return last
-    .filter((i) => of(i) && (answers[key[i]!]?.length ?? 0) > 0)
+    .filter((i) => of(i) && (responses[key[i]!]?.length ?? 0) > 0)
     .filter((i) => !shown[key[i]!]!.has(JSON.stringify(writtenBy(operations[i]!))))
     .map((i) => {
-      const read = answers[key[i]!]!.at(-1)!;
+      const read = responses[key[i]!]!.at(-1)!;
       const text =
         `${vocabulary.answered(i)} is lost: no write can have overwritten it, yet it is missing from every read that began ` +
         `after all writes${vocabulary.on(i)}. The last such read is ${vocabulary.answered(read).replace(/,$/, '')}.`;

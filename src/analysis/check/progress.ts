@@ -27,14 +27,14 @@ export function evaluateProgress(
   if (group === undefined || operations.length === 0)
     return nothingChecked(`${client} performed no operations`);
   const healing = healingOf(record);
-  const told = ({ completedAt }: Operation) => completedAt ?? record.endedAt;
-  const after = operations.filter((each) => told(each) >= healing.at);
-  const asked = after.map((each) => askedAfter(each, healing.at, group, told(each)));
-  const witnesses = asked.filter(({ intendedAt, completedAt }) => intendedAt !== completedAt);
+  const reportedTime = ({ completedAt }: Operation) => completedAt ?? record.endedAt;
+  const after = operations.filter((each) => reportedTime(each) >= healing.at);
+  const requested = after.map((each) => requestedAfter(each, healing.at, group, reportedTime(each)));
+  const witnesses = requested.filter(({ intendedAt, completedAt }) => intendedAt !== completedAt);
   const from = witnesses.reduce((least, { intendedAt }) => Math.min(least, intendedAt!), Infinity);
-  const to = after.reduce((latest, each) => Math.max(latest, told(each)), 0);
+  const to = after.reduce((latest, each) => Math.max(latest, reportedTime(each)), 0);
   const left = Math.max(0, to - from);
-  const longest = findOutages(asked, record.endedAt, 0)
+  const longest = findOutages(requested, record.endedAt, 0)
     .map((outage): Outage => ({ from: Math.max(outage.from, healing.at), to: Math.min(outage.to, to) }))
     .reduce<Outage>((most, each) => (each.to - each.from > most.to - most.from ? each : most), {
       from,
@@ -44,7 +44,7 @@ export function evaluateProgress(
   const longestWait = `longest wait ${formatDuration(wait)}`;
   if (wait > within) {
     const reason = explain(longest, operations, { group, healing, within });
-    return evaluation('fail', longestWait, asked.length, {
+    return evaluation('fail', longestWait, requested.length, {
       value: wait,
       reason,
       at: longest.from + within,
@@ -57,18 +57,23 @@ export function evaluateProgress(
       `${client} sent requests for only ${formatDuration(left)}${since}, but the allowed wait is ${formatDuration(within)}`,
     );
   }
-  return evaluation('pass', longestWait, asked.length, { value: wait });
+  return evaluation('pass', longestWait, requested.length, { value: wait });
 }
 
 /**
  * Treats the operation as if it had been invoked when the faults ended. Its wait is zero if it was not in progress
  * then.
  */
-function askedAfter(operation: Operation, healed: Instant, group: CheckedClients, told: Instant): Operation {
+function requestedAfter(
+  operation: Operation,
+  healed: Instant,
+  group: CheckedClients,
+  reported: Instant,
+): Operation {
   const { intendedAt = operation.invokedAt } = operation;
   if (intendedAt >= healed) return { ...operation, intendedAt };
   const again = group.attempts === 1 ? Infinity : healed + group.timeout;
-  return { ...operation, intendedAt: Math.min(again, told), completedAt: told };
+  return { ...operation, intendedAt: Math.min(again, reported), completedAt: reported };
 }
 
 function explain(

@@ -9,7 +9,7 @@
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 import { formatCount, formatDuration, formatRatio } from '../format.js';
-import { isAnswered } from '../history/history.js';
+import { hasResponse } from '../history/history.js';
 import type { RunRecord } from '../run-record.js';
 import { hasMore } from '../stats/shares.js';
 import { type Evaluation, evaluation } from './evaluation.js';
@@ -83,7 +83,7 @@ function latenciesOf(
   return operations.flatMap((each) => {
     const { invokedAt, intendedAt = invokedAt, completedAt = Infinity } = each;
     if (intendedAt < from || intendedAt >= to || each.restarted) return [];
-    return [isAnswered(each) ? completedAt - intendedAt : Infinity];
+    return [hasResponse(each) ? completedAt - intendedAt : Infinity];
   });
 }
 

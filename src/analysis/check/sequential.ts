@@ -129,10 +129,10 @@ function evaluateRegisters(history: SessionHistory, object: string): readonly Li
 
 /** Decides for lists; `undefined` if values are not unique. */
 function evaluateLists(history: SessionHistory): 'pass' | Explanation | undefined {
-  const answers = listResponsesOf(history);
+  const responses = listResponsesOf(history);
   const object = 'list-append';
-  const { lists, lanes } = answers;
-  const wrong = wrongElements(answers, () => true);
+  const { lists, lanes } = responses;
+  const wrong = wrongElements(responses, () => true);
   if (wrong !== undefined) return explainFinding({ history, object, lanes, links: [] }, wrong);
   const [odd] = lists.odd;
   if (odd !== undefined) {
@@ -142,7 +142,7 @@ function evaluateLists(history: SessionHistory): 'pass' | Explanation | undefine
       { kind: 'apart', read: odd.operation, other },
     );
   }
-  const known = linksOfLists(answers);
+  const known = linksOfLists(responses);
   if (known === undefined) return undefined;
   const circle = circleIn(known.lanes, known.links);
   if (circle === undefined) return 'pass';

@@ -166,9 +166,9 @@ function linkOrders(
   forbidden: ReadonlySet<string>,
   edges: EdgeCollector,
 ): number {
-  const asksFor = (variant: string) => [...forbidden].some((each) => each.endsWith(variant));
-  if (asksFor('-realtime')) return linkRealTime(transactions, edges);
-  if (asksFor('-process')) linkProcesses(transactions, edges);
+  const isRequested = (variant: string) => [...forbidden].some((each) => each.endsWith(variant));
+  if (isRequested('-realtime')) return linkRealTime(transactions, edges);
+  if (isRequested('-process')) linkProcesses(transactions, edges);
   return transactions.length;
 }
 

@@ -117,12 +117,12 @@ export function createEdnReader(text: string): EdnReader {
 
   function readKeyword(): string {
     const start = at++;
-    const word = take(WORD)!;
-    const known = keywords.get(word);
+    const token = take(WORD)!;
+    const known = keywords.get(token);
     if (known !== undefined) return known;
-    if (word === '' || word === ':') fail(start, 'a keyword such as :read', 'a colon needs a name');
-    keywords.set(word, word);
-    return word;
+    if (token === '' || token === ':') fail(start, 'a keyword such as :read', 'a colon needs a name');
+    keywords.set(token, token);
+    return token;
   }
 
   function readString(): string {
@@ -139,10 +139,10 @@ export function createEdnReader(text: string): EdnReader {
 
   function readCharacter(): string {
     const start = at;
-    const word = (take(CHARACTER) ?? fail(start, 'a character after the backslash')).slice(1);
-    if ([...word].length === 1) return word;
-    if (/^u[0-9a-fA-F]{4}$/.test(word)) return String.fromCharCode(Number.parseInt(word.slice(1), 16));
-    return NAMED_CHARS.get(word) ?? fail(start, 'a character such as \\a or \\newline');
+    const token = (take(CHARACTER) ?? fail(start, 'a character after the backslash')).slice(1);
+    if ([...token].length === 1) return token;
+    if (/^u[0-9a-fA-F]{4}$/.test(token)) return String.fromCharCode(Number.parseInt(token.slice(1), 16));
+    return NAMED_CHARS.get(token) ?? fail(start, 'a character such as \\a or \\newline');
   }
 
   function readItems(close: string, depth: number): readonly Json[] {
@@ -196,14 +196,14 @@ export function createEdnReader(text: string): EdnReader {
 
   function readAtom(): Json {
     const start = at;
-    const word = take(WORD)!;
+    const token = take(WORD)!;
     // the most frequent case
-    if (/^\d{1,15}$/.test(word)) return Number(word);
-    if (word === 'nil') return null;
-    if (word === 'true' || word === 'false') return word === 'true';
-    if (!/^[+-]?\d/.test(word)) return word;
+    if (/^\d{1,15}$/.test(token)) return Number(token);
+    if (token === 'nil') return null;
+    if (token === 'true' || token === 'false') return token === 'true';
+    if (!/^[+-]?\d/.test(token)) return token;
     const hint = 'integers, decimals, ratios such as 1/2, and the suffixes N and M';
-    return numberIn(word) ?? fail(start, 'a number', hint);
+    return numberIn(token) ?? fail(start, 'a number', hint);
   }
 
   /** Runs a parser; returns `undefined` and resets the position if it fails. */
@@ -233,13 +233,13 @@ export function createEdnReader(text: string): EdnReader {
   };
 }
 
-function numberIn(word: string): Json | undefined {
-  const plain = word.replace(/[NM]$/, '');
+function numberIn(token: string): Json | undefined {
+  const plain = token.replace(/[NM]$/, '');
   // Adding 0 turns -0 into 0.
   const number = Number(plain) + 0;
-  if (/^[+-]?\d+N?$/.test(word)) return Number.isSafeInteger(number) ? number : plain.replace(/^\+/, '');
-  if (/^[+-]?\d+(\.\d*)?([eE][+-]?\d+)?M?$/.test(word)) return Number.isFinite(number) ? number : word;
-  const [, over, under] = /^([+-]?\d+)\/(\d+)$/.exec(word) ?? [];
+  if (/^[+-]?\d+N?$/.test(token)) return Number.isSafeInteger(number) ? number : plain.replace(/^\+/, '');
+  if (/^[+-]?\d+(\.\d*)?([eE][+-]?\d+)?M?$/.test(token)) return Number.isFinite(number) ? number : token;
+  const [, over, under] = /^([+-]?\d+)\/(\d+)$/.exec(token) ?? [];
   if (Number(under) > 0) return Number(over) / Number(under);
-  return /^[+-]?0[xX][0-9a-fA-F]+N?$/.test(word) ? Number.parseInt(plain, 16) : undefined;
+  return /^[+-]?0[xX][0-9a-fA-F]+N?$/.test(token) ? Number.parseInt(plain, 16) : undefined;
 }

@@ -77,7 +77,7 @@ export interface Operation {
 }
 
 /** Whether the client received a response, including `no` and `degraded`. */
-export const isAnswered = ({
+export const hasResponse = ({
   outcome,
   no,
   degraded,

@@ -80,8 +80,8 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
   const warnings = createHistoryWarnings();
   const pairs: Draft[] = [];
   const sessions = new Map<number | string, Session>();
-  const answered: HistoryEvent[] = [];
-  const isRepeated = createRepeated(answered);
+  const completions: HistoryEvent[] = [];
+  const isRepeated = createRepeated(completions);
   let beginsInTheMiddle = false;
   for (const event of own) {
     const session = sessions.get(event.process) ?? { open: [], unknown: [], last: undefined };
@@ -91,7 +91,7 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
       if (pair !== undefined) pairs.push(pair);
       continue;
     }
-    const invoked = takeAsked(session, event, warnings);
+    const invoked = takeInvocation(session, event, warnings);
     if (invoked === undefined && isRepeated(session, event)) {
       warnings.add('repeated answer', event);
       continue;
@@ -102,8 +102,8 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
       pair.end = endOf(event);
       if (event.type === 'info') session.unknown.push(pair);
       // A duplicate completion has the same value, or belongs to the same request.
-      if (pair.invocation !== undefined) answered.push(pair.invocation);
-      if (invoked !== undefined) answered.push(event);
+      if (pair.invocation !== undefined) completions.push(pair.invocation);
+      if (invoked !== undefined) completions.push(event);
     } else if (session.open.length > 0) {
       if (problems.length < PROBLEMS_MAX) problems.push(otherOperation(event, session.open[0]!));
     } else {
@@ -149,13 +149,13 @@ const isSameLine = (one: HistoryEvent, other: HistoryEvent): boolean =>
   (one.time !== 0 || !JSON.stringify(one.value).includes('null'));
 
 /** Removes and returns the operation that an event completes; `undefined` if there is none. */
-function takeAsked(
+function takeInvocation(
   { open, unknown }: Session,
   event: HistoryEvent,
   warnings: HistoryWarnings,
 ): Draft | undefined {
   const invoked = (pair: Draft) =>
-    pair.invocation?.f === event.f && answers(pair.invocation.value, event.value);
+    pair.invocation?.f === event.f && matchesInvocation(pair.invocation.value, event.value);
   const at = open.findIndex(invoked);
   if (at !== -1) {
     const [pair] = open.splice(at, 1) as [Draft];
@@ -191,12 +191,14 @@ const excerptOf = (value: Json): string => {
 };
 
 /** Whether a completion's value is compatible with the invocation's: `null` in the latter stands for any value. */
-function answers(invoked: Json, told: Json): boolean {
-  if (invoked === null || told === null || invoked === told) return true;
-  if (typeof invoked !== 'object' || typeof told !== 'object') return false;
-  if (Array.isArray(invoked) && Array.isArray(told) && invoked.length > told.length) return false;
-  const answer = told as { readonly [key: string]: Json };
-  return Object.entries(invoked).every(([name, each]) => answers(each as Json, answer[name] ?? null));
+function matchesInvocation(invoked: Json, reported: Json): boolean {
+  if (invoked === null || reported === null || invoked === reported) return true;
+  if (typeof invoked !== 'object' || typeof reported !== 'object') return false;
+  if (Array.isArray(invoked) && Array.isArray(reported) && invoked.length > reported.length) return false;
+  const response = reported as { readonly [key: string]: Json };
+  return Object.entries(invoked).every(([name, each]) =>
+    matchesInvocation(each as Json, response[name] ?? null),
+  );
 }
 
 const isSame = (a: Json, b: Json): boolean =>
@@ -207,7 +209,7 @@ const isSame = (a: Json, b: Json): boolean =>
  * completion is compared, because a process may repeat the same operation.
  */
 function createRepeated(
-  answered: readonly HistoryEvent[],
+  completions: readonly HistoryEvent[],
 ): (session: Session, event: HistoryEvent) => boolean {
   const nameOf = ({ process, f, value }: HistoryEvent) => JSON.stringify([process, f, value]);
   const names = new Set<string>();
@@ -215,7 +217,7 @@ function createRepeated(
   return ({ last }, event) => {
     if (event.value === null) return last !== undefined && last.f === event.f && last.value === null;
     // Created lazily, because few histories need them.
-    for (; known < answered.length; known++) names.add(nameOf(answered[known]!));
+    for (; known < completions.length; known++) names.add(nameOf(completions[known]!));
     return names.has(nameOf(event));
   };
 }

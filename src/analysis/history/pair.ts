@@ -57,16 +57,16 @@ function toOperation(
   keyed: boolean,
 ): Operation | undefined {
   const first = (invocation ?? completion)!;
-  const asked = split(first, keyed);
-  if (asked === undefined) return undefined;
-  const answer = completion === undefined ? undefined : split(completion, keyed);
-  const output = outcome === 'ok' && answer !== undefined ? answer.value : null;
+  const requested = split(first, keyed);
+  if (requested === undefined) return undefined;
+  const response = completion === undefined ? undefined : split(completion, keyed);
+  const output = outcome === 'ok' && response !== undefined ? response.value : null;
   return {
     id,
     process: first.process,
     f: first.f,
-    key: asked.key,
-    input: asked.value ?? output,
+    key: requested.key,
+    input: requested.value ?? output,
     output,
     outcome,
     start,

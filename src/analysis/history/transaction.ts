@@ -57,8 +57,8 @@ export function pairTransactions(
 function toTransaction(pair: Pair, id: number, writeFunction: WriteFunction): Transaction | HistoryProblem {
   const { invocation, completion, start, end } = pair;
   const outcome = outcomeOf(pair);
-  const answer = completion?.value ?? null;
-  const source = ((answer === null && outcome !== 'ok' ? invocation : completion) ??
+  const response = completion?.value ?? null;
+  const source = ((response === null && outcome !== 'ok' ? invocation : completion) ??
     invocation ??
     completion)!;
   const wrong = whatIsWrong(source.value, outcome, writeFunction);
@@ -71,7 +71,7 @@ function toTransaction(pair: Pair, id: number, writeFunction: WriteFunction): Tr
     start,
     end,
     index: source.index,
-    steps: withAnswers(source.value as unknown as readonly MicroOp[]),
+    steps: withResponses(source.value as unknown as readonly MicroOp[]),
     ...(typeof rank === 'number' ? { rank } : {}),
   };
 }
@@ -87,7 +87,7 @@ export const plainReads = (steps: readonly (readonly Json[])[]): readonly (reado
 const isSpecialRead = (step: readonly Json[]): boolean => step[0] === 'r-for-update' || step[0] === 'scan';
 
 /** Treats `[r, x]` as a read without a result. */
-function withAnswers(steps: readonly MicroOp[]): readonly MicroOp[] {
+function withResponses(steps: readonly MicroOp[]): readonly MicroOp[] {
   return steps.every(({ length }) => length === 3)
     ? steps
     : steps.map(([f, key, value = null]) => [f, key, value]);
@@ -118,23 +118,23 @@ function whatIsWrong(
         hint: 'each step of a transaction is a list of three elements',
       };
     }
-    const [f, , told = null] = step as readonly Json[];
+    const [f, , reported = null] = step as readonly Json[];
     if (f !== 'r' && f !== writeFunction) {
       const other = typeof f === 'string' ? MODEL_OF.get(f) : undefined;
       const hint = other === undefined ? '' : `is the history for --object ${other}?`;
       return { expected, received: show(f ?? null), hint };
     }
-    if (f === writeFunction && told === null) {
+    if (f === writeFunction && reported === null) {
       return { expected: `a value for ${f}`, received: 'null', hint: 'null is the state before any write' };
     }
     if (
       f === 'r' &&
       writeFunction === 'append' &&
       outcome === 'ok' &&
-      told !== null &&
-      !Array.isArray(told)
+      reported !== null &&
+      !Array.isArray(reported)
     ) {
-      return { expected: 'a list or null as the result of a read', received: show(told), hint: '' };
+      return { expected: 'a list or null as the result of a read', received: show(reported), hint: '' };
     }
   }
   return undefined;

@@ -169,13 +169,13 @@ export function measureQuantile(latencies: Latencies, quantile: number, what: Wh
     measured.kind === 'too few'
       ? open >= BEYOND_MIN && open > total * (1 - quantile)
       : measured.kind === 'measured' && measured.value === Infinity;
-  return beyond ? unanswered(latencies, quantile) : measured;
+  return beyond ? noResponse(latencies, quantile) : measured;
 }
 
 type Latencies = Pick<OperationStats, 'latency' | 'timedOut' | 'patience'>;
 
 /** The result for a quantile that falls on a failed operation. Timeouts rank before rejections. */
-function unanswered({ timedOut, patience, latency }: Latencies, quantile: number): Measure {
+function noResponse({ timedOut, patience, latency }: Latencies, quantile: number): Measure {
   const [total, succeeded] = [countOf(latency), finiteCountOf(latency)];
   return {
     kind: 'unanswered',

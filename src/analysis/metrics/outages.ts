@@ -15,7 +15,7 @@
  * - Only the time between the end of the warm-up and the scenario's duration counts.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
-import { isAnswered, type Operation } from '../history/history.js';
+import { hasResponse, type Operation } from '../history/history.js';
 import { isIdle, type RunRecord } from '../run-record.js';
 
 export interface Outage {
@@ -81,7 +81,7 @@ export function findOutages(
   const from = Float64Array.from(operations, (operation) => startOf(operation));
   const to = Float64Array.from(operations, (operation) => endOf(operation, endedAt));
   const witnesses = orderBy(from);
-  const successes = orderBy(to).filter((i) => isAnswered(operations[i]!));
+  const successes = orderBy(to).filter((i) => hasResponse(operations[i]!));
   const outages: Outage[] = [];
   let last = -1;
   let overtaken = -1;
@@ -125,14 +125,14 @@ const lengthOf = ({ from, to }: Outage): Duration => to - from;
  * are too many, only the longest are kept.
  */
 export function notableOutages({ outages = [], operations }: Outages): readonly Outage[] {
-  const answered = operations
-    .filter(isAnswered)
+  const responseTimes = operations
+    .filter(hasResponse)
     .map((each): Outage => ({ from: startOf(each), to: endOf(each, 0) }));
-  const ends = answered.map(({ to }) => to).sort((a, b) => a - b);
+  const ends = responseTimes.map(({ to }) => to).sort((a, b) => a - b);
   const gaps = ends.slice(1).map((end, i) => end - ends[i]!);
   const usual = Math.max(
     (RARE_DOUBLINGS + doublings(gaps.length)) * median(gaps),
-    MEDIAN_LATENCIES * median(answered.map(lengthOf)),
+    MEDIAN_LATENCIES * median(responseTimes.map(lengthOf)),
   );
   return outages
     .filter((each) => lengthOf(each) > usual)

@@ -189,7 +189,7 @@ export type SteadinessResult = TypeOf<typeof steadiness>;
 /** Why a metric has no value, although there were operations. */
 export type NoValue = NonNullable<Row['missing']>;
 /** Why a percentile has no value: the operation timed out, was refused or failed, or the work never finished. */
-export type Unanswered = Extract<NoValue, 'timeout' | 'failed' | 'not finished'>;
+export type NoResponse = Extract<NoValue, 'timeout' | 'failed' | 'not finished'>;
 
 /** Data for the report. Details are those of one run. The datasets of families are further keys. */
 export interface ReportData {
@@ -204,7 +204,7 @@ export interface ReportData {
     readonly quantile: number;
     /** A lower bound if the value is `missing`. */
     readonly latency_ms: number;
-    readonly missing?: Unanswered;
+    readonly missing?: NoResponse;
     readonly operations: number;
   }[];
   /** Outcomes over time of all runs, per second and run. */
@@ -254,7 +254,7 @@ export interface ReportData {
     readonly quantile: number;
     /** A lower bound if the value is `missing`. */
     readonly latency_ms: number;
-    readonly missing?: Unanswered;
+    readonly missing?: NoResponse;
     readonly ciLow_ms: number | null;
     readonly ciHigh_ms: number | null;
     readonly theory_ms?: number;

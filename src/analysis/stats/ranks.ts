@@ -36,9 +36,9 @@ export function quantileRanks(
   invariant(confidence > 0 && confidence < 1, 'a confidence lies between 0 and 1');
   if (n === 0) return undefined;
   const { first, terms } = binomialTerms(n, q);
-  const doubt = (1 - confidence) / 2;
-  const low = atMost(terms, doubt);
-  const high = atMost(terms.toReversed(), doubt);
+  const tailProbability = (1 - confidence) / 2;
+  const low = atMost(terms, tailProbability);
+  const high = atMost(terms.toReversed(), tailProbability);
   // At the requested confidence, at least first + low.count values lie below the quantile. The upper rank is symmetric.
   const ranks = { low: first + low.count, high: first + terms.length - high.count };
   if (ranks.low < 1 || ranks.high > n) return undefined;

@@ -47,7 +47,7 @@ function pointOf(
   const { metric, operation = ALL, station } = statistic.what;
   const drawn = station === undefined || (clients.length === 0 && station.statistic === 'sojourn');
   const latency =
-    value !== null ? { latency_ms: value } : missing && 'atLeast' in missing && unanswered(missing);
+    value !== null ? { latency_ms: value } : missing && 'atLeast' in missing && noResponse(missing);
   if (metric.kind !== 'quantile' || !latency || !drawn) return [];
   const { quantile } = metric;
   const name = { of: statistic.of, operation, quantile };
@@ -66,7 +66,7 @@ function pointOf(
   ];
 }
 
-const unanswered = ({ atLeast, why }: Pick<Extract<Measure, { kind: 'unanswered' }>, 'atLeast' | 'why'>) => ({
+const noResponse = ({ atLeast, why }: Pick<Extract<Measure, { kind: 'unanswered' }>, 'atLeast' | 'why'>) => ({
   latency_ms: atLeast / NS_PER_MS,
   missing: why,
 });
@@ -92,7 +92,7 @@ function latencyOverTime({ clients }: Pick<Scenario, 'clients'>, merged: Metrics
               quantile,
               ...(measured.kind === 'measured'
                 ? { latency_ms: measured.value / NS_PER_MS }
-                : unanswered(measured)),
+                : noResponse(measured)),
               operations: countOf(window.latency),
             },
           ];

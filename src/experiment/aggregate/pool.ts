@@ -107,7 +107,7 @@ function poolRuns(expectation: Expectation, heard: readonly Heard[]): Pooled {
   const bad = heard.filter(({ evaluation }) => evaluation.verdict !== 'pass');
   const seeds = bad.map(({ seed }) => seed);
   const first = bad.find(({ evaluation }) => evaluation.verdict === verdict);
-  if (first === undefined) return poolValid(expectation, heard, checked);
+  if (first === undefined) return poolPassed(expectation, heard, checked);
   if (runs === 1)
     return {
       result: { text, verdict, observed: first.evaluation.observed, checked, seeds },
@@ -126,7 +126,7 @@ function poolRuns(expectation: Expectation, heard: readonly Heard[]): Pooled {
  * verdict, because a scenario cannot test every rule. An expectation that names a rule does fail if it was never
  * tested.
  */
-function poolValid(expectation: Expectation, evaluations: readonly Heard[], checked: number): Pooled {
+function poolPassed(expectation: Expectation, evaluations: readonly Heard[], checked: number): Pooled {
   const [one, ...others] = evaluations.map(({ evaluation }) => evaluation.untested);
   const untested = (one ?? []).filter((rule) => others.every((rules) => rules.includes(rule)));
   // For time limits, shows the longest time.
@@ -142,8 +142,8 @@ function poolValid(expectation: Expectation, evaluations: readonly Heard[], chec
     evaluations.length === 1
       ? ''
       : ` in ${summary === 'one run' ? 'one of ' : ''}${formatCount(evaluations.length, 'run')}`;
-  const unasked = untested.length === 0 ? '' : `; never tested: ${untested.join(', ')}`;
-  const observed = `${seen}${runs}${unasked}`;
+  const untestedNote = untested.length === 0 ? '' : `; never tested: ${untested.join(', ')}`;
+  const observed = `${seen}${runs}${untestedNote}`;
   return {
     result: { text: expectation.text, verdict: 'pass', observed, checked, seeds: [] },
     reason: undefined,

@@ -57,9 +57,9 @@ export function outcomeOf(
       lost.map(({ seed, why }) => ({ seed, stopped: why })),
     ),
   ];
-  const invalid = reasons.filter((reason) => reason.verdict === 'fail');
+  const failing = reasons.filter((reason) => reason.verdict === 'fail');
   const unknown = reasons.filter((reason) => reason.verdict === 'inconclusive');
-  return { verdict: worst(reasons.map((reason) => reason.verdict)), reasons: [...invalid, ...unknown] };
+  return { verdict: worst(reasons.map((reason) => reason.verdict)), reasons: [...failing, ...unknown] };
 }
 
 function ofExpectation({ result, reason }: Pooled): Reason[] {

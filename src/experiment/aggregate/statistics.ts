@@ -13,7 +13,7 @@ import {
 } from '../../analysis/metrics/measure.js';
 import { type Metrics, type OperationStats, statsOf, timeOf } from '../../analysis/metrics/metrics.js';
 import type { StationMetrics } from '../../analysis/metrics/station.js';
-import type { NoValue, Unanswered } from '../../analysis/results/result.js';
+import type { NoResponse, NoValue } from '../../analysis/results/result.js';
 import { CONFIDENCE, type Interval } from '../../analysis/stats/interval.js';
 import { shareInterval } from '../../analysis/stats/share-interval.js';
 import { skewedInterval } from '../../analysis/stats/skewness.js';
@@ -55,7 +55,7 @@ export interface Estimate {
  * operation.
  */
 export type Missing =
-  | { readonly why: Exclude<NoValue, Unanswered> }
+  | { readonly why: Exclude<NoValue, NoResponse> }
   | Extract<Measure, { kind: 'unanswered' }>;
 
 /** Quantiles in the rows of results. */

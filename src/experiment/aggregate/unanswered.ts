@@ -14,7 +14,7 @@ import type { Pooled } from './pool.js';
 import type { Reason } from './reasons.js';
 
 /** Fails each group without a success, unless it has expectations (such as `errors(app) > 99%`) and none fails. */
-export function neverAnswered(
+export function neverSucceeded(
   { clients, expect }: Pick<Scenario, 'clients' | 'expect'>,
   pooled: readonly Pooled[],
   metrics: Metrics,

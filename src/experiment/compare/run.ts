@@ -18,13 +18,13 @@ export type Side = Pick<ComparedSide, 'name' | 'file' | 'settings'> & { readonly
 /** `undefined` if it was interrupted before the first pair was complete. */
 export async function compareScenarios(
   sides: Both<Side>,
-  asked: SeedOptions & { readonly report?: boolean },
+  options: SeedOptions & { readonly report?: boolean },
   runner: Runner,
 ): Promise<ComparisonResult | undefined> {
   const { version } = runner;
-  const { untilCi } = asked;
-  const seeds = seedsRequested(asked, sides[0].loaded.scenario);
-  const followed = asked.report ? seeds[0] : undefined;
+  const { untilCi } = options;
+  const seeds = seedsRequested(options, sides[0].loaded.scenario);
+  const followed = options.report ? seeds[0] : undefined;
   const points = await warmedUp(
     sides.map(({ file, loaded }, i): Point => ({ ...loaded, followed, name: `${file} (${'AB'[i]})` })),
     seeds,
@@ -83,7 +83,7 @@ export async function compareScenarios(
     b: { ...resultOf(sides[1], results[1]), ...systems[1] },
     rows,
     ...(short && { notes: [interruptedText(done, all)] }),
-    rerun: rerunOf(sides, seeds, asked, runner.options),
+    rerun: rerunOf(sides, seeds, options, runner.options),
     files: {},
   };
 }

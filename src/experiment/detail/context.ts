@@ -30,7 +30,7 @@ export function contextOf(record: RunRecord, { window, at, node }: Place): Failu
   const twice = describeDoubleWrite(record, operations);
   // A value that was written a second time is not stale.
   const stale = twice === '' ? findStaleRead(record, operations) : undefined;
-  const subject = (stale?.read ?? lastAnswered(operations))?.operation;
+  const subject = (stale?.read ?? lastResponded(operations))?.operation;
   const moment = subject?.completedAt ?? at;
   const around = moment === undefined ? '' : circumstances(record, moment, subject?.node ?? node);
   const explanation = stale === undefined ? twice : explainStaleRead(stale);
@@ -45,7 +45,7 @@ export const operationOf = ({ clients }: Pick<RunRecord, 'clients'>, client: str
   clients.find(({ name }) => name === client)!.operations[id]!;
 
 /** The last successful operation of the window, because it is most likely the inconsistent one. */
-function lastAnswered(operations: readonly Owned[]): Owned | undefined {
+function lastResponded(operations: readonly Owned[]): Owned | undefined {
   return operations
     .filter(({ operation }) => operation.outcome === 'ok' && operation.node !== undefined)
     .toSorted((a, b) => b.operation.end - a.operation.end)[0];

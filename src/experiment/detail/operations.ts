@@ -1,6 +1,6 @@
 /** The operations of one run as rows for the report: all of them, or the most relevant part. */
 import type { OperationRef } from '../../analysis/check/evaluation.js';
-import { isAnswered, type Operation } from '../../analysis/history/history.js';
+import { hasResponse, type Operation } from '../../analysis/history/history.js';
 import type { OperationRow } from '../../analysis/results/result.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
@@ -94,7 +94,7 @@ function rowOf(owned: Owned, processes: ReadonlyMap<string, number>, endedAt: nu
     from_s: invokedAt / NS_PER_S,
     to_s: (completedAt ?? Math.max(endedAt, invokedAt)) / NS_PER_S,
     latency_ms:
-      isAnswered(operation) && completedAt !== undefined ? (completedAt - intended) / NS_PER_MS : null,
+      hasResponse(operation) && completedAt !== undefined ? (completedAt - intended) / NS_PER_MS : null,
     node: node ?? null,
     error: typeof error === 'string' ? error : error == null ? null : JSON.stringify(error),
     failing,

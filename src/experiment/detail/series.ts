@@ -41,13 +41,13 @@ function mostInformative(
 ): readonly string[] {
   if (nodes.length <= NODES_MAX) return nodes;
   const tracked = new Set(nodes);
-  const telling = [
+  const relevant = [
     ...violations.map(({ node }) => node),
     ...series.filter(({ value }) => IN_CHARGE.includes(String(value))).map(({ node }) => node),
     // Takes a few nodes of each fault, so that one fault with thousands of nodes does not displace the others.
     ...faults.flatMap((fault) => fault.nodes.slice(0, HIT_MAX)),
   ].filter((node) => tracked.has(node));
-  return [...new Set([...telling, ...nodes])].slice(0, NODES_MAX);
+  return [...new Set([...relevant, ...nodes])].slice(0, NODES_MAX);
 }
 
 /** Maximum number of nodes per fault that get priority. */

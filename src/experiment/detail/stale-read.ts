@@ -51,10 +51,10 @@ export function explainStaleRead({ read, overwrittenBy, reportedBy, staleBy }: S
   const over = JSON.stringify(writtenBy(overwrittenBy.operation) ?? null);
   const by = `${reportedBy.client}#${reportedBy.operation.process}`;
   const evidence = reportedBy === overwrittenBy ? `completed a write of ${over}` : `read ${over}`;
-  const answered = operation.node === undefined ? '' : ` The response came from ${operation.node}.`;
+  const servedBy = operation.node === undefined ? '' : ` The response came from ${operation.node}.`;
   return (
     `${read.client}#${operation.process} read ${what}${key}. The read began at ${formatInstant(operation.invokedAt)}, ` +
-    `${formatDuration(staleBy)} after ${by} had ${evidence}.${answered}`
+    `${formatDuration(staleBy)} after ${by} had ${evidence}.${servedBy}`
   );
 }
 

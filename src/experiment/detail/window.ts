@@ -102,7 +102,7 @@ export function windowRows(
   names: readonly string[],
   nodes: number,
 ): RunDetail['window'] {
-  const asked = shown.operations.flatMap(({ client, operation }) => {
+  const requested = shown.operations.flatMap(({ client, operation }) => {
     const node = clientNode(client, operation, trace, names);
     return node === undefined ? [] : [{ node, operation }];
   });
@@ -112,7 +112,7 @@ export function windowRows(
   const causes = trace.messages
     .filter((m) => m.receivedAt !== undefined && m.receivedAt === shown.brokenAt && focus.includes(m.to))
     .map((m) => m.from);
-  const lifelines = [...new Set([...models, ...asked.map(({ node }) => node), ...causes])].sort(
+  const lifelines = [...new Set([...models, ...requested.map(({ node }) => node), ...causes])].sort(
     (a, b) => a - b,
   );
   const drawn = new Set(lifelines);
@@ -120,7 +120,7 @@ export function windowRows(
   const { from, to, messages } = readable(shown, trace, between);
   const marks = [
     ...trace.marks.filter(({ node }) => drawn.has(node)),
-    ...asked.flatMap((of) => operationMarks(of, shown.to)),
+    ...requested.flatMap((of) => operationMarks(of, shown.to)),
   ]
     .filter(({ at }) => at >= from && at <= to)
     .sort((a, b) => a.at - b.at || a.node - b.node);

@@ -37,8 +37,8 @@ export function controlsOf(first: Scenario, models: Models, signature: string): 
 
 const waitsOf = ({ expect }: Scenario): readonly Duration[] =>
   expect.flatMap((expectation) => {
-    const [word, spec] = keywordAndDataOf(expectation) ?? [];
-    return word?.waitsFor?.(spec) ?? [];
+    const [keyword, spec] = keywordAndDataOf(expectation) ?? [];
+    return keyword?.waitsFor?.(spec) ?? [];
   });
 
 const DURATION = 2 * SECOND;

@@ -54,16 +54,16 @@ const timesOfCalls = ({ nodes, clients }: RequestTiming): readonly OwnTime[] =>
     ),
     ...clients.map((group) => [group.name, group] as const),
   ].flatMap(([name, policy]) =>
-    timesOf(policy).map(({ keyword: word, length }) => ({ name: `${name}.${word}`, length })),
+    timesOf(policy).map(({ keyword, length }) => ({ name: `${name}.${keyword}`, length })),
   );
 
 /** The group's call policies by callee, with the default policy where the file states none. */
 function policiesOf({ params, calls }: NodeGroup): NodeGroup['calls'] {
-  const asked = Object.values(params).flatMap((each) =>
+  const requested = Object.values(params).flatMap((each) =>
     typeof each === 'object' && 'steps' in each ? groupsNamed(each) : [],
   );
   const { timeout } = POLICY_DEFAULTS;
-  return { ...calls, ...Object.fromEntries(asked.map((name) => [name, { timeout, ...calls[name] }])) };
+  return { ...calls, ...Object.fromEntries(requested.map((name) => [name, { timeout, ...calls[name] }])) };
 }
 
 const TIMES: ReadonlySet<string> = new Set(['duration', 'durations', 'delay']);

@@ -68,24 +68,24 @@ const SEEDS_MAX = 1_000_000_000;
 export async function runHunt(
   source: ScenarioFile,
   loaded: LoadedScenario,
-  asked: HuntRequest,
+  request: HuntRequest,
   regressions: HuntResult['regressions'],
   runner: Runner,
   checkpointsOf: (parts: readonly unknown[]) => Checkpoints,
 ): Promise<Hunted> {
   const { file } = source;
   const { scenario, models } = loaded;
-  const { shard } = asked;
-  const cases = await casesOf(source, loaded, asked);
-  const required = asked.require ? 'all' : cases.hunting.sometimes;
-  const all = asked.all === true || shard !== undefined; // a shard does not know the failures of the others
+  const { shard } = request;
+  const cases = await casesOf(source, loaded, request);
+  const required = request.require ? 'all' : cases.hunting.sometimes;
+  const all = request.all === true || shard !== undefined; // a shard does not know the failures of the others
   const search = createHunt(scenario, { all, required, ownTimes: distinctTimes(scenario, models) });
-  const first = asked.seed ?? scenario.seed;
-  const count = asked.seeds ?? (asked.for === undefined ? SEEDS_DEFAULT : SEEDS_MAX);
+  const first = request.seed ?? scenario.seed;
+  const count = request.seeds ?? (request.for === undefined ? SEEDS_DEFAULT : SEEDS_MAX);
   const seeds = shardOf(first, count, shard?.index, shard?.of);
   // The definitions of faults are code, which the version and the sources identify.
   const parts = [
-    asked.settings,
+    request.settings,
     { ...cases.hunting, ownFaults: [] },
     required,
     runner.options.shuffleTies ?? false,
@@ -96,13 +96,13 @@ export async function runHunt(
   const before = `${file}: ${formatCount(search.done, 'seed')} already completed`;
   if (search.done > seeds.length)
     throw new UsageError(`${before}; request more with --runs, or run the hunt without --resume`);
-  if (asked.resume) runner.report(before);
+  if (request.resume) runner.report(before);
   const point: Point = { ...loaded, name: file, cases };
   const jobs = function* (): Generator<Job, void, void> {
     for (let i = search.done; i < seeds.length; i++) yield { point, seed: seeds.at(i)! };
   };
   const runs = count === SEEDS_MAX ? undefined : seeds.length - search.done;
-  const work = { label: file, jobs: jobs(), runs, atMost: !all, limitMs: asked.for };
+  const work = { label: file, jobs: jobs(), runs, atMost: !all, limitMs: request.for };
   const hasFailed = search.found.length > 0 || regressions.some(({ verdict }) => verdict === 'fail');
   for await (const { outcome } of all || !hasFailed ? runAll('case', work, runner) : []) {
     if (search.take(outcome)) break;
@@ -111,7 +111,7 @@ export async function runHunt(
   save(search, true);
   // A hunt that stops at its first failure is complete.
   const interrupted = runner.stopped && (all || search.found.length === 0);
-  const rerun = rerunOf(file, first, count, asked, runner.options);
+  const rerun = rerunOf(file, first, count, request, runner.options);
   return {
     file,
     models,

@@ -42,7 +42,7 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
     regressions
       .filter((each) => each.verdict === verdict)
       .map(({ file, reasons: [why] }) => `${file}: ${why ?? 'did not pass'}`);
-  const invalid = [
+  const failing = [
     ...failures.map((each) => `${each.signature}: ${seedList(each.seeds)}`),
     ...past('fail'),
     ...required.filter((each) => each.seeds === 0).map(({ condition }) => `never reached: ${condition}`),
@@ -54,10 +54,10 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
     ...unchecked(parts),
     ...past('inconclusive'),
     // A hunt that ended at a failure need not have checked every expectation.
-    ...(invalid.length > 0 ? [] : vacuous(parts)),
+    ...(failing.length > 0 ? [] : vacuous(parts)),
   ];
-  const verdict = worst([invalid.length > 0 ? 'fail' : 'pass', unknown.length > 0 ? 'inconclusive' : 'pass']);
-  return { verdict, reasons: [...invalid, ...unknown] };
+  const verdict = worst([failing.length > 0 ? 'fail' : 'pass', unknown.length > 0 ? 'inconclusive' : 'pass']);
+  return { verdict, reasons: [...failing, ...unknown] };
 }
 
 function vacuous({ seeds, expectations }: Added): readonly string[] {

@@ -98,8 +98,10 @@ function underLoad(
 ): readonly Setting[] {
   const stated = new Set(source.values(fixed).map(({ path }) => path));
   const unlimited = clients.map(({ name }) => ({ path: `clients.${name}.maxInFlight`, value: '1000000' }));
-  const words = expect.flatMap((each) => keywordAndDataOf(each)?.[0] ?? []);
-  const needsHistory = words.some(({ groups, needs }) => groups === 'clients' || needs.includes('contents'));
+  const keywords = expect.flatMap((each) => keywordAndDataOf(each)?.[0] ?? []);
+  const needsHistory = keywords.some(
+    ({ groups, needs }) => groups === 'clients' || needs.includes('contents'),
+  );
   // Keep invariants listed under `observe`, because without that entry a violation would fail the run.
   const tolerated = evaluate.filter(({ kind }) => kind === 'invariant').map(({ text }) => text);
   return [

@@ -65,20 +65,20 @@ function recordingsOf(
   expectations: readonly Expectation[],
   others: readonly Recording[],
 ): Wanted | undefined {
-  const claims = expectations.flatMap((expectation) => {
-    const [word, spec = {}] = keywordAndDataOf(expectation) ?? [];
-    return (word?.needs ?? []).flatMap((need) =>
+  const needed = expectations.flatMap((expectation) => {
+    const [keyword, spec = {}] = keywordAndDataOf(expectation) ?? [];
+    return (keyword?.needs ?? []).flatMap((need) =>
       typeof need === 'string' ? [] : { need, expectation: spec },
     );
   });
-  const all = [...others, ...claims.map(({ need }) => need)];
+  const all = [...others, ...needed.map(({ need }) => need)];
   if (all.length === 0) return undefined;
   const observers = families
     .flatMap((family) => family.observers)
     .filter((observer) => all.some((need) => keyOf(need) === keyOf(observer)))
     .map((observer) => ({
       observer,
-      expectations: claims.flatMap(({ need, expectation }) =>
+      expectations: needed.flatMap(({ need, expectation }) =>
         keyOf(need) === keyOf(observer) ? expectation : [],
       ),
     }));

@@ -67,11 +67,11 @@ export interface Looking {
 
 export function createLooking(scenario: Scenario, world: World, needs: Needs): Looking {
   const { duration, maxEvents } = scenario;
-  const looks: ReturnType<typeof createCheckpoints>[] = [];
+  const checkpoints: ReturnType<typeof createCheckpoints>[] = [];
   let members = 0;
   for (const name of needs.contents) {
     const group = world.groups.get(name)!;
-    looks.push(createCheckpoints(world, group));
+    checkpoints.push(createCheckpoints(world, group));
     members += group.members.length;
   }
   const most = Math.max(CHECKPOINTS_MIN, Math.floor(CHECKPOINTS_MAX / members));
@@ -81,7 +81,7 @@ export function createLooking(scenario: Scenario, world: World, needs: Needs): L
     Math.ceil(duration / most),
   );
   const { kernel } = world;
-  let nextCheckpoint = looks.length === 0 ? Infinity : every;
+  let nextCheckpoint = checkpoints.length === 0 ? Infinity : every;
   let arrived = false;
   let over = false;
   return {
@@ -91,7 +91,7 @@ export function createLooking(scenario: Scenario, world: World, needs: Needs): L
         const done = world.run(Math.min(until, nextCheckpoint), maxEvents - kernel.events);
         over = !done && !arrived;
         if (!done || kernel.now < nextCheckpoint) continue;
-        for (const each of looks) each.look();
+        for (const each of checkpoints) each.look();
         nextCheckpoint += every;
       }
     },
@@ -100,8 +100,8 @@ export function createLooking(scenario: Scenario, world: World, needs: Needs): L
       kernel.stop();
     },
     finish() {
-      for (const each of looks) each.look();
-      return looks.map((each) => each.record(every));
+      for (const each of checkpoints) each.look();
+      return checkpoints.map((each) => each.record(every));
     },
   };
 }

@@ -79,12 +79,12 @@ export interface SizeEvaluator {
 }
 
 /** The first check takes place after this many runs. The number of runs doubles for each further check. */
-const FIRST_LOOK = 5;
+const FIRST_CHECK_RUNS = 5;
 /** Numbers of runs after which to check. */
-export function looksOf(runsMax: number): readonly number[] {
-  const looks: number[] = [];
-  for (let runs = FIRST_LOOK; runs < runsMax; runs *= 2) looks.push(runs);
-  return [...looks, runsMax];
+export function checkpointsOf(runsMax: number): readonly number[] {
+  const checkpoints: number[] = [];
+  for (let runs = FIRST_CHECK_RUNS; runs < runsMax; runs *= 2) checkpoints.push(runs);
+  return [...checkpoints, runsMax];
 }
 
 /** All expectations of `scenario` must hold. Those that are not bounds on clients or stations are checked in `others.ts`. */
@@ -101,7 +101,7 @@ export function createSizeEvaluator(
   // A system with a permanent fault has a steady state too.
   const faults = scenario.faults.filter((fault) => !isPermanent(fault));
   const steadiness = watchSteadiness({ ...scenario, faults }, loads);
-  const checks = looksOf(seeds.length);
+  const checks = checkpointsOf(seeds.length);
   const bounded = scenario.expect.filter(isBounded);
   const others = createOthers(scenario, { confidence, checks: checks.length, bounds: bounded.length });
   const broken: string[] = [];
@@ -111,7 +111,7 @@ export function createSizeEvaluator(
     if (bound.kind === 'measured') return others.shareOf(bound, isSteady(steadiness));
     return isAbsolute(bound) ? undefined : shares.sample(bound, isSteady(steadiness));
   };
-  const perCheckOf = (most: number) => 1 - (1 - confidence) / looksOf(most).length;
+  const perCheckOf = (most: number) => 1 - (1 - confidence) / checkpointsOf(most).length;
   const perCheck = perCheckOf(seeds.length);
   let events = 0;
   let runs = 0;

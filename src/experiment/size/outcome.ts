@@ -125,9 +125,10 @@ function step(
   const scaled = (value: number | null) => (value === null ? null : value / scale);
   const missed = bounds.filter((each) => each.verdict !== 'pass');
   const failed = missed.filter((each) => each.verdict === 'fail');
-  const told = [failed, missed].find(({ length }) => length > 0) ?? bounds;
+  const reported = [failed, missed].find(({ length }) => length > 0) ?? bounds;
   // If a backlog grows, report only that, because it is why all bounds fail.
-  const all = metric.beside.missing === 'growing' ? [metric.observed] : told.map(textOf(bounds.length > 1));
+  const all =
+    metric.beside.missing === 'growing' ? [metric.observed] : reported.map(textOf(bounds.length > 1));
   const runsNeeded = Math.max(0, ...missed.map((each) => each.runsNeeded ?? 0));
   const observed = [
     ...(violated === undefined ? all : [violated]),
@@ -201,14 +202,14 @@ function lengthNote(tried: readonly Tried[], describe: Describe): readonly strin
     undefined,
   );
   if (longest === undefined) return [];
-  const [asked, lasts] = [formatDuration(longest.asked), formatDuration(longest.duration)];
+  const [requested, lasts] = [formatDuration(longest.asked), formatDuration(longest.duration)];
   const at = describe(longest.number).text;
   if (longest.isForShares)
     return [
-      `Runs of ${asked} have too few operations for the bound, and were lengthened up to ${lasts} at ${at}`,
+      `Runs of ${requested} have too few operations for the bound, and were lengthened up to ${lasts} at ${at}`,
     ];
   return [
-    `Runs of ${asked} end before the busiest queues reach a steady state, so they were lengthened up to ${lasts} at ${at}`,
+    `Runs of ${requested} end before the busiest queues reach a steady state, so they were lengthened up to ${lasts} at ${at}`,
   ];
 }
 

@@ -227,7 +227,7 @@ function rerunOf(
   seeds: readonly string[],
   { shuffleTies = false }: RunOptions,
 ): string {
-  const words = [
+  const args = [
     `foretell size ${quoted(file)}`,
     ...(vary === undefined ? [] : [`--vary ${quoted(vary)}`]),
     ...slo.map((text) => `--slo ${quoted(text)}`),
@@ -236,5 +236,5 @@ function rerunOf(
     `--confidence ${percentNotation(confidence)}`,
     ...(precision === undefined ? [] : [`--precision ${percentNotation(precision)}`]),
   ];
-  return `${words.join(' ')}${seedsText(seeds)}${flagsText({ settings: set, shuffleTies })}`;
+  return `${args.join(' ')}${seedsText(seeds)}${flagsText({ settings: set, shuffleTies })}`;
 }

@@ -60,7 +60,7 @@ export function* searchSize(
   const wanted = goal ?? (yield* goalOf(range, request, byDefault));
   if (range.near !== undefined) return yield* fromEstimate(range, range.near, request, wanted);
   const found = wanted === 'smallest' ? yield* smallest(range, request) : yield* largest(range, request);
-  if (found.answer !== null) yield* lookAround(range, request, found);
+  if (found.answer !== null) yield* probeAround(range, request, found);
   return found;
 }
 
@@ -181,7 +181,7 @@ function* largest(range: Range, request: Probe): Generator<number, Found, SizeVe
 }
 
 /** Tries one value on each side, well away from the answer. */
-function* lookAround(
+function* probeAround(
   range: Range,
   request: Probe,
   { goal, answer, nextCheaper }: Found,

@@ -21,10 +21,10 @@ export interface Search {
 }
 
 export function requiredOf({ expect }: Scenario, search: Search): Required {
-  const asked = search.slo?.map((text) => text.trim());
-  const others = expect.filter(({ text }) => !asked?.includes(text));
+  const requested = search.slo?.map((text) => text.trim());
+  const others = expect.filter(({ text }) => !requested?.includes(text));
   const kept = others.filter((each) => whyLeftOut(each, search) === undefined);
-  const slo = asked ?? kept.filter(isBounded).map(({ text }) => text);
+  const slo = requested ?? kept.filter(isBounded).map(({ text }) => text);
   return {
     slo,
     expected: kept.map(({ text }) => text).filter((text) => !slo.includes(text)),

@@ -41,9 +41,9 @@ export function watchClients(
           sums.slowest.set(operation, Math.max(known, timedOut > 0 ? Infinity : (maxOf(latency) ?? 0)));
         }
         const stats = statsOf(metrics, name, undefined, 'always');
-        const answers = succeededOf(stats);
-        sums.answers += answers;
-        sums.waited += answers * (meanOf(stats.latency) ?? 0);
+        const succeeded = succeededOf(stats);
+        sums.answers += succeeded;
+        sums.waited += succeeded * (meanOf(stats.latency) ?? 0);
       }
     },
     /** Clients whose slowest operation is shorter than the mean time at a station do not wait for that station. */

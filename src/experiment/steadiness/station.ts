@@ -115,13 +115,13 @@ export function memoryOf(sums: StationSums, stated: StatedQueue | undefined): Me
 export const isBusy = ({ lateBusy, lateTime, servers }: StationSums): boolean =>
   lateBusy >= BUSY_MIN * lateTime * servers;
 
-/** `asking`: number of clients that wait for a response before they send again. */
-export function grows(sums: StationSums, stated: StatedQueue | undefined, asking: number): boolean {
+/** `demand`: number of clients that wait for a response before they send again. */
+export function grows(sums: StationSums, stated: StatedQueue | undefined, demand: number): boolean {
   if (stated?.bounded === true || sums.servers === Infinity) return false;
   if (stated?.load !== undefined) return stated.load.load >= 1;
   const { changes } = sums;
   const full = isBusy(sums) || offered(sums) >= BUSY_MIN;
-  return full && growthOf(changes) > GROWTH_MIN && changes.last > asking * changes.runs;
+  return full && growthOf(changes) > GROWTH_MIN && changes.last > demand * changes.runs;
 }
 
 /** Whether a growing queue grows so fast, and in more than one run, that further runs would agree. */

@@ -50,11 +50,11 @@ export interface PlannedPoint extends Pick<SweepPoint, 'at'> {
 /** Maximum number of points in a grid. */
 const POINTS_MAX = 10_000_000;
 
-/** @param given `asked.set`, parsed */
+/** @param given `request.set`, parsed */
 export async function planSweep(
   source: ScenarioFile,
   given: readonly SweptPath[],
-  asked: SweepRequest,
+  request: SweepRequest,
 ): Promise<SweepPlan> {
   const { file } = source;
   const { scenario, sweep } = await source.load();
@@ -80,9 +80,9 @@ export async function planSweep(
   const parsed = new Map<number, PlannedPoint>();
   for (const index of listedPoints(swept)) parsed.set(index, await parse(index));
   const point = async (index: number) => parsed.get(index) ?? parse(index);
-  const { untilCi, set = [] } = asked;
-  const seeds = seedsRequested(asked, scenario);
-  const followed = asked.report && size <= FOLLOWED_MAX ? seeds[0] : undefined;
+  const { untilCi, set = [] } = request;
+  const seeds = seedsRequested(request, scenario);
+  const followed = request.report && size <= FOLLOWED_MAX ? seeds[0] : undefined;
   return { file, scenario, set, swept, parameters, size, point, seeds, untilCi, followed };
 }
 

@@ -16,14 +16,14 @@ const MEANS = 20;
 
 export function clientRows(
   { clients, network }: Scenario,
-  answers: ReadonlyMap<string, TheoryResults>,
+  results: ReadonlyMap<string, TheoryResults>,
   quantiles: readonly number[],
 ): ReadonlyMap<string, number> {
   const rows = new Map<string, number>();
   if (network.latency.kind !== 'constant') return rows;
   const latency = network.latency.value / NS_PER_MS;
   for (const { name, target, timeout, operations } of clients) {
-    const seen = answers.get(target);
+    const seen = results.get(target);
     if (seen === undefined) continue;
     const set = (metric: string, value: number, quantile?: number) => {
       const of = quantile === undefined ? {} : { quantile };
@@ -31,10 +31,10 @@ export function clientRows(
     };
     const way = seen.messages * latency;
     const patience = timeout / NS_PER_MS;
-    const answered = 1 - seen.refused;
+    const successRatio = 1 - seen.refused;
     if (latency === 0 || seen.sameWay) {
-      const reached = quantiles.filter((q) => q < answered);
-      const times = seen.quantiles(reached.map((q) => q / answered));
+      const reached = quantiles.filter((q) => q < successRatio);
+      const times = seen.quantiles(reached.map((q) => q / successRatio));
       times.forEach((time, i) => {
         if (time !== undefined && time + way <= patience) set('latency', time + way, reached[i]);
       });
@@ -43,7 +43,7 @@ export function clientRows(
     const [slow = MEANS * seen.mean] = seen.quantiles([RARE]);
     if (slow + way > patience || operations.length === 0) continue;
     set('latency mean', seen.mean + way);
-    set('availability', answered);
+    set('availability', successRatio);
     set('errors', seen.refused);
   }
   return rows;

@@ -55,14 +55,17 @@ export function behindFront(
   if (front === undefined) return undefined;
   const { name, station } = front;
   const nodes = new Map([[station.name, station.nodes]]);
-  const at = (asked: readonly number[]) => theoriesOf(front, asked);
+  const at = (quantiles: readonly number[]) => theoriesOf(front, quantiles);
   const found = at(quantiles);
   const known = knownOf(found, nodes, true);
   // The front node's own row shows what it does, if it has one; otherwise the stations' rows do.
   const of = found.some((each) => each.of === name) ? name : station.name;
   const mean = known.get('sojourn', of);
   const refused = known.get('dropped', station.name) ?? 0;
-  const sojourns = ofOne(of, known, (asked) => knownOf(at(asked), nodes, true), { refused, messages: 4 });
+  const sojourns = ofOne(of, known, (quantiles) => knownOf(at(quantiles), nodes, true), {
+    refused,
+    messages: 4,
+  });
   return { found, known, answers: new Map(mean === undefined ? [] : [[name, sojourns]]) };
 }
 

@@ -18,8 +18,8 @@ const BEHIND: readonly TheoryStation['discipline'][] = ['fifo', 'lifo', 'random'
 
 /** Moments by node group, for stations. */
 export function momentsOf(scenario: Scenario, models: Models): ReadonlyMap<string, Moments> {
-  const asked = [...new Set(scenario.clients.flatMap(({ operations }) => operations.map(({ f }) => f)))];
-  const operations = asked.length === 0 ? ['request'] : asked;
+  const requested = [...new Set(scenario.clients.flatMap(({ operations }) => operations.map(({ f }) => f)))];
+  const operations = requested.length === 0 ? ['request'] : requested;
   return new Map(
     stationsOf(scenario, models).map((station) => {
       const heaviest = Math.min(...operations.map((f) => momentsBelow(station.service(f))));

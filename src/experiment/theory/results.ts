@@ -11,7 +11,7 @@ export interface TheoryResults {
   /** Mean over successful requests. */
   readonly mean: number | undefined;
   /** Quantiles over successful requests, in the order requested. */
-  readonly quantiles: (asked: readonly number[]) => readonly (number | undefined)[];
+  readonly quantiles: (quantiles: readonly number[]) => readonly (number | undefined)[];
   /** Mean number of messages between request and response; each adds the network's latency. */
   readonly messages: number;
   /** Whether that number is the same for all requests, so that it shifts quantiles as much as the mean. */
@@ -19,7 +19,7 @@ export interface TheoryResults {
 }
 
 /** `at`: theory of the stations with these quantiles. */
-export function answersOf(
+export function theoryResultsOf(
   target: TheoryStation,
   stations: readonly TheoryStation[],
   known: Known,
@@ -42,9 +42,9 @@ export function ofOne(
   return {
     refused,
     mean: known.get('sojourn', name),
-    quantiles(asked) {
-      const there = at(asked);
-      return asked.map((quantile) => there.get('sojourn', name, quantile));
+    quantiles(quantiles) {
+      const there = at(quantiles);
+      return quantiles.map((quantile) => there.get('sojourn', name, quantile));
     },
     messages,
     sameWay: true,
@@ -81,7 +81,7 @@ function ofSeveral(
   return {
     refused: 0,
     mean,
-    quantiles: (asked) => asked.map((q) => (through === undefined ? undefined : through(q) * 1000)),
+    quantiles: (quantiles) => quantiles.map((q) => (through === undefined ? undefined : through(q) * 1000)),
     messages: all + 1,
     sameWay: ways?.length === 1,
   };

@@ -50,7 +50,9 @@ export function libraryText(program: Program): string {
       {
         kind: 'details',
         summary: 'Library options and their equivalents in a scenario',
-        blocks: Object.entries(options).map(([option, words]) => paragraph(`${option} → ${words}`)),
+        blocks: Object.entries(options).map(([option, description]) =>
+          paragraph(`${option} → ${description}`),
+        ),
       },
     ],
   });

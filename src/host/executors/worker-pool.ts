@@ -50,11 +50,11 @@ export function createPool(start: () => Promise<Thread>, atOnce: number): Execut
       while (deaths.length < TRIES) {
         // Retries in a fresh thread, because an earlier run may have damaged this one.
         const thread = (deaths.length === 0 ? idle.pop() : undefined) ?? (await start());
-        const answer = await thread.ask(job);
-        if (answer.kind !== 'died') idle.push(thread);
-        if (answer.kind === 'threw') throw answer.error;
-        if (answer.kind !== 'died') return answer;
-        deaths.push(answer.why);
+        const reply = await thread.ask(job);
+        if (reply.kind !== 'died') idle.push(thread);
+        if (reply.kind === 'threw') throw reply.error;
+        if (reply.kind !== 'died') return reply;
+        deaths.push(reply.why);
       }
       const [first, second] = deaths;
       const why = first === second ? `${first}, twice` : deaths.join('; then ');
@@ -73,7 +73,7 @@ function createThread(worker: Worker): Thread {
   /** The scenario that the thread has received last. */
   let ready: Point | undefined;
   let settle = (_: WorkerReply | Died) => {};
-  worker.on('message', (answer: WorkerReply) => settle(answer));
+  worker.on('message', (reply: WorkerReply) => settle(reply));
   // Both are followed by an exit event.
   worker.on('error', (error: unknown) => {
     why = error instanceof Error ? `${error.name}: ${error.message}` : String(error);

@@ -4,7 +4,7 @@ import { formatCount } from '../../analysis/format.js';
 import { failureOf } from '../../experiment/detail/failure.js';
 import { sizeText } from '../../experiment/hunt/minimal.js';
 import { evaluateRuns } from './evaluate.js';
-import { compose, explain, invalidRun, lines } from './explain.js';
+import { compose, explain, failedRun, lines } from './explain.js';
 import type { Loaded } from './load.js';
 import type { Shrunk, Written } from './minimal.js';
 import { type Run, runScenario } from './run.js';
@@ -44,7 +44,7 @@ export function explainFailure(
 
 /** Explains the violation of a rule that is always checked, such as that no handler throws. */
 function ofViolation({ scenario, record }: Run, signature: string): string {
-  const result = invalidRun(record.seed);
+  const result = failedRun(record.seed);
   const timeline = failureOf({ ...scenario, expect: [] }, record, {
     evaluations: [],
     informational: [],

@@ -69,13 +69,13 @@ function timelineOf({ expectation, run, evaluation }: EvaluatedExpectation) {
   return failureOf({ ...scenario, expect: [expectation] }, record, {
     evaluations: [evaluation],
     informational: [],
-    result: invalidRun(record.seed),
+    result: failedRun(record.seed),
     replay: '',
   });
 }
 
 /** A minimal result for the explanation of one run. */
-export const invalidRun = (seed: string): Result => ({
+export const failedRun = (seed: string): Result => ({
   scenario: '',
   question: '',
   version: '',

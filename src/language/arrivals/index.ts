@@ -68,9 +68,9 @@ export function parseArrivals(text: string, context: Outside): Read<Arrivals> {
   });
 }
 
-function readSingle(call: Call, word: (typeof SINGLE)[number], context: Outside): Read<Arrivals> {
-  return andThen(bind(call, [word.argument, 'batch'], 1, word.example), (bound) =>
-    andThen<SingleArrivals, Arrivals>(word.read(bound.get(word.argument)!, context), (of) => {
+function readSingle(call: Call, keyword: (typeof SINGLE)[number], context: Outside): Read<Arrivals> {
+  return andThen(bind(call, [keyword.argument, 'batch'], 1, keyword.example), (bound) =>
+    andThen<SingleArrivals, Arrivals>(keyword.read(bound.get(keyword.argument)!, context), (of) => {
       const batch = bound.get('batch');
       if (batch === undefined) return ok(of);
       return andThen(readSize(batch), (size) => ok(isOne(size) ? of : { kind: 'batches', of, size }));
@@ -94,8 +94,8 @@ export function printArrivals(arrivals: Arrivals): string {
     arrivals.kind === 'batches' ? [arrivals.of, `, batch=${printSize(arrivals.size)}`] : [arrivals, ''];
   const single = SINGLE.find(({ name }) => name === of.kind);
   if (single !== undefined) return `${of.kind}(${single.print(of)}${batch})`;
-  const [word, data] = keywordOf(OTHERS, of);
-  return word.print(data);
+  const [keyword, data] = keywordOf(OTHERS, of);
+  return keyword.print(data);
 }
 
 /** The instants of open-loop arrivals. The first call takes the instant at which the clients start. */
@@ -103,6 +103,6 @@ export function openLoop(arrivals: Exclude<Arrivals, Closed>, draw: Stream): Nex
   if (arrivals.kind === 'batches') return inBatches(openLoop(arrivals.of, draw), arrivals.size, draw);
   const single = SINGLE.find(({ name }) => name === arrivals.kind);
   if (single !== undefined) return single.next(arrivals, draw);
-  const [word, data] = keywordOf(OTHERS, arrivals);
-  return word.next(data, draw);
+  const [keyword, data] = keywordOf(OTHERS, arrivals);
+  return keyword.next(data, draw);
 }

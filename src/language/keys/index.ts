@@ -35,16 +35,16 @@ export const parseKeys = (text: string, outside: Outside): Read<Keys> =>
         [...KEY_CHOICES, ...((outside.keywords.keys ?? []) as readonly AnyKeyChoice[])],
         'keys',
       ),
-      ({ call, keyword: word }) =>
-        andThen(word.read(call, outside), (of: UniformKeys) =>
-          ok({ ...withKeyword(KEY_CHOICES, word, of), count: of.count }),
+      ({ call, keyword }) =>
+        andThen(keyword.read(call, outside), (of: UniformKeys) =>
+          ok({ ...withKeyword(KEY_CHOICES, keyword, of), count: of.count }),
         ),
     ),
   );
 
 export function printKeys(keys: Keys): string {
-  const [word, of] = keywordOf(KEY_CHOICES, keys);
-  return word.print(of);
+  const [keyword, of] = keywordOf(KEY_CHOICES, keys);
+  return keyword.print(of);
 }
 
 /** Trims the keys to those that the first `operations` operations use. */
@@ -54,6 +54,6 @@ export const firstKeys = (keys: Keys, operations: number): Keys =>
 /** Returns a function that picks a key from 0 to count - 1, using at most one random number per key. */
 export function keyPicker(keys: Keys, draw: Stream): () => number {
   if (keys.count === 1) return () => 0;
-  const [word, of] = keywordOf(KEY_CHOICES, keys);
-  return word.picker(of, draw);
+  const [keyword, of] = keywordOf(KEY_CHOICES, keys);
+  return keyword.picker(of, draw);
 }

@@ -54,7 +54,8 @@ export const PARTITIONS: readonly Keyword[] = [
   },
 ];
 
-const exampleOf = (word: string): string | undefined => PARTITIONS.find(({ name }) => name === word)?.example;
+const exampleOf = (keyword: string): string | undefined =>
+  PARTITIONS.find(({ name }) => name === keyword)?.example;
 
 export const parsePartition = (text: string): Read<Partition> => andThen(parseExpression(text), partitionOf);
 

@@ -41,7 +41,7 @@ export interface Bound extends Compared {
 }
 
 type Measured = Extract<Measure, { kind: 'measured' }>;
-type Unanswered = Extract<Measure, { kind: 'unanswered' }>;
+type NoResponse = Extract<Measure, { kind: 'unanswered' }>;
 
 /** Minimum share of succeeded operations for a mean or maximum to be meaningful. */
 export const SUCCEEDED_MIN = 0.99;
@@ -106,7 +106,7 @@ function noQuantile(metric: Metric): string {
 }
 
 /** The same percentile of the successful requests, which is what most dashboards show. */
-function successfulText(metric: Metric, { succeeded, successful }: Unanswered): string {
+function successfulText(metric: Metric, { succeeded, successful }: NoResponse): string {
   if (metric.kind !== 'quantile' || succeeded === 0) return '';
   const value = successful === undefined ? 'too few' : formatDuration(successful);
   return `; ${formatQuantile(metric.quantile)} of the successful ones: ${value}`;

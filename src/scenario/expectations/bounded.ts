@@ -18,8 +18,8 @@ export const UNITS = {
 /** The metric that an expectation bounds; `undefined` if the expectation has no numeric value. */
 export function boundedBy(expectation: Expectation): BoundedMetric | undefined {
   if (expectation.kind !== 'bound' && expectation.kind !== 'measured') {
-    const [word, spec] = keywordAndDataOf(expectation)!;
-    return word.metric?.(spec);
+    const [keyword, spec] = keywordAndDataOf(expectation)!;
+    return keyword.metric?.(spec);
   }
   const { text, comparison, bound, metric } = expectation;
   const common = { name: withoutBound(text), comparison, bound, isMaximum: metric.kind === 'max' };

@@ -122,11 +122,11 @@ function unknownName(at: Expression, name: string, own: readonly Keyword[]): Rea
 /** Resolves the names in an expectation, or returns why it is not applicable to this scenario. */
 export function resolveExpectation(read: Expectation, known: Known): Expectation | Misuse {
   if (read.kind === 'bound' || read.kind === 'measured') return resolveBound(read, known);
-  const [word, expectation] = keywordOf(EXPECTATION_KEYWORDS, read);
-  const name = word.groupOf(expectation);
+  const [keyword, expectation] = keywordOf(EXPECTATION_KEYWORDS, read);
+  const name = keyword.groupOf(expectation);
   const group = known.groups.get(name);
-  if (group?.kind !== word.groups) return wrongGroup(name, group, word.groups, known.groups);
-  return word.misuse?.(expectation, group, known.groups) ?? read;
+  if (group?.kind !== keyword.groups) return wrongGroup(name, group, keyword.groups, known.groups);
+  return keyword.misuse?.(expectation, group, known.groups) ?? read;
 }
 
 function wrongGroup(name: string, group: Group | undefined, wanted: Group['kind'], groups: Groups): Misuse {
@@ -141,10 +141,10 @@ export function evaluate(expectation: Expectation, evidence: Evidence): Evaluati
   if (expectation.kind === 'bound') return evaluateBound(expectation, evidence.metrics);
   if (expectation.kind === 'measured')
     return evaluateMeasured(expectation, metricsIn(expectation, evidence.record.measures));
-  const [word, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
-  const evaluated: Evaluation | undefined = word.evaluate(spec, evidence);
+  const [keyword, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
+  const evaluated: Evaluation | undefined = keyword.evaluate(spec, evidence);
   if (evaluated?.verdict === undefined)
-    throw new UsageError(`evaluate of the expectation ${word.name} must return an evaluation(…)`);
+    throw new UsageError(`evaluate of the expectation ${keyword.name} must return an evaluation(…)`);
   return evaluated;
 }
 
@@ -158,8 +158,8 @@ export const isMetric = (expectation: Expectation): expectation is Bound | Measu
 export function groupOf(expectation: Expectation): string {
   if (expectation.kind === 'bound') return expectation.of;
   if (expectation.kind === 'measured') return expectation.group;
-  const [word, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
-  return word.groupOf(spec);
+  const [keyword, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
+  return keyword.groupOf(spec);
 }
 
 /** The definition of an expectation, with the data that its functions take; `undefined` for bounds. */
@@ -178,10 +178,10 @@ export function targetsOf(
   clients: readonly { readonly name: string; readonly target: string }[],
 ): readonly string[] {
   if (isMetric(expectation)) return [];
-  const [word, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
-  if (!word.needs.includes(need)) return [];
-  const name = word.groupOf(spec);
-  return word.groups === 'nodes'
+  const [keyword, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
+  if (!keyword.needs.includes(need)) return [];
+  const name = keyword.groupOf(spec);
+  return keyword.groups === 'nodes'
     ? [name]
     : clients.filter((each) => each.name === name).map(({ target }) => target);
 }

@@ -28,12 +28,12 @@ const expectation = (
   read: (subject) =>
     wholeGroup(subject, 'a client group') ?? ok({ kind: name, text: subject.text, client: subject.of }),
   groupOf: ({ client }) => client,
-  misuse(_, { name: word, script }) {
-    if (script === undefined) return { keyword: word, expected: 'clients with a script', hint: undefined };
+  misuse(_, { name: keyword, script }) {
+    if (script === undefined) return { keyword, expected: 'clients with a script', hint: undefined };
     const hint = name === 'prevented' ? findImpossible(script as readonly Line[]) : undefined;
     return hint === undefined
       ? undefined
-      : { keyword: word, expected: 'the script of an anomaly that can happen', hint };
+      : { keyword, expected: 'the script of an anomaly that can happen', hint };
   },
   evaluate({ client }, { record }) {
     const statements = record.clients

@@ -54,9 +54,14 @@ function readBound(rest: Cursor): Read<StalenessBound> {
   return andThen(readExpression(rest, 0), (limit): Read<StalenessBound> => {
     if (!/^[\d.]+$/.test(show(limit)))
       return andThen(quantityOf(limit, 'duration'), (time) => ok({ unit: 'time', limit: time, inclusive }));
-    const word = rest.next();
-    if (word.kind !== 'word' || !VERSIONS.includes(word.text))
-      return fail(word, 'a unit, as in 500ms or 3 versions', describe(word), didYouMean(word.text, VERSIONS));
+    const keyword = rest.next();
+    if (keyword.kind !== 'word' || !VERSIONS.includes(keyword.text))
+      return fail(
+        keyword,
+        'a unit, as in 500ms or 3 versions',
+        describe(keyword),
+        didYouMean(keyword.text, VERSIONS),
+      );
     return andThen(numberOf(limit, 'a number of versions', -1), (count) =>
       ok({ unit: 'versions', limit: count, inclusive }),
     );

@@ -5,13 +5,13 @@ import type { Read } from '../../language/problem.js';
 import { didYouMean } from '../../language/suggest.js';
 
 export function readWithin(rest: Cursor, example: string): Read<number> {
-  const word = rest.next();
-  if (word.text !== 'within' || word.kind !== 'word')
+  const keyword = rest.next();
+  if (keyword.text !== 'within' || keyword.kind !== 'word')
     return fail(
-      word,
+      keyword,
       `within and a duration, as in ${example}`,
-      describe(word),
-      didYouMean(word.text, ['within']),
+      describe(keyword),
+      didYouMean(keyword.text, ['within']),
     );
   return andThen(readExpression(rest, 0), (limit) => quantityOf(limit, 'duration', { positive: true }));
 }

@@ -49,9 +49,9 @@ export function readExpectations(
     if (!('keyword' in resolved && 'expected' in resolved)) return [resolved];
     // A group with problems was reported already.
     if (broken.some(({ name }) => name === resolved.keyword)) return [read.value];
-    const { keyword: word, expected, hint } = resolved;
-    const offset = Math.max(0, item.text.indexOf(word, item.text.indexOf('(') + 1));
-    context.report(item, path, { expected, received: word, hint, offset });
+    const { keyword, expected, hint } = resolved;
+    const offset = Math.max(0, item.text.indexOf(keyword, item.text.indexOf('(') + 1));
+    context.report(item, path, { expected, received: keyword, hint, offset });
     return [read.value];
   });
 }

@@ -192,10 +192,10 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
     const parts = { calls, clock: { offset, drift }, disk: { sync, onCrash } };
     return [{ name: entry.key, model: name, count, params, ...parts }];
   });
-  const asked = sketch.clients.flatMap(({ section, operations = [], transactions }) =>
+  const requested = sketch.clients.flatMap(({ section, operations = [], transactions }) =>
     operations.map(({ f }) => ({ group: section.values.target ?? '', f: sentAs(f, transactions) })),
   );
-  checkSteps(context, sketch.groups, new Map(nodes.map((group) => [group.name, stepsOf(group)])), asked);
+  checkSteps(context, sketch.groups, new Map(nodes.map((group) => [group.name, stepsOf(group)])), requested);
   return nodes;
 }
 

@@ -153,7 +153,7 @@ export class Operation {
     readonly policy: Policy,
     readonly question: OutgoingRequest,
     readonly until: Instant,
-    readonly answered: (answer: Response, operation: Operation) => void,
+    readonly answered: (response: Response, operation: Operation) => void,
   ) {}
 }
 

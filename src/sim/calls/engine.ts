@@ -17,9 +17,9 @@ export interface Engine {
   /** Starts an attempt now; returns the reason if that is impossible. */
   begin(operation: Operation): string | undefined;
   /** An attempt has failed. */
-  ended(operation: Operation, answer: Response, cause: Cause): void;
+  ended(operation: Operation, response: Response, cause: Cause): void;
   /** The operation has failed, unless it has a fallback. */
-  giveUp(operation: Operation, answer: Response): void;
+  giveUp(operation: Operation, response: Response): void;
   isLate(operation: Operation): boolean;
   /** The instant after `duration` on the caller's clock. */
   inTime(edge: Edge, duration: Duration): Instant;

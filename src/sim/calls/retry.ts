@@ -12,13 +12,13 @@ import { isRetryable, mostRequests } from './retry-rule.js';
 export const REST: Duration = 10 * MILLISECOND;
 
 /** An attempt has failed. Schedules the next request if there is one; returns whether the operation continues. */
-export function goesOn(engine: Engine, operation: Operation, answer: Response, cause: Cause): boolean {
+export function goesOn(engine: Engine, operation: Operation, response: Response, cause: Cause): boolean {
   const { edge, policy, question: outgoing } = operation;
-  const mayRepeat = isRetryable(policy.retry, outgoing.request.f, cause, answer.status === 'fail');
+  const mayRepeat = isRetryable(policy.retry, outgoing.request.f, cause, response.status === 'fail');
   if (mayRepeat) edge.budget?.failed?.();
   if (policy.hedge.kind === 'after' && policy.hedge.onFailure)
-    return mayRepeat && hedgeAfterFailure(engine, operation, answer, policy.hedge.most);
-  return operation.last !== undefined || (mayRepeat && scheduleRetry(engine, operation, answer, cause));
+    return mayRepeat && hedgeAfterFailure(engine, operation, response, policy.hedge.most);
+  return operation.last !== undefined || (mayRepeat && scheduleRetry(engine, operation, response, cause));
 }
 
 /**
@@ -33,10 +33,10 @@ export function sendHedge(engine: Engine, operation: Operation, nth: number): vo
   engine.begin(operation);
 }
 
-function hedgeAfterFailure(engine: Engine, operation: Operation, answer: Response, most: number): boolean {
+function hedgeAfterFailure(engine: Engine, operation: Operation, response: Response, most: number): boolean {
   const { edge, policy, hedges, until } = operation;
   const retries = retriesOf(operation);
-  const pause = agreedPause(policy, 0, answer.failure?.retryAfter);
+  const pause = agreedPause(policy, 0, response.failure?.retryAfter);
   if (pause === Infinity) operation.hedges = most;
   else if (hedges < most && mayAdd(engine, operation)) {
     countHedge(engine, operation);
@@ -55,10 +55,10 @@ function countHedge(engine: Engine, operation: Operation): void {
   engine.port.count(operation.edge.caller, 'hedges');
 }
 
-function scheduleRetry(engine: Engine, operation: Operation, answer: Response, cause: Cause): boolean {
+function scheduleRetry(engine: Engine, operation: Operation, response: Response, cause: Cause): boolean {
   const { edge, policy, tries, until } = operation;
   if (tries >= policy.attempts || !mayAdd(engine, operation)) return false;
-  const pause = nextPause(operation, answer, cause);
+  const pause = nextPause(operation, response, cause);
   const at = engine.inTime(edge, pause);
   const failsEarly = typeof policy.retry === 'string' || policy.retry.failEarly !== false;
   if (pause === Infinity || (at >= until && failsEarly)) return false;
@@ -68,7 +68,7 @@ function scheduleRetry(engine: Engine, operation: Operation, answer: Response, c
   const retry = (): void => {
     if (operation.over) return;
     if (at >= until) engine.giveUp(operation, nothing('fail', TIMEOUT, 'timeout'));
-    else if (edge.budget?.allows?.() === false) engine.giveUp(operation, answer);
+    else if (edge.budget?.allows?.() === false) engine.giveUp(operation, response);
     else {
       engine.port.count(edge.caller, 'retries');
       engine.attempt(operation);

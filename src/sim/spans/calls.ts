@@ -69,8 +69,8 @@ export class CallSpans implements CallObserver {
     this.replaced = this.calls.get(operation)?.span;
   }
 
-  callEnded(operation: Operation, answer?: Response): void {
-    this.endCall(operation, outcomeAtCaller(answer), answer?.error);
+  callEnded(operation: Operation, response?: Response): void {
+    this.endCall(operation, outcomeAtCaller(response), response?.error);
   }
 
   shed({ caller, group }: Edge, f: string): void {
@@ -111,9 +111,9 @@ export class CallSpans implements CallObserver {
     span.children[0]?.end(this.now);
   }
 
-  attemptEnded(attempt: Attempt, answer?: Response): void {
+  attemptEnded(attempt: Attempt, response?: Response): void {
     this.readGuards(attempt.operation, this.attempts.get(attempt));
-    this.endAttempt(attempt, outcomeAtCaller(answer), answer?.error);
+    this.endAttempt(attempt, outcomeAtCaller(response), response?.error);
   }
 
   crashed(crashed: Node): void {
@@ -241,8 +241,10 @@ function sentOver(record: EdgeRecord, open: Open): void {
 }
 
 /** A timeout that the callee reports is a failure, not a timeout of this caller. */
-function outcomeAtCaller(answer: Response | undefined): Outcome {
-  if (answer === undefined) return 'cancelled';
-  const outcome = outcomeOf(answer);
-  return outcome === 'failed' && answer.from === undefined && answer.code === 'timeout' ? 'timeout' : outcome;
+function outcomeAtCaller(response: Response | undefined): Outcome {
+  if (response === undefined) return 'cancelled';
+  const outcome = outcomeOf(response);
+  return outcome === 'failed' && response.from === undefined && response.code === 'timeout'
+    ? 'timeout'
+    : outcome;
 }

@@ -2,13 +2,13 @@
 import { fail, ok } from '../../language/expression.js';
 import type { StepKeyword } from './step.js';
 
-interface Answer {
+interface ResponseStep {
   readonly kind: 'respond';
   /** Absent for `respond no`. */
   readonly ok?: true;
 }
 
-export const answer: StepKeyword<Answer> = {
+export const answer: StepKeyword<ResponseStep> = {
   name: 'respond',
   about:
     'Ends the operation early. `respond no` sends a negative response, such as sold out or not permitted. It does not count as a failure, and no earlier step may have changed any state. `respond ok` ends the operation successfully; in a consumer, it acknowledges the message.',
@@ -17,7 +17,7 @@ export const answer: StepKeyword<Answer> = {
   read: ({ text }) =>
     text((args) =>
       args === 'no' || args === 'ok'
-        ? ok<Answer>({ kind: 'respond', ...(args === 'ok' && { ok: true }) })
+        ? ok<ResponseStep>({ kind: 'respond', ...(args === 'ok' && { ok: true }) })
         : fail({ offset: 0 }, 'respond no or respond ok', args || 'nothing'),
     ),
   mayEnd: () => true,

@@ -5,7 +5,7 @@ import type { StepsByOperation } from '../../model/context.js';
 import type { CallResult, NodeId, Request } from '../../model/message.js';
 import type { Caller, Draw } from '../../model/params.js';
 import type { Process } from '../../model/process.js';
-import { answerOf, newExecution } from './execution.js';
+import { newExecution, responseOf } from './execution.js';
 import { keywordOf } from './keywords.js';
 import type { Execution, OnNode, RunStep, Step } from './step.js';
 
@@ -47,7 +47,7 @@ function* runOperation(
   if (go === undefined) return { ok: false, status: 'failed', error: `no operation ${request.f}` };
   const execution = newExecution(request, ctx, caller);
   yield* go(execution);
-  return answerOf(execution);
+  return responseOf(execution);
 }
 
 /** The result when the deadline has passed: no further step begins. */

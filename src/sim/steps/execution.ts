@@ -42,7 +42,7 @@ export function outcomeOf({ answer, open, last, value, degraded }: Execution): C
 }
 
 /** The response to the request. A failure becomes `unknown` if an earlier call may have changed something. */
-export function answerOf(execution: Execution): CallResult {
+export function responseOf(execution: Execution): CallResult {
   const outcome = outcomeOf(execution);
   if (outcome.ok || outcome.status !== 'failed' || !execution.changed) return outcome;
   return { ok: false, status: 'unknown', error: unknownOutcome(outcome.error), code: outcome.code };

@@ -144,7 +144,7 @@ export class ScriptedClients implements Clients {
     if (next !== undefined) {
       const request = { ...next.value, key: this.ids[0] };
       const sequence = ++connection.sequence;
-      const question = {
+      const operation = {
         request,
         session,
         sequence,
@@ -155,7 +155,7 @@ export class ScriptedClients implements Clients {
         depth: 0,
         until: Infinity,
       };
-      this.world.callers.calls.ask(this.edge, question, (reply) => this.resume(connection, reply));
+      this.world.callers.calls.ask(this.edge, operation, (reply) => this.resume(connection, reply));
     }
     this.goOn(false);
   }
@@ -222,12 +222,12 @@ export class ScriptedClients implements Clients {
   /** Records the end of a transaction, and returns the effect of its last statement. */
   private end(
     open: NonNullable<Connection['open']>,
-    told: Reported,
+    reported: Reported,
     error: string | undefined,
     code?: ErrorCode,
   ): string {
     open.hasEnded = true;
-    this.recorder.complete(open.recorded, told, null, this.world.kernel.now, undefined, error, code);
+    this.recorder.complete(open.recorded, reported, null, this.world.kernel.now, undefined, error, code);
     return error === undefined ? 'done' : `ERROR: ${error}`;
   }
 }

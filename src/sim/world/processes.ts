@@ -24,7 +24,7 @@ export interface ProcessPort {
     call: Call,
     identity: Identity,
     request: Request | undefined,
-    answered: (answer: Response) => void,
+    onResponse: (response: Response) => void,
   ) => Operation;
   readonly abandon: (operation: Operation) => void;
   /** Queues a job at a resource; `started` runs when its service begins, `done` when it ends. Like `ctx.serve`. */
@@ -227,13 +227,13 @@ export class Processes {
   // ---- calls
 
   private call(running: Running, call: Call): void {
-    const operation = this.makeCall(running, call, (answer) => this.resume(running, resultOf(answer)));
+    const operation = this.makeCall(running, call, (response) => this.resume(running, resultOf(response)));
     running.held?.operations.push(operation);
   }
 
   private relay(running: Running, call: Call, request: Request): void {
-    const operation = this.port.ask(call, request, request, (answer) =>
-      this.resume(running, relayedOf(answer)),
+    const operation = this.port.ask(call, request, request, (response) =>
+      this.resume(running, relayedOf(response)),
     );
     operation.relayed = true;
     running.held?.operations.push(operation);
@@ -245,7 +245,7 @@ export class Processes {
       for (const other of operations) if (!other.over) this.port.abandon(other);
     });
     for (const [i, call] of calls.entries())
-      operations.push(this.makeCall(running, call, (answer) => onResult(i, resultOf(answer))));
+      operations.push(this.makeCall(running, call, (response) => onResult(i, resultOf(response))));
     running.held?.operations.push(...operations);
   }
 
@@ -272,16 +272,16 @@ export class Processes {
     };
   }
 
-  private makeCall(running: Running, call: Call, answered: (answer: Response) => void): Operation {
+  private makeCall(running: Running, call: Call, onResponse: (response: Response) => void): Operation {
     const { request } = running;
     if (request !== undefined)
-      return this.port.ask(call, this.identityOf(running, request, call), request, answered);
+      return this.port.ask(call, this.identityOf(running, request, call), request, onResponse);
     const session = this.freeSessions.pop() ?? { number: this.port.nextSession(), sequence: 0 };
     const sequence = ++session.sequence;
     const identity = { session: session.number, sequence, operationSeed: mix(session.number, sequence) };
-    return this.port.ask(call, identity, undefined, (answer) => {
-      if (answer.status !== 'unknown') this.freeSessions.push(session);
-      answered(answer);
+    return this.port.ask(call, identity, undefined, (response) => {
+      if (response.status !== 'unknown') this.freeSessions.push(session);
+      onResponse(response);
     });
   }
 
@@ -347,11 +347,11 @@ function resultOf({ status, value, error = status, code, degraded }: Response): 
   return { ok: false, status: status === 'no' ? status : 'failed', error, code };
 }
 
-function relayedOf(answer: Response): Relayed {
-  const timedOut = answer.status === 'unknown' && answer.from === undefined;
-  const kind = answer.failure?.kind;
+function relayedOf(response: Response): Relayed {
+  const timedOut = response.status === 'unknown' && response.from === undefined;
+  const kind = response.failure?.kind;
   const broken = timedOut ? 'timeout' : kind === 'refused' || kind === 'reset' ? kind : undefined;
-  if (broken !== undefined) return { ...resultOf(answer), broken };
-  const { failure, meta } = answer;
-  return (failure ?? meta) === undefined ? resultOf(answer) : { ...resultOf(answer), failure, meta };
+  if (broken !== undefined) return { ...resultOf(response), broken };
+  const { failure, meta } = response;
+  return (failure ?? meta) === undefined ? resultOf(response) : { ...resultOf(response), failure, meta };
 }

@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import type { RunOutcome } from '../../../src/experiment/run-one.js';
 import { seedsOf } from '../../../src/experiment/simulate.js';
-import { createSizeEvaluator, looksOf } from '../../../src/experiment/size/evaluate.js';
+import { checkpointsOf, createSizeEvaluator } from '../../../src/experiment/size/evaluate.js';
 import { summarise } from '../../../src/experiment/summary.js';
 import { normalQuantile } from '../../../src/kernel/math.js';
 import { createStreams } from '../../../src/kernel/random.js';
@@ -38,9 +38,9 @@ const steady =
     many(count, () => ({ took: took(run) }));
 
 test('there are few interim analyses, and the last comes after the last run', () => {
-  expect(looksOf(100)).toEqual([5, 10, 20, 40, 80, 100]);
-  expect(looksOf(5)).toEqual([5]);
-  expect(looksOf(2)).toEqual([2]);
+  expect(checkpointsOf(100)).toEqual([5, 10, 20, 40, 80, 100]);
+  expect(checkpointsOf(5)).toEqual([5]);
+  expect(checkpointsOf(2)).toEqual([2]);
 });
 
 test('a clear case takes few runs, a close one takes more, and a very close one stays undecided', () => {
@@ -145,7 +145,7 @@ test('repeated testing does not exceed the requested error rate', () => {
     );
     if (verdict === 'pass') meets += 1;
     if (verdict === 'fail') fails += 1;
-    if (looksOf(40).some((runs) => isBelow(draws.slice(0, runs)))) naive += 1;
+    if (checkpointsOf(40).some((runs) => isBelow(draws.slice(0, runs)))) naive += 1;
   }
   expect(meets).toBeLessThanOrEqual(34);
   expect(fails).toBeLessThanOrEqual(34);

@@ -1,6 +1,6 @@
 /** The observer does not affect the run, agrees with the records of clients and stations, and frees old requests. */
 import { expect, test } from 'vitest';
-import { isAnswered } from '../../../src/analysis/history/history.js';
+import { hasResponse } from '../../../src/analysis/history/history.js';
 import { system as definition } from '../../../src/analysis/results/system.js';
 import { simulateAndFollow } from '../../../src/experiment/follow.js';
 import { simulate } from '../../../src/experiment/simulate.js';
@@ -67,7 +67,7 @@ test.each(Array.from({ length: effort(3, 200) }, (_, i) => `${i}`))(
       ({ invokedAt }) => invokedAt >= chaos.warmUp && invokedAt < chaos.duration,
     );
     expect(paths[0]!.operations).toBe(measured.length);
-    expect(edges[0]!.failed).toBe(measured.filter((each) => !isAnswered(each)).length / measured.length);
+    expect(edges[0]!.failed).toBe(measured.filter((each) => !hasResponse(each)).length / measured.length);
     expect(paths[0]!.mean_ms).toBeCloseTo(edges[0]!.mean_ms, 6);
     for (const each of [...edges, ...nodes])
       expect(each.waiting_ms + each.working_ms + each.calling_ms + each.network_ms).toBeCloseTo(

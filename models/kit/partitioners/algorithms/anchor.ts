@@ -60,7 +60,7 @@ export interface ProbeCounts {
 }
 
 /** Returns the function from a key to a bucket with a member. */
-export function createAnchor({ table, vacant }: Layout): (key: Key, tally?: ProbeCounts) => number {
+export function createAnchor({ table, vacant }: Layout): (key: Key, counts?: ProbeCounts) => number {
   const buckets = table.length;
   invariant(vacant.length < buckets, 'at least one bucket has a member');
   const A = new Int32Array(buckets);
@@ -76,7 +76,7 @@ export function createAnchor({ table, vacant }: Layout): (key: Key, tally?: Prob
     L[last] = L[b]!;
     K[b] = last;
   }
-  return (key, tally) => {
+  return (key, counts) => {
     let b = remainder(key.high, key.low, buckets);
     let probes = 1;
     while (A[b]! > 0) {
@@ -86,7 +86,7 @@ export function createAnchor({ table, vacant }: Layout): (key: Key, tally?: Prob
       for (; A[h]! >= A[b]!; probes++) h = K[h]!;
       b = h;
     }
-    if (tally !== undefined) tally.looks = probes;
+    if (counts !== undefined) counts.looks = probes;
     return b;
   };
 }

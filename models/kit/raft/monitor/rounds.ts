@@ -47,8 +47,8 @@ export const roundNotBegun = (watch: Watch, state: State, { id, round }: Peer): 
  */
 export function checkForfeited(watch: Watch, seen: Seen, state: State): Found {
   if (!state.transfer?.sent) return undefined;
-  const asked = watch.handovers.get(state.term) ?? new Set();
-  watch.handovers.set(state.term, asked.add(state.transfer.target));
+  const requested = watch.handovers.get(state.term) ?? new Set();
+  watch.handovers.set(state.term, requested.add(state.transfer.target));
   watch.checked['undisturbed-leader'] += 1;
   if (state.leaseForfeited) return undefined;
   return {
@@ -71,16 +71,16 @@ export function checkQuorumHeard(watch: Watch, seen: Seen, state: State): Found 
 }
 
 /** Dissertation §6.4: a round is complete when a quorum of voters has acknowledged it. */
-export function checkRoundAnswered(watch: Watch, seen: Seen, state: State): Found {
+export function checkRoundAcknowledged(watch: Watch, seen: Seen, state: State): Found {
   const round = state.confirmedRound;
   watch.checked['check-quorum'] += 1;
-  const answered = (voter: number) => voter === seen.id || (state.peers.get(voter)?.round ?? 0) >= round;
+  const hasResponded = (voter: number) => voter === seen.id || (state.peers.get(voter)?.round ?? 0) >= round;
   const { config } = state.configs[state.configs.length - 1]!;
   // Membership may have changed in the same step, after the round was complete.
-  if (isQuorum(config, answered) || (seen.config !== undefined && isQuorum(seen.config, answered))) {
+  if (isQuorum(config, hasResponded) || (seen.config !== undefined && isQuorum(seen.config, hasResponded))) {
     return undefined;
   }
-  const who = state.peers.keys().filter(answered).map(watch.name);
+  const who = state.peers.keys().filter(hasResponded).map(watch.name);
   return {
     rule: 'check-quorum',
     explanation: `${watch.name(seen.id)}, leader of term ${state.term}, treated round ${round} as complete without a quorum. Nodes that acknowledged it: ${who.join(', ') || 'none'}. The voters are ${JSON.stringify(config)}.`,

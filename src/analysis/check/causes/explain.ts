@@ -18,7 +18,7 @@ export interface Causes {
 export function explainFinding(causes: Causes, finding: Finding): Explanation {
   const { history } = causes;
   const vocabulary = vocabularyFor(causes);
-  const { sentence, chains } = wordsOn(finding, causes, vocabulary);
+  const { sentence, chains } = explanationOf(finding, causes, vocabulary);
   const steps = chains.flatMap((chain) => stepsOf(chain, causes, vocabulary));
   const involved =
     'nodes' in finding
@@ -70,7 +70,7 @@ function versionsIn(
   }
 }
 
-function wordsOn(
+function explanationOf(
   finding: Finding,
   causes: Causes,
   vocabulary: Vocabulary,

@@ -37,17 +37,17 @@ export function lanesOf(history: SessionHistory, happened: Uint8Array): Lanes {
   const lanes: number[][] = [];
   const branches: Link[] = [];
   const open = new Int32Array(history.sessions).fill(NONE);
-  const answered = new Int32Array(history.sessions).fill(NONE);
+  const responded = new Int32Array(history.sessions).fill(NONE);
   for (let i = 0; i < nodes; i++) {
     if (happened[i] === 0) continue;
     const s = session[i]!;
     if (open[s] === NONE) {
       open[s] = lanes.push([]) - 1;
-      if (answered[s] !== NONE) branches.push({ from: answered[s]!, to: i });
+      if (responded[s] !== NONE) branches.push({ from: responded[s]!, to: i });
     }
     lane[i] = open[s]!;
     place[i] = lanes[open[s]!]!.push(i) - 1;
-    if (operations[i]!.outcome === 'ok') answered[s] = i;
+    if (operations[i]!.outcome === 'ok') responded[s] = i;
     else open[s] = NONE;
   }
   return { nodes, lane, place, lanes, silentFrom: lanes.length, branches };

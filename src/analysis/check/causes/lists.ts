@@ -48,32 +48,32 @@ export function listResponsesOf(history: SessionHistory): ListResponses {
 
 /** Checks the reads for which `of` is true. */
 export function findInLists(
-  answers: ListResponses,
+  responses: ListResponses,
   of: (operation: number) => boolean,
 ): { readonly found: Finding | NotFound; readonly lanes: Lanes; readonly links: readonly Link[] } {
-  const wrong = wrongElements(answers, of);
-  if (wrong !== undefined) return { found: wrong, lanes: answers.lanes, links: [] };
-  const oddElements = answers.lists.odd.reduce((sum, { elements }) => sum + elements.length, 0);
-  if (oddElements > ODD_MAX) return { found: 'too large', lanes: answers.lanes, links: [] };
-  const causes = knownCauses(answers);
-  return { ...causes, found: findInCauses(answers, causes, of) };
+  const wrong = wrongElements(responses, of);
+  if (wrong !== undefined) return { found: wrong, lanes: responses.lanes, links: [] };
+  const oddElements = responses.lists.odd.reduce((sum, { elements }) => sum + elements.length, 0);
+  if (oddElements > ODD_MAX) return { found: 'too large', lanes: responses.lanes, links: [] };
+  const causes = knownCauses(responses);
+  return { ...causes, found: findInCauses(responses, causes, of) };
 }
 
 function findInCauses(
-  answers: ListResponses,
+  responses: ListResponses,
   { lanes, links }: { readonly lanes: Lanes; readonly links: readonly Link[] },
   of: (operation: number) => boolean,
 ): Finding | NotFound {
-  const { history, lists } = answers;
+  const { history, lists } = responses;
   const past = pastOf(lanes, links);
   if (past.kind === 'too large') return 'too large';
   if (past.kind === 'circle')
     return { kind: 'circle', nodes: past.nodes.filter((node) => node < history.operations.length) };
   return (
-    lackingIn(answers, past, of) ??
+    lackingIn(responses, past, of) ??
     [...lists.longest, ...lists.odd].reduce<Finding | undefined>(
-      (found, answer) =>
-        found ?? (answer && of(answer.operation) ? disorder(answer, past, lanes) : undefined),
+      (found, response) =>
+        found ?? (response && of(response.operation) ? disorder(response, past, lanes) : undefined),
       undefined,
     ) ??
     'nothing'
@@ -86,9 +86,9 @@ export function wrongElements(
   of: (operation: number) => boolean,
 ): Finding | undefined {
   const { operations, key } = history;
-  for (const answer of [...lists.longest, ...lists.odd]) {
-    if (answer === undefined || !of(answer.operation)) continue;
-    const { operation: read, elements } = answer;
+  for (const response of [...lists.longest, ...lists.odd]) {
+    if (response === undefined || !of(response.operation)) continue;
+    const { operation: read, elements } = response;
     const values = operations[read]!.output;
     const list = Array.isArray(values) ? values : [];
     if (list.some((value) => history.isUnheardOf(key[read]!, value))) return { kind: 'unheard of', read };

@@ -21,7 +21,7 @@ export function isKeyed(name: string, { events, tuples }: HistoryText, keyed: bo
  */
 function arePairs(clients: readonly HistoryEvent[]): boolean {
   const isPair = ({ value }: HistoryEvent) => Array.isArray(value) && value.length === 2 && value[0] !== null;
-  const asks = clients.filter(({ type, f }) => type === 'invoke' && isRead(f));
+  const invocations = clients.filter(({ type, f }) => type === 'invoke' && isRead(f));
   const isOpen = ({ value }: HistoryEvent) => Array.isArray(value) && value[1] === null;
-  return asks.length > 0 && clients.every(isPair) && asks.every(isOpen);
+  return invocations.length > 0 && clients.every(isPair) && invocations.every(isOpen);
 }

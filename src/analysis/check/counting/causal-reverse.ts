@@ -57,8 +57,8 @@ export const causalReverse: CountingChecker = {
       left -= wanted;
       const missing = acknowledged.slice(0, wanted).filter((number) => seenBy[number] !== at);
       const latestWrite = writes[latest]!;
-      const told = missing.map((number) => values.values[number]!);
-      wrong.push({ read, latest: latestWrite, before: wanted, missing: told });
+      const descriptions = missing.map((number) => values.values[number]!);
+      wrong.push({ read, latest: latestWrite, before: wanted, missing: descriptions });
     }
     return {
       verdict: count === 0 ? 'pass' : 'fail',

@@ -53,7 +53,7 @@ export const counter: CountingChecker = {
       },
     });
     const errors = reads.filter(
-      ({ operation, lower: low, upper: high }) => answerOf(operation) < low || answerOf(operation) > high,
+      ({ operation, lower: low, upper: high }) => responseOf(operation) < low || responseOf(operation) > high,
     );
     return {
       verdict: errors.length === 0 ? 'pass' : 'fail',
@@ -61,16 +61,16 @@ export const counter: CountingChecker = {
       map: { reads: reads.map(tripleOf), errors: errors.map(tripleOf) },
       failures: reportOnce(
         errors,
-        (read) => (answerOf(read.operation) < read.lower ? 'too low' : 'too high'),
+        (read) => (responseOf(read.operation) < read.lower ? 'too low' : 'too high'),
         (read) => explainError(read, operations, lastRight(read, reads, errors)),
       ),
     };
   },
 };
 
-const answerOf = ({ output }: Operation): number => output as number;
+const responseOf = ({ output }: Operation): number => output as number;
 
-const tripleOf = ({ operation, lower, upper }: Read) => [lower, answerOf(operation), upper];
+const tripleOf = ({ operation, lower, upper }: Read) => [lower, responseOf(operation), upper];
 
 export function malformedAmount(operation: Operation): string | undefined {
   const { f, outcome, output } = operation;
@@ -100,10 +100,10 @@ function explainError(
     (one) => one.f !== 'read' && one.outcome !== 'fail' && one.start < end && one.end > since,
   );
   const bound =
-    answerOf(operation) < lower
+    responseOf(operation) < lower
       ? `the changes acknowledged before the read began (event ${start}) make the counter at least ${lower}`
       : `the changes attempted by then make the counter at most ${upper}`;
-  const explanation = `process ${process} read ${answerOf(operation)} (event ${end}), but ${bound}`;
+  const explanation = `process ${process} read ${responseOf(operation)} (event ${end}), but ${bound}`;
   return {
     explanation,
     window: [...(right === undefined ? [] : [right]), operation, ...meanwhile].sort(byStart),

@@ -9,8 +9,8 @@ const SHOWN_MAX = 48;
 
 export const uniqueIds: CountingChecker = {
   check(operations): CountingResult {
-    const answered = operations.filter(({ outcome }) => outcome === 'ok');
-    const ids = answered.map(({ output }) => output);
+    const succeeded = operations.filter(({ outcome }) => outcome === 'ok');
+    const ids = succeeded.map(({ output }) => output);
     const twice = entriesOf(bagOf(ids)).filter(({ count }) => count > 1);
     const worst = [...twice].sort((a, b) => b.count - a.count).slice(0, SHOWN_MAX);
     worst.sort((a, b) => compareJson(a.value, b.value));
@@ -24,7 +24,7 @@ export const uniqueIds: CountingChecker = {
         duplicated: Object.fromEntries(worst.map(({ value, count }) => [nameOfJson(value), count])),
         range: rangeOf(ids),
       },
-      failures: someOf(explainSome(worst, ({ value, count }) => explainTwice(value, count, answered))),
+      failures: someOf(explainSome(worst, ({ value, count }) => explainTwice(value, count, succeeded))),
     };
   },
 };
@@ -38,9 +38,9 @@ function rangeOf(ids: readonly Json[]): readonly Json[] {
   return [least, greatest];
 }
 
-function explainTwice(value: Json, count: number, answered: readonly Operation[]) {
+function explainTwice(value: Json, count: number, succeeded: readonly Operation[]) {
   const key = jsonKey(value);
-  const window = answered.filter(({ output }) => jsonKey(output) === key);
+  const window = succeeded.filter(({ output }) => jsonKey(output) === key);
   const [first, second] = window as [Operation, Operation];
   const who = `process ${first.process} (event ${first.end}) and process ${second.process} (event ${second.end})`;
   const more = count > 2 ? `, ${count} times in all` : '';

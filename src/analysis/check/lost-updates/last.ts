@@ -19,7 +19,7 @@ export function lastWrites({ operations, key, keys }: SessionHistory): number[] 
 /** For each key, the reads that began after all writes completed. There are none if a write never completed. */
 export function readsAfterAll(
   { operations, key, keys }: SessionHistory,
-  answers: (operation: Operation) => boolean,
+  isFinalRead: (operation: Operation) => boolean,
 ): readonly (readonly number[])[] {
   const written = new Float64Array(keys).fill(-1);
   operations.forEach(({ f, end }, i) => {
@@ -28,7 +28,7 @@ export function readsAfterAll(
   const found: number[][] = Array.from({ length: keys }, () => []);
   operations.forEach((operation, i) => {
     const k = key[i]!;
-    if (k === NONE || operation.outcome !== 'ok' || !answers(operation)) return;
+    if (k === NONE || operation.outcome !== 'ok' || !isFinalRead(operation)) return;
     if (operation.start > written[k]!) found[k]!.push(i);
   });
   return found;

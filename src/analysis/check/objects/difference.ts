@@ -10,18 +10,22 @@ export interface Difference {
 }
 
 /** For lists, and for sets (`ordered` false). */
-export function differenceOf(state: readonly Json[], answer: readonly Json[], ordered: boolean): Difference {
-  const [held, shown] = [new Set(state.map(jsonKey)), new Set(answer.map(jsonKey))];
+export function differenceOf(
+  state: readonly Json[],
+  response: readonly Json[],
+  ordered: boolean,
+): Difference {
+  const [held, shown] = [new Set(state.map(jsonKey)), new Set(response.map(jsonKey))];
   const lacking = state.filter((value) => !shown.has(jsonKey(value)));
-  const strange = answer.filter((value) => !held.has(jsonKey(value)));
+  const strange = response.filter((value) => !held.has(jsonKey(value)));
   const parts = [
     ...(lacking.length > 0 ? [`lacks ${showList(lacking)}`] : []),
     ...(strange.length > 0 ? [`also contains ${showList(strange)}`] : []),
   ];
   const size = lacking.length + strange.length;
   if (size > 0 || !ordered) return { size, text: parts.join(' and ') };
-  const at = answer.findIndex((value, i) => state[i] === undefined || jsonKey(value) !== jsonKey(state[i]));
+  const at = response.findIndex((value, i) => state[i] === undefined || jsonKey(value) !== jsonKey(state[i]));
   if (at === -1) return { size: 1, text: 'is shorter' };
   const instead = state[at] === undefined ? 'the end' : showJson(state[at]);
-  return { size: 1, text: `has ${showJson(answer[at]!)} in place of ${instead}` };
+  return { size: 1, text: `has ${showJson(response[at]!)} in place of ${instead}` };
 }

@@ -28,11 +28,11 @@ export const firstEndingAfter = (latestEnds: Float64Array, position: number): nu
 
 /** For each element (two characters), the latest end of a read that contains it. */
 function seenUntil(
-  answers: readonly { readonly text: string; readonly end: number }[],
+  responses: readonly { readonly text: string; readonly end: number }[],
 ): ReadonlyMap<string, number> {
   const until = new Map<string, number>();
   let longest = '';
-  for (const { text, end } of [...answers].sort((a, b) => b.end - a.end)) {
+  for (const { text, end } of [...responses].sort((a, b) => b.end - a.end)) {
     // Reads mostly share a prefix, which need not be scanned again.
     if (longest.startsWith(text)) continue;
     for (let at = 0; at < text.length; at += 2) {
@@ -53,20 +53,20 @@ function seenUntil(
 export function foreseeGrowth(
   reads: readonly Operation[],
   codes: ValueCodes,
-  answer: (read: Operation) => string,
+  responseOf: (read: Operation) => string,
   has: (seen: string, state: string) => boolean,
 ): Required<Pick<Foresight<string>, 'viable' | 'fade' | 'matters'>> {
-  const until = seenUntil(reads.map((read) => ({ text: answer(read), end: read.end })));
+  const until = seenUntil(reads.map((read) => ({ text: responseOf(read), end: read.end })));
   const latestEnds = latestEndsOf(reads);
   return {
     viable(state, position) {
       const next = reads[firstAfter(reads, position)];
-      return next === undefined || has(answer(next), state);
+      return next === undefined || has(responseOf(next), state);
     },
     fade(state, position) {
       if (firstAfter(reads, position) < reads.length) return state;
       for (let index = firstEndingAfter(latestEnds, position); index < reads.length; index++) {
-        if (has(answer(reads[index]!), state)) return state;
+        if (has(responseOf(reads[index]!), state)) return state;
       }
       return LOST;
     },

@@ -7,14 +7,14 @@ import { createValueCodes, isList, listOf, showJson } from './value.js';
 /** Initially empty by default. A read that returns `null` saw the empty list, as in Elle. */
 export function listAppend(): Specification<string> {
   const codes = createValueCodes();
-  const answer = (call: Call) => (isList(call.output) ? codes.codes(call.output) : '');
+  const responseOf = (call: Call) => (isList(call.output) ? codes.codes(call.output) : '');
   return {
     name: 'list-append',
     functions: ['append', 'read', 'r'],
     initial: (option) => (option === undefined || isList(option) ? codes.codes(option ?? []) : ILLEGAL),
     step(state, call) {
       if (call.f === 'append') return state === LOST ? LOST : state + codes.code(call.input);
-      return call.outcome !== 'ok' || answer(call) === state ? state : ILLEGAL;
+      return call.outcome !== 'ok' || responseOf(call) === state ? state : ILLEGAL;
     },
     key: (state) => state,
     describeState: (state) =>
@@ -29,7 +29,7 @@ export function listAppend(): Specification<string> {
     isRead: (call) => call.f !== 'append',
     foresee: (operations) => {
       const reads = operations.filter((call) => call.f !== 'append' && call.outcome === 'ok');
-      return foreseeGrowth(reads, codes, answer, (seen, state) => seen.startsWith(state));
+      return foreseeGrowth(reads, codes, responseOf, (seen, state) => seen.startsWith(state));
     },
   };
 }

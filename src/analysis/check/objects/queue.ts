@@ -26,7 +26,7 @@ export function queue(): Specification<string> {
     key: (state) => state,
     describeState: (state) => showJson(codes.values(state)),
     describeCall,
-    isRead: isEmptyAnswer,
+    isRead: isEmptyResponse,
     decide: (operations, initial) => decideQueue(operations, codes.values(initial), FIFO, codes.codes),
   };
 }
@@ -97,7 +97,7 @@ function findCode(state: string, code: string): number {
 }
 
 /** A `dequeue` that found the queue empty does not change it. */
-const isEmptyAnswer = (call: Call) => call.f === 'dequeue' && call.outcome === 'ok' && call.output === null;
+const isEmptyResponse = (call: Call) => call.f === 'dequeue' && call.outcome === 'ok' && call.output === null;
 
 function describeCall(call: Call): string {
   if (call.f === 'enqueue') return `enqueue ${showJson(call.input)}`;

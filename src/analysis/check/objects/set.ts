@@ -21,14 +21,14 @@ import {
 /** Initially empty by default. A read that returns `null` saw the empty set. */
 export function set(): Specification<string> {
   const codes = createValueCodes();
-  const answers = new WeakMap<readonly Json[], string>();
+  const responses = new WeakMap<readonly Json[], string>();
   /** The state: sorted codes of the elements. */
   const setOf = (list: Json): string => {
     if (!isList(list)) return '';
-    let text = answers.get(list);
+    let text = responses.get(list);
     if (text === undefined) {
       text = [...new Set(list.map(codes.code))].sort().join('');
-      answers.set(list, text);
+      responses.set(list, text);
     }
     return text;
   };
@@ -62,9 +62,9 @@ function step(
   if (call.f === 'read') return call.outcome !== 'ok' || setOf(call.output) === state ? state : ILLEGAL;
   if (call.f === 'contains') {
     if (call.outcome !== 'ok') return state;
-    const answer = isList(call.output) ? call.output[1] : call.output;
+    const response = isList(call.output) ? call.output[1] : call.output;
     const element = isList(call.input) && isList(call.output) ? (call.input[0] as Json) : call.input;
-    return isThere(state, codes.code(element)) === (answer === true) ? state : ILLEGAL;
+    return isThere(state, codes.code(element)) === (response === true) ? state : ILLEGAL;
   }
   if (state === LOST) return LOST;
   const element = codes.code(call.input);
@@ -82,8 +82,8 @@ const placeOf = (state: string, element: string): number =>
 
 function describeCall(call: Call): string {
   if (call.f === 'read') return call.outcome === 'ok' ? `read ${showJson(call.output)}` : 'read';
-  const answer = call.f === 'contains' && call.outcome === 'ok' ? `: ${showJson(call.output)}` : '';
-  return `${call.f} ${showJson(call.input)}${answer}`;
+  const response = call.f === 'contains' && call.outcome === 'ok' ? `: ${showJson(call.output)}` : '';
+  return `${call.f} ${showJson(call.input)}${response}`;
 }
 
 /** Without removals, every later read contains all current elements. */
@@ -94,9 +94,9 @@ function foresee(
 ): Foresight<string> {
   if (operations.some((call) => call.f === 'remove' || call.f === 'contains')) return {};
   const reads = operations.filter((call) => call.f === 'read' && call.outcome === 'ok');
-  const answer = (read: Operation) => setOf(read.output);
+  const responseOf = (read: Operation) => setOf(read.output);
   return {
-    ...foreseeGrowth(reads, codes, answer, (seen, state) => missing(state, seen) !== undefined),
+    ...foreseeGrowth(reads, codes, responseOf, (seen, state) => missing(state, seen) !== undefined),
     reach(state, read, open) {
       const goal = setOf(read.output);
       const elements = state === LOST ? undefined : missing(state, goal);

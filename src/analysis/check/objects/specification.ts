@@ -94,13 +94,13 @@ export interface Contradiction {
   /** The operations that contradict each other. */
   readonly window: readonly Operation[];
   /** The explanation, without its opening sentence, which names the operation and its completion. */
-  readonly because: readonly Word[];
+  readonly because: readonly ExplanationPart[];
   /** Whether `because` is complete without that opening sentence. */
   readonly whole?: true;
 }
 
 /** Text, or an operation to be shown by its name or by the time of one of its events. */
-export type Word =
+export type ExplanationPart =
   | string
   | { readonly nameOf: Operation }
   | { readonly invocationOf: Operation }

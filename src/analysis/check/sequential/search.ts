@@ -42,7 +42,7 @@ export type Found =
 /** Maximum number of characters for remembering failures. */
 const REMEMBERED_MAX = 100_000_000;
 /** Number of lanes or keys that can be examined in the time of one step of a specification. */
-const LOOKS_PER_STEP = 16;
+const LOOKUPS_PER_STEP = 16;
 
 interface Choice {
   /** Number of operations taken before it. */
@@ -59,7 +59,7 @@ export function searchOrder(ordering: Ordering, stepsMax: number): Found {
   const isRead = operations.map((operation) => spec.isRead?.(operation) === true);
   const trail: { readonly node: number; readonly before: State }[] = [];
   const failed = new Set<string>();
-  const rest = (lanes.lanes.length + keys) / LOOKS_PER_STEP;
+  const rest = (lanes.lanes.length + keys) / LOOKUPS_PER_STEP;
   let remembered = 0;
   let steps = 0;
   let deadEnd = deadEndNow();

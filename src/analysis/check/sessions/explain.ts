@@ -60,11 +60,11 @@ export function vocabularyFor({ history, object }: Pick<Explaining, 'history' | 
   const on = (i: number) =>
     operations[i]!.key === undefined ? '' : ` on key ${showJson(operations[i]!.key!)}`;
   const name = (i: number) => `${nameOf(model, operations[i]!)}${on(i)}`;
-  const answered = vocabularyForOperation(object, timed);
+  const vocabularyAtResponse = vocabularyForOperation(object, timed);
   return {
     name,
     on,
-    answered: (i) => answered(operations[i]!),
+    answered: (i) => vocabularyAtResponse(operations[i]!),
     value: (version) =>
       version >= operations.length ? 'the initial value' : showJson(writtenBy(operations[version]!)!),
     process: (i) => `process ${operations[i]!.process}`,

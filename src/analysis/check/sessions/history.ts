@@ -104,7 +104,7 @@ export function readHistory(
   // A write without a unique value cannot be matched with reads.
   for (let i = 0; i < count; i++)
     if (writes[i] === 1 && find(key[i]!, writtenBy(operations[i]!)!) !== i) writes[i] = 0;
-  const { saw, seen, replaces } = answers(operations, isOfLists, { key, find });
+  const { saw, seen, replaces } = collectResponses(operations, isOfLists, { key, find });
   const { slot, slots } = pairsOf(session, key, keys.size);
   const counts = { keys: keys.size, sessions: sessions.size, slots, overlap, opening };
   const values = { first, find, isUnheardOf, failedWrite };
@@ -154,7 +154,7 @@ export function pairsOf(
   return { slot, slots: numbers.size };
 }
 
-function answers(
+function collectResponses(
   operations: readonly Operation[],
   isOfLists: boolean,
   { key, find }: Pick<SessionHistory, 'key' | 'find'>,

@@ -25,11 +25,11 @@ export interface Lists {
 export function readLists(history: SessionHistory): Lists {
   const { operations, key, saw, seen } = history;
   const raw: ({ readonly operation: number; readonly list: readonly Json[] } | undefined)[] = [];
-  const answers: { readonly operation: number; readonly list: readonly Json[] }[] = [];
+  const responses: { readonly operation: number; readonly list: readonly Json[] }[] = [];
   operations.forEach(({ f, outcome, output }, operation) => {
     if (!isRead(f) || outcome !== 'ok') return;
     const list = isList(output) ? output : [];
-    answers.push({ operation, list });
+    responses.push({ operation, list });
     if (list.length > (raw[key[operation]!]?.list.length ?? -1)) raw[key[operation]!] = { operation, list };
   });
   const versions = (operation: number, list: readonly Json[]): Odd => {
@@ -39,7 +39,7 @@ export function readLists(history: SessionHistory): Lists {
   };
   const longest = raw.map((each) => each && versions(each.operation, each.list));
   const odd: Odd[] = [];
-  for (const { operation, list } of answers) {
+  for (const { operation, list } of responses) {
     const k = key[operation]!;
     if (!begins(raw[k]!.list, list)) odd.push(versions(operation, list));
     else saw[operation] = list.length === 0 ? history.first(k) : longest[k]!.elements[list.length - 1]!;
@@ -51,8 +51,8 @@ const begins = (whole: readonly Json[], part: readonly Json[]): boolean =>
   whole === part || part.every((item, i) => item === whole[i] || sameJson(item, whole[i]!));
 
 /** A prefix of the longest read, as versions. */
-export function beginning({ operations, key }: SessionHistory, { longest }: Lists, answer: number): Odd {
-  const { output } = operations[answer]!;
+export function beginning({ operations, key }: SessionHistory, { longest }: Lists, response: number): Odd {
+  const { output } = operations[response]!;
   const length = isList(output) ? output.length : 0;
-  return { operation: answer, elements: longest[key[answer]!]?.elements.slice(0, length) ?? [] };
+  return { operation: response, elements: longest[key[response]!]?.elements.slice(0, length) ?? [] };
 }

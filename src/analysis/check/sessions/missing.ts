@@ -55,13 +55,13 @@ export function findMissing(
     if (lacking !== undefined) return { answer, ...lacking, late: false };
   }
   if (elements.size === 0) return 'nothing';
-  for (const answer of [...lists.odd, ...lists.longest]) {
-    if (answer === undefined) continue;
-    const places = new Map(answer.elements.map((version, place) => [version, place]));
+  for (const response of [...lists.odd, ...lists.longest]) {
+    if (response === undefined) continue;
+    const places = new Map(response.elements.map((version, place) => [version, place]));
     visits += places.size;
-    for (const [place, element] of answer.elements.entries()) {
+    for (const [place, element] of response.elements.entries()) {
       const own = elements.get(element);
-      if (own === undefined || !of(element) || !(own.odd || odd.has(answer.operation))) continue;
+      if (own === undefined || !of(element) || !(own.odd || odd.has(response.operation))) continue;
       const needs = own.needs();
       visits += needs.length;
       if (visits > VISITS_MAX) return 'ran out';
@@ -69,7 +69,7 @@ export function findMissing(
       const lacking = needs.find((each) => !isThere(each));
       if (lacking === undefined) continue;
       const late = places.has(lacking.version);
-      return { answer: answer.operation, version: lacking.version, because: element, late };
+      return { answer: response.operation, version: lacking.version, because: element, late };
     }
   }
   return 'nothing';
@@ -86,32 +86,32 @@ function needsOf(
   if (odd.size === 0 && guarantee !== 'monotonic-writes') return needs;
   /** By session and key: its appends, the elements it has seen, and its last read. */
   const appends = new Map<number, number[]>();
-  const answers = new Map<number, number>();
-  const shownBy = (answer: number): Need[] =>
-    (odd.get(answer) ?? beginning(history, lists, answer)).elements.map((version) => ({
+  const responses = new Map<number, number>();
+  const shownBy = (response: number): Need[] =>
+    (odd.get(response) ?? beginning(history, lists, response)).elements.map((version) => ({
       version,
-      because: answer,
+      because: response,
     }));
   for (const [i, { f, outcome }] of operations.entries()) {
     const at = slot[i]!;
     if (at === NONE) continue;
     const own = appends.get(at) ?? [];
-    const answered = answers.get(at);
+    const responded = responses.get(at);
     if (writes[i] === 1) {
       const previous = own.at(-1);
       if (guarantee === 'monotonic-writes' && previous !== undefined)
         needs.elements.set(i, { odd: true, needs: () => [{ version: previous, because: previous }] });
-      if (guarantee === 'writes-follow-reads' && answered !== undefined)
-        needs.elements.set(i, { odd: odd.has(answered), needs: () => shownBy(answered) });
+      if (guarantee === 'writes-follow-reads' && responded !== undefined)
+        needs.elements.set(i, { odd: odd.has(responded), needs: () => shownBy(responded) });
       if (outcome !== 'ok') continue;
       own.push(i);
       appends.set(at, own);
     } else if (isRead(f) && outcome === 'ok') {
       if (guarantee === 'read-your-writes' && odd.has(i))
         needs.answers.push([i, own.map((version) => ({ version, because: version }))]);
-      if (guarantee === 'monotonic-reads' && answered !== undefined && (odd.has(i) || odd.has(answered)))
-        needs.answers.push([i, shownBy(answered)]);
-      answers.set(at, i);
+      if (guarantee === 'monotonic-reads' && responded !== undefined && (odd.has(i) || odd.has(responded)))
+        needs.answers.push([i, shownBy(responded)]);
+      responses.set(at, i);
     }
   }
   return needs;

@@ -49,7 +49,7 @@ export function gapOfServer(
   /** For each server, observing session and key, the previous read. */
   const before = new Int32Array(slots).fill(NONE);
   for (let i = 0; i < operations.length; i++) {
-    const told = saw[i]!;
+    const reported = saw[i]!;
     const who = observer[i]!;
     if (who === NONE) continue;
     const gap =
@@ -57,11 +57,11 @@ export function gapOfServer(
       otherKey(i, latest[who]!, (writer) => showed.get(who * sessions + writer), known);
     if (gap !== undefined) return gap;
     before[slot[i]!] = i;
-    if (told >= operations.length) continue;
-    const place = who * sessions + session[told]!;
+    if (reported >= operations.length) continue;
+    const place = who * sessions + session[reported]!;
     const shown = showed.get(place);
-    if (shown === undefined || saw[shown]! < told) showed.set(place, i);
-    latest[who] = Math.max(latest[who]!, told);
+    if (shown === undefined || saw[shown]! < reported) showed.set(place, i);
+    latest[who] = Math.max(latest[who]!, reported);
   }
   return undefined;
 }
@@ -144,18 +144,18 @@ interface Known {
 /** The server showed a write to this key, and now a version that must come before it. */
 function sameKey(
   i: number,
-  earlierAnswer: number,
+  earlierResponse: number,
   { links, order: { rank }, history: { saw }, of }: Known,
 ): Gap | undefined {
-  if (earlierAnswer === NONE) return undefined;
-  const later = saw[earlierAnswer]!;
+  if (earlierResponse === NONE) return undefined;
+  const later = saw[earlierResponse]!;
   const because = later < links.before.length ? links.before[later]! : NONE;
   if (because === NONE) return undefined;
   const earlier = links.earlierBy(because);
   if (earlier !== saw[i] || !of(later)) return undefined;
   // If the recorded order of the writes is correct, the server has instead lost the later write.
   if (rank[later]! > rank[earlier]!) return undefined;
-  return { showed: earlierAnswer, lacked: i, earlier, because };
+  return { showed: earlierResponse, lacked: i, earlier, because };
 }
 
 /**
@@ -169,7 +169,7 @@ function otherKey(
   { links, order, history, of }: Known,
 ): Gap | undefined {
   const { session, saw, operations } = history;
-  const told = saw[i]!;
+  const reported = saw[i]!;
   const search = (candidates: readonly number[]): Gap | undefined => {
     for (const because of candidates) {
       if (because >= latest) continue;
@@ -179,9 +179,9 @@ function otherKey(
     }
     return undefined;
   };
-  if (told >= operations.length) return search(links.fromAny(told));
+  if (reported >= operations.length) return search(links.fromAny(reported));
   const later: number[] = [];
-  order.addAfter(told, later);
+  order.addAfter(reported, later);
   for (let at = 0; at < later.length && at < LATER_MAX; at++) {
     const version = later[at]!;
     if (version >= latest) continue;

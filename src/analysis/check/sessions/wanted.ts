@@ -40,10 +40,10 @@ export function wantOrder(guarantee: GuaranteeName, wanting: Wanting): number {
 }
 
 /** Requires `earlier` to be the version that was read, or to precede it. */
-function want({ graph, history }: Wanting, earlier: number, told: number, by: number): void {
-  if (earlier === told) return;
-  graph.add(earlier, told, 'wanted', by);
-  if (told >= history.operations.length) graph.add(told, earlier, 'first', by);
+function want({ graph, history }: Wanting, earlier: number, reported: number, by: number): void {
+  if (earlier === reported) return;
+  graph.add(earlier, reported, 'wanted', by);
+  if (reported >= history.operations.length) graph.add(reported, earlier, 'first', by);
 }
 
 /** A read sees the earlier acknowledged writes of its session. */
@@ -114,10 +114,10 @@ function wantReadsBeforeWrites({ history, graph, odd, of }: Wanting): number {
       graph.add(reads + before, i, 'wanted', i);
       if (seen[i] === 1) checked++;
     }
-    const told = elements.get(i);
-    if (operations[i]!.outcome !== 'ok' || (saw[i] === NONE && told === undefined)) continue;
+    const reported = elements.get(i);
+    if (operations[i]!.outcome !== 'ok' || (saw[i] === NONE && reported === undefined)) continue;
     if (saw[i] !== NONE) graph.add(saw[i]!, reads + i, 'saw before writing', i);
-    for (const version of told ?? [])
+    for (const version of reported ?? [])
       if (version !== NONE) graph.add(version, reads + i, 'saw before writing', i);
     if (before !== NONE) graph.add(reads + before, reads + i, 'saw before writing', i);
     last[session[i]!] = i;

@@ -60,7 +60,7 @@ function faultOn(
   return other === undefined ? '' : `, while ${other.text} was active (since ${formatInstant(other.from)})`;
 }
 
-const WORDS: ReadonlyMap<string, string> = new Map([
+const DESCRIPTIONS: ReadonlyMap<string, string> = new Map([
   ['partition', 'cut off'],
   ['hold', 'held back'],
   ['pause', 'paused'],
@@ -70,8 +70,8 @@ const WORDS: ReadonlyMap<string, string> = new Map([
 ]);
 
 function befell({ kind, text, from, to }: FaultRecord, at: Instant): string {
-  const word = WORDS.get(kind) ?? `under ${text}`;
+  const description = DESCRIPTIONS.get(kind) ?? `under ${text}`;
   const until =
     to < at ? `from ${formatInstant(from)} to ${formatInstant(to)}` : `since ${formatInstant(from)}`;
-  return `${word} ${until}`;
+  return `${description} ${until}`;
 }

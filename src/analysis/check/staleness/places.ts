@@ -68,8 +68,8 @@ function placesInLists({ operations, key, saw, writes, first }: SessionHistory, 
   const write = new Float64Array(operations.length).fill(NaN);
   const shown = new Float64Array(operations.length).fill(NaN);
   for (let i = 0; i < operations.length; i++) if (writes[i] === 1) write[i] = Infinity;
-  for (const answer of longest)
-    answer?.elements.forEach((element, i) => {
+  for (const response of longest)
+    response?.elements.forEach((element, i) => {
       if (element !== NONE) write[element] = i;
     });
   for (let i = 0; i < operations.length; i++) {

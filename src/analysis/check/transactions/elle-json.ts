@@ -10,7 +10,7 @@ import type { Anomaly, TransactionResult } from '../transactions.js';
 
 export function elleJson(result: TransactionResult, transactions: readonly Transaction[]) {
   const { verdict, types, anomalies, ruledOut, alsoRuledOut } = result;
-  const isValid = verdict === 'pass';
+  const passed = verdict === 'pass';
   const shown = types.map((type) => {
     const examples = anomalies.filter((each) => each.type === type);
     return [
@@ -22,8 +22,8 @@ export function elleJson(result: TransactionResult, transactions: readonly Trans
     'valid?': validOf(verdict),
     'anomaly-types': types,
     anomalies: Object.fromEntries(shown),
-    not: isValid ? [] : ruledOut,
-    'also-not': isValid ? [] : alsoRuledOut,
+    not: passed ? [] : ruledOut,
+    'also-not': passed ? [] : alsoRuledOut,
   };
 }
 

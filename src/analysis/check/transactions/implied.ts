@@ -36,8 +36,8 @@ export function checkByLevels(
 }
 
 function ruledOutFrom(level: IsolationLevel, result: TransactionResult): TransactionResult {
-  const sure = withStronger([level]);
-  const out = new Set([...result.ruledOut, ...result.alsoRuledOut].filter((each) => sure.has(each)));
+  const implied = withStronger([level]);
+  const out = new Set([...result.ruledOut, ...result.alsoRuledOut].filter((each) => implied.has(each)));
   const ruledOut = weakest(out);
   return {
     ...result,

@@ -46,10 +46,11 @@ export function analyseListAppend(
     const order = versionOrder(key, longest);
     inspectReads(key, ofKey, { longest, first: first(key.key) }, out);
     inspectOrder(key, order, out);
-    linkKey(key, mayBeDirty ? withoutDoubtfulEnd(order) : order, ofKey, edges, index);
+    linkKey(key, mayBeDirty ? withoutUncertainEnd(order) : order, ofKey, edges, index);
   }
-  const sure = (key: Json, value: Json) => isCertain(index.keyOf(key).writes.get(identityOf(value)));
-  findInside(transactions, sure, out);
+  const isCertainWrite = (key: Json, value: Json) =>
+    isCertain(index.keyOf(key).writes.get(identityOf(value)));
+  findInside(transactions, isCertainWrite, out);
   // A list contains all its versions, so equal lists are the same version.
   findLostUpdates(transactions, () => true, out);
   const duplicateWrites = index.keys.some(({ writes }) =>
@@ -77,7 +78,7 @@ function versionOrder(key: KeyWrites, longest: Read | undefined): ReadonlyMap<Id
 }
 
 /** A last writer with an unknown outcome may have rolled back, and then unread appends do not follow it. */
-function withoutDoubtfulEnd(order: ReadonlyMap<Identity, Version>): ReadonlyMap<Identity, Version> {
+function withoutUncertainEnd(order: ReadonlyMap<Identity, Version>): ReadonlyMap<Identity, Version> {
   const versions = [...order];
   const last = versions.at(-1)?.[1].write;
   if (last?.outcome !== 'info') return order;

@@ -63,9 +63,9 @@ export function malformed(sent: Sent, expected: string): Evaluation {
 }
 
 function isWellFormed({ input, output }: Operation): boolean {
-  const asked = input as Steps;
-  if (!Array.isArray(output) || output.length !== asked.length) return false;
-  return asked.every((op, i) => {
+  const steps = input as Steps;
+  if (!Array.isArray(output) || output.length !== steps.length) return false;
+  return steps.every((op, i) => {
     const step = output[i];
     if (!Array.isArray(step) || step[0] !== op[0]) return false;
     if (op[0] === 'w' || op[0] === 'append') return step[1] === op[1] && step[2] === op[2];

@@ -36,8 +36,9 @@ export function analyseRwRegister(
   for (const [key, ofKey] of accesses.entries()) {
     link(key, ofKey, pairs[key] ?? [], index.versions.length, edges);
   }
-  const sure = (key: Json, value: Json) => isCertain(index.keyOf(key).writes.get(identityOf(value)));
-  findInside(transactions, sure, out);
+  const isCertainWrite = (key: Json, value: Json) =>
+    isCertain(index.keyOf(key).writes.get(identityOf(value)));
+  findInside(transactions, isCertainWrite, out);
   findLostUpdates(
     transactions,
     (key, value) => index.keyOf(key).writes.get(identityOf(value))?.ambiguous !== true,

@@ -78,7 +78,7 @@ function searchPart(
       const graph = alternate ? alternating(part, 'kind', path) : part;
       const steps = Math.min(budget.steps, STEPS_PER_SEARCH);
       const left: Budget = { steps };
-      const answer = shortestCycle(
+      const result = shortestCycle(
         graph,
         {
           marks: 'kind',
@@ -92,9 +92,9 @@ function searchPart(
         left,
       );
       budget.steps -= steps - left.steps;
-      if (answer.kind === 'timeout') notSearched.add(wanted);
-      if (answer.kind !== 'found') continue;
-      const links = merged(linksOf(graph, answer.cycle, alternate ? part : undefined), transactions);
+      if (result.kind === 'timeout') notSearched.add(wanted);
+      if (result.kind !== 'found') continue;
+      const links = merged(linksOf(graph, result.cycle, alternate ? part : undefined), transactions);
       const type = typeOf(links);
       cycles.push({ type, links, componentSize: part.nodes });
       known = implied([...known, type]);
@@ -155,8 +155,8 @@ export function existingCycles(
       if (count === graph.nodes) continue;
       const left: Budget = { steps: Math.min(budget.steps, STEPS_PER_SEARCH) };
       const marks: Marks = 'kinds';
-      const answer = shortestCycle(graph, { marks, closing: kinds, path: kinds, accepts: () => true }, left);
-      const cycle = answer.kind === 'found' ? answer.cycle : [];
+      const result = shortestCycle(graph, { marks, closing: kinds, path: kinds, accepts: () => true }, left);
+      const cycle = result.kind === 'found' ? result.cycle : [];
       const links = merged(linksOf(graph, cycle, alternate ? part : undefined, kinds), transactions);
       found.push({ type: name, links, componentSize: part.nodes });
       out = withStronger([...out, level]);

@@ -26,12 +26,12 @@ export interface CycleQuery {
 }
 
 /** `found` contains the consecutive edges of a cycle. `timeout` means that a cycle may still exist. */
-export type CycleAnswer =
+export type CycleSearchResult =
   | { readonly kind: 'found'; readonly cycle: readonly number[] }
   | { readonly kind: 'none' }
   | { readonly kind: 'timeout' };
 
-export function shortestCycle(graph: Graph, query: CycleQuery, budget: Budget): CycleAnswer {
+export function shortestCycle(graph: Graph, query: CycleQuery, budget: Budget): CycleSearchResult {
   const { marks, closing, path } = query;
   const mark = graph[marks];
   const { of } = components(graph, mark, path);

@@ -56,10 +56,10 @@ export function allenCunneen(queue: TwoMoments): Steady {
 function twoMoments(
   { arrivals, service, servers }: TwoMoments,
   wait: number,
-  words: Pick<Theory, 'name' | 'source' | 'assumes'>,
+  description: Pick<Theory, 'name' | 'source' | 'assumes'>,
 ): Theory {
   return {
-    ...words,
+    ...description,
     exact: false,
     predictions: ofStation({ arrivals, service, servers, wait }),
   };

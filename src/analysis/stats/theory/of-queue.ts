@@ -170,8 +170,12 @@ function anyOrder(queue: QueueDescription): Theory | undefined {
   if (queue.patience !== undefined) return undefined;
   const fifo = firstCome(queue, []);
   if (fifo === undefined || !isStable(fifo)) return undefined;
-  const words = queue.discipline === 'lifo' ? 'last come first served' : 'random order of service';
-  return { ...fifo, name: `${fifo.name}, ${words}`, assumes: fifo.assumes.replace('FIFO', words) };
+  const description = queue.discipline === 'lifo' ? 'last come first served' : 'random order of service';
+  return {
+    ...fifo,
+    name: `${fifo.name}, ${description}`,
+    assumes: fifo.assumes.replace('FIFO', description),
+  };
 }
 
 function byPriority(queue: QueueDescription, quantiles: readonly number[]): Steady | undefined {

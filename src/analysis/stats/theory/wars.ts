@@ -85,7 +85,7 @@ export function wars({
   const writes = new Float64Array(trials);
   const arrives = new Float64Array(n);
   const acknowledged = new Float64Array(n);
-  const asked = new Float64Array(n);
+  const requested = new Float64Array(n);
   const responded = new Float64Array(n);
   for (let i = 0; i < trials; i++) {
     const besideWriter = Math.floor(writer() * n);
@@ -95,8 +95,8 @@ export function wars({
       const toRead = node === besideReader ? 0 : remote;
       arrives[node] = write() + toWrite;
       acknowledged[node] = arrives[node]! + ack() + toWrite;
-      asked[node] = read() + toRead;
-      responded[node] = asked[node]! + response() + toRead;
+      requested[node] = read() + toRead;
+      responded[node] = requested[node]! + response() + toRead;
     }
     const commit = smallest(acknowledged, w);
     let latest = 0;
@@ -105,7 +105,7 @@ export function wars({
       const node = firstOf(responded);
       latest = responded[node]!;
       responded[node] = Infinity;
-      seenFrom = Math.min(seenFrom, arrives[node]! - asked[node]! - commit);
+      seenFrom = Math.min(seenFrom, arrives[node]! - requested[node]! - commit);
     }
     writes[i] = commit;
     reads[i] = latest;

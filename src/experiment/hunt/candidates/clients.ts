@@ -87,8 +87,8 @@ function* shrinkClients(group: ClientGroup, named: number): Iterable<readonly [C
   yield [{ ...group, ...plainClients(group) }, 'no retries, and sticky balancing'];
   for (const [key, value] of Object.entries(plainClients(group)))
     yield [{ ...group, [key]: value }, `${key} reset to its default`];
-  for (const { keyword: word, policy } of shrinkPolicies(policyOf(group)))
-    yield [{ ...group, ...policy }, `a reduced ${word}`];
+  for (const { keyword, policy } of shrinkPolicies(policyOf(group)))
+    yield [{ ...group, ...policy }, `a reduced ${keyword}`];
   for (const arrivals of shrinkArrivals(group.arrivals))
     yield [{ ...group, arrivals }, printArrivals(arrivals)];
 }

@@ -17,12 +17,12 @@ import { shrinkOperations } from './steps.js';
 type Models = ReadonlyMap<string, AnyModel>;
 
 export function* fewerServices(scenario: Scenario, models: Models): Iterable<ShrinkCandidate> {
-  for (const candidate of [...askedAlone(scenario), ...bypassing(scenario)])
+  for (const candidate of [...targetedDirectly(scenario), ...bypassing(scenario)])
     if (isSound(candidate.scenario, models)) yield candidate;
 }
 
 /** Clients call a service further down directly; services that it does not need are removed. Smallest systems first. */
-function askedAlone(scenario: Scenario): readonly ShrinkCandidate[] {
+function targetedDirectly(scenario: Scenario): readonly ShrinkCandidate[] {
   const { nodes, clients } = scenario;
   const fronts = new Set(clients.map(({ target }) => target));
   const systems = nodes
@@ -34,8 +34,8 @@ function askedAlone(scenario: Scenario): readonly ShrinkCandidate[] {
       const gone = nodes.map(({ name }) => name).filter((name) => !left.has(name));
       const aimed = aimedAt(scenario, new Set(gone), front);
       return manners(nodes, front.name).flatMap((manner) => {
-        const asked = clientsAsk(aimed, fronts, front, manner);
-        const rest = asked && withoutGroups(asked, ...gone);
+        const retargeted = retargetClients(aimed, fronts, front, manner);
+        const rest = retargeted && withoutGroups(retargeted, ...gone);
         return rest === undefined ? [] : [{ scenario: rest, what: `clients call ${front.name}` }];
       });
     });
@@ -59,7 +59,7 @@ function reachedFrom(nodes: readonly NodeGroup[], front: string): ReadonlySet<st
  * Redirects clients that call one of the groups in `before` to the given service. If it does not support their
  * operations, they switch to one that it does when only the load matters; otherwise returns `undefined`.
  */
-function clientsAsk(
+function retargetClients(
   scenario: Scenario,
   before: ReadonlySet<string>,
   { name, params }: NodeGroup,
@@ -69,14 +69,14 @@ function clientsAsk(
     typeof each === 'object' && 'steps' in each ? each.steps.map(({ operation }) => operation) : [],
   );
   const [first] = known.includes(OTHER) ? [] : known;
-  let asked = scenario;
+  let retargeted = scenario;
   for (const client of scenario.clients.filter(({ target }) => before.has(target))) {
     const fits = first === undefined || client.operations.every(({ f }) => known.includes(f));
     if (!fits && !isAboutLoad(scenario)) return undefined;
     const operations = fits ? client.operations : [{ f: first, weight: 1 }];
-    asked = withClients(asked, { ...client, ...manner, target: name, operations });
+    retargeted = withClients(retargeted, { ...client, ...manner, target: name, operations });
   }
-  return asked;
+  return retargeted;
 }
 
 /** Callers of a service call one of its callees instead. */
@@ -91,8 +91,8 @@ const bypassing = (scenario: Scenario): readonly ShrinkCandidate[] =>
           group === middle ? group : rerouted(group, (callee) => (callee === name ? behind : callee)),
         );
         const gone = new Set([name]);
-        const asked = clientsAsk(aimedAt({ ...scenario, nodes }, gone, next), gone, next);
-        const rest = asked && withoutGroups(asked, name);
+        const retargeted = retargetClients(aimedAt({ ...scenario, nodes }, gone, next), gone, next);
+        const rest = retargeted && withoutGroups(retargeted, name);
         return rest === undefined
           ? []
           : [{ scenario: rest, what: `${behind} is called in place of ${name}` }];
@@ -102,9 +102,13 @@ const bypassing = (scenario: Scenario): readonly ShrinkCandidate[] =>
 /** Services with fewer steps or simpler policies. */
 export function* shrinkServices(scenario: Scenario, models: Models): Iterable<ShrinkCandidate> {
   for (const group of scenario.nodes)
-    for (const [candidate, what] of [...doingLess(group), ...askingPlainly(group)]) {
-      const asked = clientsAsk(withNodes(scenario, candidate, models), new Set([group.name]), candidate);
-      if (asked !== undefined) yield { scenario: asked, what: `${group.name}: ${what}` };
+    for (const [candidate, what] of [...doingLess(group), ...withSimplePolicies(group)]) {
+      const retargeted = retargetClients(
+        withNodes(scenario, candidate, models),
+        new Set([group.name]),
+        candidate,
+      );
+      if (retargeted !== undefined) yield { scenario: retargeted, what: `${group.name}: ${what}` };
     }
 }
 
@@ -124,9 +128,9 @@ function* doingLess(group: NodeGroup): Iterable<readonly [NodeGroup, string]> {
   }
 }
 
-function* askingPlainly(group: NodeGroup): Iterable<readonly [NodeGroup, string]> {
+function* withSimplePolicies(group: NodeGroup): Iterable<readonly [NodeGroup, string]> {
   for (const [callee, policy] of Object.entries(group.calls)) {
-    const asking = (other: Partial<Policy>): NodeGroup => ({
+    const withPolicy = (other: Partial<Policy>): NodeGroup => ({
       ...group,
       calls: { ...group.calls, [callee]: other },
     });
@@ -134,9 +138,9 @@ function* askingPlainly(group: NodeGroup): Iterable<readonly [NodeGroup, string]
     yield [{ ...group, calls: others }, `calls ${callee} without a policy`];
     for (const gone of Object.keys(policy) as (keyof Policy)[]) {
       const { [gone]: __, ...rest } = policy;
-      yield [asking(rest), `calls ${callee} without ${gone}`];
+      yield [withPolicy(rest), `calls ${callee} without ${gone}`];
     }
-    for (const { keyword: word, policy: candidate } of shrinkPolicies(policy))
-      yield [asking(candidate), `calls ${callee} with a reduced ${word}`];
+    for (const { keyword, policy: candidate } of shrinkPolicies(policy))
+      yield [withPolicy(candidate), `calls ${callee} with a reduced ${keyword}`];
   }
 }

@@ -15,7 +15,7 @@ import { allSteps, changed, isHollow, timesOf, withoutStep } from '../../../sim/
 
 /** Simpler steps for an operation, the largest simplification first. */
 export function* shrinkOperations(steps: readonly Step[]): Iterable<readonly Step[]> {
-  for (const simpler of shrinkSteps(steps)) if ([...readsNothing(simpler)].length === 0) yield simpler;
+  for (const shrunk of shrinkSteps(steps)) if ([...readsNothing(shrunk)].length === 0) yield shrunk;
 }
 
 function* shrinkSteps(steps: readonly Step[]): Iterable<readonly Step[]> {
@@ -29,8 +29,8 @@ function* shrinkSteps(steps: readonly Step[]): Iterable<readonly Step[]> {
 
 function* shrinkInside(step: Step): Iterable<Step> {
   for (const part of insideOf(step).ways)
-    for (const simpler of shrinkSteps(part)) {
-      const next = changed(step, { steps: (each) => (each === part ? simpler : each) });
+    for (const shrunk of shrinkSteps(part)) {
+      const next = changed(step, { steps: (each) => (each === part ? shrunk : each) });
       if (!isHollow(next)) yield next;
     }
   for (const part of timesOf(step))

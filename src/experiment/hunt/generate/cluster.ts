@@ -93,8 +93,8 @@ function calmOf({ duration, expect }: Scenario, { progress }: Hunting): Duration
     each.kind === 'recovers' ? [each.within + RECOVERED * duration] : [],
   );
   for (const expectation of expect) {
-    const [word, spec] = keywordAndDataOf(expectation) ?? [];
-    const calm = word?.calmAtEnd?.(spec, duration);
+    const [keyword, spec] = keywordAndDataOf(expectation) ?? [];
+    const calm = keyword?.calmAtEnd?.(spec, duration);
     if (calm !== undefined) all.push(calm);
   }
   if (progress !== undefined) all.push(CALM * progress);

@@ -33,7 +33,7 @@ const TWO_KINDS = 0.3;
 const HAMPERING: ReadonlySet<AnyFault> = new Set([slow, delay, degrade, disk]);
 
 /** Share of these plans that also contain requests of administrators, such as membership changes. */
-const ASKED = 0.8;
+const REQUEST_ANCHOR_CHANCE = 0.8;
 
 /** Share of crashes that end before other nodes detect them, so that lost memory matters more than the absence. */
 const SHORT_CRASH = 0.7;
@@ -52,20 +52,25 @@ export function generateRhythm(
     const able = filtered(cluster.groups, (each) => kind.canDraw(cluster, each));
     return { kind, group: generateGroup(choose, kind, able) };
   });
-  const asked = cluster.kinds.includes(ask) ? filtered(cluster.groups, ({ admin }) => admin.length > 0) : [];
-  const asks = asked.length > 0 && chance(choose, ASKED) ? oneOf(choose, asked) : undefined;
+  const requestAnchors = cluster.kinds.includes(ask)
+    ? filtered(cluster.groups, ({ admin }) => admin.length > 0)
+    : [];
+  const anchorsOnRequest =
+    requestAnchors.length > 0 && chance(choose, REQUEST_ANCHOR_CHANCE)
+      ? oneOf(choose, requestAnchors)
+      : undefined;
   const time = [chance(choose, 0.7) ? span.times[0]! : oneOf(choose, span.times)];
   const plan: Drawn[] = [];
   let at = toStep(choose.share() * time[0]!);
   for (let tries = 0; tries < count && plan.length < count && at < span.beginsBefore; tries++) {
-    if (asks !== undefined && chance(choose, 0.5)) {
+    if (anchorsOnRequest !== undefined && chance(choose, 0.5)) {
       const moment = {
         at: generateBeside(choose, span, at),
         duration: undefined,
         nodes: undefined,
         others: [],
       };
-      const action = generateAction(choose, ask, cluster, asks, moment);
+      const action = generateAction(choose, ask, cluster, anchorsOnRequest, moment);
       if (action !== undefined) plan.push({ at: moment.at, duration: undefined, action });
     }
     const { kind, group } = oneOf(choose, kinds);

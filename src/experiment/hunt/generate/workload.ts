@@ -16,11 +16,11 @@ import type { ClientGroup } from '../../../sim/workload/client-group.js';
 
 export function generateWorkload(choose: Choose, client: ClientGroup, cluster: Cluster): ClientGroup {
   const longest = longestOf(client);
-  const patience = chance(choose, 0.3) ? rounded(longest * spread(choose, 0.2, 1)) : longest;
+  const queueTimeout = chance(choose, 0.3) ? rounded(longest * spread(choose, 0.2, 1)) : longest;
   // In a closed loop, more clients would send more operations.
   const crowd = client.arrivals.kind !== 'closed' && chance(choose, 0.3) ? 5 : 1;
   const count = choose.integer(1, Math.max(client.count, crowd));
-  const each = rounded(patience * spread(choose, 0.05, 0.6));
+  const each = rounded(queueTimeout * spread(choose, 0.05, 0.6));
   const balance = oneOf(choose, BALANCES);
   return {
     ...client,
@@ -29,7 +29,7 @@ export function generateWorkload(choose: Choose, client: ClientGroup, cluster: C
     operations: drawMix(choose, client.operations),
     keys: drawKeys(choose, client.keys),
     // Whether clients retry is part of the protocol, so only the delay is drawn.
-    ...(client.attempts === 1 ? { timeout: patience } : { timeout: each, deadline: patience }),
+    ...(client.attempts === 1 ? { timeout: queueTimeout } : { timeout: each, deadline: queueTimeout }),
     // A client that imitates a library keeps that library's default timeouts and balancing.
     ...(client.like !== 'none' && { timeout: client.timeout, deadline: client.deadline }),
     // Balancing by key, or to a fixed node, is part of the protocol, so it is not changed.

@@ -158,9 +158,9 @@ function readPolicies(text: string, like: string | undefined): PolicyName[] {
       .replace(/allkeys|[-_ ]/g, '')
       .replace('two', '2');
   const own = NAMES.filter((name) => PROGRAMS.find((program) => name.startsWith(program)) === like);
-  const policies = text.split(',').flatMap((word) => {
-    if (word === 'all') return own;
-    const name = like === undefined || word.startsWith(like) ? word : `${like}-${word}`;
+  const policies = text.split(',').flatMap((token) => {
+    if (token === 'all') return own;
+    const name = like === undefined || token.startsWith(like) ? token : `${like}-${token}`;
     return NAMES.find((each) => plain(each) === plain(name)) ?? known('policy', name, like ? own : NAMES);
   });
   return [...new Set(policies)];

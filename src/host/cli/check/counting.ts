@@ -11,7 +11,7 @@ import type { HistoryText } from '../../../analysis/history/event-fields.js';
 import { parseQuantity } from '../../../language/quantity.js';
 import { UsageError } from '../exit.js';
 import type { Named } from './guarantee.js';
-import { accepted, answerText, type CheckOutput, failureText, wrapped } from './output.js';
+import { accepted, type CheckOutput, failureText, resultText, wrapped } from './output.js';
 
 export interface CountingFlags extends Omit<CountingHistoryOptions, 'accounts' | 'faults'> {
   readonly accounts?: string;
@@ -43,7 +43,7 @@ export function checkCountingOf(
       ...{ history: file, checker, ...mapWithVerdict(result), verdict, reason: reason ?? null, checked },
       ...{ failure, otherFailures, summary: { ...summary, notes } },
     },
-    text: answerText({
+    text: resultText({
       verdict,
       title: `${file} by ${checker}`,
       reason: verdict === 'inconclusive' ? reason : undefined,

@@ -14,7 +14,7 @@ import type { ReadHistory } from '../../../analysis/history/read-history.js';
 import type { HistorySummary } from '../../../analysis/results/check-result.js';
 import { UsageError } from '../exit.js';
 import { guaranteeOf, type Named } from './guarantee.js';
-import { accepted, answerText, type CheckOutput, failureText, wrapped } from './output.js';
+import { accepted, type CheckOutput, failureText, resultText, wrapped } from './output.js';
 
 export interface OperationFlags extends Pick<CheckHistoryOptions, 'failed' | 'nullReads' | 'keyed'> {
   readonly budget?: number;
@@ -71,7 +71,7 @@ export function checkOperationsOf(
         ? { partitions: result.partitions, failure: failure ?? null, steps: result.steps }
         : { ...(observed !== undefined && { observed }), failure: failure ?? null }),
     },
-    text: answerText({
+    text: resultText({
       verdict,
       title: `${file} as ${model}${expectation === undefined ? '' : `: ${expectation}`}`,
       reason,

@@ -28,7 +28,7 @@ interface CheckText {
 
 export const wrapped = (text: string): readonly string[] => wrap(text, 80);
 
-export const answerText = ({ verdict, title, reason, shown, counts, notes }: CheckText): string =>
+export const resultText = ({ verdict, title, reason, shown, counts, notes }: CheckText): string =>
   [
     `${verdictLabel(verdict)}  ${title}`,
     '',

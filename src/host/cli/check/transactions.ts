@@ -11,7 +11,7 @@ import type { HistoryText } from '../../../analysis/history/event-fields.js';
 import type { Transaction } from '../../../analysis/history/transaction.js';
 import { known } from '../option-values.js';
 import type { First } from './operations.js';
-import { accepted, answerText, type CheckOutput, wrapped } from './output.js';
+import { accepted, type CheckOutput, resultText, wrapped } from './output.js';
 
 export interface TransactionFlags {
   readonly consistencyModels?: string;
@@ -63,7 +63,7 @@ export function checkTransactionsOf(
       ...{ 'consistency-models': result.levels, counts, notSearched },
       summary: { ...summary, skippedEvents, notes },
     },
-    text: answerText({
+    text: resultText({
       verdict,
       title: `${file} as transactions of ${model}${levelsText}`,
       reason: verdict === 'inconclusive' ? reason : undefined,

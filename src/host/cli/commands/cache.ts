@@ -28,7 +28,7 @@ export async function cache(args: readonly string[]): Promise<number> {
     process.stderr.write('foretell: interrupted before any request was counted\n');
     return EXIT.interrupted;
   }
-  const rerun = `foretell cache ${args.map((word) => (/^-[\w-]*$/.test(word) ? word : quoted(word))).join(' ')}`;
+  const rerun = `foretell cache ${args.map((arg) => (/^-[\w-]*$/.test(arg) ? arg : quoted(arg))).join(' ')}`;
   const result = resultOf(replayed, source, options, rerun);
   await keepAndPrint(
     result,

@@ -32,10 +32,10 @@ export function create(
 const starter = (name: string, model: AnyModel): string =>
   model.monitor === undefined ? serviceStarter(name, model) : protocolStarter(name, model);
 
-const head = (name: string, model: AnyModel, question: string): string => `# ${model.about}
+const head = (name: string, model: AnyModel, prompt: string): string => `# ${model.about}
 # Change any value. \`npx foretell models ${model.name}\` describes the parameters.
 name: ${name}
-question: ${question}
+question: ${prompt}
 duration: 30s
 runs: 3
 `;

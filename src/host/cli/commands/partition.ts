@@ -26,12 +26,12 @@ const NAMED_MAX = 20;
 
 /** `args`: all arguments after `foretell partition`. Without any, lists the algorithms. */
 export function partition(args: readonly string[]): void {
-  const [word, ...rest] = args;
-  if (word === undefined || word === '--help' || word === '-h') {
+  const [subcommand, ...rest] = args;
+  if (subcommand === undefined || subcommand === '--help' || subcommand === '-h') {
     process.stdout.write(pasteable(listing()));
     return;
   }
-  const algorithm = findAlgorithm(word);
+  const algorithm = findAlgorithm(subcommand);
   const { raw, json, changes, ...options } = readOptions(algorithm, rest);
   if (options.nodes === undefined)
     throw new UsageError(`--nodes is missing: give the number of nodes or their names, such as 10 or a,b,c`);
@@ -53,13 +53,13 @@ export function partition(args: readonly string[]): void {
   process.stdout.write(json ? `${JSON.stringify(result)}\n` : partitionText(result, named));
 }
 
-function findAlgorithm(word: string): Algorithm {
-  if (word.startsWith('-'))
+function findAlgorithm(subcommand: string): Algorithm {
+  if (subcommand.startsWith('-'))
     throw new UsageError(
       'the partitioner must be the first argument, as in: foretell partition ring --nodes 10',
     );
   const names = ALGORITHMS.map(({ name }) => name);
-  return ALGORITHMS[names.indexOf(known('algorithm', word, names))]!;
+  return ALGORITHMS[names.indexOf(known('algorithm', subcommand, names))]!;
 }
 
 function checkWeights({ name, weighted }: Algorithm, members: readonly Member[]): void {

@@ -11,19 +11,19 @@ import { listing, theoryText } from '../theory/text.js';
 
 /** `args`: all arguments after `foretell theory`. Without any, lists the theories. */
 export function theory(args: readonly string[]): void {
-  const [word, ...rest] = args;
-  if (word === undefined || word === '--help' || word === '-h') {
+  const [subcommand, ...rest] = args;
+  if (subcommand === undefined || subcommand === '--help' || subcommand === '-h') {
     process.stdout.write(pasteable(listing()));
     return;
   }
-  if (word.startsWith('-'))
+  if (subcommand.startsWith('-'))
     throw new UsageError(
       `the name of the formula must be the first argument, as in: foretell theory M/M/c ${args.join(' ')}`,
     );
-  const found = findTheory(word);
-  const { values, quantiles, json } = readOptions(word, found, rest);
+  const found = findTheory(subcommand);
+  const { values, quantiles, json } = readOptions(subcommand, found, rest);
   const result = found.definition.compute(values, quantiles);
-  if (!isStable(result)) throw new UsageError(`${word}: ${result.unstable}`);
+  if (!isStable(result)) throw new UsageError(`${subcommand}: ${result.unstable}`);
   process.stdout.write(json ? `${JSON.stringify(asJson(result))}\n` : theoryText(result));
 }
 

@@ -83,14 +83,14 @@ function counted(text: string): Texts {
 }
 
 function listed(text: string): Texts {
-  const words = text.replace(/,$/, '').split(',');
-  if (words.includes(''))
+  const tokens = text.replace(/,$/, '').split(',');
+  if (tokens.includes(''))
     throw new UsageError(
       `--keys takes a file, comma-separated keys, or a count; ${
-        words.every((word) => word === '') ? 'there is no key' : 'there is nothing between two commas'
+        tokens.every((token) => token === '') ? 'there is no key' : 'there is nothing between two commas'
       } in "${clip(text, SHOWN_MAX)}"`,
     );
-  return { length: words.length, at: (index) => words[index]!, place: () => '--keys' };
+  return { length: tokens.length, at: (index) => tokens[index]!, place: () => '--keys' };
 }
 
 function linesOf(path: string): Texts {
@@ -101,11 +101,11 @@ function linesOf(path: string): Texts {
     .toString('utf8')
     .replace(/^\ufeff/, '')
     .split(/\r?\n/);
-  const words = lines.filter((line) => line !== '');
-  if (words.length === 0) throw new UsageError(`${path}: the file contains no keys; write one key per line`);
+  const tokens = lines.filter((line) => line !== '');
+  if (tokens.length === 0) throw new UsageError(`${path}: the file contains no keys; write one key per line`);
   return {
-    length: words.length,
-    at: (index) => words[index]!,
+    length: tokens.length,
+    at: (index) => tokens[index]!,
     place(index) {
       let seen = -1;
       const line = lines.findIndex((each) => each !== '' && ++seen === index);

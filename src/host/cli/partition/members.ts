@@ -23,7 +23,7 @@ export function readNodes(text: string, zones: string | undefined): Nodes {
     throw new UsageError(`--nodes takes from 1 to ${NODES_MAX} nodes, not ${text}`);
   const members = numbered
     ? Array.from({ length: Number(text) }, (_, i) => member(`${i}`))
-    : text.split(',').map((word) => readMember('--nodes', word));
+    : text.split(',').map((token) => readMember('--nodes', token));
   if (members.length === 1 && !numbered && Number.isFinite(Number(text)))
     throw new UsageError(`--nodes takes a whole number of nodes, or their names, not "${text}"`);
   const places = new Map(members.map(({ id }, i) => [id, i]));

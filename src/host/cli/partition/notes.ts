@@ -8,8 +8,8 @@ import type { PartitionOptions } from './input.js';
 /** Maximum imbalance of a ring that counts as normal. */
 const UNEVEN = 1.5;
 
-export function notesOn(question: PartitionOptions, { space }: Pick<Spread, 'space'>): readonly string[] {
-  const { algorithm, layout, changes, replicas = 1 } = question;
+export function notesOn(options: PartitionOptions, { space }: Pick<Spread, 'space'>): readonly string[] {
+  const { algorithm, layout, changes, replicas = 1 } = options;
   const { members, settings } = layout;
   const notes: string[] = [];
   const last = algorithm.removesLast ? lastBehindOneThatLeaves(members, changes) : undefined;

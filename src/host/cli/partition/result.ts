@@ -34,12 +34,12 @@ type Id = string | number;
 /** The points of the ring with their owners, as decimal numbers. */
 type Points = NonNullable<PartitionResult['points']> | null;
 
-export function resultOf(question: PartitionOptions): PartitionResult {
-  const { algorithm, layout, keys, changes } = question;
+export function resultOf(options: PartitionOptions): PartitionResult {
+  const { algorithm, layout, keys, changes } = options;
   const { members, settings } = layout;
-  const before = inspectLayout(layout, question);
+  const before = inspectLayout(layout, options);
   const later = changes.length === 0 ? undefined : changes.reduce(changed, layout);
-  const after = later === undefined ? undefined : inspectLayout(later, question);
+  const after = later === undefined ? undefined : inspectLayout(later, options);
   return {
     algorithm: algorithm.name,
     source: algorithm.source,
@@ -48,10 +48,10 @@ export function resultOf(question: PartitionOptions): PartitionResult {
     ),
     keys: keys.length,
     members: members.length,
-    notes: notesOn(question, before.spread),
-    changes: changes.map((change) => changeRow(change, question)),
+    notes: notesOn(options, before.spread),
+    changes: changes.map((change) => changeRow(change, options)),
     ...(algorithm.name === 'shuffle' ? { shards: shardsOf(members.length, settings.shardSize) } : {}),
-    ...(after === undefined ? {} : { moved: movedBetween(before, after, question) }),
+    ...(after === undefined ? {} : { moved: movedBetween(before, after, options) }),
     ...before.spread,
     ...(algorithm.name === 'range' ? {} : { hashes: hashesOf(keys, settings) }),
     ...(after === undefined ? {} : { after: { ...after.spread, ...after.points } }),
@@ -67,8 +67,8 @@ interface Probe {
   readonly points: { readonly points?: Points };
 }
 
-function inspectLayout(layout: Layout, question: PartitionOptions): Probe {
-  const { keys, replicas, numbered } = question;
+function inspectLayout(layout: Layout, options: PartitionOptions): Probe {
+  const { keys, replicas, numbered } = options;
   const partitioner = partitionerOf(layout);
   const { members, settings } = layout;
   const ids = members.map(({ id }) => idOf(numbered, id));

@@ -118,10 +118,10 @@ export function checkSettings(
 export function checkEffort(algorithm: Algorithm, nodes: number, { probes }: Settings, keys: number): void {
   const { name, reads, probesAll = false } = algorithm;
   if (!probesAll && !reads.includes('probes')) return;
-  const looks = probesAll ? nodes : probes;
-  if (looks * keys > PROBES_MAX)
+  const probeCount = probesAll ? nodes : probes;
+  if (probeCount * keys > PROBES_MAX)
     throw new UsageError(
-      `--keys: ${name} makes ${looks} probes for each key; use at most ${Math.floor(PROBES_MAX / looks)} keys, not ${keys}`,
+      `--keys: ${name} makes ${probeCount} probes for each key; use at most ${Math.floor(PROBES_MAX / probeCount)} keys, not ${keys}`,
     );
 }
 

@@ -6,7 +6,7 @@
 import { byStart } from '../../../../kernel/collect.js';
 import { invariant } from '../../../../kernel/invariant.js';
 import type { Json, Operation } from '../../../history/history.js';
-import type { Contradiction, Word } from '../specification.js';
+import type { Contradiction, ExplanationPart } from '../specification.js';
 import { jsonKey, showJson } from '../value.js';
 import { explainLost } from './lost.js';
 import { type Item, isPutting, isTaking, type Pairing } from './pairing.js';
@@ -22,15 +22,15 @@ export function explainViolation(
   history: readonly Operation[],
   stuckAt: Operation,
 ): Contradiction {
-  const told = partOf(violation, pairing, history);
-  const { window, because } = told;
+  const description = partOf(violation, pairing, history);
+  const { window, because } = description;
   const lost = violation.kind === 'overtaken' ? explainLost(history, stuckAt) : undefined;
   if (lost !== undefined) {
     // The first wrong completion may be wrong for another reason.
     const isShown = lost.window.some(({ id }) => id === stuckAt.id);
     return isShown ? lost : { ...lost, window: [...lost.window, ...window] };
   }
-  if (window.some(({ id }) => id === stuckAt.id)) return told;
+  if (window.some(({ id }) => id === stuckAt.id)) return description;
   // The result of the operation itself is not part of the reason.
   const late = [' Before it completed, ', { nameOf: stuckAt }, ' might have taken it.'];
   return { window: [...window, stuckAt], because: [...because, ...late] };
@@ -67,10 +67,10 @@ export function explainTooOften(
   if (times === 0 || first === undefined) {
     const [late] = puts;
     if (late === undefined) return { window, because: [`${value} was never enqueued.`] };
-    const only: Word[] = [{ nameOf: late }, ' was invoked only ', { invocationOf: late }, '.'];
+    const only: ExplanationPart[] = [{ nameOf: late }, ' was invoked only ', { invocationOf: late }, '.'];
     return { window, because: [`${value} had not been enqueued by then: `, ...only] };
   }
-  const because: Word[] = [
+  const because: ExplanationPart[] = [
     `${value} was enqueued ${times === 1 ? 'once' : `at most ${times} times`}, but dequeued ${takes.length} times: first by `,
     { nameOf: first },
     ' ',
@@ -92,7 +92,11 @@ function overtaken(
 ): Contradiction {
   const { dequeue } = second;
   invariant(dequeue !== undefined, 'a value that overtakes another was dequeued');
-  const gone: Word[] = [' The first value was still in the queue when ', { nameOf: dequeue }, ' completed '];
+  const gone: ExplanationPart[] = [
+    ' The first value was still in the queue when ',
+    { nameOf: dequeue },
+    ' completed ',
+  ];
   const left = whyLeft(first, pairing, history);
   return {
     window: [...operationsOf(first), ...operationsOf(second), ...left.window],
@@ -106,7 +110,7 @@ function overtaken(
   };
 }
 
-function inFront(first: Item, second: Item): Word[] {
+function inFront(first: Item, second: Item): ExplanationPart[] {
   const both = `${showJson(first.value)} was in front of ${showJson(second.value)}`;
   if (first.enqueue === undefined) return [`${both}, because it was in the queue from the start.`];
   invariant(second.enqueue !== undefined, 'an initial value is never behind a value that was enqueued later');
@@ -128,14 +132,18 @@ function whyLeft(item: Item, pairing: Pairing, history: readonly Operation[]): C
   const { rank, rivals, takers } = rivalsOf(item, pairing);
   if (rank > 0) return { window: [...rivals.flatMap(operationsOf), ...takers], because: [crowd(rank), '.'] };
   if (rank === -1 && item.dequeue !== undefined) {
-    const invoked: Word[] = [' dequeued it, but was invoked only ', { invocationOf: item.dequeue }, '.'];
+    const invoked: ExplanationPart[] = [
+      ' dequeued it, but was invoked only ',
+      { invocationOf: item.dequeue },
+      '.',
+    ];
     return { window: [], because: [{ nameOf: item.dequeue }, ...invoked] };
   }
   const later = history.find((one) => isDequeueOf(one, item.value));
   const none = 'no unfinished dequeue can have removed it by then';
   if (later === undefined)
     return { window: [], because: [`${none}, and none is known to have removed it later.`] };
-  const invoked: Word[] = [' was invoked only ', { invocationOf: later }, '.'];
+  const invoked: ExplanationPart[] = [' was invoked only ', { invocationOf: later }, '.'];
   return {
     window: [later],
     because: [`${none}, and `, { nameOf: later }, ', which dequeued it,', ...invoked],
@@ -144,7 +152,7 @@ function whyLeft(item: Item, pairing: Pairing, history: readonly Operation[]): C
 
 function neverEmpty(dequeue: Operation, held: readonly Item[], pairing: Pairing): Contradiction {
   const window = [dequeue, ...held.flatMap(operationsOf)];
-  const because: Word[] = ['The queue was never empty during this dequeue: '];
+  const because: ExplanationPart[] = ['The queue was never empty during this dequeue: '];
   for (const [index, item] of held.slice(0, HELD_SHOWN).entries()) {
     const { rank, rivals, takers } = rivalsOf(item, pairing);
     window.push(...rivals.flatMap(operationsOf), ...takers);

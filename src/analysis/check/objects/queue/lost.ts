@@ -19,9 +19,9 @@ export function explainLost(history: readonly Operation[], stuckAt: Operation): 
     .filter((put) => put.outcome === 'ok' && put.end < last.start && !isTaken(put))
     .sort((a, b) => a.end - b.end);
   // Incomplete dequeues may have taken this many.
-  const unanswered = history.filter(({ f, outcome }) => f === 'dequeue' && outcome === 'info').length;
+  const withoutResponse = history.filter(({ f, outcome }) => f === 'dequeue' && outcome === 'info').length;
   const [first] = lost;
-  if (first === undefined || lost.length <= unanswered) return undefined;
+  if (first === undefined || lost.length <= withoutResponse) return undefined;
   const isBehind = (put: Operation) => put.start > first.end && isTaken(put);
   const stuck = puts.find((put) => isBehind(put) && taken.get(jsonKey(put.input))!.id === stuckAt.id);
   const behind = stuck ?? puts.find(isBehind)!;
@@ -29,7 +29,9 @@ export function explainLost(history: readonly Operation[], stuckAt: Operation): 
   const many = lost.length > 1;
   const count = many ? `${lost.length} values were` : `${showJson(first.input)} was`;
   const maybe =
-    unanswered === 0 ? '' : ` (dequeues with an unknown outcome may have removed ${unanswered} of them)`;
+    withoutResponse === 0
+      ? ''
+      : ` (dequeues with an unknown outcome may have removed ${withoutResponse} of them)`;
   return {
     window: [first, behind, by].sort(byStart),
     because: [
