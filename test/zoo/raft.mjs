@@ -1,7 +1,7 @@
 /**
  * The campaign of Raft: each of its hunts, with the model as it is. Prints the table of clean seeds.
  *
- *     npm run zoo:raft                     a million seeds of each hunt; --seeds for another number
+ *     npm run zoo:raft                     a million seeds of each hunt; --runs for another number
  *     npm run zoo:raft -- --for 8h         at most so long, in equal shares
  *     npm run zoo:raft -- --write          puts the table into README.md too
  *     npm run zoo:raft -- --on redis://…   on a fleet; or --jobs 2
@@ -30,7 +30,7 @@ const {
   ...passed
 } = parseArgs({
   options: {
-    seeds: { type, default: '1000000' },
+    runs: { type, default: '1000000' },
     for: { type },
     jobs: { type },
     on: { type },
