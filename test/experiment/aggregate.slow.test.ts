@@ -76,7 +76,7 @@ describe('verdict', () => {
     const missed = fault(0, { from: 900 * MS, to: 900 * MS, nodes: [], notReached: true });
     const bad = { ...good('1'), violations: [violation(), thrown], faults: [missed] };
     const result = aggregated(scenario(), [bad]).result();
-    expect(result.reasons[0]).toMatch(/^db\.no-exception broken .* threw Error: x at kv\.js:7$/);
+    expect(result.reasons[0]).toMatch(/^db\.no-exception violated .* threw Error: x at kv\.js:7$/);
     expect(result.reasons).toHaveLength(2);
     expect(result.faults[0]).toMatchObject({ affected: 0, idleSeeds: [] });
   });

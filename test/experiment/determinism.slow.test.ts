@@ -259,9 +259,7 @@ describe('beyond the events that are kept', () => {
     });
     const calm = run(luckyAt(1e9), 1000);
     expect(calm).toMatchObject({ same: true, eventsKept: 1000 });
-    expect(determinismText(calm, { width: 80, color: false })).toContain(
-      'after the first 1,000 only digests',
-    );
+    expect(determinismText(calm, { width: 80, color: false })).toContain('first 1,000 events, only digests');
   });
 });
 

@@ -144,9 +144,7 @@ describe('the story of a failure', () => {
   test('of a session names what it was told, and shows when', () => {
     const detail = failure(raft({ params: 'reads: stale', route: 'random' }));
     expect(detail.failure!.title).toMatch(/^read-your-writes\(app\)/);
-    expect(detail.failure!.explanation).toMatch(
-      / answered by db\/\d at .* does not see what its own session had written/,
-    );
+    expect(detail.failure!.explanation).toMatch(/ served by db\/\d at .* misses a write of its own session/);
     expect(detail.failure!.operations).not.toEqual([]);
     expect(detail.window!.messages).not.toEqual([]);
   });
@@ -163,7 +161,7 @@ describe('the story of a failure', () => {
     const faults = ['at: 1s, for: 4.9s, partition: isolate(follower(db))'];
     const detail = failure(raft({ expect: ['converges(db) within 1ms'], faults, until: '4s' }));
     expect(detail.failure!.explanation).toMatch(
-      /ms after the end of the last fault, partition .* db\/\d did not hold/,
+      /ms after the end of the last fault, partition .* db\/\d still differed/,
     );
     expect(detail.failure!.context).toMatch(/had ended at 5\.9 s/);
   });

@@ -53,7 +53,7 @@ describe('a retry storm', () => {
     const { verdict, reason } = evaluated();
     expect(verdict).toBe('fail');
     expect(reason).toMatch(
-      /^8\.00 s after the last fault \(slow api by 4 at 5s for 3s, ended at 8 s\) and later, [\d.]+ % of the operations of users were answered, 100 % without it; p99 not answered instead of [\d.]+ ms$/,
+      /^from 8\.00 s after the last fault \(slow api by 4 at 5s for 3s, ended at 8 s\) onwards, [\d.]+ % of the operations of users succeeded, compared with 100 % in an undisturbed run; p99 was unbounded instead of [\d.]+ ms$/,
     );
   });
 
@@ -84,11 +84,13 @@ describe('a retry storm', () => {
   test('may come of a peak of load, of the same clients or of others', () => {
     const peak = 'profile(0s 240/s, 5s 240/s, 5001ms 900/s, 8s 900/s, 8001ms 240/s)';
     expect(evaluated({ faults: '', arrivals: peak }).reason).toMatch(
-      /after the last load peak \(users, ended at 8\.001 s\) and later/,
+      /after the last load peak \(users, ended at 8\.001 s\) onwards/,
     );
     const others =
       'batch: { target: api, arrivals: poisson(700/s), from: 5s, until: 8s, attempts: 4, timeout: 200ms }';
-    expect(evaluated({ faults: '', others }).reason).toMatch(/\(batch, ended at 8 s\) .* 100 % without it/);
+    expect(evaluated({ faults: '', others }).reason).toMatch(
+      /\(batch, ended at 8 s\) .* 100 % in an undisturbed run/,
+    );
   });
 });
 
@@ -96,13 +98,13 @@ describe('inconclusive', () => {
   test('where nothing happened', () => {
     expect(evaluated({ faults: '' })).toMatchObject({
       verdict: 'inconclusive',
-      reason: 'no fault and no peak of load, so nothing to recover from',
+      reason: expect.stringContaining('no fault or load spike'),
     });
   });
 
   test('where the run ends too soon: then how long it would have to be', () => {
     expect(evaluated({ duration: '12s' }).reason).toMatch(
-      /^the run ends sooner than 8\.00 s after .*; a run of 20 s would tell$/,
+      /^the run ends less than 8\.00 s after .*; a run of 20 s would be long enough$/,
     );
   });
 
@@ -110,7 +112,7 @@ describe('inconclusive', () => {
     const few = { arrivals: 'poisson(10/s)' };
     expect(evaluated(few)).toMatchObject({ verdict: 'inconclusive', checked: 0 });
     expect(evaluated(few).reason).toMatch(
-      /^only \d+ operations 8\.00 s after .* and later; a run of \d+ s would tell$/,
+      /^only \d+ operations ran from 8\.00 s after .* onwards; a run of \d+ s would be long enough$/,
     );
     expect(runCase(storm(few), models)).toMatchObject({ failures: [], unknown: undefined });
   });

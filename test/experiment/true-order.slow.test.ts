@@ -30,7 +30,7 @@ describe('reads from any follower', () => {
   test('are not causal, and other claims say how stale they were', () => {
     expect(stale).not.toSatisfy('causal(app)');
     expect(messageOf(() => expect(stale).toSatisfy('monotonic-reads(app)'))).toMatch(
-      /was stale by .* answered by db/,
+      /was stale by .* served by db/,
     );
   });
 });

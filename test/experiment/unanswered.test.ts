@@ -51,7 +51,7 @@ test('a percentile that more than its rest has failed does not exist', () => {
   const faults = 'faults: [ { at: 1s, for: 1s, fail: shop } ]';
   const { expectations } = reported('timeout: 1s', `${faults}\nexpect: [ p99(app) < 200ms ]`).result;
   expect(expectations[0]!.observed).toBe(
-    'no p99, as more than 1 % failed; 90.0 % of 499 answered; p99 of the successful ones: too few',
+    'no p99, as more than 1 % failed; 90.0 % of 499 succeeded; p99 of the successful ones: too few',
   );
 });
 

@@ -64,7 +64,7 @@ describe('words', () => {
     ['max(leader.rpo) < 5s', /^10:23 a number, as rpo is, not 5s$/],
     ['p99(db.stale) < 1%', /mean\(…\) of a share, not stale$/],
     ['availability(db.stale) > 1%', /percentile of a measure, not stale$/],
-    ['max(leader.rto) < 5s outside faults', /^10:26 the end of it, not outside faults$/],
+    ['max(leader.rto) < 5s outside faults', /^10:26 the end of the expectation, not outside faults$/],
     ['mean(app.read) < 3%', /a limit that is a duration, not read$/],
     ['mean(server.nix) < 3%', /^10:17 a measure of server: queueing\/station has none, not nix$/],
     ['mean(app) < 3%', /^10:17 a duration/],
@@ -88,14 +88,14 @@ describe('verdicts', () => {
     expect(evaluateValues(rto('< 4s'), seconds)).toMatchObject({ verdict: 'pass', checked: 3, value: 3 * S });
     expect(evaluateValues(rto('< 3s'), seconds)).toMatchObject({ verdict: 'fail' });
     expect(evaluateValues(rto('<= 3s'), seconds).verdict).toBe('pass');
-    expect(evaluateValues(rto('> 3s'), seconds).observed).toBe('3.00 s (3 figures)');
+    expect(evaluateValues(rto('> 3s'), seconds).observed).toBe('3.00 s (3 samples)');
   });
 
   test('shares are means of zeros and ones, counts are plain numbers', () => {
     const stale = read('mean(db.stale) < 1%');
     expect(evaluateValues(stale, [0, 0, 0, 1])).toMatchObject({ verdict: 'fail', value: 0.25 });
     expect(evaluateValues(stale, [0, 0, 0, 0]).verdict).toBe('pass');
-    expect(evaluateValues(read('mean(leader.rpo) < 2'), [0, 3]).observed).toBe('1.50 (2 figures)');
+    expect(evaluateValues(read('mean(leader.rpo) < 2'), [0, 3]).observed).toBe('1.50 (2 samples)');
   });
 
   test('what was never measured is no success, and few figures have no p99', () => {
@@ -139,7 +139,7 @@ describe('verdicts', () => {
     const stale = (ones: number) => Array.from({ length: 100 }, (_, i) => Number((i * ones) % 100 < ones));
     expect(pooled([stale(0), stale(0), stale(3)])).toMatchObject({ verdict: 'pass', checked: 300 });
     expect(pooled([stale(0), stale(0), stale(3)]).observed).toMatch(
-      /^1\.00 %, between 0\.\d+ % and .* % \(300 figures\)$/,
+      /^1\.00 %, between 0\.\d+ % and .* % \(300 samples\)$/,
     );
     expect(
       pooled([

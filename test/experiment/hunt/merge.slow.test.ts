@@ -194,8 +194,8 @@ describe('merging', () => {
 describe('what does not belong together is refused', () => {
   const [one, two, three] = partsOf(example) as [HuntResult, HuntResult, HuntResult];
   const refused: readonly (readonly [string, readonly HuntResult[], RegExp, number | undefined])[] = [
-    ['nothing', [], /parts of a hunt, received none/, undefined],
-    ['a whole hunt', [one, hunted(example)], /a part of a hunt, received a whole hunt/, 1],
+    ['nothing', [], /shards of a hunt, received none/, undefined],
+    ['a whole hunt', [one, hunted(example)], /a shard of a hunt, received a whole hunt/, 1],
     ['another version', [one, { ...two, version: '9' }, three], /foretell 0.1.0, received foretell 9/, 1],
     ['another scenario', [one, two, { ...three, source: 'abd' }], /\(abc\), received .*\(abd\)/, 2],
     ['parts of another number', [one, partsOf(example, 4)[1]!], /shard count 3, received shard count 4/, 1],

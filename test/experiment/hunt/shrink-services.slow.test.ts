@@ -129,7 +129,7 @@ test('a smaller system that breaks a claim without any trouble is another failur
   // Without the accounts, nothing that is read would ever be right.
   expect(namesOf(scenario)).toContain('accounts');
   expect(scenario.nodes.length).toBeLessThanOrEqual(2);
-  expect(minimal.explanation).toContain('what had been tried until then');
+  expect(minimal.explanation).toContain('the changes attempted by then');
   expect(minimal.after.faults).toBeLessThanOrEqual(1);
   // Control: the shrinker alone takes it for the same.
   const start = { ...drawn(cases, Number(found.seed)).at(-1)!, expect: failure!.expect };

@@ -181,7 +181,7 @@ test('guarantees: the title counts the variants for which all of them hold, and 
     expect.arrayContaining(['condition: healthy', 'condition: partition', 'pass', '?', '–']),
   );
   expect(subtitleOf(spec)).toContain('RYW: read-your-writes');
-  expect(guarantees.howToRead(guaranteesSweep())).toContain('no proof');
+  expect(guarantees.howToRead(guaranteesSweep())).toContain('not a proof');
   // Control: with a violation more, one variant less.
   const none = evaluatedSweep(['a'], ['b'], ['linearizable(app)'], () => 'fail');
   expect(titleOf(guarantees.spec(none))).toBe('linearizable holds for 0 of 1 variant');
@@ -197,7 +197,7 @@ test('the heat map tells apart where servers cannot keep up, and why cells are e
     'Pale grey: no value. Reasons: too few (2 cells), lost (1 cell) and not run (1 cell).',
   );
   const written = texts(spec);
-  for (const text of ['too few', 'lost', 'not done']) expect(written).toContain(text);
+  for (const text of ['too few', 'lost', 'not run']) expect(written).toContain(text);
 });
 
 test('the colours of a heat map are of what keeps up alone, and logarithmic only where it spreads', () => {
@@ -273,7 +273,7 @@ test('the picture of quorums says what is seen immediately, and what it costs to
       'theory',
     ]),
   );
-  expect(subtitleOf(spec)).toMatch(/p99\.9 of read and write together/);
+  expect(subtitleOf(spec)).toMatch(/sum of the p99\.9 latencies of read and write/);
   const plain = tVisibility.spec(quorums({ theory: false, runs: 1, costs: false }));
   expect(texts(plain)).not.toContain('theory');
   expect(titleOf(plain)).toBe('50 % of reads see a write immediately with R = 1, W = 1');

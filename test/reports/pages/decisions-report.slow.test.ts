@@ -106,9 +106,9 @@ test('a comparison of too little says so instead of a figure', async () => {
 test('a comparison with a side that did not answer says which, and that it is higher', async () => {
   const text = said(await renderComparison(refusingCompared()));
   expect(text).toMatch(
-    /\*\*ANSWER\*\* B, one queue, has the higher p99 latency of users: not answered .*versus [\d.]+ ms/,
+    /\*\*ANSWER\*\* B, one queue, has the higher p99 latency of users: failed .*versus [\d.]+ ms/,
   );
-  expect(text).toMatch(/\| p99 latency of users \| [\d.]+ ms \| not answered \| – \| higher \|/);
+  expect(text).toMatch(/\| p99 latency of users \| [\d.]+ ms \| failed \| – \| higher \|/);
 });
 
 test('a sizing says the size, how sure it is, and why not less', async () => {
@@ -166,11 +166,11 @@ test('a sweep in which something was judged: where each claim breaks, what it co
   const text = said(await renderSweep(guaranteesSweep(), { charts: ['guarantees'] }));
   for (const line of [
     '| mode | linearizable | read-your-writes | converges | p99 read, healthy | p99 write, healthy | lowest success |',
-    '| consensus | **holds** | **holds** | **holds** | 10.0 ms | 30.0 ms | 90.0 % (partition) |',
-    '| reads anywhere | **violated** (always; seed 3) | **violated** (partition; seed 3) | **holds** | 11.0 ms |',
-    '| quorum | **holds** | **holds** | **not checked** | 12.0 ms |',
+    '| consensus | **pass** | **pass** | **pass** | 10.0 ms | 30.0 ms | 90.0 % (partition) |',
+    '| reads anywhere | **fail** (always; seed 3) | **fail** (partition; seed 3) | **pass** | 11.0 ms |',
+    '| quorum | **pass** | **pass** | **not checked** | 12.0 ms |',
     '**condition: partition**',
-    '| quorum | **holds** | **holds** | **unknown** | 13.0 ms (',
+    '| quorum | **pass** | **pass** | **inconclusive** | 13.0 ms (',
     "foretell run x.yaml --seed 3 --runs 1 --set 'mode=a b'",
     'which is not a proof',
   ])
