@@ -15,7 +15,7 @@
 # - A crash alone costs an asynchronous leader nothing: acknowledged writes have been sent, and messages in transit
 #   arrive. It only loses writes acknowledged while it is cut off, hence the 100 ms.
 # - Few sessions notice these losses, because the keys have usually been overwritten before the next read. But a client
-#   that is rejected by the failed leader soon calls the next one, and may then miss its own write (seed 1).
+#   that is rejected by the failed leader soon calls the next one, and may then miss its own write (seed 6).
 # - R + W > N with last-write-wins is linearizable while clocks agree, as they do here except for `skew`: there two in
 #   three acknowledged writes are lost, because a timestamp 500 ms ahead wins for 500 ms. Reads remain monotonic,
 #   because timestamps only grow at every node.
@@ -25,7 +25,7 @@
 #   of any other node. Synchronous followers that fail delay writes for 500 ms.
 # - Without repair, replicas of keys that are not written again stay different. Later writes hide this, so the last
 #   fault ends with the last write.
-# - Without fencing a member may stay different permanently (seed 8 of the partition), because two leaders send it their
+# - Without fencing a member may stay different permanently (seed 3 of the partition), because two leaders send it their
 #   logs.
 # - Sloppy quorums store each key on three of five nodes, so `converges` does not apply.
 name: What replication promises, and what it costs

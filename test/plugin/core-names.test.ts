@@ -17,6 +17,7 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/model/policy.ts': 'the balancing algorithm in-order',
   'src/sim/calls/balance.ts': 'the balancing algorithm in-order',
   'src/scenario/read/unsent.ts': 'the operation publish',
+  'src/sim/steps/answer.ts': 'the step respond',
   'src/analysis/stats/theory/quorums.ts': 'the formula t-visibility',
   'src/host/cli/theory/quorums.ts': 'the formula t-visibility',
   'src/analysis/history/counting-names.ts': 'checkers for recorded histories',
@@ -25,6 +26,7 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/analysis/check/delivery.ts': 'checkers for recorded histories',
   'src/host/cli/check/checks.ts': 'checkers for recorded histories',
   'src/host/cli/check/counting.ts': 'checkers for recorded histories',
+  'src/host/cli/check/expectations.ts': 'checkers for recorded histories',
 };
 
 /** Terms of the core that a family also uses as a name: any resource can have a backlog. */

@@ -1,5 +1,5 @@
 /**
- * What `--json` prints is what `foretell schema` says, whoever was not answered.
+ * The output of `--json` matches `foretell schema`, including results with failed operations.
  *
  * Runs the built `foretell`, so build first (`npm test` does). Validated by the tests' own validator, not by zod, of which the schema is made.
  */
@@ -32,7 +32,7 @@ ${more}`,
   );
 shop('calm.yaml', 20);
 shop('crowded.yaml', 900);
-// Everybody waits, and the queue grows with fewer than three servers.
+// No request is refused, and the queue grows with fewer than three servers.
 writeFileSync(
   join(DIR, 'patient.yaml'),
   readFileSync(join(DIR, 'calm.yaml'), 'utf8')
@@ -98,13 +98,13 @@ test.each<[string, string, readonly string[], readonly string[]]>([
     'sweep',
     'a sweep into overload',
     ['sweep', 'calm.yaml', '--set', 'clients.users.arrivals=poisson(20/s),poisson(900/s)', ...run],
-    ['"not answered"', 'at_least_ms'],
+    ['"failed"', 'at_least_ms'],
   ],
   [
     'comparison',
     'a comparison with one that refuses',
     ['compare', 'calm.yaml', 'crowded.yaml', ...run],
-    ['"b_missing":"not answered"', 'b_at_least_ms', '"b_succeeded":0.'],
+    ['"b_missing":"failed"', 'b_at_least_ms', '"b_succeeded":0.'],
   ],
   [
     'sizing',
@@ -113,7 +113,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
       ...['size', 'crowded.yaml', '--vary', 'nodes.shop.params.servers=1..40'],
       ...['--slo', 'p90(users) < 100ms', '--runs', '5', ...run],
     ],
-    ['"missing":"not answered"', 'at_least_ms'],
+    ['"missing":"failed"', 'at_least_ms'],
   ],
   ['hunt', 'a hunt that finds something', ['hunt', 'behind.yaml', '--runs', '3', ...run], ['"minimal":{']],
   [
@@ -176,9 +176,9 @@ test.each<[string, string, readonly string[], readonly string[]]>([
 ])('%s: %s', (part, _, args, shown) => {
   const output = printed(...args);
   expect(problems(part, output)).toEqual([]);
-  // It has the very keys that this is about.
+  // The output has the keys that this case is meant to cover.
   for (const text of shown) expect(JSON.stringify(output)).toContain(text);
-  // Control: a key that is missing, and one in a row that nobody knows.
+  // Control: a missing key and an unknown key in a row are rejected.
   const [first] = Object.keys(output);
   const { [first!]: __, ...rest } = output;
   expect(problems(part, Array.isArray(output) ? [rest] : rest)).not.toEqual([]);
