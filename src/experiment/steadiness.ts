@@ -11,7 +11,7 @@ import { stationKey } from '../analysis/metrics/station.js';
 import { type Duration, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { addBacklogs, type BacklogSums, spanForBurst, trendOf, windowsIn } from './steadiness/backlog.js';
-import { watchClients } from './steadiness/clients.js';
+import { behindQueues, watchClients } from './steadiness/clients.js';
 import { changeOf, examinedPeriod, finalPeriods } from './steadiness/constant-load.js';
 import type { Memory } from './steadiness/length.js';
 import { missingShare, startSpan, steadySpan } from './steadiness/length.js';
@@ -126,6 +126,7 @@ export function watchSteadiness(
   const backlogs = new Map<string, BacklogSums>();
   const stations = new Map<string, StationSums>();
   const clientWatch = watchClients(clients, loads);
+  const asynchronous = new Map(clients.map((group) => [group.name, behindQueues(scenario, group)]));
   let runs = 0;
 
   const demand = clients.reduce(
@@ -254,7 +255,8 @@ export function watchSteadiness(
       if (change !== undefined) return STEADY;
       const own = resource === undefined ? undefined : stations.get(stationKey(of, resource));
       if (own !== undefined) return isGrowing(own) && isSpared(own, operation) ? STEADY : worthOf([own]);
-      return clients.some(({ name }) => name === of) ? worthOf(stationsOf(of, operation)) : STEADY;
+      const skipped = asynchronous.get(of);
+      return skipped ? worthOf(stationsOf(of, operation).filter(({ group }) => !skipped.has(group))) : STEADY;
     },
   };
 }

@@ -146,6 +146,23 @@ test('clients get no warning about queues that their requests never reach', () =
   expect(Math.abs(rowIn(rows, 'latency mean', 'users')!.value! / 2 - 1)).toBeLessThan(0.3);
 });
 
+test.each([
+  ['publish jobs', 'pass'],
+  ['publish jobs, call worker', 'inconclusive'],
+])('a busy worker makes client latency uncertain only if clients wait for it: %s', (steps, verdict) => {
+  const text = `
+duration: 20s
+nodes:
+  api: { model: service, params: { operations: [ wait lognormal(p50=5ms, p99=60ms), ${steps} ] } }
+  jobs: { model: messaging/queue, params: { consumers: worker } }
+  worker: { model: service, params: { threads: 1, operations: [ wait exponential(${steps.includes('call') ? 8 : 16}ms) ] } }
+clients:
+  users: { target: api, arrivals: poisson(55/s), timeout: 10s }
+expect: [ p99(users) < ${steps.includes('call') ? 400 : 100}ms ]
+`;
+  expect(resultOf(parsed(text), 1).expectations[0]!.verdict).toBe(verdict);
+});
+
 describe('a scenario that changes by design', () => {
   const change = (clients: string) => changeOf(parsed(queueText({ clients })))?.why;
   test('is reported with the reason for the change', () => {

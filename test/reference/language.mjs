@@ -95,7 +95,7 @@ function faults() {
 
 const quantities = () => [
   '## Quantities',
-  'Every quantity needs a unit, except for 0 and for shares.',
+  'Every quantity needs a unit, except for 0 and for shares. Whole numbers and rates accept the suffixes `k` (thousand) and `M` (million), as in `10M` and `6k/s`.',
   ...Object.entries(QUANTITIES).flatMap(([kind, heading]) => [
     `### ${heading}`,
     `Write ${expectedQuantity(kind)}. Units: ${unitsOf(kind).filter(Boolean).map(code).join(', ')}.`,

@@ -17,7 +17,9 @@ export const products: readonly Product[] = [
   params:
     like: redis@7.0
     capacity: 100000
-    ttl: 5min`,
+    ttl: 5min
+    # Name the group behind the cache here. Without it, the caller must fill the cache with call cache.fill.
+    # upstream: db`,
   },
   {
     names: ['valkey', 'elasticache'],
@@ -29,7 +31,9 @@ export const products: readonly Product[] = [
   params:
     like: redis@7.0
     capacity: 100000
-    ttl: 5min`,
+    ttl: 5min
+    # Name the group behind the cache here. Without it, the caller must fill the cache with call cache.fill.
+    # upstream: db`,
   },
   {
     names: ['memcached'],
@@ -41,7 +45,9 @@ export const products: readonly Product[] = [
   params:
     like: memcached@1.6
     capacity: 100000
-    ttl: 5min`,
+    ttl: 5min
+    # Name the group behind the cache here. Without it, the caller must fill the cache with call cache.fill.
+    # upstream: db`,
   },
   {
     names: ['varnish'],

@@ -3,7 +3,10 @@
 import { maxOf, meanOf } from '../../analysis/metrics/histogram.js';
 import { type Metrics, statsOf, succeededOf } from '../../analysis/metrics/metrics.js';
 import type { Duration } from '../../kernel/time.js';
+import { enqueues } from '../../model/extensions.js';
+import type { Scenario } from '../../scenario/scenario.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
+import { reachedFrom } from '../hunt/called-groups.js';
 import { type StatedQueue, type StationSums, stayOf } from './station.js';
 
 export interface ClientWatch {
@@ -75,4 +78,12 @@ function wayFrom(target: string, loads: ReadonlyMap<string, StatedQueue>): Reado
     for (const next of stated.next) way.add(next);
   }
   return way;
+}
+
+/** The groups that the requests of a client group reach only through a message queue, so that no client waits for them. */
+export function behindQueues({ nodes, families }: Scenario, { target }: ClientGroup): ReadonlySet<string> {
+  const queues = families.flatMap(({ models }) => models.filter((model) => enqueues.of(model) === true));
+  const others = nodes.filter(({ model }) => !queues.some(({ name }) => name === model));
+  const direct = reachedFrom(others, target);
+  return new Set([...reachedFrom(nodes, target)].filter((group) => !direct.has(group)));
 }

@@ -29,7 +29,7 @@ const ALL_NAMES = [...new Set<string>([...OBJECT_NAMES, ...TRANSACTION_MODELS])]
 export function checkNames({ object, checkers, guarantees, needsObject }: Checks): void {
   if (object === undefined && needsObject)
     throw new UsageError(
-      'specify the data type of the history, such as --object register, or an expectation that needs none, such as --expect set-full',
+      'specify the data type of the history, such as --object register (the default of a scenario is cas-register), or an expectation that needs none, such as --expect set-full',
     );
   for (const { name } of checkers) checkerOf(name);
   for (const { name } of guarantees) known('guarantee', name, GUARANTEES);
