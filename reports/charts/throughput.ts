@@ -39,7 +39,7 @@ function spec(data: ReportData): Spec {
     const rows = all.filter((row) => row.client === client);
     const title = several ? 'per second' : 'operations per second';
     const body = timePanel(data, span, several ? 140 : 220, i === 0, [bars(rows, step, x, title)]);
-    // The title of the first panel is above the numbers of the faults.
+    // Raise the title of the first panel to leave room for the fault numbers.
     return several ? { ...body, title: { text: `clients ${client}`, offset: i === 0 ? 22 : 6 } } : body;
   });
   return runFrame(

@@ -20,8 +20,8 @@ export const objectList = <T>(): T[] => NO_OBJECTS.slice();
 const NO_OBJECTS = [undefined].slice(1) as never[];
 
 /**
- * `map` and `filter` for code that runs once per seed. Once optimised, the built-in ones return another kind of list, and V8
- * compiles all readers of that list again (the row `hunt` of `bench/beside.ts`).
+ * `map` and `filter` for code that runs once per seed. Once V8 optimises the built-in methods, they return arrays
+ * of a different elements kind, which forces it to recompile all code that reads them (see `hunt` in `bench/beside.ts`).
  */
 export function mapped<T, R>(items: readonly T[], convert: (item: T, index: number) => R): R[] {
   const results = objectList<R>();

@@ -11,7 +11,7 @@ import { type Duration, wholeNs } from './time.js';
 const BATCH_MAX = 64;
 
 export class Exponentials {
-  /** The next values, the first one last. */
+  /** Precomputed values, stored in reverse order of use. */
   private readonly batch: number[] = [];
   private left = 0;
   private uniform: Stream | undefined = undefined;

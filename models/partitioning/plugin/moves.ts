@@ -51,7 +51,7 @@ const movedOf = (result: SweepResult) =>
     )
     .sort((a, b) => a.value - b.value || (a.told < b.told ? -1 : 1));
 
-/** `9.8 % of the keys move with partitioner rendezvous, 83 % with partitioner modulo`. */
+/** Summarises the extremes, as in `9.8 % of the keys move with partitioner rendezvous, 83 % with partitioner modulo`. */
 function finding(result: SweepResult): string {
   const moved = movedOf(result);
   const [least, most] = [moved[0]!, moved.at(-1)!];

@@ -3,7 +3,7 @@ import type { Request, ServeOptions, WorkOptions } from '../../../src/model/inde
 import { overloadOf } from '../../kit/overload.js';
 import type { Ctx, State, StationMessage } from './types.js';
 
-/** Finds which features the parameters enable. One sample shows whether `queueTimeout` is unlimited, which is constant. */
+/** Finds which features the parameters enable. An unlimited `queueTimeout` always yields `Infinity`, so one sample detects it. */
 export function featuresOf({ params }: Ctx): Omit<State, 'options'> {
   const { balking, retries, queueTimeout, priorities, service, discipline, reply, next } = params;
   const byUrgency = discipline === 'priority' || discipline === 'preemptive';

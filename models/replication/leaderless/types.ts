@@ -115,7 +115,7 @@ export interface Hint {
   readonly owner: NodeId;
   readonly slot: Slot;
   readonly versions: Versions;
-  /** Changes whenever the versions do, so that newer ones are not deleted with those handed over. */
+  /** Changes whenever `versions` changes, so that completing a handoff does not delete versions added since it began. */
   readonly serial: number;
   readonly since: Instant;
 }

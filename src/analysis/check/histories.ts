@@ -63,7 +63,7 @@ export function evaluateSessions(
   );
 }
 
-/** Checks the operations of this group; those of others on its objects count as part of the history. */
+/** Checks the operations of one client group. The history includes other groups' operations on the same objects. */
 export function evaluateConsistency(
   name: ConsistencyName,
   client: string,

@@ -141,7 +141,7 @@ function invoke(event: HistoryEvent, { open, last }: Session, warnings: HistoryW
   return pair;
 }
 
-/** With equal or missing times, only a written value distinguishes two operations. */
+/** Whether two events are duplicates. Without times, events whose values contain `null` (such as reads) are never duplicates. */
 const isSameLine = (one: HistoryEvent, other: HistoryEvent): boolean =>
   one.time === other.time &&
   one.f === other.f &&

@@ -24,7 +24,7 @@ export interface Histogram {
   readonly totals: Float64Array;
   /** Block 0 counts the values 0..127, block b > 0 those of the octave that starts at 2^(b + 6). */
   readonly blocks: Blocks;
-  /** The finite values in ascending order, as long as `blocks` is empty. */
+  /** The recorded finite values, in ascending order. Used only while `blocks` is empty. */
   readonly few: number[];
 }
 

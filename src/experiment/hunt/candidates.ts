@@ -64,8 +64,8 @@ function onlySmaller(propose: Propose): Propose {
 }
 
 /**
- * In order of usefulness. Shorter runs, fewer services and earlier plans come first, because they make all later
- * candidates cheaper; then faults, operations, clients, nodes, duration, latencies.
+ * The shrinking passes, most useful first. Those that shorten the run, remove services or move plans earlier make all later
+ * candidates cheaper to run. The remaining passes reduce faults, operations, clients, nodes, duration and latencies.
  */
 export const PASSES: readonly Pass[] = [
   boldly((scenario, knowledge) =>

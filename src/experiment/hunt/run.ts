@@ -83,7 +83,7 @@ export async function runHunt(
   const first = request.seed ?? scenario.seed;
   const count = request.seeds ?? (request.for === undefined ? SEEDS_DEFAULT : SEEDS_MAX);
   const seeds = shardOf(first, count, shard?.index, shard?.of);
-  // The definitions of faults are code, which the version and the sources identify.
+  // Omit `ownFaults`: fault definitions are code, and are already identified by the version and the sources.
   const parts = [
     request.settings,
     { ...cases.hunting, ownFaults: [] },

@@ -10,7 +10,9 @@ import { type Load, loadOf } from './load.js';
 const BEYOND = 2;
 
 /**
- * @param held the load at the limit
+ * Finds how many nodes the bottleneck group needs to sustain the scenario's highest load.
+ *
+ * @param held the highest load that the current nodes sustain
  * @param group the group that has the bottleneck
  */
 export async function needsOf(

@@ -31,7 +31,7 @@ const EMPTY = 0.5;
 /** Minimum factor by which a queue must lengthen. A queue with a steady content, such as a pipeline, stays below it. */
 const LONGER = 1.5;
 
-/** The first time window within the period, and the first one after it. */
+/** The index range of the time windows that lie entirely within the period; the end is exclusive. */
 export const windowsIn = ({ from, to }: Period, step: Duration) =>
   [Math.ceil(from / step), Math.floor(to / step)] as const;
 

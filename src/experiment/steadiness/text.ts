@@ -36,7 +36,7 @@ export function describeSteadiness(
       const { from, to, perSecond, why } = found;
       const seen = perSecond > 0 ? `, from ${formatNumber(from)} to ${formatNumber(to)} in the runs` : '';
       const grows = `The backlog of ${nameOf(found)} grows without bound${seen}: ${found.allBusy ? `${busy(found)}, and ` : ''}requests arrive faster than it can serve them.`;
-      // Clients need not wait for a queue that is not a station.
+      // This queue is not a station, so its backlog does not necessarily affect client latencies.
       if (found.servers === Infinity) return { kind: 'growing', text: `${grows} ${IF_BOUNDED}` };
       const times =
         why === undefined

@@ -107,7 +107,7 @@ function ofClient(
     (nodes === 1 || isSingle(batch))
   )
     return flow({ kind: 'poisson', rate: rate / nodes, batch });
-  // With round robin, every n-th arrival of a Poisson process; several clients each have their own turn.
+  // With round robin, a node receives every n-th Poisson arrival. This requires a single client, since each rotates independently.
   const inTurn = balance.kind === 'round-robin' && count === 1 && only && constantLatency;
   if (rate !== undefined && inTurn && isSingle(batch))
     return flow({ kind: 'renewal', interarrival: { kind: 'erlang', shape: nodes, mean: nodes / rate } });

@@ -83,7 +83,7 @@ export const BACKOFFS: readonly Variant[] = [
 /** The successive pauses of one operation. */
 export class Pauses {
   private count = 0;
-  /** The last pause; for smooth jitter, the last point of the curve. */
+  /** The previous pause. For smooth jitter, the previous point on the exponential curve; a pause is the difference of two points. */
   private last = 0;
 
   /** `random.uniform` draws from [0, 1); it is called only if there is jitter. */

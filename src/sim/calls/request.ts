@@ -33,7 +33,7 @@ function chooseAnother(operation: Operation): NodeId {
   return to;
 }
 
-/** For balancers that spread second requests: every other member is tried before the first is tried again. */
+/** Chooses the target of a retry or hedge if the balancer defines `second`. All other members are tried before the first target is reused. */
 function spread(operation: Operation): NodeId | undefined {
   const { edge, asked, firstTarget, tries, hedges } = operation;
   const { members, balancer } = edge;

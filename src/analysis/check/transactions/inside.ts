@@ -86,7 +86,7 @@ export function futureRead(steps: readonly MicroOp[]): { step: MicroOp; value: J
       if (!same(step[1], key)) continue;
       const seen = step[2] ?? null;
       if (step[0] !== 'r') {
-        if (same(seen, value)) break; // the transaction had written it before
+        if (same(seen, value)) break; // the transaction wrote the value before reading it
       } else if (Array.isArray(seen) ? seen.some((each) => same(each, value)) : same(seen, value)) {
         return { step, value };
       }

@@ -83,7 +83,7 @@ function recent({ share, last, within, min, window }: Share): Window {
   };
 }
 
-/** Buckets move with the clock. Calls count when they arrive, including rejected calls. Closing keeps the counts. */
+/** A rolling window of time buckets. Calls, even rejected ones, are counted on arrival. Closing the breaker keeps the counts. */
 function rolling({ share, within, min, buckets = 10 }: Share): Window {
   const counts = new Buckets(buckets);
   let current = 0;

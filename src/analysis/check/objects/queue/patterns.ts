@@ -26,7 +26,7 @@ export type Pattern = (pairing: Pairing) => Violation | undefined;
 export const FIFO: readonly Pattern[] = [tooOften, overtaken, neverEmpty];
 export const UNORDERED: readonly Pattern[] = [tooOften, neverEmpty];
 
-/** The first value, by completion, that was dequeued too often. Also applies to equal values and to stacks. */
+/** Finds the earliest-ending dequeue of a value removed more often than it was added. Also valid for duplicate values and stacks. */
 export function tooOften({ items, strays }: Pairing) {
   const early = items.filter(({ enqueueStart, dequeueEnd }) => dequeueEnd < enqueueStart);
   const dequeue = greatest([...strays, ...early.map((item) => item.dequeue!)], ({ end }) => -end);
