@@ -16,19 +16,19 @@ export interface Host {
 export interface Entry<V> {
   readonly key: Json;
   readonly value: V;
-  /** On the host’s clock, jitter included; `Infinity` without a time to live. */
+  /** The expiry time on the host’s clock, including jitter. It is `Infinity` if the entry has no time to live. */
   readonly expiresAt: number;
 }
 
-/** Keys are equal if their JSON texts are. Expired entries are never returned. */
+/** A cache in which two keys are equal if their JSON texts are equal. Expired entries are never returned. */
 export interface Cache<V> {
-  /** Counts as a use. */
+  /** Looks up a key. The eviction policy counts this as a use of the entry. */
   get(key: Json): Entry<V> | undefined;
-  /** Does not count as a use. */
+  /** Looks up a key without counting this as a use of the entry. */
   peek(key: Json): Entry<V> | undefined;
   /**
-   * Returns whether the value was stored; an older value is gone in either case. `size` is in bytes, default `valueSize`;
-   * `ttl` in ns before jitter, default that of the cache.
+   * Stores a value and returns whether it was admitted. Any older value of the key is removed in either case. `size` is
+   * in bytes and defaults to `valueSize`. `ttl` is in ns before jitter and defaults to the cache’s time to live.
    */
   set(key: Json, value: V, options?: { readonly size?: number; readonly ttl?: number }): boolean;
   /** Returns whether the key was cached. */
@@ -41,8 +41,8 @@ export interface Cache<V> {
 }
 
 /**
- * `createCache(ctx.params, ctx)`, or `createCache({ eviction: 'sieve', capacity: 100 }, ctx)`. It sets no timers: background
- * work that has become due runs at the next use. `onEvict` must not use the cache.
+ * Creates a cache, as in `createCache(ctx.params, ctx)` or `createCache({ eviction: 'sieve', capacity: 100 }, ctx)`.
+ * The cache sets no timers: background work that is due runs at its next use. `onEvict` must not use the cache.
  *
  * @throws RangeError for an unknown policy, or a setting out of its range
  */

@@ -45,7 +45,10 @@ export const noWrites = (): GroupCommit => ({
   syncTimeout: SYNC_TIMEOUT,
 });
 
-/** Starts a sync if there are writes to sync, and none is in progress or it has timed out. Returns whether it did. */
+/**
+ * Starts a sync if there are unsynced writes, unless a sync is in progress and has not timed out. Returns whether it
+ * started one.
+ */
 export function startSync(commit: GroupCommit, ctx: SyncContext): boolean {
   // This runs after every handler, so it is kept small enough to be inlined.
   return commit.writes !== commit.durableWrites && syncIfDue(commit, ctx);
@@ -57,13 +60,15 @@ function syncIfDue(commit: GroupCommit, ctx: SyncContext): boolean {
   else if (now - commit.syncingSince < commit.syncTimeout) return false;
   commit.syncingWrites = commit.writes;
   commit.syncingSince = now;
-  // A message that names its sender is not copied.
+  // Setting `from` here avoids a copy of the message when it is delivered.
   const done: Received<Synced> = { kind: 'synced', writes: commit.writes, from: ctx.self };
   ctx.disk.sync(done, true);
   return true;
 }
 
-/** Records that a sync is complete. Returns false, and leaves `durableWrites` as it is, for one that was replaced. */
+/**
+ * Records that a sync is complete. If that sync had been replaced, returns false and leaves `durableWrites` unchanged.
+ */
 export function finishSync(commit: GroupCommit, writes: number): boolean {
   if (writes !== commit.syncingWrites) {
     commit.syncTimeout = Math.min(2 * commit.syncTimeout, SYNC_TIMEOUT_MAX);

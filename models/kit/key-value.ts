@@ -29,8 +29,9 @@ export interface Session {
 }
 
 /**
- * Why an operation has no outcome. `superseded`: a later operation of its session was applied, and only the last
- * outcome is kept. `reused`: the session had another operation with the same number, so this one is never applied.
+ * Why an operation has no outcome. `superseded` means that a later operation of its session was applied, and only the
+ * last outcome is kept. `reused` means that the session used the same number for another operation, so this operation
+ * is never applied.
  */
 export type NoOutcome = 'superseded' | 'reused';
 
@@ -48,7 +49,7 @@ export const SESSIONS_MAX = 100_000;
 
 export const emptyMachine = (): Machine => ({ data: new Map(), sessions: new Map() });
 
-/** The map's key for a JSON key: lists and objects as text, all others unchanged. */
+/** Converts a JSON key to a map key. Lists and objects become text, and other values stay unchanged. */
 export const keyInData = (key: Json): Json =>
   typeof key === 'object' && key !== null ? JSON.stringify(key) : key;
 

@@ -20,7 +20,8 @@ export type Algorithm = keyof typeof LIMITERS;
 export const ALGORITHMS = Object.keys(LIMITERS) as readonly Algorithm[];
 
 /**
- * `createLimiter('gcra', { limit: 30, period: 60 * SECOND, burst: 15 })('alice', now)`. Keys are never evicted.
+ * Creates a limiter, as in `createLimiter('gcra', { limit: 30, period: 60 * SECOND, burst: 15 })('alice', now)`. Keys
+ * are never evicted.
  *
  * @throws RangeError for an unknown algorithm, or a limit or period that is not positive
  */

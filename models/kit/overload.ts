@@ -34,7 +34,7 @@ export const overloadParams = {
 
 type Params = ParamsOf<typeof overloadParams>;
 
-/** `undefined` for an ordinary queue. */
+/** Converts the parameters to overload settings. Returns `undefined` for a queue without overload protection. */
 export function overloadOf({ lifoAfter, codelTarget, codelInterval, shed }: Params): Overload | undefined {
   if (lifoAfter === Infinity && codelTarget === Infinity && shed === 'newest') return undefined;
   return {

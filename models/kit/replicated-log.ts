@@ -41,9 +41,9 @@ export interface StateMachine<Command, Saved> {
   save(): Saved;
   /** Replaces the state by a copy of `saved`. */
   restore(saved: Saved): void;
-  /** This node leads now, and has applied all commands of earlier leaders that will ever commit. */
+  /** Called when this node has become leader and has applied all commands of earlier leaders that will ever commit. */
   lead(): void;
-  /** This node no longer leads. Commands that it proposed may still commit. */
+  /** Called when this node is no longer the leader. Commands that it proposed may still commit. */
   resign(): void;
 }
 
@@ -73,7 +73,7 @@ export class ReplicatedLog<Command, Saved = unknown> {
   private applied = 0;
   private hasUnsent = false;
 
-  /** Call it in `init`. `members`: the nodes that hold this log, this one included. */
+  /** Create the log in the model's `init`. `members` lists the nodes that hold this log, including this node. */
   constructor(
     private readonly host: Host,
     members: readonly NodeId[],
@@ -92,18 +92,21 @@ export class ReplicatedLog<Command, Saved = unknown> {
     return this.raft.leader;
   }
 
-  /** Appends an immutable command and returns its index. Only while `isLeader`. */
+  /** Appends an immutable command and returns its index. May be called only while `isLeader` is true. */
   propose(command: Command): number {
     this.hasUnsent = true;
     return appendCommand(this.raft, { kind: 'custom', value: command }, this.ctx).index;
   }
 
-  /** Sends the commit index to a follower now, instead of with the next entry or heartbeat. Only while `isLeader`. */
+  /** Sends the commit index to a follower now, rather than with the next entry or heartbeat. Requires `isLeader`. */
   announceCommit(follower: NodeId): void {
     sendAppend(this.raft, this.raft.peers.get(follower)!, this.ctx);
   }
 
-  /** For when there is known to be no leader: the node grants votes immediately, and campaigns after this delay in ns. */
+  /**
+   * Call this when it is known that there is no leader. The node then grants votes immediately, and starts an election
+   * after the given delay in ns.
+   */
   replaceLeader(after: number): void {
     this.raft.heardAt = -Infinity;
     this.raft.leader = undefined;

@@ -8,14 +8,18 @@ export interface StreamPosition {
   readonly confirmed: number;
 }
 
-/** By follower: its last position, and when it last advanced or was up to date, with its backlog at that time. */
+/**
+ * For each follower, its last position, the time when it last advanced or was up to date, and its backlog at that time.
+ */
 export type Streams = Map<number, StreamPosition & { readonly at: Duration; readonly backlog: number }>;
 
 const SPEC = { name: 'replication' };
-/** A follower that makes no progress for this long is down or cut off, like a queue without consumers. */
+/**
+ * A follower that makes no progress for this long is treated as down or partitioned, like a queue without consumers.
+ */
 const STALLED_AFTER = SECOND;
 
-/** Call it periodically, and without positions when the node stops leading. */
+/** Reports the followers' backlog. Call it periodically, and call it without positions when the node stops leading. */
 export function reportReplication(
   streams: Streams,
   positions: readonly StreamPosition[],

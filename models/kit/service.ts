@@ -68,7 +68,7 @@ export const serviceResources = ({ threads, queueLimit, cores, discipline, ...re
   waits: { servers: Infinity, queueLimit: 0 },
 });
 
-/** A request holds a thread from its first step to its response, including waits. */
+/** Serves a request, which holds a thread from its first step until its response, including while it waits. */
 export function* serve(request: Request, ctx: Ctx, caller?: Caller): Process {
   const { priorities, operations }: Params = ctx.params;
   const thread = yield* ctx.acquire('threads', urgencyOf(request.f, priorities));

@@ -18,7 +18,9 @@ const UNITS = [
   { name: 'days', size: 86_400e9, from: 259_200e9 },
 ] as const;
 
-/** A number with this many significant digits, all digits before the decimal point, and no exponent. */
+/**
+ * Formats a number with `digits` significant digits. Keeps all digits before the decimal point and uses no exponent.
+ */
 export function formatNumber(value: number, digits: number = DIGITS): string {
   if (value === 0) return '0';
   const size = Math.abs(Number(value.toPrecision(digits)));
@@ -85,7 +87,7 @@ export function formatCount(count: number, noun?: string): string {
   return noun === undefined ? number : `${number} ${count === 1 ? noun : `${noun}s`}`;
 }
 
-/** Formats a count with a plural that may become singular: `3 nodes crashed`, `1 node crashed`. */
+/** Formats a count with a plural phrase, which is made singular for 1: `3 nodes crashed`, `1 node crashed`. */
 export const formatPlural = (count: number, many: string): string =>
   `${formatCount(count)} ${count === 1 ? many.replaceAll(/s\b/g, '') : many}`;
 

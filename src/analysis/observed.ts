@@ -1,4 +1,4 @@
-/** What a run records for families: the events of channels, and the results of observers. */
+/** Data that a run records for model families: the events emitted on channels, and the results of observers. */
 import { UsageError } from '../kernel/thrown.js';
 import type { Instant } from '../kernel/time.js';
 

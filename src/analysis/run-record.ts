@@ -22,9 +22,9 @@ export interface RunRecord extends Observed {
   readonly events: number;
   /** End of the run; before the scenario's duration if it was stopped. */
   readonly endedAt: Instant;
-  /** Why it was stopped early, if it was. */
+  /** The reason why the run was stopped early, or `undefined` if it ran to the end. */
   readonly stopped: string | undefined;
-  /** Groups without a history have no operations. */
+  /** The history of each client group. Groups that record no history have an empty list of operations. */
   readonly clients: readonly ClientRecord[];
   /** Metrics of the groups without a history. */
   readonly unrecorded: Metrics['clients'];
@@ -52,7 +52,7 @@ export interface RunRecord extends Observed {
 
 export interface ClientRecord {
   readonly name: string;
-  /** Sorted by invocation. Keys are set. */
+  /** The operations, sorted by invocation, with their `key` fields set. */
   readonly operations: readonly Operation[];
 }
 
@@ -63,11 +63,14 @@ export interface FaultRecord {
   readonly kind: string;
   readonly from: Instant;
   readonly to: Instant;
-  /** When the last message that it delayed arrived; default its end. */
+  /** When the last message that the fault delayed arrived. Defaults to the end of the fault. */
   readonly settledAt?: Instant;
-  /** When the syncs that its nodes had in progress at its end were due; slow ones outlast the fault. */
+  /**
+   * When the disk syncs that were in progress at the end of the fault were due to complete. Slow syncs outlast the
+   * fault.
+   */
   readonly syncedAt?: Instant;
-  /** Names of the nodes that it hit. */
+  /** Names of the nodes that the fault affected. */
   readonly nodes: readonly string[];
   readonly affected: number;
   /** Unit of `affected`: `messages dropped`, `nodes crashed`, … */
@@ -78,15 +81,15 @@ export interface FaultRecord {
   readonly doneAt?: Instant;
   /** Whether the run ended before the fault began. */
   readonly notReached?: true;
-  /** Set after runs without it have shown that it is not the cause of the failure. Explanations must not blame it. */
+  /** Set once runs without this fault have shown that it did not cause the failure. Explanations must not blame it. */
   readonly incidental?: true;
-  /** Lasting effects after its end. */
+  /** Effects that remain after the fault has ended. */
   readonly left?: Leftovers;
 }
 
 /** Lasting effects of a fault. */
 export interface Leftovers {
-  /** State of the clocks that it changed at its end: offset from true time in ns, and relative drift. */
+  /** The state of each affected clock when the fault ended: its offset from true time in ns, and its relative drift. */
   readonly clocks?: readonly { readonly node: string; readonly ahead: Duration; readonly gain: number }[];
   /** Number of records lost from disks, by node. */
   readonly records?: readonly { readonly node: string; readonly lost: number }[];
@@ -111,7 +114,7 @@ export interface MeasureRecord extends Sample {
   /** Description. */
   readonly name: string;
   readonly unit: 'duration' | 'share' | 'count';
-  /** For a measure `overTime`: the number and the sum of its values in each time window, the warm-up included. */
+  /** For a measure declared `overTime`, the count and sum of its values in each time window, including the warm-up. */
   readonly windows?: readonly { count: number; sum: number }[];
   /** The mean according to a closed form. */
   readonly theory?: number;
@@ -123,26 +126,29 @@ export interface MeasureRecord extends Sample {
 export interface ConditionRecord {
   readonly group: string;
   readonly condition: string;
-  /** How often it was reached; 0 if never. */
+  /** How many times the condition was reached. */
   readonly times: number;
-  /** Kinds of faults that were active at any of these times. */
+  /** The kinds of faults that were active at any time when the condition was reached. */
   readonly during: readonly string[];
 }
 
 /** Contents of a group's members over time. */
 export interface ContentsRecord {
   readonly group: string;
-  /** Interval between samples; there is one more at the end. */
+  /** The interval between samples. One additional sample is taken at the end of the run. */
   readonly every: Duration;
   /** When a member last started processing a request that may have changed something. */
   readonly requestedAt: Instant;
   readonly members: readonly {
     readonly node: string;
-    /** A hash of its contents, from this sample on; `undefined` if it was down or stores no replica. */
+    /**
+     * Hashes of the member's contents, each valid from its sample on. `undefined` means that it was down or had no
+     * replica.
+     */
     readonly series: readonly { readonly at: Instant; readonly digest: string | undefined }[];
-    /** Why it may lag behind at the end of the run. */
+    /** The reason why the member may lag behind at the end of the run. */
     readonly out: 'down' | 'paused' | 'cut off' | 'no replica' | undefined;
-    /** Its contents at the end. */
+    /** The member's contents at the end of the run. */
     readonly last: Json | undefined;
   }[];
 }

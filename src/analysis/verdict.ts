@@ -1,9 +1,9 @@
 /** Verdicts with three values, so that an incomplete check never counts as passed. */
 
-/** `inconclusive`: the check crashed, exceeded its budget or had nothing to check. */
+/** The result of a check. It is `inconclusive` if the check crashed, exceeded its budget or had nothing to check. */
 export type Verdict = 'pass' | 'fail' | 'inconclusive';
 
-/** As in Jepsen and Elle: `valid?`. */
+/** Converts a verdict to the value of the `valid?` field of Jepsen and Elle. */
 export const validOf = (verdict: Verdict): boolean | 'unknown' =>
   verdict === 'inconclusive' ? 'unknown' : verdict === 'pass';
 

@@ -48,7 +48,7 @@ export const lockTimeout = <const D extends string>(
     limit,
   );
 
-/** Values of `cacheParams`. Missing ones have their defaults. */
+/** The values of `cacheParams`. Omitted parameters take their defaults. */
 export type CacheSettings = Partial<ParamsOf<typeof cacheParams>>;
 
 const prefixOf = (like = 'none') => (like === 'none' ? '' : `${like.split('@')[0]}-`);

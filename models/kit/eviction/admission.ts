@@ -4,7 +4,10 @@ import { NONE, Table } from './table.js';
 
 export type Admission = (key: number, size: number) => boolean;
 
-/** `undefined` if every key is admitted. Waiting keys are remembered in a FIFO queue as large as the cache. */
+/**
+ * Creates the admission filter, or returns `undefined` if every key is admitted. Keys that await admission are
+ * remembered in a FIFO queue as large as the cache.
+ */
 export function admissionOf(store: Store, settings: Settings): Admission | undefined {
   const { admitAfter = 1, admitShare = 1 } = settings;
   if (admitAfter === 1 && admitShare === 1) return undefined;

@@ -15,7 +15,7 @@ export class Buckets {
   private readonly salt: number;
   private readonly lengthFor: (count: number) => number;
 
-  /** The number of buckets is a power of two, from `lengthFor(count)` to ten times as many. */
+  /** The number of buckets is a power of two between `lengthFor(count)` and ten times that value. */
   constructor(store: Store, lengthFor = (count: number) => count) {
     this.table = store.table;
     this.salt = store.random() * 2 ** 32;
@@ -50,7 +50,7 @@ export class Buckets {
     return this.chain.get(slot);
   }
 
-  /** Moves a hand to the next bucket in use, and returns its newest entry. The set must not be empty. */
+  /** Advances a cursor to the next non-empty bucket, and returns its newest entry. The set must not be empty. */
   sweep(): Slot {
     this.hand = this.after(this.hand);
     return this.heads[this.hand]!;
@@ -88,7 +88,7 @@ export class Buckets {
     this.heads[bucket] = slot;
   }
 
-  /** Reverses the order within buckets, as in Redis and libCacheSim. */
+  /** Resizes the table. This reverses the order of entries within buckets, as in Redis and libCacheSim. */
   private resize(factor: number): void {
     const all = this.sample(this.count, () => 0);
     this.heads = new Int32Array(factor * this.heads.length);

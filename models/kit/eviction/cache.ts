@@ -53,7 +53,9 @@ export class KeyCache {
     if (now > store.now) store.now = now;
   }
 
-  /** `lookup`, and `insert` after a miss. Returns whether it was a hit. A hit leaves the entry’s size as it is. */
+  /**
+   * Calls `lookup`, then `insert` on a miss, and returns whether it was a hit. A hit does not change the entry’s size.
+   */
   request(key: number, size = 1, next = Infinity, ttl?: number): boolean {
     const slot = this.find(key);
     if (this.read(slot, next)) return true;
@@ -80,8 +82,8 @@ export class KeyCache {
   }
 
   /**
-   * Stores a key, and returns whether it is cached now. For a cached key this is a use and renews the time to live; with
-   * a different size the entry is inserted again, and is removed if the new size is refused.
+   * Stores a key and returns whether it is now cached. If the key was already cached, this counts as a use and renews
+   * its time to live. If its size changed, the entry is reinserted, or removed if the new size is refused.
    */
   insert(key: number, size = 1, next = Infinity, ttl = this.ttl): boolean {
     const slot = this.find(key);
@@ -108,7 +110,10 @@ export class KeyCache {
     return this.store.expiry.get(this.table.find(key));
   }
 
-  /** The slot of an entry or a ghost. Removes an expired entry. */
+  /**
+   * Finds the slot of an entry or of a ghost (the remembered key of an evicted entry). Removes the entry if it has
+   * expired.
+   */
   private find(key: number): Slot {
     const slot = this.table.find(key);
     if (this.plain === true || !this.store.expired(slot) || !this.holds(slot)) return slot;

@@ -7,7 +7,7 @@ import { Column } from './column.js';
 import type { Slot } from './table.js';
 
 const HASHES = 10;
-/** ln 1000 / (ln 2)². */
+/** Counters per key for a false positive rate of 0.1 %, which is ln 1000 / (ln 2)². */
 const COUNTERS_PER_KEY = 14.37758756605117;
 const COUNT_MAX = 0xffff;
 const FIRST_SEED = { high: 0, low: 0x12345678 };
@@ -23,7 +23,7 @@ export function createFrequencies(keys: number, countersMax: number) {
   const [firsts, steps] = [new Column(), new Column()];
   const bytes = new Uint8Array(8);
   const view = new DataView(bytes.buffer);
-  /** The counters of the entry that was estimated last. */
+  /** The positions of the counters for the entry whose frequency was last estimated. */
   const positions = new Int32Array(HASHES);
 
   function estimate(slot: Slot): number {

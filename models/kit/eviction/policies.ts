@@ -51,7 +51,8 @@ const RANGES = [
 ] as const;
 
 /**
- * `createKeyCache('lru', { capacity: 1000 }).request(42)`. Its memory grows with the entries and ghosts that it holds.
+ * Creates a cache with the named policy, as in `createKeyCache('lru', { capacity: 1000 }).request(42)`. Its memory use
+ * grows with the number of entries and remembered evicted keys.
  *
  * @throws RangeError for an unknown policy, or a setting out of its range
  */

@@ -9,18 +9,20 @@ export type Cause = 'evicted' | 'expired';
 export interface Settings {
   /** The maximum total size of all entries; `Infinity` for no limit. */
   readonly capacity: number;
-  /** Whether sizes are bytes; otherwise each size is 1. Only the policies of real programs and sketches use this. */
+  /** Whether sizes are in bytes. Otherwise each size is 1. Only sketches and the policies of real programs use this. */
   readonly bytes?: boolean;
   /**
    * Repairs two flaws that are reproduced from libCacheSim: segments of tiny caches are rounded down to nothing, and `lirs`
    * can hold more than its capacity. Default `false`.
    */
   readonly repair?: boolean;
-  /** 0..1: the share of a larger cache that this one represents, which makes its sketch smaller; default 1. */
+  /**
+   * The share (0..1, default 1) of a larger cache that this cache represents. A smaller share gives a smaller sketch.
+   */
   readonly sample?: number;
   /** Time to live of entries that do not specify one; default `Infinity`. */
   readonly ttl?: number;
-  /** 0..1: each time to live is shortened by a uniformly random share up to this; default 0. */
+  /** The largest share (0..1, default 0) by which a time to live is shortened. The actual share is uniformly random. */
   readonly jitter?: number;
   /** A key is stored when it is inserted for the n-th time in the recent past; default 1. */
   readonly admitAfter?: number;
@@ -30,7 +32,7 @@ export interface Settings {
   readonly admitSize?: number;
   /** Redis’ `maxmemory-samples`; default 5. */
   readonly samples?: number;
-  /** Uniform in [0, 1); by default a stream with a fixed seed. */
+  /** A source of uniform random numbers in [0, 1). The default has a fixed seed. */
   readonly random?: () => number;
   /** Called for each entry that is evicted or expires, but not by `remove`. It must not use the cache. */
   readonly onEvict?: (key: number, cause: Cause) => void;
@@ -43,7 +45,7 @@ export class Store {
   readonly repair: boolean;
   readonly random: () => number;
   private readonly onEvict: Settings['onEvict'];
-  /** `used` and `count` leave out ghosts. */
+  /** The total size and number of entries. Both exclude ghosts, which are the remembered keys of evicted entries. */
   used = 0;
   count = 0;
   now = 0;
@@ -88,7 +90,7 @@ export class Store {
     this.table.move(slot, ghosts);
   }
 
-  /** Without a cause, `onEvict` is not called. */
+  /** Deletes an entry. `onEvict` is called only if a cause is given. */
   delete(slot: Slot, cause?: Cause): void {
     if (cause !== undefined) this.onEvict?.(this.table.key(slot), cause);
     this.used -= this.table.delete(slot);

@@ -12,13 +12,14 @@ export const NONE: Slot = 0;
 /** How many keys `prefetch` looks ahead. */
 export const PREFETCH = 128;
 
-// An entry is 8 integers, of which the first two hold the key as a double. Entry 0 takes writes that are meant for no entry.
+// An entry consists of 8 integers, the first two of which hold the key as a double. Entry 0 is a dummy that absorbs
+// writes to `NONE`.
 /** The next entry of the bucket, and the index of the integer that refers to this entry. */
 const CHAIN = 2;
 const REFERRER = 3;
 const NEWER = 4;
 const OLDER = 5;
-/** -1 for 2 GiB and more. */
+/** Offset of the entry's size, which is stored as -1 if it is 2 GiB or more. */
 const SIZE = 6;
 /** The number of the entry’s queue, and in the low 8 bits a counter for the policy. */
 const STATE = 7;
@@ -28,7 +29,7 @@ const SLOTS_MAX = 2 ** 27;
 /** Entries from oldest to newest. An entry is in one queue at most. */
 export interface Queue {
   readonly id: number;
-  /** Whether it holds only the keys of evicted entries. */
+  /** Whether the queue holds only the keys of evicted entries. */
   readonly ghosts: boolean;
   oldest: Slot;
   newest: Slot;
@@ -36,7 +37,10 @@ export interface Queue {
   used: number;
 }
 
-/** This class uses 0 for `NONE` and `mix` for `hash`, because V8 loads an exported constant at each use. */
+/**
+ * The hash table. Internally it uses 0 for `NONE` and `mix` for `hash`, because V8 reloads exported constants at each
+ * use.
+ */
 export class Table {
   /** The entries, followed by four buckets for each. */
   private ints = new Int32Array(12 << FIRST_BITS);
@@ -139,7 +143,7 @@ export class Table {
     return this.ints[(slot << 3) | STATE]! & 255;
   }
 
-  /** `counter` is 0..255. */
+  /** Sets the policy's counter for an entry, which must be in 0..255. */
   setCounter(slot: Slot, counter: number): void {
     const at = (slot << 3) | STATE;
     this.ints[at] = (this.ints[at]! & ~255) | counter;
@@ -164,7 +168,7 @@ export class Table {
     return this.slots++;
   }
 
-  /** All slots are in use when this is called. */
+  /** Enlarges the table. Called only when all slots are in use. */
   private grow(): void {
     if (this.slots === SLOTS_MAX)
       throw new RangeError(`a cache holds fewer than ${SLOTS_MAX} entries and ghosts`);
@@ -202,5 +206,5 @@ const mix = (key: number): number => {
   return Math.imul(mixed ^ (mixed >>> 15), 0x9e3779b1);
 };
 
-/** 32 bits from a safe integer, of which the high ones are mixed best. */
+/** Hashes a safe integer to 32 bits. The high bits are the best mixed. */
 export const hash = mix;

@@ -14,7 +14,10 @@ export interface Eviction {
   remove?(slot: Slot): void;
   /** Called after an entry was inserted or overwritten, when its expiry is set. */
   written?(slot: Slot): void;
-  /** Background work at `store.now`, first at time 0. Returns when it is due again; the next use of the cache is at `until`. */
+  /**
+   * Runs background work at `store.now`, starting at time 0, and returns when it is next due. `until` is the time of
+   * the next use of the cache.
+   */
   maintain?(until: number): number;
 }
 

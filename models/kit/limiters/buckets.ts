@@ -3,14 +3,16 @@ import { MILLISECOND, SECOND } from '../../../src/model/index.js';
 import { Table } from './table.js';
 import { decision, type Limiter, type Quota } from './types.js';
 
-/** Starts full and refills continuously (Turner, New Directions in Communications, 1986). */
+/** A token bucket that starts full and refills continuously (Turner, New Directions in Communications, 1986). */
 export const tokenBucket = (quota: Quota): Limiter =>
   bucket(quota, quota.burst || Math.max(1, quota.limit), Infinity);
 
 /** The leaky bucket as a queue: up to `burst` requests wait, and leave evenly spaced. */
 export const leakyBucket = (quota: Quota): Limiter => bucket(quota, (quota.burst ?? 0) + 1, quota.delay ?? 0);
 
-/** A request adds `period` to the level and each ns drains `limit`, so whole numbers stay exact. */
+/**
+ * A bucket whose level rises by `period` per request and drains by `limit` per ns, so that integer settings stay exact.
+ */
 function bucket({ limit, period }: Quota, size: number, undelayed: number): Limiter {
   const table = new Table(2);
   return (key, now, cost = 1) => {

@@ -1,4 +1,4 @@
-/** A few numbers for each key, in typed arrays: no object and no timer per key. All numbers start at 0. */
+/** Stores a few numbers for each key in typed arrays, without an object or timer per key. All numbers start at 0. */
 import type { Key } from './types.js';
 
 /** Whole numbers below this are used directly as row numbers. Other keys get a row through a map. */

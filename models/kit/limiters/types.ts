@@ -7,11 +7,14 @@ export type Quota = {
   /** Requests in each `period`. */
   readonly limit: number;
   readonly period: Duration;
-  /** `token-bucket`: its size; `limit` if 0 or absent. Other buckets: the burst allowed in addition to one request. */
+  /**
+   * For `token-bucket`, the bucket size (`limit` if 0 or absent). For other buckets, the burst allowed beyond one
+   * request.
+   */
   readonly burst?: number;
   /** `leaky-bucket` and `limit-req`: the number of requests in a burst that are not delayed. Default 0. */
   readonly delay?: number;
-  /** Windows: whether refused requests count too. Default false. */
+  /** For window algorithms, whether refused requests also count towards the limit. Default false. */
   readonly countRefused?: boolean;
 };
 
@@ -23,16 +26,25 @@ export type Decision = {
   readonly remaining: number;
   /** Time until the key’s quota is fully restored. */
   readonly reset: Duration;
-  /** Time until this request would be allowed: 0 if it is, `Infinity` if it costs more than `limit`. */
+  /**
+   * Time until this request would be allowed. It is 0 for an allowed request, and `Infinity` if the cost exceeds
+   * `limit`.
+   */
   readonly retryAfter: Duration;
   /** How long an allowed request must be held. */
   readonly delay: Duration;
 };
 
-/** Decides on a request that counts `cost` times (default 1; 0 only reads the state). `now` starts at 0 or later. */
+/**
+ * Decides whether to allow a request that counts `cost` times (default 1). A cost of 0 only reads the state. `now` must
+ * not be negative.
+ */
 export type Limiter = (key: Key, now: Instant, cost?: number) => Decision;
 
-/** Rounds to whole requests and ns. `wait` matters only if the request is refused, and fits into the limit. */
+/**
+ * Builds a decision, rounded to whole requests and ns. `wait` is used only for a refused request that fits within the
+ * limit.
+ */
 export const decision = (
   allowed: boolean,
   cost: number,

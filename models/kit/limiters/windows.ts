@@ -19,7 +19,7 @@ export function fixedWindow({ limit, period, countRefused }: Quota): Limiter {
   };
 }
 
-/** Exact: a request counts until it is one period old. Costs are whole numbers. */
+/** An exact sliding window, in which each request counts until it is one period old. Costs must be whole numbers. */
 export function slidingLog({ limit, period, countRefused }: Quota): Limiter {
   /** When each request expires. The requests before `first` have already expired. */
   const logs = new Map<Key, { readonly ends: Instant[]; first: number }>();
@@ -37,8 +37,8 @@ export function slidingLog({ limit, period, countRefused }: Quota): Limiter {
 }
 
 /**
- * This window's count, plus the last one's times the share of this window that is still to come (Cloudflare, How we built
- * rate limiting capable of scaling to millions of domains, 2017).
+ * Estimates the rate as the current window's count plus the previous window's count, weighted by the share of the
+ * current window that remains (Cloudflare, How we built rate limiting capable of scaling to millions of domains, 2017).
  */
 export const slidingCounter = (quota: Quota): Limiter => twoCounters(quota, false);
 
@@ -47,7 +47,9 @@ export const haproxy = (quota: Quota): Limiter => twoCounters(quota, true);
 
 function twoCounters({ limit, period, countRefused }: Quota, isHaproxy: boolean): Limiter {
   const table = new Table(3);
-  /** The time before a window's end from which `count` requests of the window before weigh at most `room`. */
+  /**
+   * How long before the current window ends the weight of `count` requests from the previous window falls to `room`.
+   */
   const fits = (count: number, room: number) =>
     isHaproxy ? Math.ceil(((room + 1) * period) / count) - 1 : Math.floor((room * period) / count);
   return (key, now, cost = 1) => {

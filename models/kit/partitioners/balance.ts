@@ -56,6 +56,6 @@ export function loadsOf(owners: Int32Array, members: number): readonly number[] 
   return loads;
 }
 
-/** The smallest value that is at least as large as a share `q` of all. */
+/** The quantile `q`: the smallest value that is at least as large as a share `q` of the values. */
 const quantile = (sorted: readonly number[], q: number): number =>
   sorted[Math.max(0, Math.ceil(q * sorted.length) - 1)] ?? 1;

@@ -35,7 +35,7 @@ export const HASHES = {
   'fnv-1a-64': of64(fnv1a64),
   'fnv-1a-32': of32(fnv1a32),
   crc32: of32(crc32),
-  // big-endian, as the digest is printed
+  // Read the bytes as big-endian, which matches the way in which an MD5 digest is printed.
   md5: of64((bytes) => {
     const [first, second] = md5(bytes);
     return word(swap(first), swap(second));

@@ -10,9 +10,12 @@ export interface Movement {
   readonly moved: number;
   /** The minimum share of keys that must move to keep all shares fair. */
   readonly leastRatio: number;
-  /** Keys that moved unnecessarily: not from a member whose fair share shrinks to one whose share grows. */
+  /**
+   * Number of keys that moved unnecessarily. A necessary move goes from a member whose fair share shrinks to a member
+   * whose share grows.
+   */
   readonly strays: number;
-  /** Largest first. */
+  /** The flows of keys between members, largest first. */
   readonly flows: readonly Flow[];
 }
 

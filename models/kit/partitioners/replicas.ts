@@ -1,8 +1,9 @@
 /**
  * Replica sets: the members that store the copies of a key.
  *
- * Members in the partitioner's order, as in Dynamo's preference lists (DeCandia et al., SOSP 2007, §4.3), but first one
- * from each zone, and then the skipped ones in order (as Cassandra's NetworkTopologyStrategy does with racks).
+ * Members are chosen in the partitioner's order, as in Dynamo's preference lists (DeCandia et al., SOSP 2007, §4.3).
+ * One member from each zone comes first, followed by the skipped members in order, as Cassandra's
+ * NetworkTopologyStrategy does with racks.
  */
 import type { Key, Partitioner } from './types.js';
 

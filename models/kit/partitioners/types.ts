@@ -22,7 +22,7 @@ export interface Member {
   readonly zone: string;
 }
 
-/** Settings of all algorithms; each uses only some. */
+/** The settings of all algorithms. Each algorithm uses only some of them. */
 export interface Settings {
   readonly hash: HashName;
   /** Whether keys are given as hashes: 64 bits, or 32 if the algorithm supports no more. */
@@ -33,9 +33,9 @@ export interface Settings {
   readonly probes: number;
   /** Size of Maglev's table: a prime. */
   readonly tableSize: number;
-  /** Maximum load relative to the mean: c = 1 + ε of bounded loads. */
+  /** For bounded loads, the maximum load relative to the mean (c = 1 + ε in the paper). */
   readonly bound: number;
-  /** Maximum number of AnchorHash's buckets; 0: twice the initial members, and at least 64. */
+  /** Maximum number of AnchorHash buckets. 0 selects twice the initial number of members, but at least 64. */
   readonly capacity: number;
   /** Number of slots in a directory. */
   readonly slots: number;
@@ -48,13 +48,13 @@ export interface Layout {
   readonly algorithm: string;
   readonly members: readonly Member[];
   readonly settings: Settings;
-  /** Range: the first key of the second, third, … member. */
+  /** For range partitioning, the first key of every member except the first. */
   readonly bounds: readonly string[];
-  /** Directory and cells: members of pinned keys. */
+  /** For the directory and cell algorithms, the member to which each pinned key is assigned. */
   readonly pinned: Readonly<Record<string, string>>;
-  /** Directory: member of each slot. AnchorHash: member of each bucket, or empty. */
+  /** The member of each directory slot or AnchorHash bucket. A vacant bucket has an empty string. */
   readonly table: readonly string[];
-  /** AnchorHash: buckets without a member; the last one was vacated last, and is reused first. */
+  /** The AnchorHash buckets without a member, in the order in which they were vacated. The last is reused first. */
   readonly vacant: readonly number[];
 }
 
@@ -88,13 +88,13 @@ export interface Algorithm {
   readonly name: string;
   readonly about: string;
   readonly source: string;
-  /** Whether it supports weights. */
+  /** Whether the algorithm supports weighted members. */
   readonly weighted: boolean;
-  /** Settings that it uses. */
+  /** The settings that the algorithm uses. */
   readonly reads: readonly (keyof Settings)[];
   /** Defaults that differ from the common ones. */
   readonly defaults?: Partial<Settings>;
-  /** Whether changes move keys only from members that lose some to those that gain some. */
+  /** Whether a change moves keys only from members whose share shrinks to members whose share grows. */
   readonly movesLeast: boolean;
   /** Whether only the last member can be removed, because members are numbered. */
   readonly removesLast?: boolean;

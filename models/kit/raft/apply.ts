@@ -28,8 +28,8 @@ function respondToPending(state: State, index: number, outcome: Outcome | NoOutc
 }
 
 /**
- * Entries from `from` on are removed from the log before they were applied. Another leader may still commit them, so
- * their clients get `unknown`.
+ * Handles the removal of unapplied entries from index `from` on. Another leader may still commit them, so their clients
+ * get the result `unknown`.
  */
 export function forgetPending(state: State, from: number, ctx: Ctx): void {
   const { pending } = state;

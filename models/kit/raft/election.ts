@@ -114,7 +114,7 @@ export function campaign(state: State, byTransfer: boolean, ctx: Ctx): void {
   }
 }
 
-/** The candidate's term and vote are durable, so its own vote counts. */
+/** Counts the candidate's own vote, once its term and vote are durable. */
 export function countOwnVote(state: State, ctx: Ctx): void {
   if (state.role !== 'candidate' || state.durableWrites !== state.writes) return;
   state.votes.set(state.id, true);

@@ -50,7 +50,7 @@ export function onInstallSnapshot(state: State, message: Received<InstallSnapsho
   acknowledge(state, message, snapshot.index, ctx);
 }
 
-/** Requests whose entries the snapshot covers: they took effect, but their results are not known here. */
+/** Ends the pending requests whose entries the snapshot covers. They took effect, but this node lacks their results. */
 function forgetApplied(state: State, ctx: Ctx): void {
   const { pending } = state;
   while (pending.length > 0 && pending.first!.index <= state.lastApplied)

@@ -81,7 +81,7 @@ export function onAppendReply(state: State, reply: Received<AppendReply>, ctx: C
   }
 }
 
-/** The leader's own writes are durable, so they count towards commitment. */
+/** Counts the leader's own entries towards commitment, once they are durable. */
 export function countOwnEntries(state: State, ctx: Ctx): void {
   if (state.role === 'leader') advanceCommit(state, ctx);
 }

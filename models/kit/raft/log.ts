@@ -7,7 +7,7 @@ import { objectList } from '../../../src/model/index.js';
 import type { Entry } from './messages.js';
 
 export interface Log {
-  /** Index and term of the last entry that the snapshot covers; 0 and 0 without one. */
+  /** Index and term of the last entry that the snapshot covers. Both are 0 if there is no snapshot. */
   snapshotIndex: number;
   snapshotTerm: number;
   /** The entry with index `snapshotIndex + 1 + i` is at `i`. */

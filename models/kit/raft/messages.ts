@@ -17,7 +17,7 @@ export interface Config {
 export type Command =
   | { readonly kind: 'noop' }
   | Operation
-  /** For the state machine of a `ReplicatedLog`. */
+  /** A command for the state machine of a `ReplicatedLog`. */
   | { readonly kind: 'custom'; readonly value: unknown }
   | { readonly kind: 'config'; readonly config: Config };
 
@@ -48,7 +48,7 @@ export type Vote = {
 
 export type PreVote = {
   readonly kind: 'preVote';
-  /** The term that the sender would campaign in; does not change any node's term. */
+  /** The term in which the sender would campaign. A pre-vote does not change any node's term. */
   readonly term: number;
   readonly lastIndex: number;
   readonly lastTerm: number;

@@ -1,6 +1,6 @@
 /**
- * Checks Raft's safety properties (figure 3 of the paper), and the rules that they depend on, after every handler from
- * the nodes' states.
+ * Checks Raft's safety properties (figure 3 of the paper) and the rules that they depend on, by inspecting the nodes'
+ * states after every handler.
  *
  * Checks only what changed since the last handler.
  */
@@ -97,7 +97,7 @@ const isSteady = (seen: Seen, state: State): boolean =>
   state.snapshot === seen.snapshot &&
   state.log.snapshotIndex === seen.base;
 
-/** V8 compares two numbers inline, but calls a function if one may be `undefined`. */
+/** Stands for "no node". A number is used because V8 compares numbers inline, but calls a function for `undefined`. */
 const NOBODY = -1;
 
 /** Checks a step that affects none of the rules about starts, elections and snapshots. */
@@ -111,7 +111,7 @@ function replicated(watch: Watch, seen: Seen, state: State, now: Instant): Found
   return found;
 }
 
-/** A node has started with the state from its disk. */
+/** Checks a node that has just started with the state from its disk. */
 function started(watch: Watch, seen: Seen, state: State): Found {
   seen.state = state;
   seen.up = true;
@@ -134,7 +134,7 @@ function started(watch: Watch, seen: Seen, state: State): Found {
   return checkVoteKept(watch, seen, state) ?? checkAcknowledgedKept(watch, seen, state);
 }
 
-/** Checks any other step. */
+/** Checks a step that may affect the rules about elections or snapshots. */
 function handled(watch: Watch, seen: Seen, state: State, now: Instant): Found {
   noteHeard(seen, state, now);
   watch.latestTerm = Math.max(watch.latestTerm, state.term);
@@ -144,7 +144,7 @@ function handled(watch: Watch, seen: Seen, state: State, now: Instant): Found {
   const end = base + seen.entries.length;
   const endTerm = lastOf(seen.entries)?.term ?? seen.baseTerm;
   const isCommitting = state.commitIndex !== seen.commitIndex;
-  // Entries that are compacted away in the same step exist only in the copy.
+  // Entries that were compacted away in the same step remain only in the monitor's copy of the log.
   const before = isCommitting ? compactedAway(seen, state) : NOTHING;
   const hasNewTerm = state.role !== seen.role || state.term !== seen.term;
   if (hasNewTerm && state.role === 'leader') beginLeading(watch, seen);
@@ -192,7 +192,10 @@ function checkCampaign(watch: Watch, seen: Seen, state: State, now: Instant): Fo
 const hasVoted = (seen: Seen, { term, votedFor }: State): boolean =>
   votedFor !== seen.votedFor || (term !== seen.term && votedFor !== undefined);
 
-/** The entries that this step compacted away, from the copy; empty if a snapshot replaced a log that differed. */
+/**
+ * The entries that this step compacted away, taken from the monitor's copy. Empty if a snapshot replaced a diverged
+ * log.
+ */
 function compactedAway(seen: Seen, state: State): readonly Entry[] {
   const { snapshotIndex, snapshotTerm } = state.log;
   if (snapshotIndex === seen.base) return NOTHING;

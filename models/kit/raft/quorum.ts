@@ -38,8 +38,8 @@ export function voteResult(config: Config, votes: ReadonlyMap<NodeId, boolean>):
 const descending: number[] = [];
 
 /**
- * The highest value that a majority of `voters` has reached; `reached(source, voter)` returns that of each. `Infinity`
- * without voters.
+ * The highest value that a majority of `voters` has reached, or `Infinity` if there are no voters. `reached(source,
+ * voter)` returns the value of one voter.
  */
 export function majorityReached<S>(
   voters: readonly NodeId[],

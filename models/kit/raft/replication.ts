@@ -48,7 +48,7 @@ export function replicate(state: State, ctx: Ctx): void {
   }
 }
 
-/** Sends a heartbeat to all others, with entries for those that lack some; starts no round. */
+/** Sends a heartbeat to every follower, including any entries that the follower lacks. Does not start a new round. */
 export function sendHeartbeats(state: State, ctx: Ctx): void {
   for (const peer of state.peers.all) sendAppend(state, peer, ctx);
 }
@@ -97,7 +97,7 @@ const presence = (state: State): Received<Append> => ({
   from: state.id,
 });
 
-/** §7: the follower needs entries that the leader has compacted away. */
+/** §7: sends a snapshot to a follower that needs entries that the leader has compacted away. */
 function sendSnapshot(state: State, peer: Peer, ctx: Ctx): void {
   ctx.count('snapshots-sent');
   peer.snapshotRound = Math.max(1, state.round);
@@ -152,7 +152,7 @@ export function acknowledge(state: State, { from, round }: FromLeader, index: nu
   sendDurably(state, from, reply(state, true, index, 0, 0, round), ctx);
 }
 
-/** §5.3: refuses, with the conflicting term and its first index here. */
+/** §5.3: refuses the entries, and reports the conflicting term and the first index of that term in this node's log. */
 export function refuse(state: State, message: Received<Append>, ctx: Ctx): void {
   const { log } = state;
   const { from, prevIndex, round } = message;
@@ -193,7 +193,7 @@ const reply = (
   from: state.id,
 });
 
-/** The follower has stored everything up to `index`; a successful probe ends. */
+/** Records that the follower has stored all entries up to `index`, and stops probing if the probe succeeded. */
 export function advancePeer(peer: Peer, index: number): void {
   if (peer.probing && index >= peer.next - 1) {
     peer.probing = false;
@@ -204,7 +204,9 @@ export function advancePeer(peer: Peer, index: number): void {
   if (peer.next <= peer.match) peer.next = peer.match + 1;
 }
 
-/** §5.3: skips the whole conflicting term, or goes to its end if this log contains it too. */
+/**
+ * §5.3: moves `next` back past the whole conflicting term, or to the end of that term if the leader's log also has it.
+ */
 export function backUp(state: State, peer: Peer, refusal: AppendReply): void {
   const { log } = state;
   const shared = refusal.conflictTerm > 0 ? lastOfTerm(log, refusal.conflictTerm) : -1;

@@ -21,7 +21,7 @@ export function start(ctx: Ctx): State {
   const snapshot = stored.snapshot ?? beginning(ctx);
   const state = fresh(stored, snapshot, ctx);
   state.heardAt = ctx.monotonicClock();
-  // Not reset to 0, because a late response to an attempt before the crash must not count.
+  // Start from the clock rather than 0, so that a late response to an attempt from before the crash does not count.
   state.attempt = ctx.wallClock();
   restore(state, snapshot);
   state.log.entries.forEach(({ index, command }) => {
@@ -37,7 +37,7 @@ export function start(ctx: Ctx): State {
   return state;
 }
 
-/** The state before the first entry: only the configuration, the same on every node. */
+/** The initial snapshot, which contains only the configuration and is the same on every node. */
 function beginning(ctx: Ctx): Snapshot {
   const { initialMembers } = ctx.params;
   const voters = initialMembers > 0 ? ctx.members.slice(0, initialMembers) : ctx.members;

@@ -20,24 +20,24 @@ export interface Peer {
   readonly id: NodeId;
   /** Next entry to send; may be far ahead of `match` while the follower keeps up. */
   next: number;
-  /** Last entry known to be stored there. */
+  /** Index of the last entry that the follower is known to have stored. */
   match: number;
   /** Whether the leader is searching for the last common entry. */
   probing: boolean;
-  /** While probing: the last `prevIndex` that was refused, so that it is not repeated; else Infinity. */
+  /** The last `prevIndex` that was refused during probing, kept so that it is not tried again. Otherwise Infinity. */
   refused: number;
   /** Round in which the last snapshot was sent; 0 if none is in progress. */
   snapshotRound: number;
-  /** Latest heartbeat round that it has acknowledged. */
+  /** The latest heartbeat round that the follower has acknowledged. */
   round: number;
 }
 
 /** A read that waits until the leader has confirmed that it still leads (§8, dissertation §6.4). */
 export interface PendingRead {
   readonly request: Request;
-  /** This entry must be applied first. */
+  /** Index of the entry that must be applied before the read is served. */
   readonly index: number;
-  /** This heartbeat round must be acknowledged by a quorum first. */
+  /** The heartbeat round that a quorum must acknowledge before the read is served. */
   readonly round: number;
 }
 
@@ -56,7 +56,7 @@ export interface Transfer {
   request: Request;
   readonly target: NodeId;
   readonly deadline: Duration;
-  /** Client requests that arrived meanwhile. */
+  /** Client requests that arrived during the transfer. */
   readonly held: Request[];
   sent: boolean;
 }

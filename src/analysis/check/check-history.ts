@@ -39,15 +39,15 @@ import { checkSessionGuarantee } from './session-guarantees.js';
 export interface CheckHistoryOptions extends ReadOptions {
   /** One of {@link OBJECT_NAMES}. */
   readonly model: string;
-  /** The initial state, of every key. */
+  /** The initial state, which applies to every key. */
   readonly initial?: Json;
   /** Whether the initial state is unknown; see `check-history/held-before.ts`. */
   readonly initialUnknown?: boolean;
   readonly failed?: FailedMeaning;
   /**
-   * Whether values are `[key, value]`. `auto`: always for `kv`; for others if every client's value is tagged
-   * `#jepsen.independent/tuple`, every event has a field `key`, or all values are pairs and reads are invoked as `[key,
-   * null]`. Never for `multi-register`.
+   * Whether values are `[key, value]` pairs. With `auto`, they are always pairs for `kv` and never for
+   * `multi-register`. For other models, they are pairs if every client's value is tagged `#jepsen.independent/tuple`,
+   * if every event has a field `key`, or if all values are pairs and reads are invoked as `[key, null]`.
    */
   readonly keyed?: boolean | 'auto';
   readonly nullReads?: NullReads;
@@ -90,7 +90,7 @@ export function checkHistory(text: string | ReadHistory, options: CheckHistoryOp
   });
 }
 
-/** Other consistency guarantees; all except `sequential` are only for {@link GUARANTEE_OBJECTS}. */
+/** Guarantees other than linearizability. All except `sequential` apply only to {@link GUARANTEE_OBJECTS}. */
 export type Guarantee =
   | { readonly kind: 'session'; readonly name: GuaranteeName }
   | { readonly kind: 'consistency'; readonly name: ConsistencyName }
@@ -98,7 +98,7 @@ export type Guarantee =
 
 export type GuaranteeResult = SessionResult & {
   readonly observed?: string;
-  /** Set if the guarantee passes only because no operation tested it; contains the reason. */
+  /** The reason why no operation tested the guarantee. Set only if the guarantee passes for that reason alone. */
   readonly idle?: string;
 };
 

@@ -8,7 +8,7 @@ export interface Successors {
   readonly target: Int32Array;
 }
 
-/** Sorts edges by one of their ends: those of node `n` start at `first[n]`. */
+/** Sorts edges by one of their endpoints. The edges of node `n` start at index `first[n]`. */
 export function sortByNode(
   nodes: number,
   ends: ArrayLike<number>,
@@ -30,8 +30,8 @@ export interface Components {
 }
 
 /**
- * Strongly connected components (Tarjan 1972), without recursion, because long chains would overflow the stack. If
- * edges are marked, only those with one of these bits count.
+ * Finds strongly connected components (Tarjan 1972). Avoids recursion, because long chains would overflow the stack. If
+ * `mark` is given, only edges whose mark has one of `bits` are followed.
  */
 export function components({ nodes, first, target }: Successors, mark?: Uint8Array, bits = 0): Components {
   const of = new Int32Array(nodes).fill(-1);

@@ -1,4 +1,4 @@
-/** Selects the checker for a consistency model: causal, sequential, no lost updates; or bounded staleness. */
+/** Selects and runs the checker for causal consistency, sequential consistency, lost updates or bounded staleness. */
 import { greatest } from '../../kernel/collect.js';
 import { formatCount, formatDuration, formatRatio } from '../format.js';
 import type { ConsistencyName, StalenessBound } from '../history/guarantee-names.js';
@@ -72,7 +72,7 @@ function whyNothing(operations: readonly Operation[], reads: number): string {
     : `${why}; staleness counts read, write, cas and append, but not ${other.f}`;
 }
 
-/** `at most 340 ms and 2 versions behind; 4.2 % of 9,800 reads were stale`. */
+/** Summarises staleness, for example `at most 340 ms and 2 versions behind; 4.2 % of 9,800 reads were stale`. */
 function describeStaleness({ checked, stale }: Staleness): string {
   if (stale.length === 0) return `none of ${formatCount(checked, 'read')} was stale`;
   const most = (of: (each: StaleRead) => number) => stale.reduce((max, each) => Math.max(max, of(each)), 0);

@@ -54,7 +54,7 @@ export function evaluateConvergence(
   return evaluation('fail', `${compared} not equal`, members.length, { reason, at: apart });
 }
 
-/** Whether the member must agree: it is up, and no fault affects it until the end. */
+/** Whether the member must agree with the others, because it is up and is not under a fault that lasts to the end. */
 function counts(member: Member, { faults, endedAt }: ConvergenceEvidence['record']): boolean {
   const hit = faults.some(
     (fault) => overAt(fault) >= endedAt && !BETWEEN.includes(fault.kind) && fault.nodes.includes(member.node),
@@ -89,7 +89,7 @@ function settled(
   return { at: written, after: written === 0 ? 'the start' : 'the last write' };
 }
 
-/** The first sample from that instant on, and all samples with changes. */
+/** Selects the first sample at or after the given instant, and all samples in which the contents changed. */
 function snapshotsFrom(
   from: Instant,
   { every }: ContentsRecord,

@@ -3,7 +3,7 @@
  * several keys. Defined like the checkers of Jepsen and Maelstrom with the same names, so that they give the same
  * results.
  *
- * They need no search: linear time, a million operations in seconds.
+ * These checkers need no search. They run in linear time and check a million operations in seconds.
  */
 import { groupedBy } from '../../kernel/collect.js';
 import { byDeliveryName, COUNTING_FUNCTIONS, type CountingCheckerName } from '../history/counting-names.js';
@@ -77,7 +77,10 @@ interface Part {
   readonly result: CountingResult;
 }
 
-/** Combines the keys as in Jepsen's independent checker: `results` by key, and the failed keys in `failures`. */
+/**
+ * Combines the per-key results as Jepsen's independent checker does: `results` maps each key to its result, and
+ * `failures` lists the keys that failed.
+ */
 function together(parts: readonly Part[]): CountingResult {
   const verdict = worst(parts.map(({ result }) => result.verdict));
   const undecided = parts.find(({ result }) => result.verdict === 'inconclusive');

@@ -39,7 +39,7 @@ export function decidedFailure(
   };
 }
 
-/** Bisects the completions to find the first one for which the history up to there is illegal. */
+/** Uses binary search to find the first completion at which the history becomes illegal. */
 function earliest(spec: Specification, initial: State, operations: readonly Operation[], whole: Illegal) {
   if (whole.latest !== undefined) return { stuckAt: whole.latest, illegal: whole, legal: undefined };
   const ends = operations.filter(({ end }) => end !== Infinity).sort((a, b) => a.end - b.end);
@@ -59,7 +59,7 @@ function earliest(spec: Specification, initial: State, operations: readonly Oper
     }
     return decision?.kind;
   };
-  // Starts with the last completion among the operations that contradict each other, which is the most likely one.
+  // Try the last completion among the contradicting operations first, because it is the most likely answer.
   const final = ends[high]!;
   const shown = whole
     .explain(operations, final)

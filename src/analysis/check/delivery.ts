@@ -1,4 +1,4 @@
-/** Checkers for the delivery of messages. `foretell check` and the expectations of a family use the same ones. */
+/** Checkers for message delivery, shared by `foretell check` and by the expectations that model families define. */
 import { formatCount } from '../format.js';
 import type { DeliveryName } from '../history/counting-names.js';
 import type { DeliveryChecker, Findings } from './delivery/checker.js';

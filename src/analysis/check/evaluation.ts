@@ -1,8 +1,8 @@
 /**
  * Evaluations: the result of checking an expectation, in one run or over many.
  *
- * Plain data that can be sent between threads. An expectation with nothing to check fails, because a test that checks
- * nothing must not pass.
+ * An evaluation is plain data that can be sent between threads. An expectation with nothing to check fails,
+ * because a test that checks nothing proves nothing.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Operation } from '../history/history.js';
@@ -12,7 +12,7 @@ export interface Evaluation {
   readonly verdict: Verdict;
   /** The observed result: `31.2 ms`, `97.3 % (4,820 of 4,954)`. */
   readonly observed: string;
-  /** Number of operations or checks that were checked. */
+  /** Number of operations examined, or of checks performed. */
   readonly checked: number;
   /** The statistic in its own unit (ns, ratio, per second), if there is one. */
   readonly value: number | undefined;
@@ -36,7 +36,7 @@ export interface Evaluation {
 /** Data of a client group that checkers need. */
 export interface CheckedClients {
   readonly name: string;
-  /** The node group that they call; groups with the same target share its objects. */
+  /** The node group that the clients call. Client groups with the same target share its objects. */
   readonly target: string;
   /** Type of object behind each key: `cas-register`, `list-append`, … */
   readonly object: string;
@@ -69,13 +69,13 @@ export type LinearizabilityCheck = (
 
 /** Explains why a history violates an expectation. */
 export interface Explanation {
-  /** One paragraph. */
+  /** The explanation, as one paragraph. */
   readonly explanation: string;
-  /** The fewest operations that show it, sorted by invocation. */
+  /** The smallest set of operations that shows the violation, sorted by invocation. */
   readonly window: readonly Operation[];
 }
 
-/** Creates a evaluation with defaults for the optional parts. */
+/** Creates an evaluation with defaults for the optional parts. */
 export function evaluation(
   verdict: Verdict,
   observed: string,

@@ -25,9 +25,9 @@ export interface LinearizabilityFailure {
   readonly window: readonly Operation[];
   /** Position in the history at which the prefixes begin. */
   readonly since: number;
-  /** The longest orders that explain everything before, one for each state that they lead to, longest first. */
+  /** The longest valid orders of the operations before `stuckAt`, one for each resulting state, longest first. */
   readonly longestPrefixes: readonly LegalPrefix[];
-  /** One paragraph. */
+  /** The explanation, as one paragraph. */
   readonly explanation: string;
 }
 
@@ -111,11 +111,13 @@ function lastChanges(spec: Specification, from: State, steps: Prefix['steps']): 
 }
 
 interface Chance {
-  /** The operation that led to the last state in which the call was legal; absent if the order starts there. */
+  /**
+   * The operation that produced the last state in which the call was legal. Absent if the order starts in that state.
+   */
   readonly made: Operation | undefined;
-  /** The operation that ended that state. */
+  /** The operation that ended the last state in which the call was legal. */
   readonly ended: Operation | undefined;
-  /** Whether the call and that operation exclude each other: neither is legal after the other. */
+  /** Whether the call and `ended` exclude each other, so that neither is legal after the other. */
   readonly excluded: boolean;
 }
 
@@ -202,7 +204,7 @@ function openSentence(
   return `Concurrent operations: ${shown.join(', ')}${more}${count}. None of them explains the result.`;
 }
 
-/** An operation in a sentence: `"read 3" of process 5 (event 12)`. */
+/** Names an operation for use in a sentence, for example `"read 3" of process 5 (event 12)`. */
 export function nameOf(spec: Pick<Specification, 'describeCall'>, operation: Operation): string {
   return `"${spec.describeCall(operation)}" of process ${operation.process} (event ${operation.start})`;
 }

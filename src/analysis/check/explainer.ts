@@ -7,13 +7,15 @@ import type { StaleRead } from './staleness.js';
 type Record = Observed & Pick<RunRecord, 'orders'>;
 
 export interface Explainer {
-  /** The recordings that `staleRead` and `versionSource` read. They are recorded whenever the order of versions is. */
+  /**
+   * The recordings that `staleRead` and `versionSource` use. They are enabled whenever the version order is recorded.
+   */
   readonly needs?: readonly Recording[];
   /** Sentences that explain why the read was stale, each preceded by a space. Empty if the family was not involved. */
   staleRead?(stale: StaleRead, record: Record): string;
-  /** The node group whose order of versions also applies to the groups in front of it, if there is one. */
+  /** The node group, if any, whose version order also applies to the groups that forward requests to it. */
   versionSource?(record: Record): string | undefined;
-  /** Lines for the timeline of the run that a report shows, from the series that its nodes tracked. */
+  /** Builds lines for a report's timeline of the run, from the time series that the nodes recorded. */
   timeline?(series: RunDetail['series']): RunDetail['timeline'];
 }
 

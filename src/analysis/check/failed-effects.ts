@@ -7,11 +7,11 @@ import type { Operation } from '../history/history.js';
 import { type Contradiction, ILLEGAL, type Specification, type State } from './objects/specification.js';
 import { jsonKey } from './objects/value.js';
 
-/** Maximum number of failed operations to try, the last ones first. */
+/** Maximum number of failed operations to try. The most recent operations are tried first. */
 const TRIED_MAX = 1000;
 
 interface Unexplained {
-  /** Possible states after everything that completed before. */
+  /** The states that are possible after all operations that completed before the unexplained result. */
   readonly states: readonly State[];
   readonly answer: Operation;
   /** Operations that did not fail. */
@@ -19,7 +19,10 @@ interface Unexplained {
   readonly failed: readonly Operation[];
 }
 
-/** `undefined` if no single failed operation explains the result, or another explanation is possible. */
+/**
+ * Explains a result by the effect of a failed operation. Returns `undefined` if no single failed operation explains the
+ * result, or if another explanation is possible.
+ */
 export function explainFailedEffect(spec: Specification, all: Unexplained): Contradiction | undefined {
   const { answer, operations } = all;
   const needed = spec.needs?.(answer);

@@ -8,7 +8,7 @@ export interface GuaranteeOptions {
   readonly object: string;
   /** Initial value of all registers; default `null`. */
   readonly initial?: Json;
-  /** Selects the operations to check; default all. The others still count as part of the history. */
+  /** Selects the operations to check (all by default). Unselected operations still count as part of the history. */
   readonly of?: (operation: Operation) => boolean;
 }
 

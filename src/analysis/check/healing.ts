@@ -7,7 +7,10 @@ import type { FaultRecord, RunRecord } from '../run-record.js';
 
 export interface Healing {
   readonly at: Instant;
-  /** The fault that ended last, as in the scenario; `undefined` if there was none, and then `at` is the start. */
+  /**
+   * The fault that ended last, as written in the scenario. Without faults it is `undefined`, and `at` is the run's
+   * start.
+   */
   readonly last: string | undefined;
 }
 
@@ -23,5 +26,5 @@ export function healingOf({ faults, endedAt }: Pick<RunRecord, 'faults' | 'ended
 
 export const overAt = ({ to, settledAt = to }: FaultRecord): Instant => Math.max(to, settledAt);
 
-/** When the fault is over, and the syncs that it slowed are complete. */
+/** The time at which the fault has ended and the disk syncs that it slowed are complete. */
 export const calmAt = (fault: FaultRecord): Instant => Math.max(overAt(fault), fault.syncedAt ?? 0);

@@ -50,7 +50,7 @@ export function evaluateLinearizable(
   );
 }
 
-/** Checks the sessions of this group; operations of others on its objects count as part of the history. */
+/** Checks the sessions of one client group. The history includes other groups' operations on the same objects. */
 export function evaluateSessions(
   guarantee: GuaranteeName,
   client: string,
@@ -75,7 +75,7 @@ export function evaluateConsistency(
   });
 }
 
-/** Checks the reads of this group. */
+/** Checks the staleness of one client group's reads. */
 export function evaluateStaleness(
   bound: StalenessBound,
   client: string,
@@ -149,7 +149,7 @@ function orderOf(evidence: HistoryEvidence, target: string): KnownOrder | undefi
   return (key) => byKey.get(jsonKey(key ?? null));
 }
 
-/** The explainers whose `needs` were recorded, which happens only together with an order of versions. */
+/** The explainers whose required recordings exist. These are made only when the version order is recorded. */
 const explainers = ({ scenario, record }: HistoryEvidence) =>
   record.orders.length === 0 ? [] : explainersOf(scenario);
 

@@ -119,7 +119,8 @@ function explain({ type, cycle, explanation }: Anomaly, involved: readonly Sent[
 }
 
 /**
- * The name of the connection, with a prime for each of its earlier transactions; `T0` for lines without a connection.
+ * Names a transaction after its connection, adding a prime (′) for each earlier transaction on that connection. Script
+ * lines without a connection are named `T0`.
  */
 function nameInScript(involved: readonly Sent[], place: number): string | undefined {
   const own = involved[place]?.operation;

@@ -29,12 +29,12 @@ export interface LinearizabilityBudget {
   readonly entries: number;
 }
 
-/** About ten seconds and some hundred megabytes. */
+/** The default budget, which allows about ten seconds and a few hundred megabytes. */
 export const BUDGET_DEFAULTS: LinearizabilityBudget = { steps: 20_000_000, entries: 1_000_000 };
 
 export interface LinearizabilityOptions extends PartitionOptions {
   readonly budget?: Partial<LinearizabilityBudget>;
-  /** Initial state of every key; default that of the specification. */
+  /** The initial state of every key. Defaults to the specification's initial state. */
   readonly initial?: Json;
   readonly search?: SearchOptions;
 }
@@ -45,7 +45,9 @@ export interface LinearizabilityResult {
   readonly verdict: Verdict;
   /** Why the verdict is `inconclusive`. */
   readonly reason?: string;
-  /** Number of operations checked: all that may have taken effect. Zero if there was nothing to check. */
+  /**
+   * Number of operations checked, which includes every operation that may have taken effect. Zero if there were none.
+   */
   readonly checked: number;
   /** Number of operations ignored, because they failed and give no information. */
   readonly skipped: number;
@@ -57,12 +59,12 @@ export interface LinearizabilityResult {
 /** Maximum number of steps for finding the earliest illegal completion. */
 const EXPLAIN_STEPS_MAX = 3_000_000;
 
-/** Number of steps of a key before the next one's turn; doubles in every round. */
+/** Number of steps that one key's search runs before the next key gets a turn. The number doubles in every round. */
 const SLICE = 10_000;
 
 /**
- * Checks operations, which must be sorted by invocation. Failed ones are considered only with `failed: 'observed'`, and
- * if the specification uses them.
+ * Checks operations, which must be sorted by invocation. Failed operations are considered only if `failed` is
+ * `'observed'` and the specification can use them.
  */
 export function checkLinearizable(
   operations: readonly Operation[],

@@ -7,9 +7,9 @@
  *   the contents of the replicas if they were recorded (`held`). Otherwise it is taken from the reads that began after
  *   all writes of their key completed; a lagging replica then looks like a lost update.
  *
- * For registers (read, write, cas) and lists (append, read) whose written values are unique. Sound: linearizable
- * histories have no lost updates. A write that never completed may take effect late, so its key has no known last
- * write. Linear time.
+ * The check applies to registers (read, write, cas) and lists (append, read) whose written values are unique. It runs
+ * in linear time and is sound: it reports nothing for a linearizable history. A write that never completed may take
+ * effect late, so its key has no known last write.
  */
 import { formatCount } from '../format.js';
 import type { Json, Operation } from '../history/history.js';

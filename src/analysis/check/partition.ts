@@ -8,7 +8,7 @@ import { jsonKey } from './objects/value.js';
 import type { Search } from './search/search.js';
 
 export interface PartitionOptions {
-  /** Whether to check by key; default if operations have keys. */
+  /** Whether to check each key separately. This is the default if operations have keys. */
   readonly partition?: boolean;
   /** Meaning of failed operations: they had no effect (the default), or they give information about the state. */
   readonly failed?: FailedMeaning;
@@ -22,7 +22,7 @@ export interface Partition {
   verdict: Verdict;
   steps: number;
   entries: number;
-  /** Set if it is certainly wrong, possibly at an earlier completion than found so far. */
+  /** Set if the partition is certainly illegal, possibly at an earlier completion than the one found so far. */
   refuted?: Illegal;
 }
 

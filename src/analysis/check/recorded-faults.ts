@@ -11,7 +11,7 @@ export interface RecordedFault {
   readonly text: string;
 }
 
-/** Sorted by position. */
+/** Extracts the faults from a history's events, sorted by position. */
 export function recordedFaults(events: readonly HistoryEvent[]): readonly RecordedFault[] {
   const isClient = findClients(events);
   const rising = events.every(({ index }, at) => at === 0 || index > events[at - 1]!.index);

@@ -1,5 +1,5 @@
 /**
- * Recovery: after its last fault or load peak, a run performs as well as the same run without any.
+ * Recovery: after its last fault or load peak, a run performs as well as the same run without faults and peaks.
  *
  * Compares the operations of both runs from a given time after the disturbance until the end. The run has recovered if
  * its success rate is not lower, and if no larger share of its operations exceeds 1.5 times the undisturbed p99 (failed
@@ -14,11 +14,11 @@ import type { RunRecord } from '../run-record.js';
 import { hasMore } from '../stats/shares.js';
 import { type Evaluation, evaluation } from './evaluation.js';
 
-/** The last fault or load peak of a run, and the same run without any. */
+/** The last fault or load peak of a run, with access to an undisturbed version of the run for comparison. */
 export interface Disturbance {
-  /** Description: `the last fault (crash db/1 at 10s, over at 20 s)`. */
+  /** A description such as `the last fault (crash db/1 at 10s, over at 20 s)`. */
   readonly what: string;
-  /** When the last change ended. */
+  /** The time at which the last fault or load peak ended. */
   readonly over: Instant;
   /** Simulates the run without faults and load peaks. The simulation runs on the first call. */
   without(): Pick<RunRecord, 'clients' | 'stopped'>;
@@ -27,7 +27,7 @@ export interface Disturbance {
 export interface RecoveryEvidence {
   readonly scenario: { readonly duration: Instant; readonly warmUp: Instant };
   readonly record: Pick<RunRecord, 'clients' | 'stopped'>;
-  /** `undefined` if there was none. */
+  /** The last fault or load peak, or `undefined` if the run had neither. */
   readonly disturbance?: Disturbance | undefined;
 }
 
@@ -68,7 +68,7 @@ export function evaluateRecovery(
   );
 }
 
-/** The evaluation if there is no evidence in either direction. */
+/** Creates the evaluation for a run that shows neither recovery nor a failure to recover. */
 const inconclusiveBecause = (idle: Evaluation['idle'] & string, reason: string): Evaluation =>
   evaluation('inconclusive', reason, 0, { reason, idle });
 

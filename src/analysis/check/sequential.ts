@@ -34,13 +34,15 @@ import { linksOfLists } from './sequential/lists.js';
 import { searchOrder } from './sequential/search.js';
 import { overlapping, readHistory, type SessionHistory } from './sessions/history.js';
 
-/** For all object types. All sessions must share one order, so `of` only affects the count. */
+/**
+ * Options for any object type. All sessions must share one order, so `of` affects only the count of checked operations.
+ */
 export interface SequentialOptions extends GuaranteeOptions {
   /** Maximum number of steps of the search. */
   readonly stepsMax?: number;
 }
 
-/** This many steps take a few seconds. */
+/** Default step budget of the search, which takes a few seconds. */
 const STEPS_MAX = 2_000_000;
 /** Maximum number of steps of the linearizability check. */
 const LINEARIZABLE_STEPS = 2_000_000;
@@ -127,7 +129,7 @@ function evaluateRegisters(history: SessionHistory, object: string): readonly Li
   return links;
 }
 
-/** Decides for lists; `undefined` if values are not unique. */
+/** Decides sequential consistency for lists. Returns `undefined` if the values are not unique. */
 function evaluateLists(history: SessionHistory): 'pass' | Explanation | undefined {
   const responses = listResponsesOf(history);
   const object = 'list-append';
@@ -150,7 +152,10 @@ function evaluateLists(history: SessionHistory): 'pass' | Explanation | undefine
   return explainFinding({ history, object, ...known }, { kind: 'circle', nodes });
 }
 
-/** Operations that must be in the order, and optional ones: incomplete operations whose effect another one needs. */
+/**
+ * Marks the operations that the order must contain, and the incomplete operations that it may contain because another
+ * operation needs their effect.
+ */
 function wantedIn(operations: readonly Operation[], spec: Specification): Uint8Array {
   const { needs, leaves } = spec;
   const wanted = new Uint8Array(operations.length);

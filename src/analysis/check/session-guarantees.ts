@@ -31,9 +31,12 @@ import { gapOfServer } from './sessions/servers.js';
 import { versionsOf, type Wanting, wantOrder } from './sessions/wanted.js';
 
 export interface SessionOptions extends GuaranteeOptions {
-  /** The order in which the writes of a key took effect, if known; else it is inferred from the history. */
+  /** The order in which the writes of a key took effect, if known. Otherwise the order is inferred from the history. */
   readonly order?: KnownOrder;
-  /** Name of the server that responded, which must change if it may have lost data; default the operation's node. */
+  /**
+   * Names the server that responded. The name must change if the server may have lost data. Defaults to the operation's
+   * node.
+   */
   readonly server?: (operation: Operation) => string | undefined;
 }
 

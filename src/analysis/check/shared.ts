@@ -6,12 +6,12 @@ import type { Operation } from '../history/history.js';
 import { when } from './explain.js';
 import { faultsBefore, type RecordedFault } from './recorded-faults.js';
 
-/** Minimum share of operations for naming the node that served them. */
+/** A node is named only if it served at least this share of the operations. */
 const MOSTLY = 0.9;
 
 /**
- * Describes at least one successful operation: `all acknowledged by n3 between 21.7 s and 30.7 s, after "freeze n1"
- * began`.
+ * Describes what one or more successful operations have in common, for example `all acknowledged by n3 between 21.7 s
+ * and 30.7 s, after "freeze n1" began`.
  */
 export function whatTheyShare(operations: readonly Operation[], faults: readonly RecordedFault[]): string {
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);

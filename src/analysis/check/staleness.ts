@@ -6,10 +6,10 @@
  * "Replicated data consistency explained through baseball", 2013). The time counts from the first of those
  * acknowledgements to the start of the read.
  *
- * The order of versions is known if it was recorded (`order`); for lists, each read shows it; otherwise it is
- * inferred from real time: a write that began after a version was in place is newer. So recorded histories give a lower
- * bound, and linearizable ones are never stale. For registers and lists whose written values are unique. Time:
- * operations times the logarithm of those per key.
+ * The order of versions is known if it was recorded (`order`), and for lists each read shows it. Otherwise it is
+ * inferred from real time: a write that began after a version was in place is newer. Recorded histories therefore give
+ * a lower bound, and linearizable histories have no stale reads. The check applies to registers and lists whose written
+ * values are unique, and takes O(operations × log(operations per key)) time.
  */
 import type { Duration } from '../../kernel/time.js';
 import type { Operation } from '../history/history.js';
@@ -27,7 +27,7 @@ export interface StalenessOptions extends GuaranteeOptions {
 
 export interface StaleRead {
   readonly read: Operation;
-  /** The first acknowledged write that it missed. */
+  /** The first acknowledged write that the read missed. */
   readonly missed: Operation;
   readonly time: Duration;
   readonly versions: number;
@@ -36,7 +36,7 @@ export interface StaleRead {
 export interface Staleness {
   /** Number of reads whose staleness can be determined. */
   readonly checked: number;
-  /** Whether any of them began after a write of its key was acknowledged. */
+  /** Whether any checked read began after a write of its key was acknowledged. */
   readonly couldBeStale: boolean;
   /** Stale reads, sorted by invocation. */
   readonly stale: readonly StaleRead[];

@@ -41,22 +41,24 @@ export type TransactionModel = (typeof TRANSACTION_MODELS)[number];
 
 export interface TransactionOptions {
   readonly model: TransactionModel;
-  /** Levels that must hold; default strict serializability, unless anomalies are given. */
+  /** The isolation levels that must hold. Defaults to strict serializability, unless `anomalies` is given. */
   readonly levels?: readonly IsolationLevel[];
   /** Forbidden anomalies; special cases of them are forbidden too. */
   readonly anomalies?: readonly string[];
   /** Assumptions about registers, to infer more of the order of their versions. */
   readonly assume?: readonly Assumption[];
   /**
-   * Initial value of every key, or a map from keys to initial values; `null` for none. If omitted, it is unknown, and
-   * reads of values that were never written are not checked, as in Elle.
+   * The initial value of every key, or a map from keys to initial values. `null` means that keys start without a value.
+   * If the option is omitted, reads of values that were never written are not checked, as in Elle.
    */
   readonly initial?: Json;
   /** Maximum number of edges examined for examples. */
   readonly steps?: number;
 }
 
-/** For a cycle, the transactions are in its order, named T1, T2, … in the explanation. */
+/**
+ * An anomaly with its explanation. The transactions of a cycle are listed in cycle order and named T1, T2, and so on.
+ */
 export interface Anomaly extends Finding {
   readonly cycle?: readonly CycleStep[];
 }
@@ -66,15 +68,15 @@ export interface TransactionResult {
   /** Why the verdict is not `pass`. */
   readonly reason: string | undefined;
   readonly levels: readonly IsolationLevel[];
-  /** Types that are forbidden and were found, and reasons for an inconclusive verdict; sorted. */
+  /** A sorted list of the forbidden anomaly types that were found, and of the reasons for an inconclusive verdict. */
   readonly types: readonly string[];
-  /** Everything found, forbidden or not: a few examples of each type. */
+  /** A few examples of each anomaly type that was found, whether or not it is forbidden. */
   readonly anomalies: readonly Anomaly[];
   /** Number of anomalies by type. */
   readonly counts: Readonly<Record<string, number>>;
   /** The weakest levels that are violated, weakest first. */
   readonly ruledOut: readonly IsolationLevel[];
-  /** Stronger levels, which are therefore violated too. */
+  /** The levels that are violated because they are stronger than a level in `ruledOut`. */
   readonly alsoRuledOut: readonly IsolationLevel[];
   readonly checked: number;
   readonly dependencies: number;
@@ -172,7 +174,9 @@ function linkOrders(
   return transactions.length;
 }
 
-/** An incomplete search matters only if a requested level may still be violated. */
+/**
+ * Lists why the verdict is inconclusive. An incomplete search counts only if a requested level may still be violated.
+ */
 function whatIsUnknown(
   { length, omitted }: Edges,
   { duplicateWrites }: Analysis,

@@ -1,6 +1,6 @@
 /** Names of the counting checkers, as in Jepsen; `check/counting/` defines them. */
 
-/** `check/delivery/` defines these. */
+/** Names of the delivery checkers, which are defined in `check/delivery/`. */
 const DELIVERY_NAMES = [
   'at-least-once',
   'at-most-once',
@@ -52,7 +52,7 @@ export const COUNTING_FUNCTIONS: { readonly [name in CountingCheckerName]: reado
   lag: OF_BROKERS,
 };
 
-/** Checkers that a scenario can use; the others need histories of whole transactions or lists. */
+/** The checkers that a scenario can use. The other checkers need histories of whole transactions or lists. */
 export const EXPECTED_COUNTING_CHECKERS = [
   'set-full',
   'counter',

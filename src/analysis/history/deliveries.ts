@@ -2,7 +2,7 @@
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
 
-/** Positions define the order, also within an instant. */
+/** The time of an event and its position in the history. Positions also order the events within one instant. */
 export interface Moment {
   readonly at: Instant;
   readonly position: number;
@@ -14,7 +14,7 @@ export interface Transfer {
   readonly from: string;
   readonly to: string;
   readonly sent: Moment;
-  /** How often the receiver got it: 0 if it was lost or refused, 2 if the network duplicated it. */
+  /** How many copies of the message arrived: 0 if it was lost or refused, 2 if the network duplicated it. */
   readonly receipts: number;
   /** When the receiver responded. The response itself may have been lost. */
   readonly answered: Moment | undefined;
@@ -22,8 +22,8 @@ export interface Transfer {
   readonly error: string | undefined;
   readonly redelivered: boolean;
   /**
-   * The changes that a consumer made for it, such as `db.write`; `undefined` if it attempted none. A change is listed
-   * again for each retry that repeated it.
+   * The changes that the consumer made for this message, such as `db.write`, or `undefined` if it attempted no change.
+   * A change is listed again for each retry that repeated it.
    */
   readonly effects: readonly string[] | undefined;
 }
@@ -36,7 +36,7 @@ export interface Drop extends Moment {
 /** The fate of a dead letter: it was lost downstream, or it is `held` in a cycle that leads back to its consumers. */
 export interface Onward {
   readonly fate: 'held' | 'dropped' | 'missing';
-  /** Its last move between queues. */
+  /** The dead letter's last move between queues. */
   readonly last: Transfer;
   readonly dropped?: Drop;
 }
@@ -45,19 +45,19 @@ export interface Onward {
 export interface MessageHistory {
   readonly key: Json | undefined;
   readonly value: Json | undefined;
-  /** Identifies the client's operation that caused it, across queues. */
+  /** Identifies the client operation that caused the message. The id stays the same across queues. */
   readonly origin?: number;
   readonly publishes: readonly Transfer[];
   readonly deliveries: readonly Transfer[];
-  /** When it became a dead letter that a queue holds or has confirmed. */
+  /** When the message became a dead letter that a queue holds or has confirmed. */
   readonly dead: Moment | undefined;
-  /** Its confirmed publishes as a dead letter, if there were any. */
+  /** The confirmed publishes of the message as a dead letter, if there were any. */
   readonly moves?: readonly Transfer[] | undefined;
   readonly onward?: Onward | undefined;
   readonly dropped: Drop | undefined;
-  /** Whether a broker still held it at the end, or a request for it was in progress. */
+  /** Whether, at the end of the run, a broker still held the message or a request for it was in progress. */
   readonly held: boolean;
-  /** With a source: the attempts to publish a write, if no broker confirmed one. */
+  /** For a flow with a `source` group, the attempts to publish a write if no broker confirmed any of them. */
   readonly unpublished?: readonly Transfer[];
 }
 
@@ -84,7 +84,7 @@ export function firstOk(transfers: readonly Transfer[]): Transfer | undefined {
 
 export type Fate = 'acknowledged' | 'dead' | 'held' | 'rejected' | 'dropped' | 'missing';
 
-/** The final state of a message. `rejected`: a consumer requested that it be dropped. */
+/** The final state of a message. `rejected` means that a consumer requested that the message be dropped. */
 export function fateOf({ deliveries, dead, onward, held, dropped }: MessageHistory): Fate {
   if (firstOk(deliveries) !== undefined) return 'acknowledged';
   if (dead !== undefined) return onward?.fate ?? 'dead';
@@ -106,7 +106,10 @@ export function isGivenUp(message: MessageHistory): boolean {
   return fate !== 'acknowledged' && fate !== 'held';
 }
 
-/** The waits of confirmed messages. Missing ones have none, because the time of a loss is unknown. */
+/**
+ * The time that each confirmed message spent in the backlog. Lost messages are omitted, because it is unknown when they
+ * were lost.
+ */
 export const waitsOf = (messages: readonly MessageHistory[]): readonly Wait[] =>
   messages.flatMap((message) => {
     const { publishes, deliveries, dead, dropped } = message;

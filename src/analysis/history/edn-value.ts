@@ -40,7 +40,7 @@ const COMMENT = /;[^\n]*/y;
 /** The characters of a symbol, keyword or number. */
 const WORD = /[^ ,\t-\r\xa0\ufeff"()[\]{};]*/y;
 const STRING = /"[^"\\]*(?:\\[\s\S][^"\\]*)*"/y;
-/** The first character is always included: `\(` and `\;` are characters. */
+/** Matches a character literal. The character after the backslash is always included, so `\(` and `\;` are valid. */
 const CHARACTER = /\\[\s\S][^ ,\t-\r\xa0\ufeff"()[\]{};]*/uy;
 
 const isBlank = (code: number): boolean =>
@@ -164,7 +164,7 @@ export function createEdnReader(text: string): EdnReader {
     const map: { [key: string]: Json } = {};
     for (;;) {
       skip(depth);
-      // An event inside another one, where a key is expected: the outer one was not closed.
+      // A map in key position is the start of the next event, which means that the current event was not closed.
       if (at >= text.length || (depth === 0 && text[at] === '{')) fail(start, 'a closing } for this map');
       if (text[at] === '}') {
         at++;
@@ -197,7 +197,7 @@ export function createEdnReader(text: string): EdnReader {
   function readAtom(): Json {
     const start = at;
     const token = take(WORD)!;
-    // the most frequent case
+    // Fast path for small non-negative integers, the most frequent tokens.
     if (/^\d{1,15}$/.test(token)) return Number(token);
     if (token === 'nil') return null;
     if (token === 'true' || token === 'false') return token === 'true';

@@ -88,7 +88,7 @@ export function createLineCounter(text: string): (offset: number) => number {
   };
 }
 
-/** Writes a history as EDN, one map per line. Reads back as the same events. */
+/** Writes a history as EDN, one map per line. Parsing the output yields the same events. */
 export function writeEdnHistory(events: readonly HistoryEvent[]): string {
   return events.map((event) => `${writeEvent(event)}\n`).join('');
 }
@@ -104,7 +104,7 @@ function writeEvent(event: HistoryEvent): string {
   return `{${parts.join(', ')}}`;
 }
 
-/** A keyword if the text is a valid one, else a string; both are read as the same string. */
+/** Writes a map key as a keyword if it is a valid keyword, and otherwise as a string. Both parse to the same string. */
 function writeKey(key: string): string {
   return PLAIN_WORD.test(key) ? `:${key}` : writeValue(key);
 }

@@ -13,7 +13,7 @@ export type Fields = { readonly [key: string]: Json };
 
 /** A parsed history: its events and all problems. */
 export interface HistoryText {
-  /** In real-time order as far as known; events with the same index are not ordered. */
+  /** The events in real-time order, as far as it is known. Events with the same index are unordered. */
   readonly events: readonly HistoryEvent[];
   readonly problems: readonly HistoryProblem[];
   /** Number of events with a value such as Jepsen's `#jepsen.independent/tuple [key value]`. */
@@ -83,13 +83,15 @@ export function createEventCollector(unit?: TimeUnit): EventCollector {
 }
 
 interface ReadEvents {
-  /** With the recorded index, or NaN. */
+  /** The events, each with its recorded index or NaN if it has none. */
   readonly events: readonly HistoryEvent[];
   readonly times: readonly (RawTime | undefined)[];
   readonly notes: readonly string[];
 }
 
-/** A history without any `f` consists of transactions, as in Elle's examples. */
+/**
+ * Converts records to events. If no record has an `f` field, they are treated as transactions, as in Elle's examples.
+ */
 function toEvents(drafts: readonly Draft[], complain: (problem: HistoryProblem) => void): ReadEvents {
   const processes = readProcesses(drafts.map(({ fields }) => fields));
   const noF = drafts.every(({ fields }) => (fields.f ?? null) === null);
@@ -152,7 +154,7 @@ function extraOf(fields: Fields): Readonly<Record<string, Json>> | undefined {
   return extra;
 }
 
-/** The fields of an event in writing order, without absent ones. */
+/** The fields of an event in the order in which they are written. Absent fields are omitted. */
 export function fieldsOf(event: HistoryEvent): [string, Json][] {
   const fields: [string, Json][] = [
     ['index', event.index],

@@ -2,7 +2,7 @@
 import { formatCount } from '../format.js';
 import type { HistoryEvent } from './history.js';
 
-/** For each kind, a sentence about `n` events that names the first. */
+/** For each kind of ambiguity, builds a sentence that counts the `n` affected events and names the first of them. */
 const SENTENCES = {
   'late answer': (n: number) =>
     `${formatCount(n, 'operation')} completed after an info event: the completion is used and the info event is ignored`,

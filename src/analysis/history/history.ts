@@ -21,7 +21,7 @@ export type Reported = Outcome | 'no' | 'degraded' | 'restarted';
 
 /** One line of a Jepsen history. */
 export interface HistoryEvent {
-  /** Position in the history. Positions define the real-time order, times do not. */
+  /** The event's position in the history. Real-time order is defined by positions, not by timestamps. */
   readonly index: number;
   readonly type: 'invoke' | Outcome;
   readonly process: number | string;
@@ -37,7 +37,7 @@ export interface HistoryEvent {
 
 /** An invocation and its completion. */
 export interface Operation {
-  /** Number of its invocation among all invocations of the history, from 0. */
+  /** The index of this operation's invocation among all invocations in the history, starting at 0. */
   readonly id: number;
   readonly process: number | string;
   readonly f: string;
@@ -56,23 +56,26 @@ export interface Operation {
   readonly degraded?: true;
   /** Whether this is an aborted transaction that a later operation retries. Only the retry counts in latencies. */
   readonly restarted?: true;
-  /** For a transaction of a script: its connection, such as `T1`, or `''`. */
+  /** For a scripted transaction, the name of its connection, such as `T1`, or `''` if it has no name. */
   readonly connection?: string;
   /** Position of the invocation in the history. */
   readonly start: number;
-  /** Position of the completion; `Infinity` for `info`, because it may still take effect. */
+  /** Position of the completion. It is `Infinity` for `info`, because the operation may still take effect. */
   readonly end: number;
   readonly invokedAt: Instant;
-  /** When it should have started, if known; latency counts from here. Before `invokedAt` if it had to wait. */
+  /**
+   * When the operation should have started, if known. Latency counts from this time, which is before `invokedAt` if the
+   * operation had to wait.
+   */
   readonly intendedAt?: Instant;
-  /** When the client received the response (for `info`: gave up); `undefined` if the history ends first. */
+  /** When the client received the response or, for `info`, gave up. It is `undefined` if the history ends first. */
   readonly completedAt: Instant | undefined;
   readonly error?: Json;
-  /** The kind of `error`; only in simulated runs. */
+  /** The error code that belongs to `error`. Only simulated runs set it. */
   readonly code?: ErrorCode;
   /** Name of the node that responded, if known. */
   readonly node?: string | undefined;
-  /** Whether it was meant as a final read, after all faults had ended (Jepsen's `final?`). */
+  /** Whether the operation is a final read, issued after all faults had ended (Jepsen's `final?`). */
   readonly final?: true;
 }
 

@@ -9,7 +9,7 @@ export interface JsonFault {
   readonly expected: string;
 }
 
-/** The parser is recursive. */
+/** Maximum nesting depth, which keeps the recursive parser from overflowing the stack. */
 const DEPTH_MAX = 200;
 const [VALUE, NAME] = ['a JSON value', 'a name in double quotes'];
 const IN_A_STRING = ['UnexpectedEndOfString', 'InvalidUnicode', 'InvalidEscapeCharacter', 'InvalidCharacter'];

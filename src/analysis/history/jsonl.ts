@@ -160,7 +160,7 @@ function replaceUnsafeIntegers(text: string, replace: (token: string) => string)
   );
 }
 
-/** Writes a history as JSON lines. Reads back as the same events. */
+/** Writes a history as JSON lines. Parsing the output yields the same events. */
 export function writeJsonlHistory(events: readonly HistoryEvent[]): string {
   return events.map((event) => `${writeEvent(event)}\n`).join('');
 }

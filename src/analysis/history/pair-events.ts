@@ -13,12 +13,12 @@ import { createHistoryWarnings, type HistoryWarnings } from './history-notes.js'
 import { type HistoryProblem, PROBLEMS_MAX } from './problem.js';
 
 export interface Pair {
-  /** `undefined` if it is not in the history. */
+  /** The invocation, or `undefined` if the history does not contain it. */
   readonly invocation: HistoryEvent | undefined;
-  /** `undefined` if the history ends first. */
+  /** The completion, or `undefined` if the history ends before the operation completes. */
   readonly completion: HistoryEvent | undefined;
   readonly start: number;
-  /** `Infinity` unless the completion is `ok` or `fail`. */
+  /** The position of the completion if it is `ok` or `fail`, otherwise `Infinity`. */
   readonly end: number;
 }
 
@@ -51,8 +51,8 @@ interface Session {
 }
 
 /**
- * Clients are numbered processes, and named ones with an `invoke`, `ok` or `fail`. `nemesis`, and names with only
- * `info` events (such as Jepsen's nemesis), are not clients.
+ * Identifies the client processes. A numbered process is a client, and so is a named process with an `invoke`, `ok` or
+ * `fail` event. `nemesis` and named processes with only `info` events are not clients.
  */
 export function findClients(events: readonly HistoryEvent[]): (process: number | string) => boolean {
   const active = new Set<string>();
@@ -62,7 +62,7 @@ export function findClients(events: readonly HistoryEvent[]): (process: number |
   return (process) => typeof process === 'number' || active.has(process);
 }
 
-/** Pairs all events. Never throws; events that cannot be paired are problems. */
+/** Pairs all events. Never throws: events that cannot be paired are reported as problems. */
 export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
   const isClient = findClients(events);
   const own = events.filter(({ process }) => isClient(process));
@@ -109,7 +109,7 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
     } else {
       warnings.add('no invocation', event);
       if (session.last === undefined) beginsInTheMiddle = true;
-      // Places it between the process's last event and the next event of any process.
+      // Place the missing invocation between the process's last event and the next event of any process.
       const start = session.last === undefined ? own[0]!.index : session.last.index + 0.5;
       pairs.push({ invocation: undefined, completion: event, start, end: endOf(event) });
     }
@@ -128,7 +128,7 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
 
 const endOf = ({ type, index }: HistoryEvent): number => (type === 'info' ? Infinity : index);
 
-/** `undefined` for a duplicate line. */
+/** Opens an operation for an invocation. Returns `undefined` if the event is a duplicate line. */
 function invoke(event: HistoryEvent, { open, last }: Session, warnings: HistoryWarnings): Draft | undefined {
   if (open.some(({ invocation }) => isSameLine(invocation!, event))) {
     warnings.add('repeated invocation', event);
@@ -171,7 +171,7 @@ function takeInvocation(
   return undefined;
 }
 
-/** Removes and returns an operation of the same name with another value. */
+/** Removes and returns an open operation that has the same name as the event but a different value. */
 function takeAlike({ open }: Session, event: HistoryEvent, warnings: HistoryWarnings): Draft | undefined {
   const at = open.findIndex(({ invocation }) => invocation?.f === event.f);
   if (at === -1) return undefined;
@@ -190,7 +190,7 @@ const excerptOf = (value: Json): string => {
   return text.length > 60 ? `${text.slice(0, 57)}…` : text;
 };
 
-/** Whether a completion's value is compatible with the invocation's: `null` in the latter stands for any value. */
+/** Whether a completion's value is compatible with the invocation's value, in which `null` matches anything. */
 function matchesInvocation(invoked: Json, reported: Json): boolean {
   if (invoked === null || reported === null || invoked === reported) return true;
   if (typeof invoked !== 'object' || typeof reported !== 'object') return false;
@@ -216,7 +216,7 @@ function createRepeated(
   let known = 0;
   return ({ last }, event) => {
     if (event.value === null) return last !== undefined && last.f === event.f && last.value === null;
-    // Created lazily, because few histories need them.
+    // Compute the names of completions lazily, because few histories need them.
     for (; known < completions.length; known++) names.add(nameOf(completions[known]!));
     return names.has(nameOf(event));
   };

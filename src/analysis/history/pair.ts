@@ -24,12 +24,12 @@ export interface PairCounts {
 }
 
 export interface PairedHistory extends Pick<PairedEvents, 'problems' | 'notes' | 'beginsInTheMiddle'> {
-  /** Sorted by invocation; without failed ones if those are dropped. */
+  /** The operations, sorted by invocation. Failed operations are omitted if `failed` is `dropped`. */
   readonly operations: readonly Operation[];
   readonly counts: PairCounts;
 }
 
-/** Pairs invocations with completions, per process. Never throws; events that cannot be paired are problems. */
+/** Pairs each process's invocations with its completions. Never throws: unpaired events are reported as problems. */
 export function pairOperations(events: readonly HistoryEvent[], options: PairOptions): PairedHistory {
   const { pairs, problems, notes, skippedEvents, beginsInTheMiddle } = pairEvents(events);
   const all = [...problems];
@@ -49,7 +49,7 @@ export function pairOperations(events: readonly HistoryEvent[], options: PairOpt
 export const outcomeOf = ({ completion }: Pair): Operation['outcome'] =>
   completion === undefined || completion.type === 'invoke' ? 'info' : completion.type;
 
-/** `undefined` if a key is required and missing. */
+/** Converts a pair of events to an operation. Returns `undefined` if a required key is missing. */
 function toOperation(
   id: number,
   { invocation, completion, start, end }: Pair,
@@ -98,7 +98,7 @@ function split(event: HistoryEvent, keyed: boolean): Keyed | undefined {
   if (!keyed) return { key: undefined, value };
   if (extra?.key !== undefined) return { key: extra.key, value };
   if (!Array.isArray(value) || value.length === 0) return undefined;
-  // `[key]` is a read without a placeholder for its value; `[key, a, b]` a flat `cas`.
+  // `[key]` is a read without a placeholder for its value, and `[key, a, b]` is a `cas` whose arguments are not nested.
   if (value.length === 1) return { key: value[0], value: null };
   return { key: value[0], value: value.length === 2 ? value[1] : value.slice(1) };
 }

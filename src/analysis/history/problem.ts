@@ -16,7 +16,7 @@ export interface HistoryProblem {
   readonly hint: string;
 }
 
-/** Maximum number of problems kept, because a file of another kind has one per line. */
+/** Maximum number of problems kept. A file in the wrong format would otherwise produce a problem for every line. */
 export const PROBLEMS_MAX = 50;
 
 /** Line and column (both from 1) of an offset in a text. */

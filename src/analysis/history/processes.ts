@@ -1,15 +1,15 @@
 /**
  * Identifies the process of each event, which may be a number or a name.
  *
- * If no event names a process, all belong to one. `0` and `"0"` are the same. An `info` event without a process and
- * with an operation that no client has belongs to the nemesis.
+ * If no event names a process, all events belong to a single process. `0` and `"0"` name the same process. An `info`
+ * event without a process is assigned to the nemesis if no client uses its operation.
  */
 import type { Json } from './history.js';
 
 type Fields = { readonly [name: string]: Json };
 
 export interface Processes {
-  /** `undefined` if it is missing or invalid. */
+  /** Returns the process of an event, or `undefined` if the field is missing or invalid. */
   of(fields: Fields): number | string | undefined;
   readonly notes: readonly string[];
 }

@@ -12,7 +12,7 @@ export interface ReadHistory extends HistoryText {
 
 export interface ReadOptions {
   readonly format?: HistoryFormat | 'auto';
-  /** Unit of the times, if they do not state it. */
+  /** The unit to assume for timestamps that do not state their unit. */
   readonly timeUnit?: TimeUnit;
 }
 
@@ -22,7 +22,7 @@ export function readHistory(text: string, { format = 'auto', timeUnit }: ReadOpt
   return { ...read, format: found };
 }
 
-/** Detects the format: EDN maps have keywords or begin vectors of maps with them; JSON has quoted names. */
+/** Detects the format from the first key: EDN uses keywords, and JSON uses quoted names. */
 function formatOf(text: string): HistoryFormat {
   // Comments, tags and lists exist only in EDN; otherwise the first key decides.
   const start = /^[\s,\ufeff]*(?:[;(#]|\[?[\s,]*(?:[;#]|\{[\s,]*:))/.exec(text.slice(0, 2000));

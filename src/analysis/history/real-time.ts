@@ -1,6 +1,6 @@
 /**
- * Orders events in real time: by index, or else by line, unless the times contradict that, as in concatenated logs of
- * several clients.
+ * Puts events in real-time order. Events are ordered by index, or by line if they have no index. Timestamps are used
+ * instead if they contradict that order, as in the concatenated logs of several clients.
  *
  * Events with the same time get the same index, so that checkers do not order them. Events of one process keep the
  * order of their lines.

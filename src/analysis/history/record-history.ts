@@ -37,7 +37,7 @@ interface Placed {
 function eventsOf(client: string, op: Operation): Placed[] {
   const { process, key, input } = op;
   if (op.f === STATEMENT) {
-    // Checkers skip it, as they skip the nemesis.
+    // Checkers skip this event, as they skip the events of Jepsen's nemesis.
     const event: HistoryEvent = {
       index: 0,
       process: 'script',

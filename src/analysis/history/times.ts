@@ -1,6 +1,6 @@
 /**
- * Converts recorded times to nanoseconds: since 1970 or the start of a test, in seconds, milliseconds, microseconds or
- * nanoseconds, as numbers or text.
+ * Converts recorded times to nanoseconds. A time may be a number or text, may count from 1970 or from the start of a
+ * test, and may be in seconds, milliseconds, microseconds or nanoseconds.
  *
  * A missing unit is inferred from the magnitude: about 1.7e9 seconds have passed since 1970, longer than any test.
  * Times since the start of a test are assumed to be nanoseconds, as in Jepsen, or seconds if they are fractional.
@@ -28,14 +28,14 @@ export interface RawTime {
 }
 
 export interface Times {
-  /** Nanoseconds, 0 for missing times; relative to the first one if they were since 1970. */
+  /** The times in nanoseconds, with 0 for a missing time. Times since 1970 are made relative to the first time. */
   readonly at: readonly number[];
   readonly notes: readonly string[];
   /** Why the inferred unit is doubtful. */
   readonly warning?: string;
 }
 
-/** The time in the fields of an event; `none` if there is none, `undefined` if it is invalid. */
+/** Extracts an event's time. Returns `none` if the event has no time, and `undefined` if the time is invalid. */
 export function timeIn(fields: { readonly [name: string]: Json }): RawTime | 'none' | undefined {
   const named = fields.time === undefined ? TIME_UNITS.find((unit) => `time_${unit}` in fields) : undefined;
   const time = (named === undefined ? fields.time : fields[`time_${named}`]) ?? null;

@@ -4,15 +4,18 @@ import { outcomeOf } from './pair.js';
 import { type Pair, type PairedEvents, pairEvents } from './pair-events.js';
 import { type HistoryProblem, PROBLEMS_MAX } from './problem.js';
 
-/** The operation for a line of a script: its text is the input, its effect the output. No file can use this name. */
+/**
+ * Name of the operation that records one line of a script, with the line's text as input and its effect as output.
+ * History files cannot use this name.
+ */
 export const STATEMENT = '(statement)';
 
 /** How transactions write: by appending to lists, or by setting registers. */
 export type WriteFunction = 'append' | 'w';
 
 /**
- * One operation in a transaction, `[f, key, value]` as in Jepsen. For a read, the value that it returned; `null` is the
- * initial state. An incomplete read has `null` too, and is ignored.
+ * One operation in a transaction, written `[f, key, value]` as in Jepsen. For a read, `value` is the result, and `null`
+ * means the initial state. An incomplete read also has `null`, and is ignored.
  */
 export type MicroOp = readonly ['r' | WriteFunction, Json, Json];
 
@@ -20,13 +23,13 @@ export interface Transaction {
   /** Number of the transaction in the history. */
   readonly id: number;
   readonly process: number | string;
-  /** `ok`: committed; `fail`: had no effect; `info`: may have committed. */
+  /** `ok` if the transaction committed, `fail` if it had no effect, and `info` if it may have committed. */
   readonly outcome: Outcome;
   /** Position of its invocation; `-Infinity` if only its completion was recorded. */
   readonly start: number;
   /** Position of its completion; `Infinity` for `info`. */
   readonly end: number;
-  /** Index of its most informative event, for messages. */
+  /** Index of the transaction's most informative event, which messages refer to. */
   readonly index: number;
   readonly steps: readonly MicroOp[];
   /** Its position in the true commit order, if recorded (field `rank`). */
@@ -80,7 +83,7 @@ function toTransaction(pair: Pair, id: number, writeFunction: WriteFunction): Tr
 export const isSteps = (value: Json): value is readonly (readonly Json[])[] =>
   Array.isArray(value) && value.length > 0 && value.every(Array.isArray);
 
-/** The steps with `r` for `r-for-update`, because locks mean nothing to checkers. */
+/** Replaces `r-for-update` with `r` in the steps, because checkers ignore locks. */
 export const plainReads = (steps: readonly (readonly Json[])[]): readonly (readonly Json[])[] =>
   steps.some(isSpecialRead) ? steps.map((step) => (isSpecialRead(step) ? step.with(0, 'r') : step)) : steps;
 
@@ -93,7 +96,7 @@ function withResponses(steps: readonly MicroOp[]): readonly MicroOp[] {
     : steps.map(([f, key, value = null]) => [f, key, value]);
 }
 
-/** The transaction model that has operations of that name. */
+/** Maps the name of an operation to the transaction model that supports it. */
 const MODEL_OF: ReadonlyMap<string, string> = new Map([
   ['w', 'rw-register'],
   ['append', 'list-append'],

@@ -1,13 +1,13 @@
 /**
  * The order in which the versions of keys took effect, as the nodes of a group report it.
  *
- * Only for groups with expectations about it. Each version has a rank; several nodes may report the same one, and a
- * version that took effect twice counts at its last position.
+ * The order is recorded only for groups with expectations that need it. Each version has a rank. Several nodes may
+ * report the same version, and a version that took effect twice counts at its last position.
  */
 
 import type { Json } from '../../kernel/json.js';
 
-/** Compared lexicographically. */
+/** A version's position in the order. Ranks are compared lexicographically. */
 type Rank = readonly number[];
 
 /** The versions that a group's nodes reported. Most runs never read them, so {@link orderedVersions} sorts them later. */

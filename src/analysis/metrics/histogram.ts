@@ -16,7 +16,7 @@
 import { objectList } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
 
-/** Use only the functions of this file to access it. */
+/** A histogram's data, which should be accessed only through the functions of this file. */
 export interface Histogram {
   /**
    * Count, minimum, maximum and sum (`high * 2^52 + low`) of the finite values, then the number of infinite values.
@@ -112,7 +112,7 @@ const blockOf = (value: number): number =>
     ? 32 - Math.clz32(value >>> SUB_BITS)
     : 32 + LIFT_BITS - SUB_BITS - Math.clz32(value / LIFT);
 
-/** Blocks 0 and 1 both have buckets of width 1. */
+/** The slot of a value within its block. Blocks 0 and 1 both have buckets of width 1. */
 function slotOf(value: number): number {
   const scaled = value < LIFT_FROM ? value : value / LIFT;
   return (scaled >>> (32 - Math.clz32(scaled >>> (SUB_BITS + 1)))) & (SUB_BUCKETS - 1);
@@ -149,7 +149,7 @@ export function recordValues(histogram: Histogram, values: readonly number[], co
 /** Number of values that recorders collect for one call of {@link recordValues}. */
 export const BATCH = 128;
 
-/** An array for a batch of values; holds unboxed doubles from the start. */
+/** Creates an array for a batch of values. Filling it with NaN makes V8 store unboxed doubles from the start. */
 export const createBatch = (): number[] => new Array<number>(BATCH).fill(Number.NaN);
 
 /** Records an infinite value. */

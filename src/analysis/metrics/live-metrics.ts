@@ -23,7 +23,7 @@ export class LiveMetrics {
   private windowFrom = -Infinity;
   private windowUntil = -Infinity;
 
-  /** `faultySince`: whether a fault was active at any time from the given instant until now; absent without faults. */
+  /** `faultySince` returns whether a fault was active between a given instant and now. Runs without faults omit it. */
   constructor(
     private readonly metrics: Metrics,
     private readonly client: string,
@@ -32,7 +32,7 @@ export class LiveMetrics {
     private readonly until: Instant = Infinity,
   ) {}
 
-  /** An operation that should have started at `from` ended with `ok`. */
+  /** Counts an operation that ended with `ok`. `from` is its intended start time. */
   ok(f: string, from: Instant, now: Instant): void {
     if (from < this.windowFrom || now >= this.windowUntil || this.faultySince?.(from) === true) {
       this.okAlone(f, from, now);

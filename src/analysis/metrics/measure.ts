@@ -33,7 +33,7 @@ import { ALL_MOMENTS, stationKey } from './station.js';
 export type Measure =
   | {
       readonly kind: 'measured';
-      /** In ns, as a ratio, count or per second, depending on the metric. */
+      /** The value in the metric's unit: nanoseconds, a ratio, a count, or a rate per second. */
       readonly value: number;
       /** The histogram bucket that contains the true value; both ends equal `value` if it is exact. */
       readonly bucket: Bucket;
@@ -48,7 +48,7 @@ export type Measure =
   | {
       readonly kind: 'unanswered';
       readonly checked: number;
-      /** Lower bound of its latency, in ns. */
+      /** A lower bound on the latency at the quantile, in ns. */
       readonly atLeast: Duration;
       readonly why: 'timeout' | 'failed';
       /** Share of all operations that succeeded. */
@@ -72,16 +72,16 @@ export type Measurable =
   | { readonly kind: 'availability' | 'errors' | 'degraded' }
   /** Shares of the transactions that were started, restarts included. */
   | { readonly kind: 'aborted' | 'deadlocks' }
-  /** Successful responses by their time of arrival, or served customers, per second. */
+  /** Successful responses per second, counted when they arrive. For a resource, customers served per second. */
   | { readonly kind: 'throughput' }
-  /** For stations only; over all nodes of the group. */
+  /** Metrics that apply only to resources. They cover all nodes of the group. */
   | { readonly kind: 'utilisation' | 'delayed' | 'queue' | 'in system' | 'dropped' };
 
 export interface What {
   readonly metric: Measurable;
   /** A client group, or the node group if `station` is set. */
   readonly of: string;
-  /** `undefined` for all. For stations: the class of customers. */
+  /** The operation name, or `undefined` for all operations. For a resource, this is the customer class. */
   readonly operation: string | undefined;
   readonly during: Share;
   readonly station: { readonly resource: string; readonly statistic: 'wait' | 'sojourn' } | undefined;
@@ -103,7 +103,9 @@ export function measure(metrics: Metrics, what: What): Measure {
   return measureStats(stats, timeOf(metrics, what.during, what.of), what, momentsOf(metrics, what));
 }
 
-/** The order below which moments of the averaged quantity exist. */
+/**
+ * The averaged quantity has finite moments below the returned order: a mean needs more than 1, a variance more than 2.
+ */
 export function momentsOf(metrics: Metrics, { metric, of, station }: What): number {
   const { kind } = metric;
   if (kind !== 'mean' && kind !== 'queue' && kind !== 'in system') return Infinity;

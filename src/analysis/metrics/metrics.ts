@@ -34,7 +34,7 @@ export interface OperationStats {
   degraded: number;
   fail: number;
   info: number;
-  /** Successful responses that arrived in this time, while their client group was active. */
+  /** Number of successful responses that arrived in this period while their client group was active. */
   responses: number;
   /** Aborted transactions, and how many of them were deadlocks or were restarted. A restart is not counted elsewhere. */
   aborted: number;
@@ -54,7 +54,7 @@ export const ENDINGS = ['ok', 'no', 'fail', 'info'] as const;
  * Name of the row with the number of customers at a group's busiest node; `in system` is the total of all its nodes.
  */
 export const BUSIEST = 'in busiest node';
-/** Name of the row for stations with retries: how often a customer found the queue full. */
+/** Name of the row that counts how often a customer found the queue full, for resources with retries. */
 export const NO_ROOM = 'tries that found no room';
 /** Name of the row with a station's utilisation in its busiest time window. */
 export const AT_PEAK = 'utilisation at peak';
@@ -63,7 +63,7 @@ export const FAILURE_LATENCY = 'failure latency';
 
 export const requestsOf = ({ ok, no, degraded, fail, info }: OperationStats): number =>
   ok + no + degraded + fail + info;
-/** Operations and restarts. */
+/** Number of operations started, including restarts of transactions. */
 export const startedOf = (stats: OperationStats): number => requestsOf(stats) + stats.restarted;
 export const succeededOf = ({ ok, no, degraded }: OperationStats): number => ok + no + degraded;
 
@@ -80,7 +80,7 @@ export interface OperationMetrics {
   readonly windows: (OperationStats | undefined)[];
 }
 
-/** Time outside and during faults. */
+/** The measured time, split into time outside faults and time during faults. */
 interface MeasuredTime {
   outside: Duration;
   during: Duration;
@@ -94,15 +94,15 @@ export interface Metrics {
   readonly step: Duration;
   /** Measured time, summed over runs. */
   readonly time: MeasuredTime;
-  /** By client group: the part of that time in which the group was active. */
+  /** For each client group, the part of the measured time in which the group was active. */
   readonly activeTime: Map<string, MeasuredTime>;
   /** By client group, then by operation name, in order of first appearance. */
   readonly clients: Map<string, Map<string, OperationMetrics>>;
-  /** By client group: the order below which moments of latencies exist, if limited. */
+  /** For each client group with heavy-tailed latency, the order below which the latency has finite moments. */
   readonly moments: Map<string, number>;
   /** Resources of nodes, by {@link stationKey}, in the order of the groups. */
   readonly stations: Map<string, StationMetrics>;
-  /** All other resources, by the same kind of key. See `resourcesIn`. */
+  /** The remaining resources, such as pools and model meters, also indexed by {@link stationKey}. See `resourcesIn`. */
   readonly meters: Map<string, ResourceMetrics>;
 }
 
@@ -132,7 +132,7 @@ export interface MetricsRecorder {
   record(client: string, operation: Observed): void;
 }
 
-/** Empty metrics, to merge others into. */
+/** Creates empty metrics, into which the metrics of runs can be merged. */
 export function emptyMetrics(options: { readonly duration: Instant; readonly warmUp: Instant }): Metrics {
   const { duration, warmUp } = options;
   invariant(duration > 0 && warmUp >= 0, 'a run has a duration and a warm-up that is not negative');
@@ -172,7 +172,10 @@ export function createMetrics(options: MetricsOptions): MetricsRecorder {
   };
 }
 
-/** Counts an operation. `endedAt`: end of the run, for an operation that was cut off. `until`: when its group stops. */
+/**
+ * Counts an operation. `endedAt` is the end of the run, used if the operation was cut off. `until` is when its client
+ * group stops.
+ */
 export function count(
   metrics: Metrics,
   client: string,

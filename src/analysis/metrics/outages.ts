@@ -23,12 +23,12 @@ export interface Outage {
   readonly to: Instant;
 }
 
-/** Outages of a client group's operations of one name, or of all, in one run. */
+/** The outages of a client group in one run, for one operation name or for all operations. */
 export interface Outages {
   readonly client: string;
-  /** `undefined` for all operations together. */
+  /** The operation name, or `undefined` for all operations together. */
   readonly operation: string | undefined;
-  /** Sorted by time; `undefined` without operations. */
+  /** The outages sorted by time, or `undefined` if there were no operations. */
   readonly outages: readonly Outage[] | undefined;
   /** The operations that were examined. */
   readonly operations: readonly Operation[];
@@ -39,12 +39,15 @@ const NOTABLE_MAX = 20;
 /** A notable outage is at least this many median latencies long. */
 const MEDIAN_LATENCIES = 10;
 /**
- * Random responses also have long gaps: half of a Poisson process's gaps exceed the median, so one in 2^m exceeds m
- * medians, and of n gaps the longest exceeds log2(n) + 7 medians in one run of 128.
+ * A margin that keeps random gaps between responses from counting as outages. In a Poisson process, one gap in 2^m
+ * exceeds m medians, so the longest of n gaps exceeds log2(n) + 7 medians in only one run out of 128.
  */
 const RARE_DOUBLINGS = 7;
 
-/** Outages of each client group in a run: first of all operations, then by name in order of first appearance. */
+/**
+ * The outages of each client group in a run: first for all operations together, then for each operation name in order
+ * of first appearance.
+ */
 export function outagesOf(
   record: Pick<RunRecord, 'clients' | 'endedAt' | 'faults'>,
   { warmUp, duration }: { readonly warmUp: Instant; readonly duration: Instant },

@@ -1,5 +1,5 @@
 /**
- * The common view of everything that makes work wait or rejects it: stations, pools of connections, and the meters of models.
+ * A common view of all resources that queue or reject work: node resources, connection pools and the meters of models.
  *
  * Plain data that can be merged over runs. Times in ns; areas are numbers times ns. Counts exclude the warm-up.
  */
@@ -15,7 +15,10 @@ export interface ResourceMetrics {
   /** The node group or client group that owns the resource. */
   readonly group: string;
   readonly name: string;
-  /** Units of one node or key, or completions per second for a rate limit; `Infinity` for a plain queue. */
+  /**
+   * The number of units per node or key. For a rate limit it is completions per second, and for a plain queue
+   * `Infinity`.
+   */
   readonly capacity: number;
   readonly isRate: boolean;
   /** Measured time, summed over runs but not over nodes. */
@@ -28,7 +31,9 @@ export interface ResourceMetrics {
   /** Time integral of utilisation: averaged over the nodes, and for the busiest node or key of each run. */
   busy: number;
   busiest: number;
-  /** Areas by time window from the start of the run, the warm-up included. `busy` has no particular scale. */
+  /**
+   * Time integrals for each window from the start of the run, including the warm-up. `busy` has no particular scale.
+   */
   readonly windows: ResourceWindow[];
 }
 
@@ -51,7 +56,7 @@ export function mergeResource(target: ResourceMetrics, source: ResourceMetrics):
   });
 }
 
-/** All resources: the stations, then the others. */
+/** Lists all resources: first the node resources (`stations`), then the pools and meters. */
 export const resourcesIn = (metrics: {
   readonly stations: ReadonlyMap<string, StationMetrics>;
   readonly meters: ReadonlyMap<string, ResourceMetrics>;

@@ -1,5 +1,5 @@
 /**
- * The values of a measure, in bounded memory: the first ones exactly, later ones in bins.
+ * Stores the values of a measure in bounded memory. The first values are kept exactly, and later values in bins.
  *
  * Count, mean and maximum stay exact; a quantile is at most 0.8 % too high. Unlike in the histograms of latencies, values may
  * be negative or fractions.
@@ -56,7 +56,7 @@ export const divided = ({ values, bins = [], unfinished = 0 }: Sample, by: numbe
 /** The sample without the work that never finished. */
 export const finishedOf = (sample: Sample): Sample => ({ ...sample, unfinished: 0 });
 
-/** Includes the work that never finished. */
+/** Number of values in the sample, including work that never finished. */
 export const sizeOf = ({ values, bins = [], unfinished = 0 }: Sample): number =>
   bins.reduce((size, { count }) => size + count, values.length + unfinished);
 

@@ -8,7 +8,7 @@ import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { createHistogram, type Histogram, mergeHistogram } from './histogram.js';
 
-/** Times of customers who were served completely. */
+/** The waiting and response times of customers who were served completely. */
 export interface Visits {
   /** Time outside service, from the first arrival to the departure. */
   readonly wait: Histogram;
@@ -19,7 +19,7 @@ export interface Visits {
   delayed: number;
 }
 
-/** Time integrals: customers times ns. */
+/** Time integrals of customer counts, in customers × ns. */
 export interface Areas {
   waiting: number;
   /** Busy servers. */
@@ -29,8 +29,8 @@ export interface Areas {
 }
 
 /**
- * The order below which moments of a time exist, for service times with heavy tails: the mean exists if it is above 1,
- * the variance if above 2. `Infinity` if all exist, or if unknown.
+ * For heavy-tailed service times, the order below which a duration has finite moments. The mean exists if the order is
+ * above 1, and the variance if it is above 2. The order is `Infinity` if all moments exist or nothing is known.
  */
 export interface Moments {
   readonly wait: number;
@@ -64,22 +64,25 @@ export interface StationMetrics {
   /** How often customers with retries found the queue full. */
   noRoom: number;
   readonly all: Visits;
-  /** By class, if jobs have one. */
+  /** Statistics for each customer class, if jobs have classes. */
   readonly classes: Map<string, Visits>;
   readonly areas: Areas;
-  /** Customers times ns at the busiest node of each run, which is the one with the most customers. */
+  /** Time integral of the customer count at each run's busiest node, which is the node with the most customers. */
   busiest: number;
-  /** Busy servers times ns at that node. */
+  /** Time integral of the number of busy servers at the busiest node. */
   busiestBusy: number;
-  /** Names of these nodes, with the number of runs in which each was the busiest. */
+  /** The name of each node that was the busiest, with the number of runs in which it was. */
   readonly busiestNodes: Map<string, number>;
   /** Number of arrivals at the node with the most arrivals in each run. */
   hottest: number;
-  /** By time window from the start of the run, with the same step as metrics over time. */
+  /** Statistics for each time window from the start of the run. The windows match those of the client metrics. */
   readonly windows: StationWindow[];
 }
 
-/** Sojourn and waiting times by start; areas by time. */
+/**
+ * One time window. Response and waiting times belong to the window of their start, and integrals to the window that
+ * they cover.
+ */
 export interface StationWindow extends Areas {
   customers: number;
   /** Served customers who had to wait, and customers who were rejected or gave up. */
@@ -89,7 +92,7 @@ export interface StationWindow extends Areas {
   sojournSum: Duration;
 }
 
-/** Measurements of one node's resource at the end of a run, with its own counters to compare. */
+/** Measurements of one node's resource at the end of a run, with the resource's own counters as a cross-check. */
 export interface StationAudit {
   readonly node: string;
   readonly resource: string;
@@ -104,9 +107,11 @@ export interface StationAudit {
   readonly present: number;
   /** Mean number of busy servers. */
   readonly busy: number;
-  /** L: mean number of customers who arrived and left within the measured time, from the area. */
+  /**
+   * L in Little's law: the time-averaged number of customers, counting those who arrived and left in the measured time.
+   */
   readonly numberInSystem: number;
-  /** lambda times W of the same customers, from their sojourn times. */
+  /** λW in Little's law, computed for the same customers from their response times. */
   readonly lambdaTimesW: number;
 }
 
@@ -116,7 +121,7 @@ export const UNEVEN = 1.5;
 /** Key of a station in a run. */
 export const stationKey = (group: string, resource: string): string => `${group}.${resource}`;
 
-/** An empty station, to merge others into. */
+/** Creates empty metrics for a resource, into which the metrics of runs can be merged. */
 export function emptyStation(
   of: Pick<StationMetrics, 'group' | 'resource' | 'servers' | 'nodes'> & { readonly moments?: Moments },
 ): StationMetrics {
@@ -185,7 +190,7 @@ export function mergeStation(target: StationMetrics, source: StationMetrics): vo
   });
 }
 
-/** Times without customers. */
+/** Creates empty statistics, with no customers recorded. */
 export const createVisits = (): Visits => ({
   wait: createHistogram(),
   sojourn: createHistogram(),

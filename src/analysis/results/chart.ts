@@ -15,7 +15,7 @@ export interface Chart<Data = ReportData> {
   /** Name in scenario files and file names. */
   readonly name: string;
   readonly title: string;
-  /** The question that it answers. */
+  /** The question that the chart answers. */
   readonly question: string;
   /** Explains how to read this chart. Mentions only elements that are actually drawn. */
   readonly howToRead: (data: Data) => string;
@@ -24,7 +24,7 @@ export interface Chart<Data = ReportData> {
   readonly applies: (data: Data) => boolean;
   /** The main finding as a sentence, if there is one. Used as the chart's title and in the report. */
   readonly finding?: (data: Data) => string;
-  /** Called only if the chart is applicable. */
+  /** Builds the Vega-Lite specification. Called only if the chart is applicable. */
   readonly spec: (data: Data) => Spec;
 }
 

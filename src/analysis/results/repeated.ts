@@ -9,7 +9,7 @@ import { groupedBy } from '../../kernel/collect.js';
 export interface Repeated<F> {
   /** Printed form: `crash db/1 at 3s for 1s`, or `crash db/1 for 1s, 29 times from 3s on`. */
   readonly text: string;
-  /** In the order of the plan. */
+  /** The individual faults, in the order of the fault plan. */
   readonly occurrences: readonly F[];
 }
 

@@ -1,8 +1,8 @@
 /**
  * Results of experiments, as tidy data with units in the names.
  *
- * `--json` prints the first part, which has a published schema; charts are drawn from the second. Plain JSON. Times in
- * charts are seconds of virtual time, latencies are milliseconds.
+ * A result has two parts, both plain JSON. `--json` prints the first part, which has a published schema. Charts are
+ * drawn from the second part, in which times are seconds of virtual time and latencies are milliseconds.
  */
 
 import type { Json } from '../../kernel/json.js';
@@ -191,7 +191,7 @@ export type NoValue = NonNullable<Row['missing']>;
 /** Why a percentile has no value: the operation timed out, was refused or failed, or the work never finished. */
 export type NoResponse = Extract<NoValue, 'timeout' | 'failed' | 'not finished'>;
 
-/** Data for the report. Details are those of one run. The datasets of families are further keys. */
+/** Data for the report. Detailed data comes from a single run. Model families add their datasets as further keys. */
 export interface ReportData {
   readonly result: Result;
   readonly detail: RunDetail;
@@ -202,22 +202,22 @@ export interface ReportData {
     /** Start of the time window. */
     readonly time_s: number;
     readonly quantile: number;
-    /** A lower bound if the value is `missing`. */
+    /** The latency, or a lower bound on it if `missing` is set. */
     readonly latency_ms: number;
     readonly missing?: NoResponse;
     readonly operations: number;
   }[];
-  /** Outcomes over time of all runs, per second and run. */
+  /** Operation outcomes over time, as rates per second averaged over all runs. */
   readonly throughputOverTime: readonly {
     readonly client: string;
     readonly time_s: number;
     readonly outcome: 'ok' | 'fail' | 'info';
     readonly rate_per_s: number;
   }[];
-  /** Tables of families. */
+  /** Tables contributed by model families. */
   readonly tables: readonly DataTable[];
   readonly measures: readonly MeasureRow[];
-  /** Queues and servers over time: means over all runs, totals over the nodes of a group. */
+  /** Queue lengths and busy servers over time, summed over the nodes of a group and averaged over all runs. */
   readonly stationsOverTime: readonly {
     /** `server`, or `server threads` if a group has several resources. */
     readonly station: string;
@@ -225,7 +225,7 @@ export interface ReportData {
     readonly time_s: number;
     /** Number of busy servers. */
     readonly busy: number;
-    /** Their share of all servers, 0..1; `null` if there is no limit. */
+    /** The share of servers that are busy, from 0 to 1, or `null` if the number of servers is unlimited. */
     readonly utilisation: number | null;
     readonly waiting: number;
     readonly inSystem: number;
@@ -235,10 +235,10 @@ export interface ReportData {
     readonly station: string;
     /** `null` if the busiest node differs between runs. */
     readonly node: string | null;
-    /** Share of its busy servers, 0..1, without the warm-up; `null` if there is no limit. */
+    /** The share of the node's servers that are busy after the warm-up (0..1), or `null` if unlimited. */
     readonly utilisation: number | null;
   }[];
-  /** Predictions of closed forms for the stations; `null` if there is none. */
+  /** Closed-form predictions for each resource, or `null` where no closed form applies. */
   readonly theories: readonly {
     readonly of: string;
     readonly name: string;
@@ -252,7 +252,7 @@ export interface ReportData {
     readonly client: string;
     readonly operation: string;
     readonly quantile: number;
-    /** A lower bound if the value is `missing`. */
+    /** The latency, or a lower bound on it if `missing` is set. */
     readonly latency_ms: number;
     readonly missing?: NoResponse;
     readonly ciLow_ms: number | null;
@@ -261,16 +261,16 @@ export interface ReportData {
   }[];
 }
 
-/** The models' own measures, by quantile over all runs; shares have one row without a quantile. */
+/** One quantile of a model-defined measure over all runs. A measure that is a share has one row without a quantile. */
 export interface MeasureRow extends Pick<Row, 'missing' | 'at_least_ms' | 'successful_ms' | 'unfinished'> {
   readonly of: string;
   /** Key in the model's `measures`. */
   readonly key: string;
-  /** Description. */
+  /** A description of the measure. */
   readonly measure: string;
   readonly unit: 'ms' | 'ratio' | 'count';
   readonly quantile: number | null;
-  /** `null` if it falls on work that never finished. A mean is that of the finished work. */
+  /** The value, or `null` if the quantile falls on work that never finished. A mean covers only finished work. */
   readonly value: number | null;
   readonly ciLow: number | null;
   readonly ciHigh: number | null;
@@ -301,7 +301,7 @@ export interface RunDetail {
     /** Lasting effects: `the clock of db/1 10.0 s behind`. */
     readonly left?: readonly string[];
   }[];
-  /** Operations sorted by invocation; at most a few thousand (the failing ones and a sample). */
+  /** The operations by invocation time. Long histories keep a few thousand: the failing ones and a sample. */
   readonly operations: readonly OperationRow[];
   /** Lines that families add to the timeline. */
   readonly timeline: readonly { readonly time_s: number; readonly text: string }[];
@@ -309,7 +309,7 @@ export interface RunDetail {
   readonly sampled: boolean;
   /** Notable outages of the whole history, by client group and operation (`all` for all of them), sorted by time. */
   readonly outages: readonly OutageRow[];
-  /** Series of the nodes: each value holds from `from_s` to `to_s`. */
+  /** The time series of the nodes. Each value holds from `from_s` to `to_s`. */
   readonly series: readonly {
     readonly node: string;
     readonly series: string;
@@ -317,7 +317,7 @@ export interface RunDetail {
     readonly from_s: number;
     readonly to_s: number;
   }[];
-  /** Number of nodes with series; `series` contains the most relevant if there are too many. */
+  /** Number of nodes that have time series. If there are too many, `series` contains only the most relevant nodes. */
   readonly nodesTracked: number;
   /** Messages and node events in a short time window, for the space-time diagram. */
   readonly window:
@@ -345,7 +345,7 @@ export interface RunDetail {
 
 export interface Failure {
   readonly title: string;
-  /** The text of the expectation that it explains, if any. */
+  /** The text of the expectation that this failure violates, if any. */
   readonly expectation?: string;
   /** The cause, in one paragraph. */
   readonly explanation: string;
@@ -355,7 +355,7 @@ export interface Failure {
   readonly operations: readonly number[];
   /** The events of the messages involved in the failure, in time order. */
   readonly steps?: readonly { readonly time_s: number; readonly text: string }[];
-  /** The command that reproduces it. */
+  /** The command that reproduces the failure. */
   readonly replay: string;
 }
 
@@ -375,14 +375,14 @@ export interface OperationRow {
   readonly input: Json;
   readonly output: Json;
   readonly outcome: 'ok' | 'fail' | 'info';
-  /** Whether it ended as `fail` because of a regular negative response, such as a failed compare-and-set. */
+  /** Whether the operation ended as `fail` because of a regular negative response, such as a failed compare-and-set. */
   readonly no?: true;
   readonly from_s: number;
   readonly to_s: number;
   readonly latency_ms: number | null;
   readonly node: string | null;
   readonly error: string | null;
-  /** Whether it belongs to the smallest failing window. */
+  /** Whether the operation belongs to the smallest set of operations that shows the failure. */
   readonly failing: boolean;
 }
 
@@ -390,11 +390,11 @@ export interface MessageRow {
   readonly from: string;
   readonly to: string;
   readonly kind: string;
-  /** Kind and first fields: `append: term 3, prev 12`, `write "x" 4`, `ok 4`. */
+  /** The message's kind and first fields, such as `append: term 3, prev 12`, `write "x" 4` or `ok 4`. */
   readonly says?: string;
   readonly sent_s: number;
-  /** `null` if it never arrived. */
+  /** When the message arrived, or `null` if it never did. */
   readonly received_s: number | null;
-  /** `delivered`, or why not: `partition`, `loss`, `down`, `corrupt`. */
+  /** `delivered`, or the reason why the message was not delivered: `partition`, `loss`, `down` or `corrupt`. */
   readonly fate: string;
 }

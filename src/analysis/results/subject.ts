@@ -36,7 +36,7 @@ export const boundedSubjectOf = (variants: Variants, differs?: (metric: MetricRe
     differs,
   );
 
-/** The same expectation in another variant, which may have another bound. */
+/** Finds the matching expectation in another variant, where it may have a different bound. */
 export const counterpart = (
   { text, metric }: ExpectationResult,
   others: readonly ExpectationResult[] = [],

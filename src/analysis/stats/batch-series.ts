@@ -10,9 +10,9 @@
 import { invariant } from '../../kernel/invariant.js';
 import type { Instant } from '../../kernel/time.js';
 
-/** Use only the functions of this file to access it. */
+/** The data of a series, which should be accessed only through the functions of this file. */
 export interface BatchSeries {
-  /** Sum and count of the open batch; size of a batch; number of closed batches. */
+  /** Four numbers: the sum and count of the open batch, the batch size, and the number of closed batches. */
   readonly totals: Float64Array;
   /** Means of the closed batches; the rest is unused. */
   readonly means: Float64Array;
@@ -20,9 +20,9 @@ export interface BatchSeries {
   readonly starts: Float64Array;
 }
 
-/** Five, as Spratt recommends: smooths single observations and still places the cut precisely. */
+/** The initial batch size. Spratt recommends five, which smooths the data but still locates the warm-up precisely. */
 const BATCH_SIZE_FIRST = 5;
-/** 64 KiB; the cut is precise to 1/2,048 of a long run. */
+/** This many batches take 64 KiB, and locate the end of the warm-up to within 1/2,048 of a long run. */
 const BATCHES_MAX = 4096;
 
 const SUM = 0;
@@ -30,7 +30,7 @@ const COUNT = 1;
 const SIZE = 2;
 const CLOSED = 3;
 
-/** `batchesMax`: maximum number of batches, even and at least 32. */
+/** Creates an empty series. `batchesMax` is the maximum number of batches, and must be even and at least 32. */
 export function createBatchSeries(batchesMax: number = BATCHES_MAX): BatchSeries {
   invariant(batchesMax >= 32 && batchesMax % 2 === 0, 'a batch series keeps an even number of batches');
   const totals = new Float64Array(4);

@@ -1,11 +1,11 @@
 /**
  * Batch means: the confidence interval of a statistic from consecutive parts of one long run.
  *
- * Neighbouring observations of a run are correlated, so they contain less information than independent ones; long parts
- * hardly are. The parts are merged until no correlation is detected, and further to at most 20, because that hardly
- * widens the interval and makes it more reliable (Schmeiser, "Batch size effects in the analysis of simulation output",
- * Oper. Res. 30, 1982). If even ten are correlated, the run is too short, and there is no interval instead of one that
- * is too narrow.
+ * Neighbouring observations of a run are correlated, so they contain less information than independent observations.
+ * Long batches are nearly uncorrelated. Batches are merged until no correlation is detected and at most 20 remain,
+ * which hardly widens the interval and makes it more reliable (Schmeiser, "Batch size effects in the analysis of
+ * simulation output", Oper. Res. 30, 1982). If even ten batches are correlated, the run is too short, and no interval
+ * is returned because it would be too narrow.
  *
  * The remaining correlation and skewness widen and shift the interval (Tafazzoli & Wilson, "Skart", IIE Trans. 43,
  * 2011). For waits in an M/M/1 queue at load 0.8, 95 % intervals from 20,000 customers cover 94.7 %, where 20 plain
@@ -30,7 +30,7 @@ export type BatchedInterval =
       readonly batches: number;
       readonly correlation: number;
     }
-  /** Even ten batches are correlated: no interval. */
+  /** No interval exists, because the batches are still correlated when only ten remain. */
   | { readonly kind: 'dependent'; readonly correlation: number }
   | { readonly kind: 'too few' };
 

@@ -1,7 +1,7 @@
 /**
  * Decides whether runs show that a statistic meets its bound, violates it, or neither.
  *
- * One-sided, because only one side of a bound matters.
+ * The test is one-sided, because only one side of a bound matters.
  *
  * Source: Law, Simulation Modeling and Analysis, 5th ed., §4.5, with one-sided limits, and corrected for skewness as
  * in `skewness.ts`; for statistics estimated from all runs together see `sectionedInterval`.
@@ -34,7 +34,7 @@ export interface BoundVerdict {
 }
 
 /**
- * Checks a bound by each run's own statistic and, if given, by the statistic of all runs together.
+ * Checks a bound using the statistic of each run and, if given, the statistic of all runs together.
  *
  * For quantiles, use an equivalent bound on a share, such as "less than 1 % takes longer than 200ms" for p99 < 200ms:
  * values come in bursts, and the runs' own p99 differ too little (see `pooled-quantile.ts`).

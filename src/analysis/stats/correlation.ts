@@ -25,16 +25,18 @@ export interface LoadedQueue {
   readonly patience: number;
 }
 
-/** `Infinity` for an overloaded queue without limits; 0 if no customer waits for a server. */
+/**
+ * The correlation time. It is `Infinity` for an overloaded, unlimited queue, and 0 if no customer waits for a server.
+ */
 export function correlationTime(queue: LoadedQueue): number {
   const { load, service, servers, variability, room, patience } = queue;
   invariant(load >= 0 && servers > 0 && room > 0, 'a queue has a load, servers and room');
   if (servers === Infinity) return 0;
   if (load >= 1 && room === Infinity) return Infinity;
   const free = (1 + load) / ((1 - load) * (1 - load));
-  // For a short queue, at most the time to move from one end to the other.
+  // For a limited queue, the correlation time is at most the time that the queue takes to go from empty to full.
   const bounded = 1 + (room * room) / servers;
-  // Impatient customers shorten a long queue.
+  // Customers who time out shorten a long queue, which also limits the correlation time.
   const slowest = Math.min((Math.min(free, bounded) * service) / servers, patience + service);
   return Math.min(VARIABILITY_MAX, Math.max(VARIABILITY_MIN, variability)) * slowest;
 }

@@ -22,7 +22,7 @@ export const noChanges = (): Changes => ({ count: 0, sum: 0, squares: 0, runs: 0
 const LEVELS_MAX = 20;
 const LEVELS_MIN = 5;
 
-/** Adds one run: its levels in equally long spans, in order of time. Ignored if there are too few. */
+/** Adds one run's levels, which are means over equal time spans in time order. A run with too few levels is ignored. */
 export function addLevels(changes: Changes, levels: readonly number[]): void {
   const joined = joinLevels(levels);
   if (joined.length < LEVELS_MIN) return;
@@ -38,8 +38,8 @@ export function addLevels(changes: Changes, levels: readonly number[]): void {
 }
 
 /**
- * The mean change in standard errors. By chance it exceeds 3 in fewer than 1 of 200 experiments, for M/M/1 queues at
- * loads up to 0.98 that started half a minute ago, and hardly ever later.
+ * The mean change of level, measured in standard errors. For M/M/1 queues at loads up to 0.98, it exceeds 3 by chance
+ * in fewer than 1 of 200 experiments half a minute after the start, and hardly ever later.
  */
 export function growthOf({ count, sum, squares }: Changes): number {
   if (count < 2 || sum <= 0) return 0;

@@ -1,8 +1,9 @@
 /**
  * Confidence intervals from a number of independent observations with a known overall distribution.
  *
- * For a long run whose parts were not kept, but whose equivalent number of observations is known (`correlation.ts`).
- * Wider than an interval from parts if the statistic changes faster than the queue length.
+ * These intervals are for a long run whose batches were not kept, but whose equivalent number of independent
+ * observations is known (`correlation.ts`). They are wider than batch intervals if the statistic changes faster than
+ * the queue length.
  */
 import { log, normalQuantile } from '../../kernel/math.js';
 import { CONFIDENCE, type Interval } from './interval.js';
@@ -24,7 +25,7 @@ export function independentQuantile(
   return low === undefined || high === undefined ? undefined : { low, high };
 }
 
-/** `squares`: the mean of the squared differences from the mean. */
+/** The confidence interval of a mean. `squares` is the mean of the squared differences from the mean. */
 export function independentMean(mean: number, squares: number, count: number): Interval {
   const error = normalQuantile((1 + CONFIDENCE) / 2) * Math.sqrt(squares / count);
   return { low: mean - error, high: mean + error };

@@ -12,11 +12,12 @@ import { studentQuantile } from './student.js';
 
 export interface PairedComparison {
   readonly pairs: number;
-  /** `other` minus `base` in their unit, with its interval. */
+  /** The difference `other` minus `base`, in the unit of the metric, and its confidence interval. */
   readonly difference: number;
   readonly interval: Interval;
   /**
-   * `other` / `base` - 1; `undefined` if `base` is not significantly above 0. Excludes 0 exactly if `interval` does.
+   * The relative difference `other` / `base` - 1, or `undefined` if `base` is not significantly above 0. Its interval
+   * excludes 0 if and only if the interval of the absolute difference does.
    */
   readonly relative: { readonly difference: number; readonly interval: Interval } | undefined;
   /** Correlation of the pairs' values, -1 to 1; `undefined` if one variant is constant. */
@@ -26,7 +27,7 @@ export interface PairedComparison {
    * pairing is harmful; `undefined` if the difference is constant.
    */
   readonly varianceReduction: number | undefined;
-  /** Result for `other` at the given confidence. */
+  /** How `other` compares with `base` at the given confidence. */
   readonly verdict: 'lower' | 'higher' | 'no difference shown';
 }
 

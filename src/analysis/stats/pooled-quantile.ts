@@ -17,17 +17,17 @@ import { CONFIDENCE, type Interval } from './interval.js';
 import { skewedLimits } from './skewness.js';
 import { studentQuantile } from './student.js';
 
-/** For one run: the number of values above some value, and of all values. */
+/** How many values of one run lie above a threshold, and how many values the run has in total. */
 export interface Tail {
   readonly above: number;
   readonly count: number;
 }
 
 /**
- * The interval of the quantile `q` among ascending `candidates`, whose ends are the minimum and maximum: buckets of a
- * merged histogram, or all values. `tailsAt` returns the tails of all runs above a candidate. `undefined` with fewer
- * than two runs, or if the quantile might be the maximum. The caller must check that there are enough values for the
- * quantile at all.
+ * Selects the confidence interval of the quantile `q` from `candidates`. These are the buckets of a merged histogram or
+ * all values, in ascending order from the minimum to the maximum. `tailsAt` returns each run's tail above a candidate.
+ * Returns `undefined` with fewer than two runs, or if the quantile might be the maximum. The caller must check that
+ * there are enough values for the quantile.
  */
 export function pooledQuantileInterval(
   candidates: ArrayLike<number>,
@@ -57,7 +57,9 @@ export function pooledQuantileInterval(
   return { low: candidates[low]!, high: candidates[middle]! };
 }
 
-/** The share of values above, as a ratio of sums over runs that are not empty. */
+/**
+ * The confidence interval of the share of values above a threshold, computed as a ratio of sums over non-empty runs.
+ */
 function shareInterval(runs: readonly Tail[], t: number): Interval {
   const share = pooledShare(runs);
   const size = runs.reduce((sum, { count }) => sum + count, 0) / runs.length;

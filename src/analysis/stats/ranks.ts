@@ -1,8 +1,9 @@
 /**
  * Confidence intervals of quantiles from n independent, sorted values, by their ranks.
  *
- * The number of values below the true quantile q is binomial with n and q for any distribution. Exact, without a normal
- * approximation, but only for independent values, which the operations of a run are not.
+ * For any distribution, the number of values below the true quantile q is binomial with parameters n and q. The method
+ * is exact and needs no normal approximation. It requires independent values, so it does not apply to the operations
+ * within a run.
  *
  * Source: David & Nagaraja, Order Statistics, 3rd ed. (2003), §7.1.
  */
@@ -13,7 +14,10 @@ export interface RankInterval {
   /** Ranks of the two values, 1 being the smallest. */
   readonly low: number;
   readonly high: number;
-  /** Probability that the interval contains the quantile of a continuous distribution: at least as requested. */
+  /**
+   * The probability that the interval contains the quantile of a continuous distribution. It is at least the requested
+   * confidence.
+   */
   readonly confidence: number;
 }
 

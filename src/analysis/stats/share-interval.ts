@@ -15,7 +15,7 @@ import type { Bound, BoundVerdict } from './bound.js';
 import { CONFIDENCE, type Interval } from './interval.js';
 import { betaCdf, studentQuantile } from './student.js';
 
-/** `part` of `count` events. */
+/** A share given as counts: `part` out of `count` events. */
 export interface Counts {
   readonly part: number;
   readonly count: number;
@@ -29,7 +29,7 @@ export interface RunCounts extends Counts {
 export interface ShareSample extends Counts {
   /** The design effect; 0 if no variation was observed. */
   readonly effect: number;
-  /** Number of runs or parts of runs from which it was estimated. */
+  /** Number of runs, or parts of runs, from which the design effect was estimated. */
   readonly batches: number;
 }
 
@@ -38,12 +38,17 @@ interface Effective extends Counts {
   readonly effective: number;
 }
 
-/** The variance is estimated from at least this many batches. More runs than that need no windows. */
+/**
+ * The variance is estimated from at least this many batches. With more runs than this, runs are not split into windows.
+ */
 export const BATCHES = 20;
 /** Fewer and longer batches are used if they show this many times the variance: bursts then span batches. */
 const LONG_BATCHES = 5;
 const LONG_RATIO = 2;
-/** The size of bursts is itself uncertain if few were seen. This value gives 95 % coverage for geometric sizes. */
+/**
+ * A safety margin for the size of bursts, which is uncertain if few were seen. It gives 95 % coverage for geometric
+ * sizes.
+ */
 const BURSTS_UNSEEN = 3;
 const BISECTIONS = 60;
 /** A sample that would have to grow by more than this factor is too close to the bound. */
@@ -105,7 +110,7 @@ export function shareVerdict(
   };
 }
 
-/** The number of events that decides the bound if the share and its bursts stay as observed; may be `Infinity`. */
+/** The number of events needed to decide the bound if the share and its bursts stay as observed. May be `Infinity`. */
 export function countNeeded(sample: ShareSample, limit: number, confidence: number = CONFIDENCE): number {
   const { part, count, effect, batches } = sample;
   const decides = (growth: number) => {

@@ -10,7 +10,7 @@
  */
 import { groupsOf } from './batches.js';
 
-/** In order of time: whether each event was a hit. */
+/** Whether each event was a hit, in time order. */
 export type Hits = readonly boolean[];
 
 /** Significance threshold in standard errors: exceeded by chance in 1 of 30,000 cases. */

@@ -63,7 +63,7 @@ export function skewedStatistic(errors: number, deviations: readonly number[]): 
   return b + (root * root * root - 1) / (6 * b);
 }
 
-/** A sixth of the skewness of the mean; 0 for few values. */
+/** One sixth of the skewness of the mean, or 0 if there are too few values to estimate it. */
 function skewOf(deviations: readonly number[]): number {
   const n = deviations.length;
   return n < VALUES_MIN ? 0 : skewness(deviations) / (6 * Math.sqrt(n));

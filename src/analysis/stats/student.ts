@@ -6,7 +6,7 @@
 import { invariant } from '../../kernel/invariant.js';
 import { exp, lgamma, log, log1p } from '../../kernel/math.js';
 
-/** Maximum numbers of steps; both methods converge much earlier. */
+/** Iteration limits for the continued fraction and for Newton's method. Both converge much earlier. */
 const FRACTION_STEPS_MAX = 10_000;
 const NEWTON_STEPS_MAX = 1_100;
 const TINY = 1e-300;
@@ -18,7 +18,7 @@ export function studentCdf(t: number, df: number): number {
   return t > 0 ? 1 - tail : tail;
 }
 
-/** The t with P(T <= t) = p, for 0 < p < 1. To about 1e-12, relative. */
+/** The t with P(T <= t) = p, for 0 < p < 1. The relative error is about 1e-12. */
 export function studentQuantile(p: number, df: number): number {
   invariant(p > 0 && p < 1, 'a probability lies between 0 and 1');
   invariant(df > 0, 'degrees of freedom are positive');

@@ -18,7 +18,10 @@ import { invariant } from '../../kernel/invariant.js';
 import type { Instant } from '../../kernel/time.js';
 import { type BatchSeries, batchesOf, observationsOf } from './batch-series.js';
 
-/** The best cut of a series: the number of removed values, and the statistic there, a squared standard error. */
+/**
+ * The best point at which to cut off the warm-up: the number of values removed, and the squared standard error of the
+ * rest.
+ */
 export interface Cut {
   readonly discarded: number;
   readonly statistic: number;
@@ -29,7 +32,10 @@ export type Truncation =
       readonly kind: 'converged';
       /** The start of the steady state: 0 without a cut, else the time of the first observation that is kept. */
       readonly at: Instant;
-      /** Number of observations before the cut, and in total; for several runs, in each of them and in the shortest. */
+      /**
+       * Number of observations before the cut, and in total. For several runs, these refer to each run and to the
+       * shortest run.
+       */
       readonly discarded: number;
       readonly of: number;
       /** Mean square deviation of the kept batch means, divided by their number. */
@@ -39,7 +45,7 @@ export type Truncation =
   | { readonly kind: 'not converged'; readonly of: number }
   | { readonly kind: 'too few'; readonly of: number };
 
-/** Fifty observations at least, because fewer show no transient. */
+/** Minimum number of batches. Fewer than fifty observations cannot show a transient. */
 const BATCHES_MIN = 10;
 /** At least five values and a tenth of all must remain, because the error of fewer may be small by chance. */
 const LEFT_MIN = 5;

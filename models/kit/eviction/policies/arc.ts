@@ -1,6 +1,7 @@
 /**
- * ARC (Megiddo and Modha, FAST 2003, figure 4). T1 holds entries that were used once, T2 the others; B1 and B2 are their
- * ghosts. As in libCacheSim, the target of T1 moves by the paper’s steps even if sizes are bytes, and then hardly at all.
+ * ARC (Megiddo and Modha, FAST 2003, figure 4). T1 holds entries that were used once, and T2 holds the other entries.
+ * B1 and B2 remember the keys evicted from T1 and T2. As in libCacheSim, the target size of T1 changes by the paper’s
+ * step even if sizes are in bytes, in which case it hardly changes.
  */
 import { NONE, type Slot } from '../table.js';
 import { definePolicy } from '../types.js';
@@ -12,7 +13,10 @@ export const arc = definePolicy({
     const { table, capacity } = store;
     const [t1, t2, b1, b2] = [table.queue(), table.queue(), table.queue(true), table.queue(true)];
     let target = 0;
-    /** Breaks a tie. After a key from B2 was refused, it stays set until the next known key, as in libCacheSim. */
+    /**
+     * Whether the requested key was in B2, which breaks a tie during eviction. As in libCacheSim, if that key is
+     * refused, the flag stays set until the next request for a known key.
+     */
     let fromB2 = false;
 
     function adapt(ghost: Slot): void {

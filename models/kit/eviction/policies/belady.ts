@@ -12,7 +12,7 @@ export const belady = definePolicy({
   needs: 'future',
   create(store) {
     const queue = store.table.queue();
-    /** A binary heap with the furthest request on top. */
+    /** A binary heap whose top is the entry with the most distant next request. */
     const heap: Slot[] = [];
     const positions = new Column();
     const nexts = new Column();

@@ -1,6 +1,7 @@
 /**
- * LFU in constant time (Shah, Mitra and Matani, 2010): a ring of levels, one for each number of uses that occurs.
- * Counts never age and are lost at eviction. Among equal counts, the least recently used entry is evicted.
+ * LFU in constant time (Shah, Mitra and Matani, 2010). Entries are kept in a ring of levels, with one level for each
+ * use count that occurs. Counts never age and are lost at eviction. Among equal counts, the least recently used entry
+ * is evicted.
  */
 import { NONE, type Queue, type Slot } from '../table.js';
 import { definePolicy } from '../types.js';

@@ -17,7 +17,10 @@ export const lirs = definePolicy({
 function create(store: Store): Eviction {
   const { table, capacity } = store;
   const [lir, hir, ghosts] = [table.queue(), table.queue(), table.queue(true)];
-  /** Entries that their own hit pushed out of the queue. libCacheSim keeps them beyond the capacity while they are in the stack. */
+  /**
+   * Entries that were pushed out of the queue by their own hit. As in libCacheSim, they stay cached beyond the capacity
+   * while they are in the stack.
+   */
   const surplus = table.queue();
   const stacked = new Table();
   const stack = stacked.queue();
@@ -55,7 +58,10 @@ function create(store: Store): Eviction {
     table.move(slot, hir);
   }
 
-  /** Unlike the paper, libCacheSim makes room among the LIR entries here, although the entry does not become one. */
+  /**
+   * Handles a hit on an entry outside the stack. Unlike the paper, libCacheSim makes room among the LIR entries here,
+   * although the entry does not become a LIR entry.
+   */
   function hitOutsideStack(slot: Slot): void {
     const size = table.size(slot);
     table.move(slot, hir);
@@ -66,7 +72,7 @@ function create(store: Store): Eviction {
     stacked.add(table.key(slot), size, stack);
   }
 
-  /** A ghost becomes a LIR entry. In libCacheSim it keeps its old size. */
+  /** Turns a ghost (a remembered evicted key) into a LIR entry. As in libCacheSim, the entry keeps its old size. */
   function revive(key: number, size: number, ghost: Slot): Slot {
     stacked.move(placeOf(ghost), stack);
     if (size > (store.repair ? sizeMax : capacity)) return NONE;

@@ -1,6 +1,7 @@
 /**
- * memcached, as measured with version 1.6.18: memory in pages, each of which belongs to one size class; an LRU for each
- * class; and background threads that move items and pages. A cache that counts entries has one class.
+ * Models memcached's eviction, as measured with version 1.6.18. Memory is divided into pages, each of which belongs to
+ * one size class. Each class has an LRU, and background threads move items and pages. A cache that counts entries has a
+ * single class.
  */
 import { MILLISECOND, SECOND } from '../../../../src/kernel/time.js';
 import type { Settings, Store } from '../store.js';

@@ -19,7 +19,7 @@ export const wTinyLfu = definePolicy({
     const windowLimit = store.segment(0.01);
     const mainLimit = store.capacity - windowLimit;
     const main = createSegments(store, [store.segment(0.2, mainLimit), store.segment(0.8, mainLimit)]);
-    // libCacheSim provides for one key per byte, which takes gigabytes.
+    // Cap the sketch size. libCacheSim sizes the sketch for one key per byte of capacity, which takes gigabytes.
     const frequencies = createFrequencies(
       capacity === Infinity ? 0 : mainLimit,
       bytes ? Math.ceil(2 ** 24 * sample) : 2 ** 27,
@@ -29,7 +29,10 @@ export const wTinyLfu = definePolicy({
       victim !== NONE && frequencies.estimate(slot) > frequencies.estimate(victim);
     let hits = 0;
 
-    /** Moves entries from the window to the main part until one loses against the victim there. */
+    /**
+     * Moves entries from the window to the main part, until an entry loses the frequency comparison with the main
+     * part's victim.
+     */
     function evict(): void {
       while (window.used > 0) {
         const slot = window.oldest;

@@ -59,7 +59,7 @@ export interface ProbeCounts {
   looks: number;
 }
 
-/** Returns the function from a key to a bucket with a member. */
+/** Creates the lookup function, which maps a key to a bucket that has a member. */
 export function createAnchor({ table, vacant }: Layout): (key: Key, counts?: ProbeCounts) => number {
   const buckets = table.length;
   invariant(vacant.length < buckets, 'at least one bucket has a member');

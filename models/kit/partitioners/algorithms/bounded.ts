@@ -36,7 +36,7 @@ export function limitsOf(members: readonly Member[], keys: number, bound: number
   return whole.map((weight) => Number((all * weight + total - 1n) / total));
 }
 
-/** The first member in the key's order that is not full; the owner if all are. */
+/** The first member in the key's preference order that is not full, or the key's owner if all members are full. */
 export function firstWithRoom(
   partitioner: Partitioner,
   key: Key,

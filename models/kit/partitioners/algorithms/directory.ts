@@ -44,7 +44,9 @@ export const directory: Algorithm = {
   },
 };
 
-/** Only the member that changes gives or takes slots, until it has its fair share. */
+/**
+ * The slot table after a change. Slots move only to or from the changed member, until that member has its fair share.
+ */
 function tableAfter(before: Layout, next: Layout, change: Change): readonly string[] {
   if (change.kind === 'remove') return given(next, change.id, 0);
   const id = change.kind === 'add' ? change.member.id : change.id;
@@ -102,7 +104,7 @@ function countsOf(table: readonly string[]): Map<string, number> {
 const loadOf = ({ id, weight }: Member, counts: ReadonlyMap<string, number>): number =>
   (counts.get(id) ?? 0) / weight;
 
-/** The member with the lowest load after one more slot; the first of equals. */
+/** The member whose load would be lowest after it receives one more slot. In a tie, the first member wins. */
 const leastLoaded = (members: readonly Member[], counts: ReadonlyMap<string, number>): Member => {
   const after = ({ id, weight }: Member) => ((counts.get(id) ?? 0) + 1) / weight;
   return members.reduce((least, each) => (after(each) < after(least) ? each : least));

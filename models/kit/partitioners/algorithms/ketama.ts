@@ -1,9 +1,9 @@
 /**
  * Ketama: the ring of memcached clients, with identical points.
  *
- * Richard Jones, libketama, 2007: member i of n has ⌊40 n w_i / Σw⌋ hashes, in single precision as there; hash k is the
- * MD5 of "ID-k", and gives four points, each four bytes in little-endian order. A key is placed by the first four bytes
- * of its MD5 in the same way, and belongs to the next point at or after it.
+ * Source: Richard Jones, libketama, 2007. Member i of n has ⌊40 n w_i / Σw⌋ hashes, computed in single precision as in
+ * libketama. Hash k is the MD5 of "ID-k" and gives four points, each from four bytes in little-endian order. A key is
+ * placed in the same way by the first four bytes of its MD5, and belongs to the next point at or after it.
  * With equal weights, each member has 160 points, or 156 for a few numbers of members (61, 122, 237, …) because of
  * single precision. Other implementations differ: libmemcached and twemproxy round differently, so that some weights
  * give one hash more or less; spymemcached uses 160 points for any weight; Python's hash_ring uses three of the four

@@ -80,7 +80,7 @@ export function fillTable(
   }
 }
 
-/** The table's members in order, starting at an entry, each once. */
+/** Yields each member once, in the order in which members appear in the table from the given entry on. */
 function* distinct(table: Int32Array, entry: number, members: number): Iterable<number> {
   const seen = new Set<number>();
   for (let i = 0; i < table.length && seen.size < members; i++) {

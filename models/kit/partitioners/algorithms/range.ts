@@ -42,7 +42,7 @@ export const range: Algorithm = {
 export const rangeOf = (bounds: readonly string[], key: string): number =>
   countHolding(bounds.length, (i) => bounds[i]! <= key);
 
-/** Splits a range: the new member gets the key and all after it. */
+/** Splits a range so that the new member owns `key` and the rest of that range. */
 export function splitRange(layout: Layout, key: string, newcomer: Member): Layout {
   const { members, bounds } = layout;
   invariant(!bounds.includes(key) && key !== '', 'both parts of a split range are non-empty');
@@ -54,7 +54,7 @@ export function splitRange(layout: Layout, key: string, newcomer: Member): Layou
   };
 }
 
-/** Gives a member's range to its predecessor, or that of the first member to the second. */
+/** Merges a member's range into its predecessor's range. The first member's range goes to the second member. */
 export function mergeRange(layout: Layout, id: string): Layout {
   const { members, bounds } = layout;
   const at = members.findIndex((each) => each.id === id);
@@ -71,7 +71,7 @@ function middleOfWidest(bounds: readonly string[]): string {
   return middle;
 }
 
-/** A text as a fraction in base 36; other characters count as the next lower digit. */
+/** Interprets a text as a base-36 fraction. A character outside the alphabet counts as the next lower digit. */
 function toFraction(text: string): number {
   let fraction = 0;
   let unit = 1 / BASE;

@@ -1,4 +1,6 @@
-/** An order of members for algorithms that return only the owner: repeatedly hashes the key with other salts. */
+/**
+ * Derives a preference order for algorithms that return only a key's owner, by rehashing the key with different salts.
+ */
 import { mix32 } from '../hash/murmur3.js';
 import type { Key } from '../types.js';
 

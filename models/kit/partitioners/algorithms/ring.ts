@@ -48,6 +48,6 @@ export function pointsOf({ members, settings }: Layout): readonly Point[] {
   );
 }
 
-/** At least one point, unless the weight is zero. */
+/** The number of ring points for a member, which is at least 1 unless its weight is zero. */
 const pointCount = (weight: number, points: number): number =>
   weight === 0 ? 0 : Math.max(1, Math.round(weight * points));

@@ -5,11 +5,13 @@
  * functions.
  */
 
-/** Available in every engine, but not in this folder's types, which exclude Node. */
+/**
+ * `TextEncoder` exists in every engine, but must be declared here because this folder is compiled without Node's types.
+ */
 declare const TextEncoder: new () => { readonly encode: (text: string) => Uint8Array };
 const encoder = new TextEncoder();
 
-/** Pure ASCII texts, such as most keys, are converted faster without the encoder. */
+/** Encodes a text as UTF-8. Pure ASCII texts, such as most keys, bypass the encoder for speed. */
 export function utf8(text: string): Uint8Array {
   const bytes = new Uint8Array(text.length);
   for (let i = 0; i < text.length; i++) {

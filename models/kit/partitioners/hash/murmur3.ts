@@ -57,7 +57,7 @@ function mix64(hash: Register): void {
   xorShifted(hash, 33);
 }
 
-/** Two 64-bit words; where 64 bits are enough, the first is used. */
+/** Returns the 128-bit hash as two 64-bit words. Callers that need only 64 bits use the first word. */
 export function murmur3x128(bytes: Uint8Array, seed = 0): readonly [Word, Word] {
   const { length } = bytes;
   const h1 = register(0, seed);

@@ -7,7 +7,7 @@
 import { word32At } from './bytes.js';
 import { multiplyHigh, type Word, word } from './word.js';
 
-/** Both halves are signed. */
+/** A mutable 64-bit value, stored as two signed 32-bit halves. */
 export interface Register {
   high: number;
   low: number;

@@ -1,6 +1,6 @@
 /** 64-bit words as two 32-bit halves: the results of hash functions. */
 
-/** Both halves are unsigned. */
+/** A 64-bit value, stored as two unsigned 32-bit halves. */
 export interface Word {
   readonly high: number;
   readonly low: number;
@@ -35,5 +35,5 @@ export function remainder(high: number, low: number, by: number): number {
   return lower - Math.floor(lower / by) * by;
 }
 
-/** As a fraction of 2^64 in [0, 1), rounded down to 53 bits. */
+/** Converts a 64-bit word to a fraction of 2^64 in [0, 1), rounded down to 53 bits. */
 export const fraction = (high: number, low: number): number => (high * TWO_21 + (low >>> 11)) * TWO_MINUS_53;

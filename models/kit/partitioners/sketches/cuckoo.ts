@@ -15,7 +15,7 @@ export const BUCKET_SIZE = 4;
 const KICKS_MAX = 500;
 
 export interface Cuckoo {
-  /** A power of two. */
+  /** The number of buckets, which is a power of two. */
   readonly buckets: number;
   readonly fingerprintBits: number;
   /** The fingerprints, stored bucket by bucket; 0 for an empty place. */
@@ -28,7 +28,7 @@ export function create(buckets: number, fingerprintBits: number): Cuckoo {
   return { buckets, fingerprintBits, places: new Array<number>(buckets * BUCKET_SIZE).fill(0) };
 }
 
-/** Returns false, without changes, if the filter is full. */
+/** Adds an item. If the filter is full, returns false and leaves the filter unchanged. */
 export function add(filter: Cuckoo, item: Word): boolean {
   const { places } = filter;
   const fingerprint = fingerprintOf(filter, item);

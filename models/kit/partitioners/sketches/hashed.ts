@@ -10,7 +10,7 @@ import type { Word } from '../hash/word.js';
 
 export type { Word } from '../hash/word.js';
 
-/** Each seed gives a different hash function. */
+/** Hashes an item. Each seed selects a different hash function. */
 export const hashOf = (item: string, seed = 0): Word => murmur3x128(utf8(item), seed)[0];
 
 /** The place of a hash in row `row`, which has `width` places. */

@@ -48,7 +48,7 @@ export function halve({ counters }: SpaceSaving): void {
   }
 }
 
-/** Sorted by count, most frequent first; equal ones by age. */
+/** The tracked items, most frequent first. Items with equal counts are ordered by the age of their counters. */
 export const top = ({ counters }: SpaceSaving): readonly (Counter & { readonly item: string })[] =>
   [...counters].map(([item, counter]) => ({ item, ...counter })).sort((a, b) => b.count - a.count);
 

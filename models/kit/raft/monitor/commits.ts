@@ -1,6 +1,7 @@
 /**
- * Rules about commitment: by a majority that has the entry on disk, and only in the leader's own term (§5.4.2); state
- * machine safety (§5.4.3); acknowledgements survive crashes; log back-up (§5.3); snapshots (§7).
+ * Rules about commitment. A leader commits only entries of its own term that a majority has on disk (§5.4.2). This file
+ * also checks state machine safety (§5.4.3), that acknowledged entries survive crashes, how a leader backs up after a
+ * refusal (§5.3), and snapshots (§7).
  */
 import type { NodeId } from '../../../../src/model/index.js';
 import type { Config, Entry } from '../messages.js';

@@ -138,7 +138,9 @@ export function checkLeaderCompleteness(watch: Watch, seen: Seen, state: State):
   return undefined;
 }
 
-/** §5.4.3 for an entry that is found to be committed after leaders of later terms were elected. */
+/**
+ * Checks leader completeness (§5.4.3) for an entry whose commit is observed after leaders of later terms were elected.
+ */
 export function checkLeadersHold(watch: Watch, committed: Committed): Found {
   if (committed.inTerm >= watch.latestTerm) return undefined;
   for (const other of watch.nodes.all) {

@@ -10,11 +10,11 @@ import type { Entry } from '../messages.js';
 
 export interface Committed {
   readonly entry: Entry;
-  /** Term of the first node that committed it. */
+  /** The term of the node that first committed the entry. */
   readonly inTerm: number;
-  /** Value of its key afterwards; `undefined` if it changed none. */
+  /** The value of the entry's key after it was applied, or `undefined` if the entry changed no key. */
   readonly after: Value | undefined;
-  /** Number of keys and of sessions after it. */
+  /** The number of keys and the number of sessions after the entry was applied. */
   readonly keys: number;
   readonly sessions: number;
 }
@@ -23,7 +23,7 @@ export interface Value {
   readonly key: Json;
   readonly index: number;
   readonly value: Json;
-  /** The value is the first `length` elements of this list, instead of `value`. */
+  /** If set, the value is the first `length` elements of this list, and `value` is not used. */
   readonly list: readonly Json[] | undefined;
   readonly length: number;
 }

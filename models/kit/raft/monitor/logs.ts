@@ -59,7 +59,7 @@ function checkRemoved(watch: Watch, seen: Seen, state: State): Found {
   return found;
 }
 
-/** The first index at which the log differs from the copy; one after both ends if nothing changed. */
+/** The first index at which the log differs from the monitor's copy, or the index after their end if they are equal. */
 function firstChange(seen: Seen, state: State): number {
   const { snapshotIndex, entries } = state.log;
   const common = Math.min(seen.base + seen.entries.length, snapshotIndex + entries.length);
@@ -78,7 +78,7 @@ function firstChange(seen: Seen, state: State): number {
 const at = (seen: Seen, index: number): Entry | undefined =>
   index > seen.base ? seen.entries[index - seen.base - 1] : undefined;
 
-/** The log starts at a later index, because a snapshot was taken or installed. */
+/** Updates the monitor's copy when the log starts at a later index, because a snapshot was taken or installed. */
 function moveBase(seen: Seen, state: State): void {
   seen.entries.splice(0, state.log.snapshotIndex - seen.base);
   seen.wrote.splice(0, Math.max(0, seen.wrote.length - seen.entries.length));
@@ -194,7 +194,7 @@ function changeBefore(state: State, index: number): State['configs'][number] | u
   return found;
 }
 
-/** §6: a server uses the latest configuration in its log, and none that was removed. */
+/** §6: a server uses the latest configuration in its log, and never a configuration whose entry was removed. */
 function checkConfigInForce(watch: Watch, seen: Seen, state: State): Found {
   const latest = state.configs[state.configs.length - 1]!;
   if (latest.index <= state.log.snapshotIndex) return undefined;

@@ -16,7 +16,9 @@ interface FirstVote {
 }
 
 export function measureElections(measure: Watched<Raft>['measure']) {
-  /** When the last leader crashed; `undefined` while there is one, or before the first. */
+  /**
+   * When the last leader crashed. It is `undefined` while there is a leader, and before the first leader is elected.
+   */
   let leaderlessSince: Instant | undefined;
   let leader: NodeId | undefined;
   let firstVote: FirstVote | undefined;

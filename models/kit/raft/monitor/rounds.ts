@@ -6,7 +6,7 @@ import type { Instant } from '../../../../src/model/index.js';
 import type { Peer, State } from '../state.js';
 import { type Found, isQuorum, type KnownPeer, lastOf, type Seen, type Watch } from './watch.js';
 
-/** A new leader numbers its rounds from 1, and knows nothing about its followers. */
+/** Resets the records for a new leader, which numbers its rounds from 1 and knows nothing about its followers. */
 export function beginLeading(watch: Watch, seen: Seen): void {
   seen.rounds.length = 0;
   seen.round = 0;
@@ -24,7 +24,7 @@ export function noteRounds({ rounds }: Seen, state: State, now: Instant): void {
 }
 
 /**
- * Records that a follower that acknowledged a round has heard from its leader, at the earliest when the round began. The
+ * Records that a follower heard from its leader no earlier than the start of the round that it acknowledged. The
  * follower's own record is not used, because it may be wrong.
  */
 export function noteResponse(watch: Watch, { rounds }: Seen, { id, round }: Peer, known: KnownPeer): void {

@@ -20,7 +20,9 @@ import type { Ledger } from './ledger.js';
 /** A node's state when it was last checked. */
 export interface Seen {
   readonly id: NodeId;
-  /** Its state; while it is down, the last one before the crash. `undefined` before its first start. */
+  /**
+   * The node's state or, while it is down, its last state before the crash. It is `undefined` before the first start.
+   */
   state: State | undefined;
   up: boolean;
   term: number;
@@ -31,7 +33,7 @@ export interface Seen {
   base: number;
   baseTerm: number;
   readonly entries: Entry[];
-  /** For the last entries, the number of disk writes when each was written. Entries before them are on disk. */
+  /** For each recent entry, the node's count of disk writes when the entry was written. Earlier entries are on disk. */
   readonly wrote: number[];
   /** The last entry that was on disk at the start and has not changed since. */
   foundUpTo: number;
@@ -43,24 +45,27 @@ export interface Seen {
   /** Number of votes at the last check. */
   votes: number;
   attempt: number;
-  /** The last term in which it became a candidate at its leader's request. The node itself forgets that in a crash. */
+  /**
+   * The last term in which the node became a candidate at its leader's request. The node itself forgets this in a
+   * crash.
+   */
   transferTerm: number;
   /** When its latest pre-vote round began, and when each node had last heard from a leader at that time. */
   attemptAt: Instant;
   heardByThen: readonly Instant[];
   /**
-   * Its own record of when it heard from a leader, and the actual time: when that record changed, or a leader's state
-   * showed it.
+   * The node's own record of when it last heard from a leader, and the true time of that contact. The true time is when
+   * the record changed, or when a leader's state showed the contact.
    */
   heardNote: number;
   heardAt: Instant;
-  /** For a leader: its rounds within the last lease. */
+  /** If the node is a leader, its heartbeat rounds within the last lease period. */
   readonly rounds: { readonly round: number; readonly at: Instant }[];
   /** For a leader: the latest round, the latest complete one, and the last read. */
   round: number;
   confirmedRound: number;
   lastRead: PendingRead | undefined;
-  /** For a leader: what it knew about each node. */
+  /** If the node is a leader, what it knew about each follower at the last check. */
   readonly followers: ByNode<KnownPeer>;
   /** Number of log changes since the last full comparison. */
   changes: number;

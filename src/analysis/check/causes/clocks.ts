@@ -3,18 +3,18 @@
 export interface Clocks {
   /** Total number of counters in all clocks. */
   held(): number;
-  /** Copies a clock; returns the new one. */
+  /** Copies a clock and returns the number of the copy. */
   copy(clock: number): number;
   get(clock: number, counter: number): number;
   /** Raises a counter to at least `to`. */
   raise(clock: number, counter: number, to: number): void;
-  /** Raises each counter to at least that of another clock. */
+  /** Raises each counter of `clock` to at least the corresponding counter of `other`. */
   join(clock: number, other: number): void;
 }
 
 const BLOCK = 1 << 20;
 
-/** Clock 0 has only zeros. `copiesMax`: maximum number of further clocks. */
+/** Creates the storage with clock 0, whose counters are all zero. At most `copiesMax` further clocks can be added. */
 export function createClocks(counters: number, copiesMax: number): Clocks {
   const perBlock = Math.max(1, Math.min(Math.floor(BLOCK / Math.max(1, counters)), copiesMax + 1));
   const size = perBlock * counters;

@@ -11,7 +11,7 @@ export interface Causes {
   readonly history: SessionHistory;
   readonly object: string;
   readonly lanes: Lanes;
-  /** Links from each write to the operations that saw it, and those that follow from the consistency model. */
+  /** Links from each write to the operations that saw it, plus the links that the consistency model implies. */
   readonly links: readonly Link[];
 }
 

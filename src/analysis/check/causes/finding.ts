@@ -4,16 +4,16 @@ export type Finding =
   | { readonly kind: 'circle'; readonly nodes: readonly number[] }
   /** A read returned a value that was never written. */
   | { readonly kind: 'unheard of'; readonly read: number }
-  /** A read returned a version although a later one is in its past. */
+  /** A read returned a version although a later version is in the read's causal past. */
   | { readonly kind: 'overwritten'; readonly read: number; readonly version: number; readonly by: number }
-  /** A read lacks an element that is in its past. */
+  /** A read lacks an element whose append is in the read's causal past. */
   | { readonly kind: 'lacking'; readonly read: number; readonly version: number }
-  /** A read has an element before one that is in that element's past. */
+  /** A read lists two elements in the opposite order to their causal order. */
   | { readonly kind: 'order'; readonly read: number; readonly first: number; readonly then: number }
   /** Two reads, neither of which is a prefix of the other. */
   | { readonly kind: 'apart'; readonly read: number; readonly other: number }
   /** A read has an element twice. */
   | { readonly kind: 'twice'; readonly read: number; readonly version: number };
 
-/** `too large`: the causal past exceeds the memory limit. */
+/** Why no contradiction was found. `too large` means that the causal past exceeded the memory limit. */
 export type NotFound = 'nothing' | 'too large';

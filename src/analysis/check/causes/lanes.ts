@@ -11,24 +11,27 @@ import { NONE, type SessionHistory } from '../sessions/history.js';
 export interface Link {
   readonly from: number;
   readonly to: number;
-  /** Whether it follows from the consistency model; otherwise `to` saw what `from` wrote. */
+  /** Set if the consistency model implies the link. Otherwise the link means that `to` saw what `from` wrote. */
   readonly forced?: true;
 }
 
 export interface Lanes {
   /** Number of operations. */
   readonly nodes: number;
-  /** Per operation: its lane, {@link NONE} if it did not take effect; and its index in it. */
+  /** The lane of each operation ({@link NONE} if it did not take effect), and its index within that lane. */
   readonly lane: Int32Array;
   readonly place: Int32Array;
   readonly lanes: readonly (readonly number[])[];
-  /** From this lane on, lanes belong to no session: clocks do not count them, but pass information through them. */
+  /**
+   * The first lane that belongs to no session. Vector clocks have no counter for such lanes, but propagate through
+   * them.
+   */
   readonly silentFrom: number;
-  /** Where a lane continues from the middle of another one. */
+  /** Links that mark where a lane branches off from the middle of another lane. */
   readonly branches: readonly Link[];
 }
 
-/** `happened`: for each operation, whether it certainly took effect. */
+/** Arranges the operations in lanes. `happened` marks each operation that certainly took effect. */
 export function lanesOf(history: SessionHistory, happened: Uint8Array): Lanes {
   const { operations, session } = history;
   const nodes = operations.length;
@@ -53,7 +56,7 @@ export function lanesOf(history: SessionHistory, happened: Uint8Array): Lanes {
   return { nodes, lane, place, lanes, silentFrom: lanes.length, branches };
 }
 
-/** Adds lanes of nodes that are not operations, numbered from `nodes` on. `lengths`: number of nodes in each. */
+/** Adds lanes of auxiliary nodes, which are numbered from `nodes` on. `lengths` has the node count of each new lane. */
 export function withSilentLanes(all: Lanes, lengths: readonly number[]): Lanes {
   const nodes = all.nodes + lengths.reduce((sum, length) => sum + length, 0);
   const lane = new Int32Array(nodes);
@@ -73,7 +76,7 @@ export function withSilentLanes(all: Lanes, lengths: readonly number[]): Lanes {
   return { ...all, nodes, lane, place, lanes };
 }
 
-/** The operations that took effect: those that succeeded, and those whose version another operation saw or replaced. */
+/** Marks the operations that took effect: they succeeded, or another operation saw or replaced their version. */
 export function happenedIn({ operations, key, writes, seen, replaces }: SessionHistory): Uint8Array {
   const happened = new Uint8Array(operations.length);
   const pending: number[] = [];

@@ -2,8 +2,8 @@
  * Checks lists against the causal order: a read must contain everything in its past, in an order that respects
  * causality.
  *
- * The same definition as for registers (Bouajjani et al., POPL 2017, §3). A list shows the order of its past, so no
- * search is needed.
+ * The definition is the one used for registers (Bouajjani et al., POPL 2017, §3). No search is needed, because a read
+ * of a list shows the order of the appends in its causal past.
  */
 import { isRead, NONE, type SessionHistory } from '../sessions/history.js';
 import { type Lists, type Odd, readLists } from '../sessions/lists.js';
@@ -12,7 +12,7 @@ import { happenedIn, type Lanes, type Link, lanesOf, withSilentLanes } from './l
 import { type Past, pastOf } from './past.js';
 import { countWithin, type Written, writtenIn } from './written.js';
 
-/** Maximum total length of reads that are not a prefix of the longest one. */
+/** Maximum total length of the reads that are not a prefix of their key's longest read. */
 const ODD_MAX = 2_000_000;
 
 export interface ListResponses {
@@ -20,9 +20,9 @@ export interface ListResponses {
   readonly lists: Lists;
   readonly lanes: Lanes;
   readonly written: readonly (readonly Written[])[];
-  /** For each read that is a prefix of the longest one: its length; else {@link NONE}. */
+  /** The length of each read that is a prefix of its key's longest read. Other operations have {@link NONE}. */
   readonly length: Int32Array;
-  /** For each append: its position in the longest read, from 1; `Infinity` if it is not in it. */
+  /** The position of each append in the longest read, counted from 1, or `Infinity` if that read lacks it. */
   readonly rank: Float64Array;
 }
 
@@ -80,7 +80,7 @@ function findInCauses(
   );
 }
 
-/** Elements that were never appended, or that occur twice. */
+/** Finds a read with an element that was never appended or that occurs twice. */
 export function wrongElements(
   { history, lists }: ListResponses,
   of: (operation: number) => boolean,
@@ -100,8 +100,8 @@ export function wrongElements(
 }
 
 /**
- * Links from each element to the reads that saw it. For prefixes of the longest read, they go through a lane that
- * collects its elements in order, with a node for each length that occurs.
+ * Links each appended element to the reads that saw it. For reads that are prefixes of the longest read, the links pass
+ * through an auxiliary lane, which collects the elements in order and has a node for each prefix length that occurs.
  */
 function knownCauses({ history, lists, lanes, length }: ListResponses): { lanes: Lanes; links: Link[] } {
   const { operations, key } = history;
@@ -131,7 +131,7 @@ function knownCauses({ history, lists, lanes, length }: ListResponses): { lanes:
   return { lanes: silent, links: links.filter(({ from }) => from !== NONE) };
 }
 
-/** An append in the past of a read that the read lacks. */
+/** Finds an append that is in a read's causal past but is missing from the read. */
 function lackingIn(
   { history, lists, written, length, rank }: ListResponses,
   past: Past,
@@ -161,13 +161,13 @@ function lackingIn(
   return undefined;
 }
 
-/** Two elements of a read in the wrong order: the later one is in the past of the earlier one. */
+/** Finds two elements that a read lists in the opposite order to their causal order. */
 function disorder(
   { operation: read, elements }: Odd,
   past: Past,
   { lane, place }: Lanes,
 ): Finding | undefined {
-  /** Per lane: the earliest element that comes later in the read. */
+  /** For each lane, its earliest element among the elements that come later in the read. */
   const earliest = new Map<number, number>();
   for (let i = elements.length - 1; i >= 0; i--) {
     const first = elements[i]!;

@@ -1,8 +1,8 @@
 /**
  * Computes the causal past of each operation from lanes and links, and finds cycles.
  *
- * Uses a vector clock per operation (F. Mattern, 1988; C. Fidge, 1988), which consecutive operations of a lane share if
- * they receive no new information. Time and memory: operations with new information, times lanes.
+ * Each operation has a vector clock (F. Mattern, 1988; C. Fidge, 1988). Consecutive operations of a lane share a clock
+ * if they receive no new information. Time and memory are O(operations with new information × lanes).
  */
 import { sortByNode } from '../components.js';
 import { NONE } from '../sessions/history.js';
@@ -32,7 +32,7 @@ export interface TooLarge {
 /** Maximum total number of counters, about 500 MB. */
 export const CLOCKS_MAX = 128_000_000;
 
-/** Ignores links from or to operations that did not take effect. */
+/** Computes the causal past of each operation. Ignores links from or to operations that did not take effect. */
 export function pastOf(
   lanes: Lanes,
   links: readonly Link[],
@@ -66,13 +66,13 @@ export function pastOf(
   return walk === 'done' ? { kind: 'past', before, cannotBeBefore, reach } : { kind: 'circle', nodes: walk };
 }
 
-/** Finds a cycle in lanes and links. Linear time, without clocks. */
+/** Finds a cycle formed by the lanes and links, in linear time and without vector clocks. */
 export function circleIn(lanes: Lanes, links: readonly Link[]): readonly number[] | undefined {
   const walk = walkLanes(lanes, incomingOf(lanes, links), () => true);
   return typeof walk === 'string' ? undefined : walk;
 }
 
-/** Links by target. */
+/** The links, grouped by the operation that they lead to. */
 interface Incoming {
   readonly from: Int32Array;
   /** Index of the first link of each operation, with one more entry at the end. */
@@ -106,7 +106,7 @@ function walkForwards({ nodes, lane, place, lanes }: Lanes, _: Incoming, visit: 
   return 'done';
 }
 
-/** Returns whether to continue. */
+/** A callback that visits an operation and returns whether the traversal should continue. */
 type Visit = (node: number, previous: number) => boolean;
 
 /**
@@ -159,7 +159,7 @@ function walkLanes(
       l = lane[awaited[l]!]!;
     }
     const round = seen.slice(seen.indexOf(l));
-    // In reverse, each awaited operation comes before the one that waits for it.
+    // Reverse the cycle, so that each awaited operation comes before the operation that waits for it.
     return round
       .flatMap((each) => {
         const waits = lanes[each]![next[each]!]!;

@@ -1,5 +1,5 @@
 /**
- * Checks registers against the causal order, by the bad patterns for histories with unique values.
+ * Checks registers for causal consistency by searching for the "bad patterns" of histories with unique values.
  *
  * A. Bouajjani, C. Enea, R. Guerraoui, J. Hamza, "On verifying causal consistency", POPL 2017, §5: with unique values,
  * a history is causally consistent (CC) if and only if it has none of ThinAirRead, CyclicCO, WriteCOInitRead and
@@ -42,7 +42,7 @@ export function registersOf(history: SessionHistory): Registers {
   return { history, lanes, seen, links, written: writtenIn(history, lanes) };
 }
 
-/** Checks the reads for which `of` is true. Cycles always count. */
+/** Checks the reads for which `of` is true. A causal cycle is reported regardless of `of`. */
 export function findInRegisters(
   registers: Registers,
   of: (operation: number) => boolean,
@@ -60,7 +60,7 @@ export function findInRegisters(
   return 'nothing';
 }
 
-/** A read of a value that was never written; {@link NONE} if there is none. */
+/** Finds a read of a value that was never written. Returns {@link NONE} if there is no such read. */
 export function unheardOf(history: SessionHistory, of: (operation: number) => boolean): number {
   const { operations, key } = history;
   return operations.findIndex((operation, i) => {
@@ -76,7 +76,8 @@ interface Known {
 }
 
 /**
- * A write in the past of the read that comes after the version it saw. Checking the last one of each lane is enough.
+ * Finds a write that is causally after the version that the read saw, and causally before the read. It is enough to
+ * check the last candidate write of each lane.
  */
 function overwriterOf(read: number, version: number, { history, past, written }: Known): number {
   const isFirst = version >= history.operations.length;
@@ -91,9 +92,9 @@ function overwriterOf(read: number, version: number, { history, past, written }:
 }
 
 /**
- * Further links that a single order of all operations must have: writes in the past of a read come before the version
- * that it saw, and writes after that version come after the read (P. Gibbons and E. Korach, "Testing shared memories",
- * 1997, §4.2). Returns only new ones.
+ * Returns the additional links that any total order of the operations must respect. Writes in a read's causal past come
+ * before the version that the read saw, and writes after that version come after the read (P. Gibbons and E. Korach,
+ * "Testing shared memories", 1997, §4.2). Links that are already known are left out.
  */
 export function forcedBy({ history, seen, written }: Registers, past: Past): Link[] {
   const forced: Link[] = [];

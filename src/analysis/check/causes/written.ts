@@ -7,11 +7,11 @@ import type { Lanes } from './lanes.js';
 export interface Written {
   readonly lane: number;
   readonly operations: readonly number[];
-  /** Their indices in the lane. */
+  /** The index of each write within the lane. */
   readonly places: readonly number[];
 }
 
-/** Per key, sorted by the first write of each lane. */
+/** Groups the writes of each key by lane. The groups are sorted by their first write. */
 export function writtenIn(history: SessionHistory, { lane, place }: Lanes): readonly (readonly Written[])[] {
   type Open = { lane: number; operations: number[]; places: number[] };
   const all: Open[][] = Array.from({ length: history.keys }, () => []);

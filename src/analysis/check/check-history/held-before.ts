@@ -1,8 +1,8 @@
 /**
  * Represents the initial state of a store as operations before all others.
  *
- * If it is unknown, it is inferred from values that were read before any write of them began: one for each register,
- * and the first elements of each list.
+ * If the initial state is unknown, it is inferred from values that were read before any write of them began. This
+ * yields one value for each register, and the leading elements of each list.
  */
 import { groupedBy } from '../../../kernel/collect.js';
 import type { Json, Operation } from '../../history/history.js';
@@ -39,7 +39,7 @@ function eachKey(
     input: value,
     output: value,
     outcome: 'ok',
-    // Before position 0, one after another.
+    // The synthetic operations run one after another, before position 0 of the history.
     start: (at - before.length) / (before.length + 1),
     end: (at - before.length) / (before.length + 1),
     invokedAt: 0,

@@ -16,8 +16,8 @@ export function isKeyed(name: string, { events, tuples }: HistoryText, keyed: bo
 }
 
 /**
- * Detects tuples that lost their tag when the history was printed: a read of `[key, null]` names its key and leaves the
- * value open, which makes no sense for a single object.
+ * Detects `[key, value]` tuples that lost their tag when the history was printed. A read invoked as `[key, null]`
+ * indicates such a tuple, because a read of a single object would have no key to name.
  */
 function arePairs(clients: readonly HistoryEvent[]): boolean {
   const isPair = ({ value }: HistoryEvent) => Array.isArray(value) && value.length === 2 && value[0] !== null;

@@ -1,6 +1,6 @@
 /**
- * Reports operations that an object does not support, or whose values are invalid for it: once per kind, with a
- * suggestion for the right object.
+ * Reports operations that an object type does not support, or whose values are invalid for it. Each kind of problem is
+ * reported once, with a suggestion for the right object type.
  */
 import { formatCount } from '../../format.js';
 import type { Json, Operation } from '../../history/history.js';

@@ -3,8 +3,9 @@ import type { HistoryEvent, Json, Operation } from '../../history/history.js';
 import { isRead } from '../sessions/history.js';
 
 /**
- * `value`: the read returned `null`; `unknown`: its result is not known, as in Jepsen's models. `auto`: `value`, unless
- * the initial state is given as something else and `null` is never written, because then it cannot be a state.
+ * The meaning of a read that returned `null`. With `value`, the read saw `null`. With `unknown`, its result is not
+ * known, as in Jepsen's models. `auto` means `value`, unless `null` cannot be a state because the given initial state
+ * differs from it and it is never written.
  */
 export type NullReads = 'value' | 'unknown' | 'auto';
 

@@ -24,10 +24,10 @@ export function put(bag: Bag, value: Json, count: number): void {
 
 export const countOf = (bag: Bag, value: Json): number => bag.get(jsonKey(value))?.count ?? 0;
 
-/** The intersection. */
+/** The intersection of two multisets. */
 export const common = (a: Bag, b: Bag): Bag => combine(a, b, (here, there) => Math.min(here, there));
 
-/** The difference of the counts. */
+/** Subtracts each value's count in `b` from its count in `a`. */
 export const minus = (a: Bag, b: Bag): Bag => combine(a, b, (here, there) => here - there);
 
 /** The values of the first multiset that do not occur in the second. */
@@ -48,10 +48,10 @@ export function sizeOf(bag: Bag): number {
   return size;
 }
 
-/** Each value once, in order, with its count. */
+/** Lists the distinct values in order, each with its count. */
 export const entriesOf = (bag: Bag): readonly Readonly<Held>[] =>
   [...bag.values()].filter(({ count }) => count > 0).sort((a, b) => compareJson(a.value, b.value));
 
-/** Each value as often as it occurs, in order. */
+/** Lists the values in order, repeating each as often as it occurs. */
 export const valuesOf = (bag: Bag): Json[] =>
   entriesOf(bag).flatMap(({ value, count }) => Array.from({ length: count }, () => value));

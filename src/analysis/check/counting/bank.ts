@@ -70,7 +70,7 @@ function errorOf(op: Operation, { accounts, total }: Expected, negative: boolean
   return { type: 'negative-value', op, badness, what: { negative: below } };
 }
 
-/** The account as JSON; as map keys, numbers became strings. */
+/** Converts an account name back to JSON. Numeric accounts became strings when they were used as map keys. */
 const keyOf = (account: string): Json => (/^(0|-?[1-9]\d{0,14})$/.test(account) ? Number(account) : account);
 
 const shown = ({ type, op, what }: BankError): CountingMap => ({ type, ...what, op: eventOf(op) });

@@ -20,7 +20,7 @@ import {
 import { createNumbering } from './numbering.js';
 import { malformedRead } from './set.js';
 
-/** Maximum number of missing values listed over all reads; further ones are only counted. */
+/** Maximum number of missing values listed over all reads. Further missing values are only counted. */
 const LISTED_MAX = 100_000;
 
 interface Wrong {
@@ -73,7 +73,7 @@ export const causalReverse: CountingChecker = {
   },
 };
 
-/** For each value by number: its last write, the number of values acknowledged before it, and its own rank. */
+/** For each numbered value, finds its last write, the number of values acknowledged before that write, and its rank. */
 function orderOf(operations: readonly Operation[]) {
   const values = createNumbering();
   const writes: Operation[] = [];

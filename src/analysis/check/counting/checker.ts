@@ -9,7 +9,7 @@ import type { Explanation } from '../evaluation.js';
 import { compareJson } from '../objects/value.js';
 import type { RecordedFault } from '../recorded-faults.js';
 
-/** Jepsen's map without `valid?`, which follows from the verdict. */
+/** The result map in Jepsen's format, without the `valid?` field, which follows from the verdict. */
 export type CountingMap = { readonly [name: string]: Json };
 
 export interface CountingResult {
@@ -24,7 +24,7 @@ export interface CountingResult {
 }
 
 export interface CountingOptions {
-  /** For `set-full`: elements that a later read lacks are wrong, even if they reappear. */
+  /** For `set-full`: whether it is a violation if a later read lacks an element, even if the element reappears. */
   readonly linearizable?: boolean;
   /** For `bank`: all accounts, their total, and whether balances may be negative. */
   readonly accounts?: readonly string[];
@@ -32,11 +32,11 @@ export interface CountingOptions {
   readonly negativeBalances?: boolean;
   /** Faults recorded in the history, to explain losses. */
   readonly faults?: readonly RecordedFault[];
-  /** A further field of an operation's events, such as `redelivered`. */
+  /** Looks up an additional field, such as `redelivered`, in the events of an operation. */
   readonly fieldOf?: (operation: Operation, name: string) => Json | undefined;
   /** For `lag`: the longest time that a message may wait, in ns. */
   readonly lagMax?: number;
-  /** For `long-fork`: number of keys per read; default that of the first read. */
+  /** For `long-fork`: the number of keys per read. Defaults to the number of keys in the first read. */
   readonly groupSize?: number;
 }
 
@@ -55,7 +55,7 @@ export interface CountingChecker {
 
 export const FAILURES_MAX = 10;
 
-/** Takes failures of each kind in turn, so that all kinds are shown. */
+/** Selects example failures from each kind in turn, so that every kind is shown. */
 export function someOf(...kinds: readonly (readonly Explanation[])[]): readonly Explanation[] {
   const some: Explanation[] = [];
   for (let at = 0; at < FAILURES_MAX && kinds.some((kind) => at < kind.length); at++)

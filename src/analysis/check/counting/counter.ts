@@ -32,7 +32,7 @@ export const counter: CountingChecker = {
   check(operations): CountingResult {
     const tried: Sums = { up: 0, down: 0 };
     const done: Sums = { up: 0, down: 0 };
-    /** Acknowledged changes when each read began. */
+    /** For each read, the sums of the changes that had been acknowledged when it began. */
     const doneBefore = new Map<Operation, Sums>();
     const reads: Read[] = [];
     inOrder(operations, {

@@ -1,6 +1,6 @@
 /**
- * The delivery checkers on a history of `enqueue`, `dequeue` and `drain`. A value identifies a message. Optional
- * fields and operations are described in `docs/how-to/message-delivery.md`.
+ * Runs the delivery checkers on a history of `enqueue`, `dequeue` and `drain` operations. A value identifies a message.
+ * Optional fields and operations are described in `docs/how-to/message-delivery.md`.
  */
 import { groupedBy } from '../../../kernel/collect.js';
 import { formatCount } from '../../format.js';
@@ -57,7 +57,7 @@ export const delivery = (name: DeliveryName | 'lag'): CountingChecker => ({
   },
 });
 
-/** Each message with its operations. */
+/** Groups the operations by the message that they concern. */
 function messagesOf(
   operations: readonly Operation[],
   options: CountingOptions,
@@ -118,7 +118,7 @@ function emptiedAt(operations: readonly Operation[]): number {
 const flagOf = (operation: Operation, { fieldOf }: CountingOptions) =>
   fieldOf?.(operation, 'redelivered') ?? fieldOf?.(operation, 'redelivered?');
 
-/** A `dequeue` with this field lasts from the delivery to the consumer's acknowledgement. */
+/** The `acknowledged` field. A `dequeue` that has it lasts from the delivery to the consumer's acknowledgement. */
 const ackOf = (operation: Operation, { fieldOf }: CountingOptions) => fieldOf?.(operation, 'acknowledged');
 
 function transferOf(operation: Operation, options: CountingOptions): Transfer {
@@ -144,7 +144,7 @@ function transferOf(operation: Operation, options: CountingOptions): Transfer {
     answered: isOpen ? undefined : { at: completedAt, position: end },
     status: isOpen ? undefined : ack === false ? 'fail' : outcome,
     error: undefined,
-    // A drain has no flag for each of its messages.
+    // A drain has no per-message `redelivered` flag, so all its messages count as flagged.
     redelivered: f === 'drain' || flagOf(operation, options) === true,
     effects: isList(effects) ? effects.map(nameOfJson) : undefined,
   };
@@ -157,7 +157,7 @@ function settingOf(operations: readonly Operation[], options: CountingOptions): 
   return {
     when: ({ at, position }) => when(at, position, timed),
     earliest: ({ sent, answered }) => (acks.has(answered!.position) ? answered! : sent).position,
-    // The history does not record which events begin a fault and which end one, so both neighbours are named.
+    // The history does not record which events begin or end a fault, so the text names the fault events on both sides.
     fault(from, to) {
       const count = faultsBefore(faults, from.position);
       const [before, next] = [faults[count - 1], faults[count]];

@@ -17,7 +17,7 @@ import { type CountingOptions, type CountingResult, checkCounting, countingCheck
 import { recordedFaults } from '../recorded-faults.js';
 
 export interface CountingHistoryOptions extends CountingOptions {
-  /** Whether values are `[key, value]`, so that each key is checked separately. `auto`: detected. */
+  /** Whether values are `[key, value]` pairs, so that each key is checked separately. `auto` detects this. */
   readonly keyed?: boolean | 'auto';
 }
 
@@ -63,7 +63,7 @@ export function checkCountingHistory(
   };
 }
 
-/** Pairs the events again on first use, because few checkers need further fields. */
+/** Creates a lookup for additional event fields. It pairs the events lazily, because few checkers need such fields. */
 function fieldsIn({ events }: HistoryText): NonNullable<CountingOptions['fieldOf']> {
   let pairs: readonly Pair[] | undefined;
   return ({ id }, name) => {

@@ -3,9 +3,9 @@
  * not y, and another y and not x, two writes were seen in opposite orders, which snapshot isolation forbids and
  * parallel snapshot isolation allows. As in Jepsen.
  *
- * Reads form one sequence if each contains the next smaller one, so sorting is enough. Only the list of differing pairs
- * needs a search, which is limited. `inconclusive` if the history is unsuitable: a key is written twice or seen with two
- * values, or reads have different numbers of keys.
+ * Reads form a single sequence if each read contains the next smaller read, so sorting is enough to decide. Only
+ * listing the conflicting pairs needs a search, which is bounded. The result is `inconclusive` if a key is written
+ * twice or seen with two values, or if reads have different numbers of keys.
  */
 import type { Json, Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';

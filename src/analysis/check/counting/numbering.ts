@@ -12,7 +12,7 @@ export interface Numbering {
 
 export function createNumbering(): Numbering {
   const known = new Map<string | number, number>();
-  /** Whole numbers close to each other, as in most tests: much faster than a map. */
+  /** Holds the numbers of integers that lie close together, as in most tests. An array is much faster than a map. */
   const small: (number | undefined)[] = [];
   const values: Json[] = [];
   const isSmall = (value: Json): value is number =>

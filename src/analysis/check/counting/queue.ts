@@ -36,7 +36,7 @@ export const queue: CountingChecker = {
   },
 };
 
-/** The elements that an operation returned. `null` means none. */
+/** The elements that an operation returned. An output of `null` means that it returned no element. */
 export function takenBy({ f, outcome, output }: Operation): readonly Json[] {
   if (outcome !== 'ok' || output === null) return [];
   if (f === 'dequeue') return [output];

@@ -1,5 +1,5 @@
 /**
- * `set-full`: the outcome of every attempted addition, according to the reads. As in Jepsen.
+ * `set-full`: uses the reads to classify the outcome of every attempted addition, as Jepsen does.
  *
  * An element is *known* when its `add` was acknowledged or a read first contained it, whichever is earlier. It is
  * - *stable* if the last read with it began after the last one without it;
@@ -29,7 +29,7 @@ interface Outcome {
   readonly element: Element;
   readonly outcome: 'stable' | 'lost' | 'never-read';
   readonly isStale: boolean;
-  /** Milliseconds from when it was known until it was stable, or lost. */
+  /** Milliseconds from when the element was known until it became stable or was lost. */
   readonly latencyMs: number;
 }
 
@@ -89,7 +89,7 @@ function outcomeOf(element: Element): Outcome {
   const lacks = lastWithout?.start ?? -1;
   const isLate = known !== undefined && lacks > known.end;
   const outcome = has > lacks ? 'stable' : isLate && lacks > has ? 'lost' : 'never-read';
-  // Just after the start of the last read with the opposite result; 0 if there is none.
+  // The outcome holds from just after the start of the last read with the opposite result, or from 0 if there is none.
   const since = outcome === 'stable' ? lastWithout : outcome === 'lost' ? lastWith : undefined;
   const at = since === undefined ? 0 : since.invokedAt + 1;
   const latencyMs = Math.floor(Math.max(0, at - (known?.completedAt ?? 0)) / 1e6);
@@ -109,7 +109,7 @@ function worstOf({ element: { value, known, lastWithout }, outcome, latencyMs }:
   const shown = (operation: Operation | undefined) => {
     if (operation === undefined) return null;
     const { value: read, ...event } = eventOf(operation);
-    // A read may be as long as the set.
+    // Omit the value of a read, because it may be as large as the whole set.
     return operation.f === 'read' ? event : { ...event, value: read as Json };
   };
   return {

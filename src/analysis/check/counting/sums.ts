@@ -4,16 +4,16 @@
  */
 import { countHolding } from '../../../kernel/collect.js';
 
-/** Both ends included. */
+/** A range of integers that includes both ends. */
 export type Range = readonly [number, number];
 
 const STEPS_MAX = 4_000_000;
 
-/** All sums, sorted; `undefined` if there are too many ranges. */
+/** Returns all subset sums as sorted ranges, or `undefined` if there are too many ranges. */
 export function sumsOf(base: number, amounts: readonly number[]): readonly Range[] | undefined {
   let ranges: readonly Range[] = [[base, base]];
   let steps = 0;
-  // Starts with small amounts, which form ranges that large ones only copy.
+  // Process small amounts first: they merge into ranges, which large amounts then only shift and copy.
   const bySize = amounts.filter((amount) => amount !== 0).sort((a, b) => Math.abs(a) - Math.abs(b) || a - b);
   for (const amount of bySize) {
     steps += 2 * ranges.length;

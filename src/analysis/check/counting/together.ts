@@ -1,4 +1,6 @@
-/** Combines elements with the same problem: their number, what they have in common, and the first of them. */
+/**
+ * Summarises elements that have the same problem: how many there are, what they have in common, and the first example.
+ */
 import { formatCount } from '../../format.js';
 import type { Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
@@ -8,7 +10,7 @@ import type { CountingOptions } from './checker.js';
 interface Explaining<T> {
   /** The problem, such as `acknowledged and lost`. */
   readonly fate: string;
-  /** The operation that acknowledged it. */
+  /** The operation that acknowledged the item. */
   promised(item: T): Operation;
   explain(item: T): Explanation;
 }

@@ -1,6 +1,6 @@
 /**
- * `total-queue`: every acknowledged `enqueue` has a `dequeue`, and only enqueued elements are dequeued. Only for queues
- * that were emptied at the end, by dequeues or a `drain`. As in Jepsen.
+ * `total-queue`: every acknowledged `enqueue` must have a `dequeue`, and only enqueued elements may be dequeued. As in
+ * Jepsen, the queue must have been emptied at the end, by dequeues or a `drain`.
  */
 import type { Json, Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';

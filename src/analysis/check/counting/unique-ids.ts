@@ -4,7 +4,7 @@ import { compareJson, jsonKey, nameOfJson, showJson } from '../objects/value.js'
 import { bagOf, entriesOf } from './bag.js';
 import { type CountingChecker, type CountingResult, explainSome, someOf } from './checker.js';
 
-/** The same maximum as in Jepsen. */
+/** Maximum number of duplicate ids shown. Jepsen uses the same limit. */
 const SHOWN_MAX = 48;
 
 export const uniqueIds: CountingChecker = {

@@ -4,7 +4,7 @@ import { showJson } from '../objects/value.js';
 
 /** The parts of an explanation that differ between a simulated run and an external history. */
 export interface Setting {
-  /** `at 1.2 s`, or `at event 17`. */
+  /** Formats a moment, for example as `at 1.2 s` or `at event 17`. */
   when(moment: Moment): string;
   /** The fault between two moments that most likely hit these nodes. */
   fault(from: Moment, to: Moment | undefined, nodes: readonly string[]): string | undefined;
@@ -13,10 +13,10 @@ export interface Setting {
 }
 
 export interface Violation {
-  /** The offending message first. */
+  /** The messages involved, with the offending message first. */
   readonly messages: readonly MessageHistory[];
   readonly moment: Moment;
-  /** For a loss, whose time is unknown: the time range and nodes in which to search for a fault. */
+  /** The time range and nodes in which to search for a fault. Set for a loss, because its exact time is unknown. */
   readonly suspects?: Parameters<Setting['fault']> | undefined;
   explain(): string;
 }
@@ -25,19 +25,19 @@ export interface Findings {
   /** Number of messages that could have violated the expectation. */
   readonly checked: number;
   readonly violations: readonly Violation[];
-  /** Overrides the checker's `offence`. */
+  /** Overrides the checker's `offence`, the phrase that describes the violation. */
   readonly offence?: string;
 }
 
 export interface DeliveryChecker {
-  /** Completes "3 of 100 messages …". */
+  /** The phrase that describes the violation. It completes the sentence "3 of 100 messages …". */
   readonly offence: string;
   /** The reason to report if there was nothing to check. */
   readonly nothing: string;
   check(messages: readonly MessageHistory[], setting: Setting): Findings;
 }
 
-/** `message 17 of key 3`. */
+/** Names a message, for example `message 17 of key 3`. */
 export const nameOf = ({ key, value }: MessageHistory): string =>
   `${value == null ? 'a message' : `message ${showJson(value)}`}${key == null ? '' : ` of key ${showJson(key)}`}`;
 

@@ -7,7 +7,7 @@ import { formatDuration, formatInstant } from '../../format.js';
 import { fateOf, isGivenUp, type Wait, waitsOf } from '../../history/deliveries.js';
 import { type DeliveryChecker, faultSentence, nameOf, type Setting } from './checker.js';
 
-/** The checker for a recorded history that ends at `end`. The limit itself is allowed. */
+/** Creates the lag checker for a recorded history that ends at `end`. A lag equal to the limit passes. */
 export const lagUpTo = (limit: Duration, end: Instant): DeliveryChecker => ({
   offence: `waited longer than ${formatDuration(limit)}`,
   nothing: 'no confirmed message has left the queue',

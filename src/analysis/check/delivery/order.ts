@@ -33,7 +33,8 @@ export const inOrder: DeliveryChecker = {
     let checked = 0;
     for (const own of groupedBy(all, ({ message }) => jsonKey(message.key ?? null)).values()) {
       const later = own.toSorted((a, b) => a.published - b.published);
-      // Goes back in time. Of the messages published after a confirmation, `fastest` was acknowledged first.
+      // Scan backwards in time. `fastest` is the first acknowledged message among those published after the current
+      // confirmation.
       let fastest: Done | undefined;
       for (const one of own.toSorted((a, b) => b.confirmed - a.confirmed)) {
         while (later.length > 0 && later.at(-1)!.published > one.confirmed) {

@@ -5,11 +5,11 @@ import { sumOf } from '../../../kernel/collect.js';
 import type { MessageHistory, Transfer } from '../../history/deliveries.js';
 import { type DeliveryChecker, faultSentence, nameOf, outcomeOf, type Setting } from './checker.js';
 
-/** Two deliveries of a message; the same one twice if the network duplicated it. */
+/** Two deliveries of a message. Both are the same delivery if the network duplicated it. */
 interface Repeat {
   readonly first: Transfer;
   readonly second: Transfer;
-  /** Continues the sentence about the second. */
+  /** Text that continues the sentence about the second delivery. */
   readonly detail?: string;
   /** The change that a retry repeated within one delivery. */
   readonly retried?: string;
@@ -56,7 +56,7 @@ export const duplicatesFlagged: DeliveryChecker = {
     ([, ...later], { publishes }) =>
       later.length >= Math.max(1, copiesIn(publishes)) || later.some(({ redelivered }) => redelivered),
     ([first, ...later], { publishes }) => {
-      // Each copy that a producer has published is new to the broker.
+      // Each published copy is new to the broker, so one unflagged delivery per copy is allowed.
       const second = later.filter(({ redelivered }) => !redelivered)[Math.max(1, copiesIn(publishes)) - 1];
       return second && { first: first!, second, detail: ' as a new message' };
     },

@@ -3,7 +3,10 @@ import type { Json } from '../../history/history.js';
 import type { ContentsRecord } from '../../run-record.js';
 import { jsonKey } from '../objects/value.js';
 
-/** Returns whether a node has a value; `undefined` without a record, or if a node that is down may have it. */
+/**
+ * Returns a test of whether any node holds a value at the end. Returns `undefined` if contents were not recorded, or if
+ * a node that is down may hold values.
+ */
 export function heldAtEnd(contents: ContentsRecord | undefined): ((value: Json) => boolean) | undefined {
   if (contents === undefined) return undefined;
   const { members } = contents;

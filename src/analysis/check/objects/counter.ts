@@ -2,7 +2,7 @@
 import { type Call, ILLEGAL, type Specification } from './specification.js';
 import { showJson } from './value.js';
 
-/** Initial value: 0 by default. */
+/** Creates the specification of a counter, which starts at 0 by default. */
 export function counter(): Specification<number> {
   return {
     name: 'counter',

@@ -9,7 +9,7 @@ export interface Difference {
   readonly text: string;
 }
 
-/** For lists, and for sets (`ordered` false). */
+/** Describes the difference between two lists, or between two sets if `ordered` is false. */
 export function differenceOf(
   state: readonly Json[],
   response: readonly Json[],

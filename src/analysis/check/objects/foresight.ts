@@ -4,14 +4,14 @@ import type { Operation } from '../../history/history.js';
 import type { Foresight } from './specification.js';
 import type { ValueCodes } from './value.js';
 
-/** Represents all states that no later operation can observe. */
+/** A placeholder that stands for all states that no later operation can observe. */
 export const LOST = '\uffff';
 
 /** Index of the first operation that starts after a position; operations are sorted by start. */
 export const firstAfter = (operations: readonly Operation[], position: number): number =>
   countHolding(operations.length, (i) => operations[i]!.start <= position);
 
-/** For each operation, the latest end among it and all earlier operations. */
+/** For each operation, the latest end time of that operation and all operations before it. */
 export function latestEndsOf(operations: readonly Operation[]): Float64Array {
   const ends = new Float64Array(operations.length);
   let latest = -1;
@@ -22,11 +22,11 @@ export function latestEndsOf(operations: readonly Operation[]): Float64Array {
   return ends;
 }
 
-/** Index of the first of these ends that is not before a position. */
+/** Index of the first entry of `latestEnds` that is at or after `position`. */
 export const firstEndingAfter = (latestEnds: Float64Array, position: number): number =>
   countHolding(latestEnds.length, (i) => latestEnds[i]! < position);
 
-/** For each element (two characters), the latest end of a read that contains it. */
+/** For each element, encoded as two characters, the latest end of a read that contains the element. */
 function seenUntil(
   responses: readonly { readonly text: string; readonly end: number }[],
 ): ReadonlyMap<string, number> {
@@ -45,7 +45,7 @@ function seenUntil(
 }
 
 /**
- * For objects that only grow: every later read contains everything that is there now.
+ * Prunes the search for objects that only grow, where every later read must contain the current contents.
  *
  * @param reads successful reads, sorted by invocation
  * @param has whether the state of one read can follow another state

@@ -29,7 +29,7 @@ export function kv(): Specification<Json> {
   };
 }
 
-/** Represents all values that no later read can start with, so that no operation can observe appends to them. */
+/** A placeholder for all values that are not a prefix of any later read. No operation can observe appends to them. */
 const LOST: Json = { lost: true };
 
 const isGet = (call: Call) => call.f === 'get' || call.f === 'read';
@@ -60,7 +60,7 @@ function foresee(operations: readonly Operation[]): Foresight<Json> {
   const replacedUntil = new Map<number, number>();
   let characters = 0;
 
-  /** The last position until which a `put` may start a value that the `get` returned. */
+  /** The last position at which a `put` may write the beginning of the value that this `get` returned. */
   function replacedUntilFor(index: number): number {
     let until = replacedUntil.get(index);
     if (until === undefined) {

@@ -4,7 +4,7 @@ import { foreseeGrowth, LOST } from './foresight.js';
 import { type Call, ILLEGAL, type Specification } from './specification.js';
 import { createValueCodes, isList, listOf, showJson } from './value.js';
 
-/** Initially empty by default. A read that returns `null` saw the empty list, as in Elle. */
+/** Specifies a list that is initially empty by default. A read that returns `null` saw the empty list, as in Elle. */
 export function listAppend(): Specification<string> {
   const codes = createValueCodes();
   const responseOf = (call: Call) => (isList(call.output) ? codes.codes(call.output) : '');

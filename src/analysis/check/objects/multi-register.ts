@@ -70,7 +70,7 @@ function isMap(value: Json): value is Registers {
   return typeof value === 'object' && value !== null && !isList(value);
 }
 
-/** Removes registers with the value `null`, which equal missing ones. */
+/** Removes registers whose value is `null`, because they are equivalent to missing registers. */
 function withoutNulls(registers: Registers): Registers {
   const entries = Object.entries(registers).filter(([, value]) => value !== null);
   return Object.fromEntries(entries);

@@ -1,17 +1,17 @@
-/** A mutex: `acquire` if it is free, `release` if it is held, by any process. As in Knossos' model. */
+/** A mutex as in Knossos' model: any process may `acquire` it while it is free, or `release` it while it is held. */
 import { byStart } from '../../../kernel/collect.js';
 import type { Operation } from '../../history/history.js';
 import { type Contradiction, ILLEGAL, type Specification } from './specification.js';
 import { showJson } from './value.js';
 
-/** Initially free; held if the option is `true`. */
+/** Specifies a mutex that is initially free, or initially held if the initial value is `true`. */
 export function mutex(): Specification<boolean> {
   return {
     name: 'mutex',
     functions: ['acquire', 'release'],
     initial: (option) => (option === undefined || typeof option === 'boolean' ? option === true : ILLEGAL),
     step(held, call) {
-      // A failed `acquire` found it held, a failed `release` found it free.
+      // A failed `acquire` means that the mutex was held, and a failed `release` means that it was free.
       if (call.outcome === 'fail') return held === (call.f === 'acquire') ? held : ILLEGAL;
       return held === (call.f === 'release') ? !held : ILLEGAL;
     },
@@ -27,7 +27,7 @@ export function mutex(): Specification<boolean> {
 /** The time in which a process certainly held the mutex. */
 interface Hold {
   readonly acquire: Operation;
-  /** Its next release, with any outcome; `undefined` if there is none. */
+  /** The process's next release, whatever its outcome, or `undefined` if there is none. */
   release: Operation | undefined;
 }
 
@@ -45,7 +45,7 @@ function explainBothHeld(operations: readonly Operation[], stuckAt: Operation): 
   }
   const until = ({ release }: Hold) => release?.start ?? Infinity;
   let both: readonly [Hold, Hold] | undefined;
-  /** The process that has held it for the longest time so far. */
+  /** Of the holds seen so far, the one that is released last. */
   let longest: Hold | undefined;
   for (const hold of holds.sort((a, b) => a.acquire.end - b.acquire.end)) {
     if (longest !== undefined && until(longest) > hold.acquire.end) both = [longest, hold];

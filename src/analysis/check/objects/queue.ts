@@ -72,8 +72,8 @@ export function unorderedQueue(): Specification<Bags> {
 }
 
 /**
- * An incomplete `enqueue` matters only for dequeues of its element, an incomplete `dequeue` only for operations that
- * find the queue empty.
+ * Determines how long incomplete operations matter. An incomplete `enqueue` matters only for dequeues of its element.
+ * An incomplete `dequeue` matters only for operations that find the queue empty.
  */
 function foreseeBag(operations: readonly Operation[]): Foresight<Bags> {
   const takenUntil = new Map<string | number, number>();
@@ -89,14 +89,14 @@ function foreseeBag(operations: readonly Operation[]): Foresight<Bags> {
   };
 }
 
-/** Position of an element in a sequence of codes; a match across two codes does not count. */
+/** Finds an element's position in a sequence of two-character codes, ignoring matches that straddle two codes. */
 function findCode(state: string, code: string): number {
   let at = state.indexOf(code);
   while (at !== -1 && at % 2 === 1) at = state.indexOf(code, at + 1);
   return at;
 }
 
-/** A `dequeue` that found the queue empty does not change it. */
+/** Whether the call is a `dequeue` that found the queue empty, and so did not change it. */
 const isEmptyResponse = (call: Call) => call.f === 'dequeue' && call.outcome === 'ok' && call.output === null;
 
 function describeCall(call: Call): string {

@@ -66,7 +66,7 @@ function describeCall(call: Call): string {
   return `cas ${showJson(expected)} -> ${showJson(next)}${call.outcome === 'fail' ? ' (refused)' : ''}`;
 }
 
-/** Represents all values that no later operation needs. */
+/** A placeholder that stands for all values that no later operation needs. */
 const FADED: Json = { faded: true };
 
 /** An incomplete `write` or `cas` matters only while a later operation may need its value. */
@@ -80,7 +80,7 @@ function foresee(operations: readonly Operation[]): Foresight<Json> {
     return true;
   };
   const unfinished: (readonly [Json, Json])[] = [];
-  /** The last position at which the value matters: an operation needs it or was refused because of it. */
+  /** For each value, the last position at which an operation needs the value or was refused because of it. */
   const distinguishedUntil = new Map<string | number, number>();
   for (const call of operations) {
     if (call.f === 'read' && call.outcome === 'ok') need(call.output, call.end);
@@ -96,7 +96,7 @@ function foresee(operations: readonly Operation[]): Foresight<Json> {
     }
   }
   const untilOf = (value: Json) => Math.max(anyUntil, neededUntil.get(jsonKey(value)) ?? -1);
-  // An unfinished cas needs its expected value for as long as its new one is needed.
+  // An incomplete `cas` needs its expected value for as long as another operation needs the value that it writes.
   for (let changed = true, round = 0; changed; round++) {
     changed = false;
     for (const [expected, next] of unfinished) {

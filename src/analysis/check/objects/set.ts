@@ -1,6 +1,6 @@
 /**
- * A set: `add` and `remove` take an element, `contains` returns whether it is there (its value is `[element, answer]`,
- * or only the result if the invocation has the element), `read` returns all elements.
+ * A set. `add` and `remove` take an element, and `read` returns all elements. `contains` returns whether an element is
+ * present: its value is `[element, answer]`, or only the answer if the invocation names the element.
  */
 import { countHolding } from '../../../kernel/collect.js';
 import type { Json, Operation } from '../../history/history.js';
@@ -18,11 +18,11 @@ import {
   type ValueCodes,
 } from './value.js';
 
-/** Initially empty by default. A read that returns `null` saw the empty set. */
+/** Specifies a set that is initially empty by default. A read that returns `null` saw the empty set. */
 export function set(): Specification<string> {
   const codes = createValueCodes();
   const responses = new WeakMap<readonly Json[], string>();
-  /** The state: sorted codes of the elements. */
+  /** Encodes a list as a state, which consists of the sorted codes of the elements. */
   const setOf = (list: Json): string => {
     if (!isList(list)) return '';
     let text = responses.get(list);
@@ -113,7 +113,7 @@ function foresee(
   };
 }
 
-/** Of the calls that add an element, the one that completes first, or -1. */
+/** Finds the call that completes first among the calls that add the element. Returns -1 if there is none. */
 function soonest(calls: readonly Operation[], added: readonly string[], element: string): number {
   let found = -1;
   for (const [index, call] of calls.entries()) {
@@ -123,7 +123,7 @@ function soonest(calls: readonly Operation[], added: readonly string[], element:
   return found;
 }
 
-/** Elements of the large set that the small one lacks; `undefined` if the small one has others. */
+/** Returns the elements of `large` that `small` lacks, or `undefined` if `small` is not a subset of `large`. */
 function missing(small: string, large: string): string[] | undefined {
   if (small.length > large.length) return undefined;
   const found: string[] = [];

@@ -1,8 +1,8 @@
 /**
  * The interface of object specifications: the behaviour of an object for a single sequential client.
  *
- * The linearizability search uses it; users can implement it for their own objects. Must be pure: `step` never modifies
- * the state.
+ * The linearizability search uses this interface, and users can implement it for custom objects. Implementations must
+ * be pure: `step` never modifies the state.
  */
 import type { Json, Operation } from '../../history/history.js';
 import type { Difference } from './difference.js';
@@ -23,27 +23,29 @@ export interface Specification<S = State> {
   readonly name: string;
   /** Names of all supported operations. */
   readonly functions: readonly string[];
-  /** The initial state; `ILLEGAL` if the option is invalid. `undefined`: the default. */
+  /**
+   * Returns the initial state for an option, or `ILLEGAL` if the option is invalid. `undefined` selects the default.
+   */
   initial(option: Json | undefined): S | typeof ILLEGAL;
   /** The state after a call, or `ILLEGAL` if the call cannot have had this outcome in this state. */
   step(state: S, call: Call): S | typeof ILLEGAL;
-  /** A key that is equal exactly for equal states. */
+  /** Returns a key for the state. Two states have the same key if and only if they are equal. */
   key(state: S): string | number;
   describeState(state: S): string;
   describeCall(call: Call): string;
-  /** Describes the difference between an illegal result and the expected one, if these are long. */
+  /** Describes how an illegal result differs from the expected result, for results that are too long to show. */
   difference?(state: S, call: Call): Difference | undefined;
-  /** Explains why a completion is impossible, in terms of the object; `undefined` for the general explanation. */
+  /** Explains in terms of the object why a completion is impossible. Returning `undefined` selects the generic text. */
   explain?(operations: readonly Operation[], stuckAt: Operation): Contradiction | undefined;
-  /** What is wrong with an invalid value; `undefined` if it is valid. */
+  /** Describes what is wrong with the call's value, or returns `undefined` if the value is valid. */
   malformed?(call: Call): string | undefined;
-  /** Whether a failed call gives information about the state (`--failed observed`). Default never. */
+  /** Whether a failed call gives information about the state (`--failed observed`). By default, no failed call does. */
   informativeWhenFailed?(call: Call): boolean;
   /** Whether the call never changes a state; such calls take effect as soon as they are legal. */
   isRead?(call: Call): boolean;
   /** Whether the call is legal in every state, and the new state depends only on the call. */
   isBlind?(call: Call): boolean;
-  /** Whether the call is legal in every state; true for all blind ones. */
+  /** Whether the call is legal in every state. This includes every call for which `isBlind` is true. */
   isTotal?(call: Call): boolean;
   /**
    * For objects whose state is a single value: the key of the only state in which a call is legal (the value of a read,
@@ -55,9 +57,9 @@ export interface Specification<S = State> {
   /** Analyses all calls in advance, to prune the search. */
   foresee?(operations: readonly Operation[]): Foresight<S>;
   /**
-   * Checks all operations at once if that is possible exactly and without a search; else `undefined`. It must then be
-   * able to check every prefix of the history too, with later completions treated as incomplete. Operations are sorted
-   * by invocation.
+   * Decides the whole history exactly and without a search, or returns `undefined` if it cannot. If it decides a
+   * history, it must also be able to decide every prefix, with later completions treated as incomplete. Operations are
+   * sorted by invocation.
    */
   decide?(operations: readonly Operation[], initial: S): Decision<S> | undefined;
 }
@@ -67,13 +69,13 @@ export type Decision<S = State> =
   | {
       readonly kind: 'illegal';
       /**
-       * Explains the contradiction. `history`: the whole history, of which a prefix was checked; `stuckAt`: the
+       * Explains the contradiction. `history` is the whole history, of which a prefix was checked, and `stuckAt` is the
        * completion that causes the contradiction.
        */
       explain(history: readonly Operation[], stuckAt: Operation): Contradiction;
       /**
-       * If prefixes cannot be checked: a completion at which the history is certainly wrong. A short search may find an
-       * earlier one.
+       * A completion at which the history is certainly illegal, set if prefixes cannot be checked. A short search may
+       * find an earlier illegal completion.
        */
       readonly latest?: Operation;
     };
@@ -82,11 +84,11 @@ export type Illegal<S = State> = Extract<Decision<S>, { kind: 'illegal' }>;
 
 /** The last operations of a legal order. */
 export interface LegalEnd<S = State> {
-  /** Position in the history where they begin. */
+  /** The position in the history at which these operations begin. */
   readonly since: number;
   readonly from: S;
   readonly operations: readonly Operation[];
-  /** The state after them. */
+  /** The state after these operations. */
   readonly state: S;
 }
 
@@ -95,7 +97,7 @@ export interface Contradiction {
   readonly window: readonly Operation[];
   /** The explanation, without its opening sentence, which names the operation and its completion. */
   readonly because: readonly ExplanationPart[];
-  /** Whether `because` is complete without that opening sentence. */
+  /** Whether `because` is a complete explanation that needs no opening sentence. */
   readonly whole?: true;
 }
 
@@ -116,8 +118,8 @@ export interface Foresight<S = State> {
    */
   fade?(state: S, position: number): S;
   /**
-   * For objects whose changes commute: the indices of the open calls that are necessary to make an open read legal;
-   * `undefined` if that is impossible. There must be no other way.
+   * Returns the indices of the open calls that must take effect to make an open read legal, or `undefined` if no calls
+   * can. Only for objects whose changes commute, and only if no other set of calls would make the read legal.
    */
   reach?(state: S, read: Call, open: readonly Operation[]): readonly number[] | undefined;
   /**

@@ -7,7 +7,7 @@ import { pairValues } from './queue/pairing.js';
 import { ILLEGAL, type Specification } from './specification.js';
 import { createValueCodes, isList, showJson } from './value.js';
 
-/** Initially empty by default. */
+/** Specifies a stack that is initially empty by default. */
 export function stack(): Specification<string> {
   const codes = createValueCodes();
   return {

@@ -3,7 +3,7 @@
 import { listed } from '../../../kernel/text.js';
 import type { Json } from '../../history/history.js';
 
-/** Equal exactly for equal values. Numbers are their own keys, for speed. */
+/** Returns a key that two values share if and only if they are equal. For speed, a number is its own key. */
 export function jsonKey(value: Json): string | number {
   return typeof value === 'number' ? value : value === null ? 'null' : canonical(value);
 }
@@ -16,7 +16,7 @@ function canonical(value: Json): string {
   return `{${names.map((name) => `${JSON.stringify(name)}:${canonical(value[name] as Json)}`).join(',')}}`;
 }
 
-/** The value as a map key: strings unchanged, all others as JSON text. */
+/** Converts a value to a map key. Strings stay unchanged, and other values become JSON text. */
 export const nameOfJson = (value: Json): string =>
   typeof value === 'string' ? value : String(jsonKey(value));
 
@@ -39,7 +39,7 @@ export function compareJson(a: Json, b: Json): number {
   return x < y ? -1 : x > y ? 1 : 0;
 }
 
-/** The list that a read returned; `null` is an empty one. */
+/** The list that a read returned. `null` counts as an empty list. */
 export const listOf = (value: Json): readonly Json[] => (value ?? []) as readonly Json[];
 
 const SHOWN_MAX = 60;
@@ -47,7 +47,9 @@ const LISTED_MAX = 5;
 /** Number of items shown at each end of a long list. */
 const ENDS_SHOWN = 3;
 
-/** A value in a sentence: strings quoted, long ones shortened; long lists with both ends. */
+/**
+ * Formats a value for a sentence. Strings are quoted and shortened if long, and long lists show only their two ends.
+ */
 export function showJson(value: Json): string {
   const text = JSON.stringify(value);
   if (text.length <= SHOWN_MAX) return text;
@@ -55,7 +57,7 @@ export function showJson(value: Json): string {
   return ends.length <= SHOWN_MAX ? ends : `${text.slice(0, SHOWN_MAX - 3)}…`;
 }
 
-/** The items of a list in a sentence; of long lists both ends. */
+/** Formats the items of a list for a sentence. A long list shows only its first and last items. */
 export function bothEnds(items: readonly Json[], separator: string): string {
   const all = items.map((item) => JSON.stringify(item));
   const text = all.join(separator);
@@ -63,7 +65,7 @@ export function bothEnds(items: readonly Json[], separator: string): string {
   return [...all.slice(0, ENDS_SHOWN), '…', ...all.slice(-ENDS_SHOWN)].join(separator);
 }
 
-/** `1, 2 and 3`; `1, 2, 3 and 40 more`. */
+/** Formats items as an enumeration, such as `1, 2 and 3` or `1, 2, 3 and 40 more`. */
 export const showList = (items: readonly Json[]): string => listed(items.map(showJson), LISTED_MAX);
 
 /**

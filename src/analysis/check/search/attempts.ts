@@ -9,8 +9,8 @@ import type { Space } from './space.js';
 
 export interface Attempts {
   /**
-   * Continues the current attempt, or starts one at event `at` from the configurations before it, if that is
-   * worthwhile. The tables of the search space are restored unless the result is `running` or `found`.
+   * Continues the current attempt or, if worthwhile, starts a new attempt at event `at` from the configurations in
+   * `front`. The tables of the search space are restored unless the result is `running` or `found`.
    */
   run(at: number, front: readonly Configuration[]): 'none' | 'running' | 'found' | 'failed';
   /** The event that the present attempt has reached. */
@@ -26,13 +26,13 @@ const EVENTS_BACK = 1024;
 /** A new attempt starts only while attempts have used less than this share of all steps. */
 const SHARE_MAX = 0.2;
 
-/** `from`: an attempt starts only if more than this many configurations are possible. */
+/** Creates the attempts of one search. An attempt starts only if more than `from` configurations are possible. */
 export function createAttempts(space: Space, schedule: Schedule, from: number): Attempts {
   let dive: Dive | undefined;
   /** Steps used by the current attempt, and by all attempts. */
   let own = 0;
   let total = 0;
-  // If states are single values, they are few and small, so the full search can keep them all.
+  // Attempts run only if states are single values, which are few and small enough for the full search to keep.
   const isWorthIt = (front: readonly Configuration[]) =>
     space.values !== undefined && front.length > from && total <= SHARE_MAX * space.states.steps();
   return {

@@ -7,21 +7,24 @@
 
 /** Operations that have taken effect, newest first; kept only if an explanation may be needed. */
 export interface Path {
-  /** Index of the operation in the partition; at the start of the path `-1 - n`, for the n-th initial state. */
+  /**
+   * Index of the operation in the partition. At the start of a path it is `-1 - n`, which denotes the n-th initial
+   * state.
+   */
   readonly operation: number;
-  /** Whether it took effect just before the last overwrite. */
+  /** Whether the operation took effect unobserved, just before the last overwrite. */
   readonly hidden: boolean;
   readonly before: Path | undefined;
 }
 
 export interface Configuration {
   readonly state: number;
-  /** Two words for every 32 slots: `done`, then `optional`. */
+  /** Two 32-bit words for every 32 slots of open operations: first the `done` flags, then the `optional` flags. */
   readonly bits: Int32Array;
   readonly path: Path | undefined;
-  /** The operation that led here within this event without enabling any other; else -1. */
+  /** The operation that produced this configuration in the current event without enabling another operation, or -1. */
   readonly idleBy: number;
-  /** The state before that operation. */
+  /** The state before the operation `idleBy`. */
   readonly idleFrom: number;
 }
 
@@ -29,7 +32,7 @@ export function isDone(configuration: Configuration, slot: number): boolean {
   return isSet(configuration.bits, slot);
 }
 
-/** Whether the operation in a slot has taken effect, by the bits of a configuration. */
+/** Whether a configuration's bits mark the operation in a slot as having taken effect. */
 export function isSet(bits: Int32Array, slot: number): boolean {
   return ((bits[(slot >> 5) * 2]! >>> (slot & 31)) & 1) === 1;
 }
@@ -58,8 +61,8 @@ export function clearSlot(bits: Int32Array, slot: number): void {
 }
 
 /**
- * Whether everything that is possible from `b` is possible from `a` too, with equal states: for reads, `done` is
- * better; for all others, `optional` is better.
+ * Whether configuration `a` allows every continuation that `b` allows, given equal states. A read allows the most
+ * continuations when it is `done`, and any other operation when it is `optional`.
  */
 function covers(a: Int32Array, b: Int32Array, reads: Int32Array): boolean {
   for (let word = 0; word < a.length; word += 2) {
@@ -74,16 +77,18 @@ function covers(a: Int32Array, b: Int32Array, reads: Int32Array): boolean {
   return true;
 }
 
-/** A set of configurations without redundant ones. */
+/** A set of configurations in which no configuration is redundant. */
 export interface Front {
   /** Adds a configuration unless it is redundant; removes those that it makes redundant. */
   add(configuration: Configuration): boolean;
   readonly size: number;
-  /** Sorted by the first appearance of their states. */
+  /** Lists the configurations, sorted by the first appearance of their states. */
   list(): Configuration[];
 }
 
-/** `reads`: one word for every 32 slots with the open reads; the caller may change it later. */
+/**
+ * Creates an empty set. `reads` is a bit mask of the slots that hold open reads, and the caller may change it later.
+ */
 export function createFront(reads: Int32Array): Front {
   const byState = new Map<number, Configuration[]>();
   let size = 0;

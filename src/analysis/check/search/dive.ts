@@ -1,8 +1,8 @@
 /**
  * Depth-first search, for parts of a history with too many possible configurations.
  *
- * Tries the most likely order first, and backtracks with a memory of failed configurations. Finding an order may be
- * quick; proving that there is none requires all of them.
+ * The search tries the most likely order first, and remembers failed configurations when it backtracks. Finding a valid
+ * order may be quick, but proving that none exists requires visiting all configurations.
  */
 import type { State } from '../objects/specification.js';
 import { type Configuration, createFront, type Front, isDone, isOptional } from './configuration.js';
@@ -20,7 +20,7 @@ export interface DeadEnds {
 export interface Dive {
   run(steps: number): 'running' | 'found' | 'exhausted';
   entries(): number;
-  /** The furthest events that could not be explained; after `found`, the end. */
+  /** The furthest events that could not be explained, or the end of the history once an order has been found. */
   deepest(): DeadEnds;
   /** Discards the search state before an event. This drops alternatives, so `exhausted` is no longer a proof. */
   forget(before: number): void;
@@ -39,8 +39,8 @@ interface Node {
 const DEAD_ENDS_MAX = 16;
 
 /**
- * Starts at event `since` from the configurations just before it. The tables of `space` must be positioned at that
- * event. `record`: whether to record the orders.
+ * Starts a depth-first search at event `since`, from the configurations just before that event. The tables of `space`
+ * must be positioned at that event. If `record` is set, the search records the orders.
  */
 export function createDive(
   space: Space,
@@ -71,7 +71,7 @@ export function createDive(
       memory.set(at, known);
     }
     remembered -= known.size;
-    // Stored without its path, to save memory.
+    // Store the configuration without its path, to save memory.
     const fresh = known.add({ ...configuration, path: undefined });
     remembered += known.size;
     return fresh;

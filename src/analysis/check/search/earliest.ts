@@ -1,8 +1,8 @@
 /**
  * Finds the earliest illegal completion, ignoring later events.
  *
- * The search uses later events, and may fail long before the contradiction shows. This cuts the history at that point
- * and then bisects, to find the shortest prefix without an explanation.
+ * The search looks ahead at later events, so it may fail long before the contradiction shows. This module cuts the
+ * history at the point of failure and then bisects, to find the shortest prefix that no order explains.
  */
 import type { Operation } from '../../history/history.js';
 import type { Specification, State } from '../objects/specification.js';
@@ -10,7 +10,7 @@ import type { Stuck } from './prefix.js';
 import { createSearch, openAt, type Search } from './search.js';
 import type { SearchOptions } from './walk.js';
 
-/** Uses at most about `stepsMax` steps; after that, the best result so far is returned. */
+/** Finds the earliest illegal completion. After about `stepsMax` steps, it returns the best result so far. */
 export function earliestStuck(
   spec: Specification,
   initial: State,
@@ -24,13 +24,13 @@ export function earliestStuck(
     .sort((a, b) => a.end - b.end);
   let left = stepsMax;
   let explained: Search | undefined;
-  // The history up to `low` can be explained, the one up to `high` cannot.
+  // The history up to `low` has a valid order, and the history up to `high` does not.
   let low = -1;
   let high = ends.length - 1;
   const isSettledAt = (index: number): boolean => {
     if (index <= low || index >= high) return true;
     const known = cutAt(operations, ends[index]!.end);
-    // The explanation shows the orders, so attempts, which do not record them, are disabled.
+    // Disable depth-first attempts, because they do not record the orders that the explanation shows.
     const search = createSearch(spec, initial, known, { ...options, attemptFrom: Infinity });
     const outcome = search.run(left);
     left -= search.steps();

@@ -5,7 +5,7 @@ import { INVOKE, type Schedule } from './schedule.js';
 import type { Values } from './values.js';
 
 export interface Open {
-  /** Operation by slot, or -1. */
+  /** The operation in each slot, or -1 for a free slot. */
   readonly bySlot: Int32Array;
   readonly reads: Int32Array;
   readonly writes: Int32Array;

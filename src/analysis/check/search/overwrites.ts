@@ -1,6 +1,6 @@
 /**
- * Avoids useless orders: an operation that is always legal and open during an overwrite may be omitted, because it can
- * take effect just before, unobserved.
+ * Prunes the search. An always-legal operation that is open during an overwrite may be omitted, because it can take
+ * effect unobserved just before the overwrite.
  */
 import { isSet, setDone } from './configuration.js';
 import { type Open, pendingIn } from './open.js';
@@ -22,7 +22,10 @@ export function hideBlocks(
   position: number,
 ): readonly number[] {
   if (values === undefined) return [];
-  /** The open overwrite to hide for the reads of a value; -1 if there is none, or if the value has another use. */
+  /**
+   * Finds the open overwrite to hide together with the reads of a value. Returns -1 if there is none, or if another
+   * operation could use the value.
+   */
   const writerOf = (value: number): number => {
     let writer = -1;
     for (const index of candidates) {

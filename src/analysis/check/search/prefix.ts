@@ -10,22 +10,22 @@ import type { Configuration, Path } from './configuration.js';
 export interface Prefix {
   /** The state at position `since`. */
   readonly from: State;
-  /** The operations since then in order, each with the resulting state. */
+  /** The operations from position `since` on, in order, each with the resulting state. */
   readonly steps: readonly { readonly operation: Operation; readonly state: State }[];
   readonly state: State;
 }
 
 /** Describes the earliest completion that no order explains. */
 export interface Stuck {
-  /** The operation with that completion. */
+  /** The operation whose completion no order explains. */
   readonly operation: Operation;
   /** Position in the history at which the orders begin. */
   readonly since: number;
-  /** The longest orders that explain everything before, one for each resulting state. */
+  /** The longest valid orders of the earlier operations, one for each resulting state. */
   readonly prefixes: readonly Prefix[];
   /** Later operations that may be impossible and made the search fail, sorted by completion. */
   readonly suspects: readonly Operation[];
-  /** Operations that were open at the completion, including it. */
+  /** The operations that were open at the illegal completion, including `operation` itself. */
   readonly open: readonly Operation[];
 }
 
@@ -68,7 +68,7 @@ function prefixOf(
     if (!node.hidden) order.push(operation);
     else {
       const cover = order.findLastIndex((other) => spec.isBlind?.(other) === true);
-      // Hidden before the start of the path, so it is not shown.
+      // An operation that was hidden by an overwrite before the start of the path is not shown.
       if (cover !== -1) order.splice(cover, 0, operation);
     }
   }

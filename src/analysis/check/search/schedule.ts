@@ -9,7 +9,7 @@ import type { Operation } from '../../history/history.js';
 export const INVOKE = 0;
 /** The operation must have taken effect before this event. */
 export const RETURN = 1;
-/** From here on, no operation can observe whether the incomplete one took effect. */
+/** After this event, no operation can observe whether the incomplete operation took effect. */
 export const RETIRE = 2;
 
 export interface Schedule {
@@ -38,7 +38,8 @@ export function scheduleOf(
   const endOf = new Float64Array(count);
   for (let at = 0; at < count; at++) {
     const operation = operations[at]!;
-    // Half a position later, because an operation that completes at the position may still need it.
+    // Retire an incomplete operation half a position late, because an operation that completes at that position may
+    // need it.
     const end = operation.outcome === 'info' ? retireAt(operation) + 0.5 : operation.end;
     endOf[at] = end;
     if (end !== Infinity) ends.push(at);
@@ -56,7 +57,7 @@ export function scheduleOf(
   for (let event = 0; event < length; event++) {
     const next = ends[ended];
     const start = started < count ? operations[started]!.start : Infinity;
-    // Invocations come first at the same position, because a completion without an invocation represents both.
+    // At equal positions the invocation comes first, because a completion without an invocation stands for both events.
     if (next === undefined || start <= endOf[next]!) {
       order[event] = started;
       position[event] = start;

@@ -69,7 +69,7 @@ export function createSearch(
     return dive.run(until - walk.steps());
   }
 
-  /** Repeats the search from the last checkpoint but one, recording paths. */
+  /** Repeats the search from the second-to-last checkpoint, this time recording paths. */
   function lastConfigurations(): { since: number; begins: readonly State[]; ends: DeadEnds; space: Space } {
     if (dive !== undefined) {
       return { since: dive.since, begins: dive.begins, ends: dive.deepest(), space: walk.space };

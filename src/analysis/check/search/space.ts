@@ -40,7 +40,7 @@ export function createSpace(
   };
 }
 
-/** Updates a configuration just after an invocation, which must be open already. Modifies its argument. */
+/** Updates a configuration in place just after an invocation. The invoked operation must already be marked as open. */
 export function invoked(space: Space, configuration: Configuration, event: number): Configuration {
   const { operations, schedule, kinds, states } = space;
   const index = schedule.operation[event]!;

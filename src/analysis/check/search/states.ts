@@ -6,7 +6,7 @@ import type { Values } from './values.js';
 export interface States {
   at(id: number): State;
   idOf(state: State): number;
-  /** Number of its value, if states are single values; else -1. */
+  /** The number of the state's value if states are single values, otherwise -1. */
   valueOf(id: number): number;
   /** The state after an operation, or -1 if that is illegal. */
   after(id: number, operation: Operation): number;
@@ -14,9 +14,9 @@ export interface States {
   faded(id: number, position: number): number;
   /** Number of steps of the specification so far. */
   steps(): number;
-  /** Memory used, in units of a configuration. */
+  /** The memory used, measured in multiples of the size of one configuration. */
   weight(): number;
-  /** Removes all other states; returns the new numbers of these. */
+  /** Discards all states except `ids`, and returns the new numbers of the kept states. */
   keep(ids: readonly number[]): readonly number[];
 }
 

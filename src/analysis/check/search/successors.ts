@@ -1,7 +1,7 @@
 /**
  * Computes the configurations that follow when one more operation takes effect.
  *
- * Four rules limit their number without losing solutions:
+ * Four rules limit the number of successors without losing solutions:
  *
  * - An operation takes effect only if one that is about to complete needs it (just-in-time linearization: G. Lowe,
  *   Testing for linearizability, 2017).
@@ -23,7 +23,7 @@ interface Moment {
   readonly candidates: readonly number[];
 }
 
-/** All configurations with one more operation in effect, on the way to the completion of `target`. */
+/** Returns the configurations in which one more operation has taken effect before the completion of `target`. */
 export function successorsOf(
   space: Space,
   from: Configuration,
@@ -101,13 +101,15 @@ function takeReads(space: Space, bits: Int32Array, state: number): readonly numb
 const withReads = (path: Path, reads: readonly number[]): Path =>
   reads.reduce<Path>((before, operation) => ({ operation, hidden: false, before }), path);
 
-/** The state after an operation, reduced to what later operations can observe; or -1. */
+/**
+ * The state after an operation, reduced to what later operations can observe. Returns -1 if the operation is illegal.
+ */
 function stepAt({ states, operations }: Space, state: number, index: number, position: number): number {
   const next = states.after(state, operations[index]!);
   return next === -1 ? -1 : states.faded(next, position);
 }
 
-/** Whether an equal open operation should be used instead: one that must take effect anyway, or completes earlier. */
+/** Whether to skip this operation in favour of an equal open operation that is mandatory or completes earlier. */
 function isBeaten(
   { operations, schedule, alike }: Space,
   configuration: Configuration,
@@ -137,7 +139,9 @@ function mustStay(
   return values.leave[index] !== value && !candidates.some((other) => values.leave[other] === value);
 }
 
-/** Whether `index` could equally take effect before the operation that led here, so that only that order is tried. */
+/**
+ * Whether to skip `index` because it commutes with the preceding operation, and the search tries the opposite order.
+ */
 function isOutOfOrder(
   space: Space,
   from: Configuration,

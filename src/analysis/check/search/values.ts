@@ -1,14 +1,14 @@
 /**
- * For objects whose state is a single value: which operations need a value, and which result in it.
+ * Indexes which operations require each value and which produce it, for objects whose state is a single value.
  *
- * Values are numbered. Only for partitions in which the result of every change is known.
+ * Values are identified by number. The index exists only for partitions in which the result of every change is known.
  */
 import type { Operation } from '../../history/history.js';
 import type { Specification } from '../objects/specification.js';
 
 export interface Values {
   readonly count: number;
-  /** Per operation: the only value in which it is legal, or -1. */
+  /** For each operation, the only value for which the operation is legal, or -1. */
   readonly need: Int32Array;
   /** Per operation: the resulting value, or -1. */
   readonly leave: Int32Array;
@@ -30,7 +30,10 @@ export interface Numbered {
   readonly ids: ReadonlyMap<string | number, number>;
 }
 
-/** `undefined` if the result of some change is unknown. `nameOf`: unique name of an operation's value. */
+/**
+ * Numbers the values, or returns `undefined` if the result of a change is unknown. `nameOf` returns a unique name for
+ * an operation's value.
+ */
 export function numberValues(
   spec: Specification,
   operations: readonly Operation[],
@@ -61,7 +64,7 @@ export function createValues(spec: Specification, operations: readonly Operation
   const numbered = numberValues(spec, operations, operations.keys());
   if (numbered === undefined) return undefined;
   const { need, leave, ids } = numbered;
-  // Operations are sorted by start, so the last one starts last.
+  // Operations are sorted by start, so the last match in the list has the latest start.
   const lastStarts = (values: Int32Array, which: (operation: Operation) => boolean = () => true) => {
     const starts = new Float64Array(ids.size).fill(-1);
     for (const [index, value] of values.entries())

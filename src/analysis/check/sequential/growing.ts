@@ -9,7 +9,10 @@ import { isList, jsonKey } from '../objects/value.js';
 /** Maximum total length of the longest reads. */
 const ELEMENTS_MAX = 20_000;
 
-/** The specification's step, with such appends rejected. Every read must be a prefix of the longest one. */
+/**
+ * Wraps the specification's `step` to reject appends that deviate from the longest read. Every read must be a prefix of
+ * the longest read.
+ */
 export function growingStep(
   operations: readonly Operation[],
   spec: Specification,

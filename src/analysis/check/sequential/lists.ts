@@ -1,15 +1,18 @@
 /**
  * Sequential consistency of lists: each read determines its position in the order, so no search is needed.
  *
- * Elements are in the order of the longest read; a read comes after its last element and before the next one;
- * elements in no read come after the longest. If these constraints have no cycle, any order that respects them is
- * valid.
+ * Elements are ordered as in the longest read. A read comes after its last element and before the next element.
+ * Elements that no read contains come after the longest read. If these constraints have no cycle, any order that
+ * respects them is valid.
  */
 import { type Lanes, type Link, withSilentLanes } from '../causes/lanes.js';
 import type { ListResponses } from '../causes/lists.js';
 import { NONE } from '../sessions/history.js';
 
-/** `undefined` if values are not unique. Every read must be a prefix of the longest one. */
+/**
+ * Returns the ordering constraints, or `undefined` if values are not unique. Reads must be prefixes of the longest
+ * read.
+ */
 export function linksOfLists({
   history,
   lists,
@@ -28,7 +31,8 @@ export function linksOfLists({
     longest?.elements.forEach((element, i, all) => {
       if (i > 0) forced(all[i - 1]!, element);
     });
-  // For each key, a node after all reads with all elements, and before the elements in no read.
+  // Each key has an auxiliary node that comes after all its longest reads and before the elements that no read
+  // contains.
   const after = (k: number) => lanes.nodes + k;
   for (let i = 0; i < operations.length; i++) {
     const longest = lists.longest[key[i]!]?.elements;

@@ -1,7 +1,7 @@
 /**
- * For objects whose state is a single value: which values the remaining operations still need.
+ * Tracks which values the remaining operations still need, for objects whose state is a single value.
  *
- * Only if the result of every change is known.
+ * This works only if the result of every change is known.
  */
 import type { Operation } from '../../history/history.js';
 import type { Lanes } from '../causes/lanes.js';

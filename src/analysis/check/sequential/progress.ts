@@ -4,14 +4,14 @@ import { sortByNode } from '../components.js';
 import { NONE } from '../sessions/history.js';
 
 export interface Progress {
-  /** The next operations of all lanes that wait for no others. */
+  /** Returns the next operation of each lane, unless that operation still waits for another operation. */
   heads(): number[];
   take(node: number): void;
   /** Undoes the last operation. */
   undo(node: number): void;
   /** Number of required operations that remain. */
   left(): number;
-  /** Equal exactly if all lanes have equal positions. */
+  /** Returns a key that is the same for two search states if and only if all lanes are at the same positions. */
   key(): string;
 }
 
@@ -21,7 +21,7 @@ export function createProgress(
   mustHappen: (node: number) => boolean,
 ): Progress {
   const next = new Int32Array(lanes.length);
-  /** For each operation, the number of others that it waits for, besides those before it in its lane. */
+  /** For each operation, the number of operations that it waits for, not counting its predecessors in its lane. */
   const waits = new Int32Array(nodes);
   const before = [...branches, ...links].filter(
     ({ from, to }) => from !== to && lane[from] !== NONE && lane[to] !== NONE,

@@ -1,9 +1,9 @@
 /**
  * Searches for a single order of all operations that is valid for the object and satisfies the constraints.
  *
- * Depth-first, with a memory of failed positions and states (W. Wing and C. Gong, 1993; G. Lowe, 2017). Operations
- * without side effects are taken as soon as they are legal; unobserved writes as soon as the value that they replace is
- * no longer needed; a value that is still needed is not overwritten.
+ * The search is depth-first and remembers failed positions and states (W. Wing and C. Gong, 1993; G. Lowe, 2017). It
+ * applies operations without side effects as soon as they are legal, and unobserved writes as soon as the value that
+ * they replace is no longer needed. It never overwrites a value that is still needed.
  */
 import type { Operation } from '../../history/history.js';
 import type { Lanes, Link } from '../causes/lanes.js';
@@ -14,7 +14,7 @@ import { createProgress } from './progress.js';
 export interface Ordering {
   readonly operations: readonly Operation[];
   readonly spec: Specification;
-  /** The specification's step, or a stricter one that rejects hopeless operations. */
+  /** The specification's `step`, or a stricter version that rejects operations that cannot lead to a valid order. */
   readonly step: (state: State, call: Operation) => unknown;
   readonly initial: State;
   /** Key of each operation by number, and the number of keys. */
@@ -45,7 +45,7 @@ const REMEMBERED_MAX = 100_000_000;
 const LOOKUPS_PER_STEP = 16;
 
 interface Choice {
-  /** Number of operations taken before it. */
+  /** Number of operations that were placed in the order before this point of the search. */
   readonly taken: number;
   readonly candidates: readonly number[];
   next: number;

@@ -21,7 +21,7 @@ interface Explaining {
 /** Maximum number of reasons shown at each end of a long chain. */
 const REASONS_SHOWN = 3;
 
-/** Joins reasons to one sentence; empty if there are none. */
+/** Joins the reasons into one sentence. Returns an empty string if there are no reasons. */
 export function inOneSentence(reasons: readonly string[]): string {
   const left = reasons.length - 2 * REASONS_SHOWN;
   const shown = reasons.flatMap((reason, i) => {
@@ -44,7 +44,7 @@ export function vocabularyForOperation(object: string, timed: boolean): (operati
 }
 
 export interface Vocabulary {
-  /** The operation with its key. */
+  /** Names the operation and its key. */
   name(operation: number): string;
   /** Like `name`, with the responding node and the completion time. */
   answered(operation: number): string;
@@ -81,7 +81,7 @@ export function told(
   return { explanation, window: ids.map((i) => operations[i]!) };
 }
 
-/** Explains a cycle, which begins with the required edge. */
+/** Explains a cycle of versions. Its first edge is the ordering that the guarantee requires. */
 export function explainCircle(explaining: Explaining, circle: readonly Edge[]): Explanation {
   const { history, guarantee } = explaining;
   const vocabulary = vocabularyFor(explaining);
@@ -117,7 +117,7 @@ export function explainCircle(explaining: Explaining, circle: readonly Edge[]): 
   );
 }
 
-/** The earlier read to the same session that showed a version. */
+/** Finds the earlier read in which the same session saw a version. */
 function sawBefore({ slot, saw }: SessionHistory, operation: number, version: number): number {
   let before = operation - 1;
   while (slot[before] !== slot[operation] || saw[before] !== version) before--;

@@ -1,8 +1,8 @@
 /**
  * A graph of which version must come before which, with reasons; finds the shortest contradiction.
  *
- * Nodes are numbers; an edge has two of them, a reason, and the operation that shows it. Contradictions are found in
- * time linear in the edges.
+ * Nodes are numbers. An edge has two nodes, a reason, and the operation that is the evidence for it. Finding a
+ * contradiction takes time linear in the number of edges.
  */
 import { components, sortByNode } from '../components.js';
 
@@ -16,13 +16,13 @@ const REASONS = [
   'saw before writing',
   /** A compare-and-set replaced one version by the other. */
   'replaced',
-  /** A read lists them in this order. */
+  /** A read lists the two versions in this order. */
   'listed',
-  /** The longest read contains one and lacks the other. */
+  /** The longest read contains the first version and lacks the second. */
   'lacking',
   /** The order is known, for example from a simulator. */
   'known',
-  /** The guarantee requires it. */
+  /** The session guarantee requires this order. */
   'wanted',
 ] as const;
 type Reason = (typeof REASONS)[number];
@@ -32,15 +32,15 @@ export interface Edge {
   readonly from: number;
   readonly to: number;
   readonly reason: Reason;
-  /** The operation that shows it. */
+  /** The operation that is the evidence for this edge. */
   readonly by: number;
 }
 
 export interface Graph {
   add(from: number, to: number, reason: Reason, by: number): void;
   /**
-   * A cycle that contains a required edge; starts with the latest of those. If there are several, a short one among the
-   * earliest operations. `undefined` if there is none.
+   * Finds a cycle that contains an edge required by the guarantee, or returns `undefined`. The cycle starts with its
+   * latest required edge. If there are several cycles, a short cycle among the earliest operations is preferred.
    */
   contradiction(when: (operation: number) => number): readonly Edge[] | undefined;
 }

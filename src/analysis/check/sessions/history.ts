@@ -16,7 +16,7 @@ export interface SessionHistory {
   /** Number of keys. */
   readonly keys: number;
   readonly sessions: number;
-  /** By key: the first operation on it. */
+  /** The first operation on each key. */
   readonly opening: readonly number[];
   /**
    * By operation: its session and its key, numbered by first appearance. Failed operations have key {@link NONE},
@@ -24,12 +24,12 @@ export interface SessionHistory {
    */
   readonly session: Int32Array;
   readonly key: Int32Array;
-  /** By operation: the pair of session and key, numbered by first appearance; there are `slots` of them. */
+  /** For each operation, a number that identifies its (session, key) pair. `slots` is the count of such pairs. */
   readonly slot: Int32Array;
   readonly slots: number;
   /** By operation: 1 if it writes a version. */
   readonly writes: Uint8Array;
-  /** By operation: the version that its session saw; for a list that of the last element. */
+  /** For each operation, the version that its session saw. For a list, this is the version of the last element. */
   readonly saw: Int32Array;
   /** By operation: 1 if some read contains the version that it wrote. */
   readonly seen: Uint8Array;
@@ -141,7 +141,7 @@ function failedAndSeen(operations: readonly Operation[]): ReadonlySet<number> {
   return found;
 }
 
-/** Numbers pairs of numbers by first appearance; {@link NONE} without a key. */
+/** Assigns a number to each distinct pair, in order of first appearance. Operations without a key get {@link NONE}. */
 export function pairsOf(
   first: Int32Array,
   key: Int32Array,

@@ -8,7 +8,7 @@ import type { Json } from '../../history/history.js';
 import { isList, sameJson } from '../objects/value.js';
 import { isRead, NONE, type SessionHistory } from './history.js';
 
-/** A read that is not a prefix of the longest one: its elements as versions, {@link NONE} if unknown. */
+/** A read that is not a prefix of the longest read. Its elements are given as versions, or {@link NONE} if unknown. */
 export interface Odd {
   readonly operation: number;
   readonly elements: readonly number[];
@@ -17,7 +17,7 @@ export interface Odd {
 export interface Lists {
   /** By key: the elements of the longest read, and its operation. */
   readonly longest: readonly (Odd | undefined)[];
-  /** Sorted by invocation. */
+  /** The reads that are not a prefix of the longest read, sorted by invocation. */
   readonly odd: readonly Odd[];
 }
 

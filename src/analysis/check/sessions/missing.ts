@@ -14,16 +14,16 @@ export interface Missing {
   readonly answer: number;
   /** The version of that element. */
   readonly version: number;
-  /** Why it is required: the operation that saw it, or the element that must follow it. */
+  /** The reason why the element is required: the operation that saw it, or the element that must follow it. */
   readonly because: number;
-  /** Whether it is in the read, but too late. */
+  /** Whether the read contains the element, but at too late a position. */
   readonly late: boolean;
 }
 
-/** Maximum number of elements to examine, because it is slow if hardly any read is a prefix of another. */
+/** Maximum number of elements to examine. The check is slow if few reads are prefixes of other reads. */
 const VISITS_MAX = 30_000_000;
 
-/** A required element: because of another element, or of an earlier operation of the session. */
+/** An element that a read must contain, because of another element or an earlier operation of the session. */
 interface Need {
   readonly version: number;
   readonly because: number;
@@ -32,11 +32,11 @@ interface Need {
 interface Needs {
   /** Reads with their required elements. */
   readonly answers: (readonly [answer: number, needs: readonly Need[]])[];
-  /** Elements with those that must precede them. `odd`: not in the longest read. */
+  /** Maps each element to the elements that must precede it. `odd` is set if the longest read lacks the element. */
   readonly elements: Map<number, { readonly odd: boolean; needs(): readonly Need[] }>;
 }
 
-/** The first read that lacks something; `of` selects the sessions to check. */
+/** Finds the first read that lacks a required element. `of` selects the sessions to check. */
 export function findMissing(
   history: SessionHistory,
   lists: Lists,
@@ -84,7 +84,7 @@ function needsOf(
   const { operations, slot, writes } = history;
   const needs: Needs = { answers: [], elements: new Map() };
   if (odd.size === 0 && guarantee !== 'monotonic-writes') return needs;
-  /** By session and key: its appends, the elements it has seen, and its last read. */
+  /** For each session and key, the session's appends, the elements that it has seen, and its last read. */
   const appends = new Map<number, number[]>();
   const responses = new Map<number, number>();
   const shownBy = (response: number): Need[] =>

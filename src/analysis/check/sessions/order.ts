@@ -1,10 +1,11 @@
 /**
  * The order in which the versions of a key took effect, as far as it is known.
  *
- * If it was recorded (by a simulator), it is given as values by key. Otherwise it is inferred: a compare-and-set comes
- * right after the version that it replaced; elements are in the order of the longest read, with unread ones later; for
- * registers, a session's own writes are in its order, after what it had read before them. Writes of different sessions
- * that have not read each other's values are unordered, whatever their times: replicas may merge them in either order.
+ * A recorded order (from a simulator) is given as a list of values per key. Otherwise the order is inferred. A
+ * compare-and-set comes right after the version that it replaced. List elements are ordered as in the longest read,
+ * followed by unread elements. For registers, a session's writes are in session order and come after the versions that
+ * the session had read. Writes of sessions that have not read each other's values are unordered regardless of their
+ * times, because replicas may merge them in either order.
  */
 import { pushTo } from '../../../kernel/collect.js';
 import type { Json } from '../../history/history.js';
@@ -20,7 +21,7 @@ const LISTED = 1;
 const KNOWN = 2;
 
 export interface VersionOrder {
-  /** By version: its position if all versions of its key are ordered; else 0. */
+  /** The position of each version if all versions of its key are ordered, otherwise 0. */
   readonly rank: Float64Array;
   /** Adds the next versions that are known to come after this one. */
   addAfter(version: number, found: number[]): void;
@@ -41,7 +42,7 @@ export function orderVersions(
 ): VersionOrder {
   const { operations, replaces, key, writes } = history;
   const rank = new Float64Array(operations.length + history.keys);
-  /** By version: one that comes right after it in a known order. */
+  /** For each version, a version that directly follows it in a known order. */
   const next = new Int32Array(rank.length).fill(NONE);
   const replacedBy = new Map<number, number[]>();
   const chain = (versions: readonly number[], reason: 'known' | 'listed', by: number) => {
@@ -91,11 +92,16 @@ export function orderVersions(
   return { rank, addAfter };
 }
 
-/** For keys without a total order: a session's own writes, and what it had read before them. */
+/**
+ * For keys without a total order, orders each session's writes after its earlier writes and the versions it had read.
+ */
 function addOwnOrder(history: SessionHistory, graph: Graph, ordered: Uint8Array): void {
   const { operations, key, slot, slots, writes, saw } = history;
   const own = new Int32Array(slots).fill(NONE);
-  /** By slot: the last read since the last write; by read: the previous one, if it saw something else. */
+  /**
+   * `latest` is the last read since the last write, per session and key. `earlier` links a read to the previous read,
+   * if that saw another version.
+   */
   const latest = new Int32Array(slots).fill(NONE);
   const earlier = new Int32Array(operations.length).fill(NONE);
   for (let i = 0; i < operations.length; i++) {

@@ -15,21 +15,23 @@ import type { VersionOrder } from './order.js';
 export interface Gap {
   /** The read that shows the later write. */
   readonly showed: number;
-  /** The read that lacks the earlier one. */
+  /** The read that lacks the earlier write. */
   readonly lacked: number;
   /** The earlier write. */
   readonly earlier: number;
-  /** The read by which the later write's session had seen it; the earlier write itself if the session wrote it. */
+  /**
+   * The read in which the later write's session saw the earlier write, or the earlier write if that session made it.
+   */
   readonly because: number;
 }
 
-/** Maximum number of later versions to examine, and of sessions that wrote or read one of them. */
+/** Maximum number of later versions to examine, and maximum number of sessions that wrote or read such a version. */
 const LATER_MAX = 32;
 const SESSIONS_MAX = 32;
 
 /**
- * Finds the first gap. `server`: name of the server that a read comes from, if known; `of`: selects the sessions to
- * check.
+ * Finds the first server that shows a write but lacks a required earlier write. `server` names the server that served a
+ * read, if known. `of` selects the sessions to check.
  */
 export function gapOfServer(
   history: SessionHistory,
@@ -44,7 +46,7 @@ export function gapOfServer(
   const { slot, slots } = pairsOf(observer, key, keys);
   /** By server and observing session, and by writing session: the read that shows its latest write. */
   const showed = new Map<number, number>();
-  /** By server and observing session: the latest write that it showed. */
+  /** For each server and observing session, the latest write that the server showed to the session. */
   const latest = new Int32Array(operations.length).fill(NONE);
   /** For each server, observing session and key, the previous read. */
   const before = new Int32Array(slots).fill(NONE);
@@ -66,7 +68,7 @@ export function gapOfServer(
   return undefined;
 }
 
-/** By read: the pair of server and observing session, numbered by first appearance; {@link NONE} if unknown. */
+/** Numbers the (server, observing session) pair of each read by first appearance, or uses {@link NONE} if unknown. */
 function observersOf(
   { operations, session, sessions, saw }: SessionHistory,
   server: (operation: number) => string | undefined,
@@ -93,11 +95,11 @@ function observersOf(
 interface Links {
   /** By write: the operation of its session that wrote or saw the previous version of the same key. */
   readonly before: Int32Array;
-  /** The first operations of each session after which its writes come after this version. */
+  /** For each session, the first operation after which all writes of the session must follow this version. */
   because(version: number): readonly number[];
   /** Like `because`, for all versions of a key after the initial one. */
   fromAny(first: number): readonly number[];
-  /** The version that such an operation wrote or saw. */
+  /** The version that an operation returned by `because` wrote or saw. */
   earlierBy(because: number): number;
 }
 
@@ -141,7 +143,9 @@ interface Known {
   of(operation: number): boolean;
 }
 
-/** The server showed a write to this key, and now a version that must come before it. */
+/**
+ * Finds a gap in which the server showed a write to a key, and then a version of that key that must precede the write.
+ */
 function sameKey(
   i: number,
   earlierResponse: number,
@@ -159,8 +163,8 @@ function sameKey(
 }
 
 /**
- * The server showed a write of a session that had seen a later version of this key. `latest`: the last write that it
- * showed; later invocations cannot come before it.
+ * Finds a gap in which the server showed a write whose session had seen a later version of this key. `latest` is the
+ * last write that the server showed, and operations invoked after it cannot precede it.
  */
 function otherKey(
   i: number,

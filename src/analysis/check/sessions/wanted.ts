@@ -3,8 +3,9 @@
  * Data", PDIS 1994, §3; as relations: P. Viotti and M. Vukolić, "Consistency in Non-Transactional Distributed Storage
  * Systems", 2016, §3.2.2).
  *
- * A read returns the latest version that its server has. So a write that it must have seen is that version, or comes
- * before it. Adds this to the graph, and counts the operations that it applies to.
+ * A read returns the latest version that its server has. A write that the read must have seen is therefore either that
+ * version or an earlier version. This module adds those constraints to the graph, and counts the operations that they
+ * apply to.
  */
 import type { GuaranteeName } from '../../history/guarantee-names.js';
 import type { Graph } from './graph.js';
@@ -16,13 +17,15 @@ export interface Wanting {
   readonly history: SessionHistory;
   readonly order: VersionOrder;
   readonly graph: Graph;
-  /** Reads that are not identified by their last element. */
+  /** Reads that are not a prefix of the longest read, so their last element does not identify them. */
   readonly odd: readonly Odd[];
   /** Whether the operation's session is to be checked. */
   of(operation: number): boolean;
 }
 
-/** Number of nodes for versions; nodes for reads, which writes-follow-reads needs, follow. */
+/**
+ * Number of graph nodes that stand for versions. They are followed by the read nodes that writes-follow-reads needs.
+ */
 export const versionsOf = ({ operations, keys }: SessionHistory): number => operations.length + keys;
 
 /** Adds the required edges; returns the number of operations checked. */
@@ -46,7 +49,7 @@ function want({ graph, history }: Wanting, earlier: number, reported: number, by
   if (reported >= history.operations.length) graph.add(reported, earlier, 'first', by);
 }
 
-/** A read sees the earlier acknowledged writes of its session. */
+/** Requires each read to see the earlier acknowledged writes of its session. */
 function wantOwnWrites(wanting: Wanting): number {
   const { history, order, of } = wanting;
   const { operations, slot, writes, saw } = history;
@@ -60,13 +63,13 @@ function wantOwnWrites(wanting: Wanting): number {
       checked++;
       want(wanting, written, saw[i]!, i);
     }
-    // With a known order the last write in it counts, else the last write of the session.
+    // If the version order is known, keep the session's highest-ranked write. Otherwise keep its most recent write.
     if (writes[i] === 1 && (written === NONE || order.rank[i]! >= order.rank[written]!)) own[at] = i;
   }
   return checked;
 }
 
-/** A read sees what its session has seen before. */
+/** Requires each read to see everything that its session has seen before. */
 function wantEarlierReads(wanting: Wanting): number {
   const { history, of } = wanting;
   const { slot, saw } = history;
@@ -84,7 +87,7 @@ function wantEarlierReads(wanting: Wanting): number {
   return checked;
 }
 
-/** The writes of one session, to any keys, take effect in its order. */
+/** Requires the writes of a session, to any keys, to take effect in session order. */
 function wantWritesInOrder({ history, graph, of }: Wanting): number {
   const { operations, session, writes, seen } = history;
   const last = new Int32Array(history.sessions).fill(NONE);
@@ -101,7 +104,7 @@ function wantWritesInOrder({ history, graph, of }: Wanting): number {
   return checked;
 }
 
-/** A write takes effect after all versions that its session had seen, of any keys. */
+/** Requires each write to take effect after all versions, of any key, that its session had seen. */
 function wantReadsBeforeWrites({ history, graph, odd, of }: Wanting): number {
   const { operations, session, writes, saw, seen } = history;
   const reads = versionsOf(history);

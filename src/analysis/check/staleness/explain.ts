@@ -12,13 +12,16 @@ export interface Circumstances {
   readonly object: string;
   readonly faults: readonly FaultRecord[];
   readonly order: KnownOrder | undefined;
-  /** Further sentences about the read, each after a space. */
+  /** Returns additional sentences about the read, each preceded by a space. */
   readonly causesOf?: (read: StaleRead) => string;
   /** Whether the read and its staleness have been described, so that only the causes are missing. */
   readonly isReported?: boolean;
 }
 
-/** `The read was stale by 340 ms (2 versions), served by db/3, cut off since 12.1 s.`; empty if no read was stale. */
+/**
+ * Describes the stalest read, or returns an empty string if no read was stale. For example: `The read was stale by 340
+ * ms (2 versions), served by db/3, cut off since 12.1 s.`
+ */
 export function explainStalest(
   suspects: readonly Operation[],
   operations: readonly Operation[],
@@ -45,7 +48,7 @@ export function explainStalest(
   );
 }
 
-/** The last fault on the node while it fell behind; else the last fault on any node. */
+/** Finds the last fault on the node while it fell behind or, failing that, the last fault on any node. */
 function faultOn(
   node: string | undefined,
   faults: readonly FaultRecord[],

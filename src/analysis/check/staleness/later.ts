@@ -1,6 +1,6 @@
 /**
- * The acknowledged writes of one key by position: finds the first acknowledged one after a position, and counts those
- * acknowledged before an event with a tree of sums (P. Fenwick, 1994).
+ * Indexes the acknowledged writes of one key by their position in the version order. Finds the first acknowledged write
+ * after a position, and counts the writes acknowledged before an event with a Fenwick tree (P. Fenwick, 1994).
  */
 import { countHolding } from '../../../kernel/collect.js';
 import type { Operation } from '../../history/history.js';
@@ -9,9 +9,9 @@ import { NONE, type SessionHistory } from '../sessions/history.js';
 export interface Later {
   /** The first acknowledged write with a higher position; {@link NONE} if there is none. */
   firstAfter(place: number): number;
-  /** Sorted by acknowledgement. */
+  /** The writes, sorted by acknowledgement. */
   readonly writes: readonly number[];
-  /** Number of writes up to this position, which also numbers the writes. */
+  /** Number of writes up to this position. The count also serves as the index of a write. */
   upTo(place: number): number;
   readonly place: Float64Array;
 }
@@ -33,7 +33,7 @@ export function createLater(
   return { firstAfter: (limit) => first[upTo(limit)]!, writes: byEnd, upTo, place };
 }
 
-/** For each of these reads, sorted by invocation: the number of writes that it missed. */
+/** Counts the writes that each read missed. The reads must be sorted by invocation. */
 export function countLater(
   reads: readonly { readonly read: number; readonly after: number }[],
   { operations, key }: SessionHistory,

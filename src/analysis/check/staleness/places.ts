@@ -1,6 +1,6 @@
 /**
- * Positions of versions, such that a version with a higher position than a read is certainly newer. `NaN` if
- * unknown.
+ * Assigns positions to versions and reads, such that a version with a higher position than a read is certainly newer
+ * than the read's result. An unknown position is `NaN`.
  */
 import { NONE, type SessionHistory } from '../sessions/history.js';
 import type { Lists } from '../sessions/lists.js';
@@ -9,7 +9,7 @@ import type { KnownOrder } from '../sessions/order.js';
 export interface Places {
   /** By operation: the position of the version that it wrote. */
   readonly write: Float64Array;
-  /** By operation: the position of its read; newer versions have higher ones. */
+  /** For each operation, the position of the version that it read. Newer versions have higher positions. */
   readonly shown: Float64Array;
 }
 
@@ -63,7 +63,7 @@ function inPlaceOf({ operations, saw }: SessionHistory): Float64Array {
   return inPlace;
 }
 
-/** For lists, reads show all elements; those that are not in the longest read are newer than all others. */
+/** Assigns positions for lists. Elements that the longest read lacks count as newer than all other elements. */
 function placesInLists({ operations, key, saw, writes, first }: SessionHistory, { longest }: Lists): Places {
   const write = new Float64Array(operations.length).fill(NaN);
   const shown = new Float64Array(operations.length).fill(NaN);

@@ -12,8 +12,8 @@ export const VARIANTS = ['', '-process', '-realtime'] as const;
 export type Variant = (typeof VARIANTS)[number];
 
 /**
- * The more general anomalies of each one, for every variant. `-item`: for named keys, as always here, not for
- * predicates.
+ * Maps each anomaly to the more general anomalies of which it is a special case, for every variant. The suffix `-item`
+ * means that the anomaly involves named keys rather than predicates, which is always the case here.
  */
 const CASES: Readonly<Record<string, readonly string[]>> = {
   G0: ['G1c'],

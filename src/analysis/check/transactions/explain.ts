@@ -6,14 +6,14 @@ import { type Edges, PROCESS, RW, WR, WW } from './graph.js';
 import type { FoundCycle, Link } from './search.js';
 import type { WriteIndex } from './writes.js';
 
-/** One transaction comes before another one. */
+/** One step of a cycle, in which one transaction comes before another. */
 export interface CycleStep {
-  /** Ids of both. */
+  /** The ids of the earlier and the later transaction. */
   readonly from: number;
   readonly to: number;
   readonly kind: 'ww' | 'wr' | 'rw' | 'process' | 'realtime';
   readonly key?: Json;
-  /** The reason, with the cycle's names of the transactions. */
+  /** The reason for the order, using the names that the transactions have in the cycle. */
   readonly because: string;
 }
 
@@ -34,7 +34,7 @@ export function explainSteps({ links }: FoundCycle, history: History): readonly 
   });
 }
 
-/** "T1 < T2, because …; T2 < T1, because …: each comes before the other". */
+/** Explains a cycle in the form "T1 < T2, because …; T2 < T1, because …: each comes before the other". */
 export function explainCycle(cycle: FoundCycle, steps: readonly CycleStep[]): string {
   if (steps.length === 0) {
     return `there is a cycle among ${cycle.componentSize} transactions; its exact path was not searched for`;

@@ -4,9 +4,9 @@ import type { Write, WriteIndex } from './writes.js';
 
 /** An anomaly that was found. */
 export interface Finding {
-  /** Name by Adya or Elle. */
+  /** The name of the anomaly in Adya's or Elle's terminology. */
   readonly type: string;
-  /** Ids of the transactions that show it, the violating one first. */
+  /** Ids of the transactions that show the anomaly, with the violating transaction first. */
   readonly transactions: readonly number[];
   readonly explanation: string;
   readonly key?: Json;

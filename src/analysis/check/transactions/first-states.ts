@@ -2,7 +2,7 @@
 import type { Json } from '../../history/history.js';
 import { isList, nameOfJson } from '../objects/value.js';
 
-/** Initial value of a key; `null`: none; `undefined`: unknown. */
+/** Returns the initial value of a key: `null` if the key has no value, or `undefined` if the value is unknown. */
 export type FirstStates = (key: Json) => Json | undefined;
 
 /** @param initial value of every key, or a map from keys to values */

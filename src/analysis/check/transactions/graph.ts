@@ -1,6 +1,6 @@
 /**
- * Dependency graphs of transactions in typed arrays, because a hundred thousand transactions have some million
- * dependencies.
+ * Dependency graphs of transactions. They are stored in typed arrays, because a hundred thousand transactions have
+ * several million dependencies.
  */
 import { type Successors, sortByNode } from '../components.js';
 
@@ -26,7 +26,7 @@ export interface Edges {
   readonly omitted: number;
 }
 
-/** Maximum number of anti-dependencies, which can be as many as readers times later writers. */
+/** Maximum number of anti-dependencies. Without a limit, there could be one for every reader and later writer. */
 const ANTI_DEPENDENCIES_MAX = 4_000_000;
 
 export interface EdgeCollector {
@@ -37,7 +37,7 @@ export interface EdgeCollector {
 
 type Columns = Omit<Edges, 'length' | 'omitted'>;
 
-/** Columns of that length, starting with the existing data. */
+/** Allocates columns of the given length and copies the existing data into them. */
 function columnsOf(length: number, known?: Columns): Columns {
   const column = (name: keyof Columns) => {
     const made = new Int32Array(length);
@@ -72,7 +72,7 @@ export function createEdgeCollector(expected = 1024): EdgeCollector {
 export interface Graph extends Successors {
   /** All kinds of dependencies between the two nodes. */
   readonly kinds: Uint8Array;
-  /** The kind that explains it. */
+  /** For each edge, the kind of dependency that explanations use. */
   readonly kind: Uint8Array;
   /** The corresponding node or edge of the graph from which this one was derived. */
   readonly node: Int32Array;
@@ -82,7 +82,10 @@ export interface Graph extends Successors {
 /** The field that determines which edges may be used. */
 export type Marks = 'kinds' | 'kind';
 
-/** At most one edge between two nodes. If there are several dependencies, the first kind in `priority` explains it. */
+/**
+ * Builds a graph with at most one edge from one node to another. An edge with several dependencies is explained by the
+ * kind that comes first in `priority`.
+ */
 export function buildGraph(nodes: number, edges: Edges, priority: readonly number[]): Graph {
   const rank = new Uint8Array(32).fill(255);
   for (const [at, kind] of priority.entries()) rank[kind] = at;
@@ -155,15 +158,15 @@ export function within(graph: Graph, members: readonly number[], numberOf: Int32
 }
 
 /**
- * A graph without consecutive anti-dependencies. Each node exists twice: `n`, reached by another kind of edge, and `n +
- * nodes`, reached by an anti-dependency, which no further one leaves. A cycle in it violates snapshot isolation (Cerone
- * and Gotsman 2016).
+ * Builds a graph without consecutive anti-dependencies, in which any cycle violates snapshot isolation (Cerone and
+ * Gotsman 2016). Each node exists twice. Anti-dependencies lead to `n + nodes`, which has no outgoing anti-dependency,
+ * and all other edges lead to `n`.
  */
 export function alternating(graph: Graph, marks: Marks, plain: number): Graph {
   const { nodes } = graph;
   const mark = graph[marks];
   const first = new Int32Array(2 * nodes + 1);
-  // An edge of both kinds leaves `n` twice, and `n + nodes` once.
+  // An edge that is both an anti-dependency and another dependency is copied twice from `n` and once from `n + nodes`.
   const target = new Int32Array(3 * graph.target.length);
   const kinds = new Uint8Array(target.length);
   const edge = new Int32Array(target.length);

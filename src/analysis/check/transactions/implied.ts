@@ -1,9 +1,10 @@
 /**
  * Checks transactions over registers, using the order of versions that the requested levels imply.
  *
- * A level implies an order for each key: a transaction replaces what it read (read committed); processes see versions
- * in order (strong session snapshot isolation), and so does real time (strong snapshot isolation). An anomaly that
- * depends on such an assumption violates only the levels that imply it.
+ * An isolation level implies an order of each key's versions. Under read committed, a transaction replaces the version
+ * that it read. Under strong session snapshot isolation, each process sees versions in order. Under strong snapshot
+ * isolation, versions follow real time. An anomaly that depends on such an assumption violates only the levels that
+ * imply the assumption.
  */
 import type { Transaction } from '../../history/transaction.js';
 import { checkTransactions, type TransactionOptions, type TransactionResult } from '../transactions.js';

@@ -7,7 +7,7 @@ import type { MicroOp, Transaction } from '../../history/transaction.js';
 import { type FindingCollector, show } from './findings.js';
 import { type Identity, identityOf } from './writes.js';
 
-/** What a transaction knows about a key; for a list possibly only its end. */
+/** What a transaction knows about a key's value. For a list, it may know only the last elements. */
 interface Known {
   readonly value: Json;
   readonly endOnly: boolean;

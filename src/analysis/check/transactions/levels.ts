@@ -8,7 +8,7 @@
  * and strong session levels.
  */
 
-/** The levels that each one implies directly. Each entry comes after all that it names. */
+/** Maps each level to the levels that it directly implies. Each entry is listed after the levels that it names. */
 const PROMISES = {
   'read-uncommitted': [],
   'read-committed': ['read-uncommitted'],
@@ -48,7 +48,7 @@ export type IsolationLevel = keyof typeof PROMISES;
 /** All levels, weakest first. */
 export const LEVELS = Object.keys(PROMISES) as readonly IsolationLevel[];
 
-/** Aliases; the PL numbers are Adya's. */
+/** Alternative names of the levels. The PL numbers come from Adya. */
 const ALIASES: Readonly<Record<string, IsolationLevel>> = {
   'strict-serializable': 'strong-serializable',
   'conflict-serializable': 'serializable',
@@ -82,7 +82,7 @@ export function levelOf(name: string): IsolationLevel | undefined {
   );
 }
 
-/** The given levels and all that they imply. */
+/** The given levels, plus all the levels that they imply. */
 export function withWeaker(levels: Iterable<IsolationLevel>): ReadonlySet<IsolationLevel> {
   const found = new Set(levels);
   for (const level of LEVELS.toReversed()) {
@@ -100,7 +100,7 @@ export function withStronger(levels: Iterable<IsolationLevel>): ReadonlySet<Isol
   return found;
 }
 
-/** The given levels that imply none of the others, weakest first. */
+/** Keeps only the given levels that imply no other given level, and sorts them weakest first. */
 export function weakest(levels: ReadonlySet<IsolationLevel>): readonly IsolationLevel[] {
   return LEVELS.filter((level) => {
     const promised = withWeaker([level]);

@@ -22,7 +22,7 @@ import {
   type WriteIndex,
 } from './writes.js';
 
-/** `mayBeDirty`: a read does not prove that the write has committed. */
+/** Finds anomalies and dependencies. If `mayBeDirty` is set, a read does not prove that the write has committed. */
 export function analyseListAppend(
   transactions: readonly Transaction[],
   { first, mayBeDirty }: { readonly first: FirstStates; readonly mayBeDirty: boolean },
@@ -70,14 +70,17 @@ function versionOrder(key: KeyWrites, longest: Read | undefined): ReadonlyMap<Id
     }
     return order;
   }
-  // A single append is the first version, read or not.
+  // If a key has only one append, that append is its first version, even if no transaction read it.
   const [write, ...others] = [...key.writes.values()].filter(({ outcome }) => outcome !== 'fail');
   if (isCertain(write) && others.length === 0)
     order.set(identityOf(write.value), { value: write.value, write });
   return order;
 }
 
-/** A last writer with an unknown outcome may have rolled back, and then unread appends do not follow it. */
+/**
+ * Drops the last writer's versions if its outcome is unknown. That writer may have rolled back, so unread appends need
+ * not follow it.
+ */
 function withoutUncertainEnd(order: ReadonlyMap<Identity, Version>): ReadonlyMap<Identity, Version> {
   const versions = [...order];
   const last = versions.at(-1)?.[1].write;

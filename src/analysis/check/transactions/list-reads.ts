@@ -1,6 +1,6 @@
 /**
- * Finds reads that cannot be of committed versions, or not of a single append-only list; and committed versions that
- * follow failed ones.
+ * Finds reads of lists that cannot be committed versions, or that cannot come from a single append-only list. Also
+ * finds committed versions that follow failed versions.
  */
 import type { Json } from '../../history/history.js';
 import { type FindingCollector, isCertain, readReporter, show } from './findings.js';
@@ -20,7 +20,9 @@ export interface Version {
 /** The longest read of a key, and its initial elements. */
 interface Frame {
   readonly longest: Read | undefined;
-  /** The initial list; `null`: none; `undefined`: unknown. */
+  /**
+   * The initial list. It is `null` if the key starts without a list, and `undefined` if the initial state is unknown.
+   */
   readonly first: Json | undefined;
 }
 
@@ -44,13 +46,14 @@ export function inspectReads(
       const why = `ending in ${show(last.value)}, which is not the last value that its writer appended`;
       readReporter(out, { transaction, key: written.key, seen: list })('G1b', why, last.transaction);
     }
-    // Nearly every read is a prefix of the longest one, which is examined only once.
+    // Skip reads that are valid prefixes of the longest read, as nearly all are. The longest read is examined only
+    // once.
     if (list.length > sound || list.some((value, at) => value !== longest.list[at]))
       inspectElements(read, longest, written, since, out);
   }
 }
 
-/** Reads that lack initial elements. */
+/** Reports reads that lack the initial elements of their list. */
 function inspectBeginnings(
   { key }: KeyWrites,
   reads: readonly Read[],
@@ -66,7 +69,7 @@ function inspectBeginnings(
   }
 }
 
-/** Number of elements before the first that failed, is a duplicate, or was never appended. */
+/** Length of the list's valid prefix, which ends at the first duplicate, failed or never appended element. */
 function soundLength(list: readonly Json[], { writes }: KeyWrites, since: number): number {
   const seen = new Set<Identity>();
   const at = list.findIndex((value, place) => {
@@ -110,7 +113,7 @@ function inspectElements(
   }));
 }
 
-/** Committed versions that follow failed ones. */
+/** Reports committed versions that follow failed versions. */
 export function inspectOrder(
   { key }: KeyWrites,
   order: ReadonlyMap<Identity, Version>,

@@ -1,8 +1,8 @@
 /**
  * Lost updates: two transactions that read the same version of a key and both wrote it.
  *
- * Adya (1999, §3.2.1) defines it only by an example; in either order of the two writes, the later one overwrote a
- * version that it had not seen. So the version order is not needed.
+ * Adya (1999, §3.2.1) defines the anomaly only by an example. Whichever write came later overwrote a version that it
+ * had not seen, so the check does not need the version order.
  */
 import type { Json } from '../../history/history.js';
 import type { Transaction } from '../../history/transaction.js';
@@ -45,7 +45,7 @@ export function findLostUpdates(
     }
   }
   const areLists = transactions.some(({ steps }) => steps.some(([f]) => f === 'append'));
-  // For lists, both elements may be there.
+  // The wording differs for lists, because a list may contain both appended elements.
   const wrote = (count: number) => {
     if (!areLists) return 'then wrote it, so the later write overwrote an update that it had not seen';
     return count === 2
@@ -63,7 +63,10 @@ export function findLostUpdates(
   }
 }
 
-/** Distinguishes long lists by length and last element, and by all elements only if necessary. */
+/**
+ * Identifies the version that a read saw. A long list is identified by its length and last element, and by all its
+ * elements only if that is ambiguous.
+ */
 function versionOf(seen: Json, known: ReadonlyMap<Identity, Updates>): Identity {
   if (!Array.isArray(seen)) return identityOf(seen);
   const list = seen as readonly Json[];

@@ -1,9 +1,9 @@
 /**
  * Dependencies between transactions that read and write registers.
  *
- * Reads determine with certainty which write they saw; the order of writes depends on the version order, which
- * `versions.ts` derives from assumptions about the store. Other transactions can observe only a transaction's first
- * read of a key, unless it had written it before, and its last write.
+ * A read identifies with certainty which write it saw. The order of writes depends on the version order, which
+ * `versions.ts` derives from assumptions about the store. Only two accesses of a transaction to a key relate to other
+ * transactions: its first read, if that precedes its own writes, and its last write.
  */
 import { pushTo } from '../../../kernel/collect.js';
 import type { Json } from '../../history/history.js';

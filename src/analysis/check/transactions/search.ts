@@ -1,7 +1,7 @@
 /**
  * Classifies the cycles of a dependency graph, with a short example of each type per component.
  *
- * Searches from the worst type to the mildest, and skips types that follow from one already found.
+ * The search goes from the most severe anomaly type to the mildest, and skips types implied by a type already found.
  */
 import { components, cyclicMembers } from '../components.js';
 import { implied, type Variant } from './anomalies.js';
@@ -21,7 +21,7 @@ export interface Link {
 export interface FoundCycle {
   readonly type: string;
   readonly links: readonly Link[];
-  /** Number of transactions in its component. */
+  /** Number of transactions in the cycle's strongly connected component. */
   readonly componentSize: number;
 }
 
@@ -37,7 +37,7 @@ const ORDERS = PROCESS | REALTIME;
 /** The search budget for one type of anomaly in one component. */
 const STEPS_PER_SEARCH = 5_000_000;
 
-/** From worst to mildest; `plain`: kinds of all edges except the one that closes the cycle. */
+/** The searches, from the most severe anomaly to the mildest. `plain` gives the kinds allowed for non-closing edges. */
 const SEARCHES = [
   { name: 'G0', closing: WW, plain: WW, alternate: false },
   { name: 'G1c', closing: WR, plain: WW | WR, alternate: false },
@@ -135,8 +135,8 @@ function existence(level: IsolationLevel, name: string, plain: number, alternate
 }
 
 /**
- * Decides for each level that is not violated yet, in linear time, whether a cycle violates it. If two transactions
- * have several dependencies, all count.
+ * Decides in linear time, for each level that is not yet known to be violated, whether a cycle violates it. If two
+ * transactions have several dependencies, all of them are considered.
  */
 export function existingCycles(
   parts: readonly Graph[],
@@ -197,7 +197,7 @@ function linksOf(graph: Graph, cycle: readonly number[], origin?: Graph, allowed
   });
 }
 
-/** Replaces links through time nodes by real-time links between transactions. */
+/** Replaces paths through auxiliary time nodes with direct real-time links between transactions. */
 function merged(links: readonly Link[], transactions: number): Link[] {
   const start = links.findIndex(({ from }) => from < transactions);
   const turned = [...links.slice(start), ...links.slice(0, Math.max(0, start))];

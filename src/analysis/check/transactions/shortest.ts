@@ -1,14 +1,14 @@
 /**
  * Finds short cycles through an edge of a given kind, by breadth-first search within a budget.
  *
- * A cycle consists of one closing edge and others: with different kinds for the two, it has exactly one edge of the
- * first kind.
+ * A cycle consists of one closing edge and a path of other edges. If the closing edge and the path are restricted to
+ * different kinds, the cycle has exactly one edge of the closing kind.
  */
 import { pushTo } from '../../../kernel/collect.js';
 import { components } from '../components.js';
 import type { Graph, Marks } from './graph.js';
 
-/** Number of further starts to try for a shorter cycle after the first one. */
+/** Number of additional start nodes to try for a shorter cycle after the first cycle is found. */
 const FURTHER_STARTS = 64;
 
 export interface Budget {
@@ -18,7 +18,7 @@ export interface Budget {
 
 export interface CycleQuery {
   readonly marks: Marks;
-  /** Allowed kinds of the closing edge, and of all others. */
+  /** The dependency kinds allowed for the closing edge, and the kinds allowed for the other edges. */
   readonly closing: number;
   readonly path: number;
   /** Whether a cycle is acceptable. */

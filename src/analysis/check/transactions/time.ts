@@ -1,9 +1,9 @@
 /**
  * Adds the real-time order and the process order of transactions to the dependency graph.
  *
- * Real time means positions in the history. Only direct successors are linked (the transitive reduction), so the number
- * of edges is transactions times overlapping ones. If that is too large, transactions are linked through time nodes,
- * with two edges each.
+ * Real time means positions in the history. Only direct successors are linked (the transitive reduction), which takes
+ * O(transactions × concurrent transactions) edges. If that is too many, transactions are instead linked through
+ * auxiliary time nodes, with two edges per transaction.
  */
 import type { Transaction } from '../../history/transaction.js';
 import { type EdgeCollector, PROCESS, REALTIME } from './graph.js';
@@ -26,7 +26,7 @@ export function linkProcesses(transactions: readonly Transaction[], edges: EdgeC
   }
 }
 
-/** Incomplete transactions are ordered by invocation, after all that completed before. */
+/** The position used to order a transaction: its completion, or its invocation if it never completed. */
 export const endOf = ({ end, start }: Transaction): number => (end === Infinity ? start : end);
 
 type Moment = { readonly at: number; readonly id: number; readonly completes: boolean };
@@ -56,7 +56,10 @@ export function linkRealTime(
   return transactions.length;
 }
 
-/** Direct links: keeps a queue of completed transactions that have no completed successor yet. Counts edges. */
+/**
+ * Links transactions directly and counts the edges. Keeps a queue of completed transactions without a completed
+ * successor.
+ */
 function direct(
   transactions: readonly Transaction[],
   moments: readonly Moment[],

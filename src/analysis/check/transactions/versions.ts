@@ -1,9 +1,9 @@
 /**
  * The order of the versions of registers, based on assumptions about the store.
  *
- * A read of a register shows one version without its history, so the order is partial: every version comes after the
- * initial one, and the rest depends on assumptions (Kingsbury and Alvaro 2020, §5.3). If an assumption leads to a
- * cycle, it is wrong, which is reported as an anomaly, and not used.
+ * A read of a register shows one version without its history, so the order is partial. Every version comes after the
+ * initial version, and the rest of the order depends on assumptions (Kingsbury and Alvaro 2020, §5.3). An assumption
+ * that leads to a cycle is wrong: it is reported as an anomaly and is not used.
  */
 import type { Json } from '../../history/history.js';
 import type { Transaction } from '../../history/transaction.js';
@@ -14,13 +14,14 @@ import { endOf, momentsOf } from './time.js';
 import type { WriteIndex } from './writes.js';
 
 /**
- * `wfr-keys`: a transaction that read a key and wrote it replaced the version it had read. `sequential-keys`: each
- * process sees the versions of a key in order. `linearizable-keys`: so does real time.
+ * `wfr-keys` assumes that a transaction that read and then wrote a key replaced the version that it had read.
+ * `sequential-keys` assumes that each process sees the versions of a key in order. `linearizable-keys` assumes that the
+ * versions of a key follow real time.
  */
 export const ASSUMPTIONS = ['wfr-keys', 'sequential-keys', 'linearizable-keys'] as const;
 export type Assumption = (typeof ASSUMPTIONS)[number];
 
-/** The versions of a key that a transaction read and wrote, as observable by others; -1 is the initial one. */
+/** The externally visible versions of a key that a transaction read and wrote. Version -1 is the initial state. */
 export interface Access {
   readonly transaction: number;
   read: number | undefined;

@@ -7,7 +7,7 @@
 import type { Json, Outcome } from '../../history/history.js';
 import type { Transaction } from '../../history/transaction.js';
 
-/** A key for maps, different for different JSON values. */
+/** A map key that is different for different JSON values. */
 export type Identity = string | number;
 
 export function identityOf(value: Json): Identity {
@@ -18,12 +18,12 @@ export function identityOf(value: Json): Identity {
 
 export interface Write {
   readonly value: Json;
-  /** The transaction that wrote it, and its outcome. */
+  /** The transaction that wrote the value, and the outcome of that transaction. */
   transaction: number;
   outcome: Outcome;
   /** Whether the same transaction wrote the key again, so that no other transaction should see this version. */
   intermediate: boolean;
-  /** Whether several transactions wrote it. */
+  /** Whether several transactions wrote this value. */
   ambiguous: boolean;
   /** Number of this version among all versions of all keys. */
   readonly version: number;
@@ -32,7 +32,7 @@ export interface Write {
 export interface KeyWrites {
   readonly id: number;
   readonly key: Json;
-  /** By the value's identity, sorted by invocation. */
+  /** The key's writes, indexed by the identity of their value and sorted by invocation. */
   readonly writes: Map<Identity, Write>;
 }
 
@@ -86,7 +86,7 @@ export function indexWrites(transactions: readonly Transaction[], exclusive: boo
       }
       const knownFailed = known.outcome === 'fail';
       if (known.transaction !== id && !exclusive && (knownFailed || outcome === 'fail')) {
-        // A transaction that did not fail wrote it.
+        // A write by a transaction that did not fail takes precedence over a failed write of the same value.
         if (knownFailed && outcome !== 'fail') {
           known.transaction = id;
           known.outcome = outcome;

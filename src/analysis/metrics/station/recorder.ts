@@ -19,7 +19,7 @@ import {
 import { windowStep } from '../windows.js';
 
 export interface StationRecorders {
-  /** The recorder of a group's resource; for the world's option `watch`. */
+  /** Returns the recorder of a group's resource. This function is passed to the world as its `watch` option. */
   readonly watch: (
     clock: Now,
     group: string,
@@ -27,15 +27,15 @@ export interface StationRecorders {
     resource: string,
   ) => StationRecorder;
   /**
-   * The measured window is over: returns the number of its customers still present, and calls `left` when each of them
-   * leaves. `groups`: only at the stations of these node groups.
+   * Ends the measured period. Returns how many customers from that period are still present, and calls `left` as each
+   * of them leaves. If `groups` is given, only the resources of those node groups count.
    */
   readonly close: (left: () => void, groups?: ReadonlySet<string>) => number;
-  /** The metrics of the measured time, or until now. */
+  /** The metrics of the measured period or, if it has not ended, up to the current time. */
   readonly metrics: () => readonly StationMetrics[];
 }
 
-/** `duration` of the scenario, which determines the time windows. */
+/** Creates the recorders of a run. `duration` is the scenario's duration, which determines the time windows. */
 export function createStationRecorders(duration: Instant): StationRecorders {
   const recorders: StationRecorder[] = [];
   return {
@@ -76,13 +76,15 @@ interface RecorderOptions {
   readonly duration: Instant;
 }
 
-/** A class, so that its numbers stay unboxed fields. */
+/** Records the customers of one resource. It is a class so that V8 stores its numbers as unboxed fields. */
 export class StationRecorder {
   /** Window of the last {@link shift}. */
   window = 0;
   /** End of the current window; `Infinity` for the last one. */
   private border: Instant = Number.POSITIVE_INFINITY;
-  /** Time of the last change, the numbers since then, and their areas since the start of the current window. */
+  /**
+   * The time of the last change, the customer counts since then, and their time integrals within the current window.
+   */
   private at: Instant = 0;
   private waiting = 0;
   private busy = 0;

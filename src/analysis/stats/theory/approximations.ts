@@ -2,7 +2,7 @@
  * Approximations: the mean wait in GI/G/1 and GI/G/c from two coefficients of variation, and the square-root staffing
  * rule for many servers.
  *
- * Not exact, except where arrivals are Poisson and service exponential (Kingman: service of any kind).
+ * The formulas are exact only for Poisson arrivals with exponential service (for Kingman's formula, with any service).
  */
 import { exp, normalCdf } from '../../../kernel/math.js';
 import { erlangC } from './erlang.js';

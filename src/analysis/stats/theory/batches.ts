@@ -64,7 +64,7 @@ export function batches(queue: Batches, quantiles: readonly number[]): Steady {
   };
 }
 
-/** The number of customers that a new one finds before it. */
+/** The distribution of the number of customers ahead of a new arrival. */
 function before(
   { arrivals, sizes }: Batches,
   service: number,

@@ -11,7 +11,7 @@ import { rootBetween } from './root.js';
 /** Keys that are equally popular, and about equally large. */
 export interface KeyClass {
   readonly keys: number;
-  /** The share of all requests that each of them gets, above 0. */
+  /** The share of all requests that each key of the class receives. Must be above 0. */
   readonly share: number;
   /** Total size of these keys, in the unit of the capacity. */
   readonly size: number;

@@ -71,7 +71,7 @@ export function erlangA(station: ErlangA, quantiles: readonly number[]): Steady 
 }
 
 interface Waits {
-  /** For admitted customers. */
+  /** The probability that an admitted customer has to wait. */
   readonly probability: number;
   /** P(W > t) for admitted customers. */
   readonly tail: (t: number) => number;
@@ -117,9 +117,9 @@ function stagesTail(behind: readonly number[], shape: number, patience: number):
   };
 }
 
-/** If the first probability is below e^-600, it does not determine the others. */
+/** If the first probability is below e^-600, it is too small to compute the other probabilities from. */
 const UNDERFLOW = 600;
-/** If additionally the mode is this far beyond all states, their probabilities underflow. */
+/** If the mode is also this far beyond all states, the probabilities of all states underflow. */
 const FAR = 1_000_000;
 
 function fromFirst(first: number, shape: number, y: number, tails: readonly number[]): number {

@@ -34,7 +34,7 @@ const harmonic = (n: number): number => {
   return sum;
 };
 
-/** Exact for one and two branches; within 5 % up to 32, according to its authors. */
+/** The formula is exact for one or two branches and, according to its authors, within 5 % for up to 32 branches. */
 export function forkJoin({ arrivals, service, branches }: ForkJoin): Steady {
   const load = arrivals * service;
   if (load >= 1) return overload(load, 1);

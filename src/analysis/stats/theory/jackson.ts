@@ -57,7 +57,9 @@ export function jackson(stations: readonly OpenStation[], routes: readonly Route
   };
 }
 
-/** Flow through each station: flow(j) = arrivals(j) + sum of flow(i) p(i, j). `undefined` if there is none. */
+/**
+ * Solves flow(j) = arrivals(j) + sum of flow(i) p(i, j) for each station. Returns `undefined` if there is no solution.
+ */
 export function trafficEquations(
   stations: readonly OpenStation[],
   routes: readonly Route[],

@@ -70,7 +70,7 @@ function weighted(branches: Branches): (s: number) => number {
   return (s) => branches.reduce((sum, { weight, of }) => sum + (weight / total) * of(s), 0);
 }
 
-/** Uniform between neighbouring samples. */
+/** The transform of an empirical distribution, which is taken to be uniform between neighbouring samples. */
 function empirical(values: readonly number[]): (s: number) => number {
   if (values.length === 1) return (s) => -expm1(-s * values[0]!);
   const pieces = values.slice(1).map((high, i) => uniform(values[i]!, high));
@@ -90,7 +90,7 @@ const PI = Math.PI;
 
 /** Integrates `below(u)` for u < 1/2 and `above(1 - u)` otherwise, which preserves precision in a heavy tail. */
 function numeric(above: (tail: number) => number, below: (u: number) => number): (s: number) => number {
-  // u = 1 / (1 + e^(-pi sinh t)); nodes and weights once for all s.
+  // Substitute u = 1 / (1 + e^(-pi sinh t)). The nodes and weights are computed once and reused for every s.
   const node = (t: number) => {
     const e = exp(-PI * ((exp(t) - exp(-t)) / 2));
     const weight = (PI * ((exp(t) + exp(-t)) / 2) * e) / ((1 + e) * (1 + e));

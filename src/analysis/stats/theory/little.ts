@@ -13,7 +13,7 @@ export interface Little {
   readonly sojourn?: number | undefined;
 }
 
-/** Computes the third value from two. */
+/** Computes the missing one of L, lambda and W from the other two. */
 export function little(known: Little): Theory {
   const { arrivals, inSystem, sojourn } = known;
   const given = [arrivals, inSystem, sojourn].filter((value) => value !== undefined);

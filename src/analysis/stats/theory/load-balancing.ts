@@ -21,7 +21,9 @@ export interface Choices {
   readonly choices: number;
 }
 
-/** In the limit of infinitely many servers: a share s(k) = lambda^((d^k - 1) / (d - 1)) of them has k or more. */
+/**
+ * With infinitely many servers, the share of servers with at least k customers is s(k) = lambda^((d^k - 1) / (d - 1)).
+ */
 export function powerOfChoices(
   { arrivals, service, choices }: Choices,
   quantiles: readonly number[],

@@ -60,11 +60,11 @@ export function mdcWait(
 
 export interface Queue {
   readonly mean: number;
-  /** P(more than j wait), j >= 0. */
+  /** The probability that more than j customers are waiting, for j >= 0. */
   readonly longer: (j: number) => number;
 }
 
-/** Minimum number of masses; there is also a maximum. */
+/** Lower and upper limits on the number of masses c(j) that are computed. */
 const MASSES_MIN = 4;
 const MASSES_MAX = 100_000;
 /** When a mass differs from its geometric limit by less than this, so do all later ones. */
@@ -93,7 +93,7 @@ function queueOf(servers: number, load: number): Queue {
   const more = masses.at(-1)! > NEGLIGIBLE * mean;
   if (more) {
     mean += limit / (ratio - 1);
-    // The sum of z^-j / j over all j is -ln(1 - 1/z); subtracts the known ones.
+    // The sum of z^-j / j over all j is -ln(1 - 1/z). The remainder is that sum minus the terms already computed.
     total += rest(ratio, masses.length);
   }
   return { mean, longer: tailOf(exp(-total), masses, ratio) };
@@ -125,7 +125,7 @@ function tailOf(empty: number, masses: readonly number[], ratio: number): (j: nu
     for (let j = 1; j <= n; j++) sum += mass[j - 1]! * p[n - j]!;
     p.push(sum / n);
   }
-  // geometric from here on
+  // Beyond the computed probabilities, the tail is geometric.
   const last = p[known]!;
   const tails = [last / (ratio - 1)];
   for (let n = known; n >= 1; n--) tails.push(tails.at(-1)! + p[n]!);

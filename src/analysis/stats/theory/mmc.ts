@@ -28,7 +28,7 @@ export interface MmcMeans {
   readonly decay: number;
 }
 
-/** For a stable M/M/c. */
+/** The mean values of a stable M/M/c queue. */
 export function mmcMeans({ arrivals, service, servers }: Mmc): MmcMeans {
   const load = arrivals * service;
   const waitProbability = erlangC(servers, load);

@@ -27,7 +27,7 @@ export interface ClosedNetwork {
   readonly think: number;
 }
 
-/** Maximum number of customers; the time grows with its square. */
+/** Maximum number of customers. The computing time grows with the square of this number. */
 export const CLOSED_CUSTOMERS_MAX = 20_000;
 
 export function mva({ stations, customers, think }: ClosedNetwork): Theory {
@@ -96,7 +96,10 @@ function busiest(stations: readonly ClosedStation[], customers: number): number 
   );
 }
 
-/** Proportional to (load)^n / (product of min(i, servers)), summing to 1 over 0 .. customers. */
+/**
+ * A station's state weights, proportional to load^n / (product of min(i, servers)) and summing to 1 over 0 ..
+ * customers.
+ */
 function weightsOf(
   { service, visits, servers }: ClosedStation,
   throughput: number,

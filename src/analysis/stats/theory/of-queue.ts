@@ -1,7 +1,8 @@
 /**
  * Chooses the closed form for a station, if there is one.
  *
- * Returns only what is valid for the discipline: means if it ignores service times, percentiles for FIFO.
+ * Only results that hold for the queue discipline are returned: means if it ignores service times, and percentiles if
+ * it is FIFO.
  */
 import { type Distribution, mean } from '../../../language/distributions/index.js';
 import { allenCunneen, kingman } from './approximations.js';
@@ -30,7 +31,7 @@ export interface QueueDescription {
       }
     | { readonly kind: 'renewal'; readonly interarrival: Distribution };
   readonly service: Distribution;
-  /** May be Infinity. */
+  /** The number of servers, which may be Infinity. */
   readonly servers: number;
   /** Maximum queue length; may be Infinity. */
   readonly queueLimit: number;
@@ -43,8 +44,8 @@ export interface QueueDescription {
 }
 
 /**
- * The closed form for this station if there is an exact (or, marked `exact: false`, a standard approximate) one;
- * `undefined` if there is none or no steady state.
+ * Returns the exact closed form for this station, or a standard approximation marked `exact: false`. Returns
+ * `undefined` if neither exists, or if the station has no steady state.
  */
 export function theoryOfQueue(queue: QueueDescription, quantiles: readonly number[]): Theory | undefined {
   const result =
@@ -52,7 +53,7 @@ export function theoryOfQueue(queue: QueueDescription, quantiles: readonly numbe
   return result !== undefined && isStable(result) ? result : undefined;
 }
 
-/** Retrial queues: known for one server without a queue and unlimited retrials. */
+/** The theory of retrial queues, which is known only for one server with no waiting room and unlimited retrials. */
 function comingBack(queue: QueueDescription): Steady | undefined {
   const { service, servers, queueLimit, patience, orbit } = queue;
   const arrivals = poissonRate(queue);
@@ -186,7 +187,7 @@ function byPriority(queue: QueueDescription, quantiles: readonly number[]): Stea
   return priorities({ classes, servers, preemptive: discipline === 'preemptive' });
 }
 
-/** Disciplines that depend on service times. */
+/** The theory for disciplines whose order of service depends on the service times. */
 function byService(queue: QueueDescription, quantiles: readonly number[]): Steady | undefined {
   const { service, servers, queueLimit, patience, discipline } = queue;
   const arrivals = poissonRate(queue);

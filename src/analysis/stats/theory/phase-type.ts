@@ -17,7 +17,7 @@ interface Branch {
   readonly rate: number;
 }
 
-/** Maximum numbers of stages in a mean wait, and of stages times phases; beyond them, there are no percentiles. */
+/** Percentiles are not computed if the stages in a mean wait, or stages times phases, exceed these limits. */
 const STAGES_MAX = 500_000;
 const WORK_MAX = 30_000_000;
 
@@ -26,7 +26,9 @@ export interface WaitingPhases {
   readonly sojourn: (q: number) => number;
 }
 
-/** For a stable M/G/1; `undefined` if the service time is not a mixture of Erlang distributions. */
+/**
+ * The waiting phases of a stable M/G/1 queue, or `undefined` if service time is not a mixture of Erlang distributions.
+ */
 export function waitingPhases(station: {
   readonly arrivals: number;
   readonly service: Distribution;
@@ -87,7 +89,7 @@ function stages(
 ): (x: number) => number {
   const fastest = Math.max(...branches.map(({ rate }) => rate));
   const size = branches.reduce((sum, { phases }) => sum + phases, 0);
-  // Probabilities by phase: of a residual service while waiting, and of the own service.
+  // The probability of being in each phase, both of a residual service while waiting and of the customer's own service.
   let [waiting, waitingNext] = [new Float64Array(size), new Float64Array(size)];
   let [serving, servingNext] = [new Float64Array(size), new Float64Array(size)];
   const begin = (to: Float64Array, own: Float64Array, flow: number) => {

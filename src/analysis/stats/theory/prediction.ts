@@ -35,7 +35,7 @@ export interface Theory {
   readonly predictions: readonly Prediction[];
 }
 
-/** There is no steady state, or none that can be computed. With a reason for the user. */
+/** The result if no steady state exists or can be computed. It includes a reason to show to the user. */
 export interface Unstable {
   readonly unstable: string;
 }

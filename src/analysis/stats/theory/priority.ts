@@ -17,7 +17,7 @@ export interface PriorityClass {
   readonly rate: number;
   /** In seconds. */
   readonly service: Distribution;
-  /** The smallest is served first; classes with the same priority form one FIFO queue. */
+  /** The lowest number is served first. Classes with the same priority form one FIFO queue. */
   readonly priority: number;
 }
 
@@ -28,7 +28,10 @@ export interface PriorityQueue {
   readonly preemptive: boolean;
 }
 
-/** `undefined` if no exact result is known: several servers with different or non-exponential service times. */
+/**
+ * Returns `undefined` if no exact result is known, as for several servers with differing or non-exponential service
+ * times.
+ */
 export function priorities({ classes, servers, preemptive }: PriorityQueue): Steady | undefined {
   const lines = linesOf(classes);
   const load = lines.reduce((sum, line) => sum + line.load, 0);
@@ -38,7 +41,7 @@ export function priorities({ classes, servers, preemptive }: PriorityQueue): Ste
   const of = lines.flatMap((line, i) =>
     line.classes.map((each) => ({ ...each, wait: waits[i]!(each.mean) })),
   );
-  // in the order of the input
+  // Report the classes in the order of the input.
   const byName = classes.map((given) => of.find((each) => each.given === given)!);
   const kind = servers === 1 ? 'M/G/1' : `M/M/${servers}`;
   return {

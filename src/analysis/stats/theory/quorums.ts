@@ -51,7 +51,7 @@ const timed = (metric: string, quantile: number, { value, interval }: Drawn): Pr
   ...(interval && { interval: { low: interval.low * 1000, high: interval.high * 1000 } }),
 });
 
-/** For each number of versions up to `k`; and for monotonic reads, if the write rate is given. */
+/** Predicts k-staleness for each number of versions up to `k`, and monotonic reads if the write rate is given. */
 export function kStalenessTheory({
   k,
   writes,

@@ -13,7 +13,7 @@ export interface Retrial {
   readonly service: number;
   /** Mean time between retrials in seconds; exponential. */
   readonly retry: number;
-  /** `each`: every customer retries independently; `first`: only the first of a queue. */
+  /** With `each`, every customer retries independently. With `first`, only the first waiting customer retries. */
   readonly orbit: 'each' | 'first';
 }
 

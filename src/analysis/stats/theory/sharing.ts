@@ -22,7 +22,7 @@ export interface Sharing {
   readonly arrivals: number;
   /** Service time in seconds on a dedicated server. */
   readonly service: Distribution;
-  /** n customers share min(n, servers) servers equally, each at most one. */
+  /** The number of servers. n customers share min(n, servers) servers equally, and no customer uses more than one. */
   readonly servers: number;
 }
 

@@ -58,7 +58,7 @@ export function quantilesThrough(ways: readonly Way[]): ((q: number) => number) 
   return (q) => quantileOfTail(tail, q, mean);
 }
 
-/** With one server the sojourn time is exponential; with several, an optional wait and the service. */
+/** The phases at one queue: a single exponential phase for one server, or an optional wait plus service for several. */
 function phasesOf(stop: Stop): readonly Phase[] {
   const { waitProbability, decay } = mmcMeans(stop);
   if (stop.servers === 1) return [{ share: 1, rate: decay }];
@@ -71,7 +71,9 @@ function phasesOf(stop: Stop): readonly Phase[] {
 /** P(not finished after m stages of rate `fastest`). */
 function survival(phases: readonly Phase[], fastest: number): (m: number) => number {
   const at = phases.map(() => 0);
-  /** Adds customers before phase `i`: some have this phase, the others continue with the next. */
+  /**
+   * Adds customers at the entry to phase `i`. A share of them enters this phase, and the rest skip to the next phase.
+   */
   const enter = (i: number, many: number): void => {
     if (i === phases.length) return;
     const share = many * phases[i]!.share;

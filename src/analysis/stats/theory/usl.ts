@@ -16,7 +16,7 @@ export interface UslCoefficients {
   readonly lambda: number;
   /** Contention: the serial share of the work. */
   readonly sigma: number;
-  /** Coherence: the cost per pair. */
+  /** Coherence: the cost of coordinating each pair of concurrent requests. */
   readonly kappa: number;
 }
 
@@ -47,10 +47,12 @@ const NAMES = ['lambda', 'sigma', 'kappa'] as const;
 type Vector = readonly [number, number, number];
 /** Subsets of lambda, sigma, kappa to fit; the others are 0. */
 const SUBSETS: readonly (readonly number[])[] = [[0], [0, 1], [0, 2], [0, 1, 2]];
-/** Residual of a perfect fit due to rounding, relative to all squares: no reason to add a coefficient. */
+/**
+ * A residual below this share of the total sum of squares is rounding error, and does not justify another coefficient.
+ */
 const ROUNDING = 1e-24;
 
-/** Needs at least three points with positive throughput. */
+/** Fits the law to measurements, which must include at least three points with positive throughput. */
 export function fitUsl(points: readonly Measurement[]): UslFit {
   invariant(points.length >= 3, 'three coefficients need three points');
   // With bounds, the minimum is an unbounded minimum of some subset of coefficients, so all subsets are tried.

@@ -35,13 +35,13 @@ export interface Wars {
    * a random replica (the paper's WAN, §5.6); default 0.
    */
   readonly remote?: number;
-  /** Default 100,000. */
+  /** The number of Monte Carlo trials. Defaults to 100,000. */
   readonly trials?: number;
-  /** Default `'1'`. */
+  /** The seed of the random streams. Defaults to `'1'`. */
   readonly seed?: string;
 }
 
-/** A value from trials with its 95 % confidence interval; without one if there are too few trials. */
+/** A value estimated from trials, with its 95 % confidence interval unless there are too few trials. */
 export interface Drawn {
   readonly value: number;
   readonly interval: Interval | undefined;
@@ -136,7 +136,7 @@ function smallest(values: Float64Array, rank: number): number {
   return least;
 }
 
-/** Index of the minimum; the first of equal ones. */
+/** Index of the minimum. In a tie, the first index is returned. */
 function firstOf(values: Float64Array): number {
   let first = 0;
   for (let i = 1; i < values.length; i++) if (values[i]! < values[first]!) first = i;
@@ -147,7 +147,7 @@ function firstOf(values: Float64Array): number {
 const atMost = (sorted: Float64Array, x: number): number =>
   countHolding(sorted.length, (i) => sorted[i]! <= x);
 
-/** The least value that at least this share of the sorted ones do not exceed. */
+/** The empirical quantile: the smallest value that at least the given share of the sorted values do not exceed. */
 const quantileOf = (sorted: Float64Array, probability: number): Drawn => ({
   value: sorted[Math.max(0, Math.ceil(probability * sorted.length) - 1)]!,
   interval: probability > 0 && probability < 1 ? quantileInterval(sorted, probability) : undefined,

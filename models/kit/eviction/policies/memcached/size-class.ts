@@ -4,7 +4,7 @@ import type { Column } from '../../column.js';
 import type { Store } from '../../store.js';
 import { NONE, type Queue, type Slot, type Table } from '../../table.js';
 
-// The counter of an item: it is active from its second read on, until it is moved.
+// States of an item's counter. An item is active from its second read until it is moved.
 const FETCHED = 1;
 const ACTIVE = 2;
 // Limits of HOT and WARM: a share of the class’s bytes, and a multiple of the age of COLD’s oldest item.
@@ -12,7 +12,10 @@ const HOT = { share: 0.2, age: 0.2 };
 const WARM = { share: 0.4, age: 2 };
 const BUMP_SECONDS = 60;
 const MOVES_PER_MS = 500;
-/** Limit on moves out of HOT while the class is full. Fitted: memcached kept up with 10,000 writes/s, but not 25,000. */
+/**
+ * Maximum moves out of HOT per ms while the class is full. The value is fitted to measurements, in which memcached kept
+ * up with 10,000 writes/s but not with 25,000.
+ */
 const REFILLS_PER_MS = 16;
 
 export class SizeClass {
@@ -70,14 +73,14 @@ export class SizeClass {
     }
   }
 
-  /** A hit in the old LRU, whose only queue is HOT. */
+  /** Handles a hit under memcached's older, unsegmented LRU, which uses only the HOT queue. */
   bumpRarely(slot: Slot): void {
     if (this.ageOf(slot) <= BUMP_SECONDS) return;
     this.touch(slot);
     this.table.move(slot, this.hot);
   }
 
-  /** If the background thread has fallen behind, COLD is empty and the victim comes from HOT. */
+  /** Evicts one item. If the background thread has fallen behind, COLD is empty and the victim comes from HOT. */
   evict(): void {
     while (this.table.counter(this.next()) === ACTIVE) this.table.move(this.next(), this.warm, FETCHED);
     this.delete(this.next());

@@ -5,7 +5,7 @@ import type { Slot } from '../../table.js';
 import { SizeClass } from './size-class.js';
 
 const PAGE_BYTES = 2 ** 20;
-/** An item’s header and a key of 10 bytes. */
+/** The per-item overhead in bytes, which covers the header and a key of 10 bytes. */
 const ITEM_BYTES = 69;
 const GROWTH = 1.25;
 const QUEUES_PER_CLASS = 3;
@@ -17,9 +17,9 @@ const chunksFrom = (bytes: number): number[] =>
 const CHUNK_BYTES = chunksFrom(96);
 
 export class Slabs {
-  /** In the order of their first use. */
+  /** The size classes, in the order of their first use. */
   readonly classes: SizeClass[] = [];
-  /** Can be negative: each class gets its first page even beyond the limit. */
+  /** The number of free pages. It can be negative, because each class gets its first page even beyond the limit. */
   freePages: number;
   private readonly byChunks = new Map<number, SizeClass>();
   private readonly usedAt = new Column();
@@ -36,7 +36,10 @@ export class Slabs {
     return this.classes[Math.floor(this.store.table.queueOf(slot).id / QUEUES_PER_CLASS)]!;
   }
 
-  /** Returns the class for a value, with a free chunk; `undefined` if the value is too large. */
+  /**
+   * Frees a chunk if necessary in the size class for a value, and returns the class, or `undefined` if the value is too
+   * large.
+   */
   makeRoom(size: number): SizeClass | undefined {
     const chunk = this.bytes ? CHUNK_BYTES.find((bytes) => bytes >= size + ITEM_BYTES) : 1;
     if (chunk === undefined || size > this.store.capacity) return undefined;

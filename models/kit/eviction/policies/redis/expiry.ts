@@ -7,7 +7,9 @@ import { NONE, type Slot } from '../../table.js';
 const PERIOD = 100 * MILLISECOND;
 const SAMPLE = 20;
 const EXPIRED_SHARE_MAX = 0.1;
-/** A cycle ends after 25 ms. This many keys fitted into that time on the measured machine. */
+/**
+ * Maximum number of keys per cycle. Redis ends a cycle after 25 ms, in which the measured machine handled this many.
+ */
 const KEYS_PER_CYCLE = 10_000;
 
 /** Runs one cycle, and returns the time of the next. Calls `remove` before it deletes a key. */

@@ -32,7 +32,7 @@ export function createPool(store: Store, candidates: Buckets, samples: number, r
   }
 
   return () => {
-    // A second round starts with an empty pool, so it finds a key.
+    // This loop runs at most twice, because a second round starts with an empty pool and always finds a key.
     for (;;) {
       for (const slot of candidates.sample(samples, store.random)) offer(slot);
       while (pool.length > 0) {

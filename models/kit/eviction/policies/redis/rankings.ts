@@ -13,11 +13,11 @@ export interface Ranking {
 
 const COUNTER_START = 5;
 const COUNTER_MAX = 255;
-/** `lfu-log-factor` and `lfu-decay-time`. */
+/** The values of the Redis settings `lfu-log-factor` and `lfu-decay-time`. */
 const LOG_FACTOR = 10;
 const DECAY = 60 * SECOND;
 
-/** Keys that were used in the same second are equal, so a busy cache evicts almost at random. */
+/** Ranks keys by idle time. Keys used in the same second rank equally, so a busy cache evicts almost at random. */
 export function byIdleTime(store: Store): Ranking {
   const usedAt = new Column();
   const second = () => Math.floor(store.now / SECOND);
@@ -25,7 +25,7 @@ export function byIdleTime(store: Store): Ranking {
   return { start: touch, hit: touch, score: (slot) => second() - usedAt.get(slot) };
 }
 
-/** A counter grows ever more slowly with hits, and loses 1 whenever the minute of the clock changes. */
+/** Ranks keys by an access counter, which grows ever more slowly with hits and drops by 1 at each new clock minute. */
 export function byFrequency(store: Store): Ranking {
   /** The minute in which each counter will have decayed to 0. */
   const zeroAt = new Column();

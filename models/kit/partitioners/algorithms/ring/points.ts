@@ -20,7 +20,7 @@ export interface Ring {
   /** Index of the first point at or after a place. */
   readonly next: (high: number, low: number) => number;
   readonly memberAt: (point: number) => number;
-  /** Members in the order of their points, starting at this one, each once. */
+  /** Yields each member once, in the order in which their points follow from the given point. */
   readonly walk: (point: number) => Iterable<number>;
   /** Distance from a place to a point, as a share of the ring. */
   readonly distance: (high: number, low: number, point: number) => number;
@@ -33,7 +33,7 @@ export interface Ring {
 /** Slots with up to this many points are sorted by insertion. */
 const INSERTED_MAX = 16;
 
-/** If two points have the same place, the first member's is used. */
+/** Builds a ring. If two points have the same position, the point of the earlier member wins. */
 export function createRing(points: readonly Point[], members: number): Ring {
   const size = points.length;
   invariant(size > 0, 'a ring has points');

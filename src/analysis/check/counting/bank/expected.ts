@@ -13,7 +13,7 @@ export interface Expected {
   readonly guessed: boolean;
 }
 
-/** The balances in a read by account. A list contains them in the order of the accounts. */
+/** The balance of each account in a read. If the read returned a list, the balances are in account order. */
 export const balancesOf = ({ output }: Operation): readonly (readonly [account: string, balance: Json])[] =>
   isList(output) ? output.map((balance, i) => [`${i}`, balance]) : Object.entries(output ?? {});
 
@@ -45,7 +45,7 @@ export function expectedOf(
   };
 }
 
-/** The most frequent value; the first one in case of a tie. */
+/** Returns the most frequent value. In a tie, the first value wins. */
 function mostOften<T>(values: readonly T[]): T | undefined {
   const counts = new Map<T, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);

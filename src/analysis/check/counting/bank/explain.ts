@@ -10,7 +10,7 @@ import { type Expected, totalOf } from './expected.js';
 export interface BankError {
   readonly type: 'unexpected-key' | 'nil-balance' | 'wrong-total' | 'negative-value';
   readonly op: Operation;
-  /** Severity; larger is worse. */
+  /** The severity of the error. A larger number is worse. */
   readonly badness: number;
   /** The entry in Jepsen's result. */
   readonly what: CountingMap;
@@ -54,7 +54,10 @@ function wrong({ type, op, what }: BankError, { total }: Expected): string {
   }
 }
 
-/** A transfer of that amount that overlaps the read, or never completed. */
+/**
+ * Finds a transfer that could explain a total that is wrong by `off`: it has that amount, and it overlaps the read or
+ * never completed.
+ */
 function halfSeen(read: Operation, off: number, operations: readonly Operation[]): Operation | undefined {
   return operations.findLast(
     ({ f, input, start, end }) =>

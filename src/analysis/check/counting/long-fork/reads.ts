@@ -5,9 +5,9 @@ import { compareJson, jsonKey } from '../../objects/value.js';
 
 export interface Read {
   readonly operation: Operation;
-  /** Its keys, sorted. */
+  /** The keys that were read, sorted. */
   readonly keys: readonly Json[];
-  /** For each key `1` if the read saw its write, else `0`. */
+  /** One character per key: `1` if the read saw the write to that key, otherwise `0`. */
   readonly seen: string;
 }
 
@@ -55,7 +55,9 @@ export function groupsOf(reads: readonly Operation[], groupSize: number | undefi
   return { kind: 'groups', groups: [...groups.values()] };
 }
 
-/** Pairs of reads of which each saw something that the other did not; empty only if there are none. */
+/**
+ * Finds pairs of reads in which each read saw a write that the other missed. The list is empty only if no pair exists.
+ */
 export function forksOf(group: readonly Read[]): (readonly [Read, Read])[] {
   const alike = groupedBy(group, ({ seen }) => seen);
   const states = [...alike.keys()].sort((a, b) => sizeOf(a) - sizeOf(b) || (a < b ? -1 : 1));

@@ -1,8 +1,8 @@
 /**
- * For every element of a set: when it was known, and the last reads with and without it.
+ * Determines for every element of a set when it became known, and the last reads with and without it.
  *
- * The last read is the one that began last. Reads are scanned backwards: an element that was in all of them so far and
- * is not in the next was last missing there. So the time is linear in the total size of the reads.
+ * "Last" means the read that began last. Reads are scanned backwards, so the first scanned read that lacks an element
+ * is the last read without it. The time is therefore linear in the total size of the reads.
  */
 import type { Json, Operation } from '../../../history/history.js';
 import { compareJson, listOf } from '../../objects/value.js';
@@ -12,7 +12,7 @@ export interface Element {
   readonly value: Json;
   /** The last attempt to add the element; a retry resets its state. */
   readonly add: Operation;
-  /** The acknowledgement, or the first read that contains it. */
+  /** The acknowledged `add` of the element, or the first read that contains the element. */
   readonly known: Operation | undefined;
   readonly lastWith: Operation | undefined;
   readonly lastWithout: Operation | undefined;
@@ -30,7 +30,7 @@ interface Draft extends Element {
   known: Operation | undefined;
   lastWith: Operation | undefined;
   lastWithout: Operation | undefined;
-  /** Number of consecutive reads, from the last one back, that contain it. */
+  /** Number of consecutive reads that contain the element, counted backwards from the last read. */
   streak: number;
 }
 
@@ -52,7 +52,7 @@ export function lookUp(operations: readonly Operation[]): LookedUp {
   const numbering = createNumbering();
   const drafts = draftsOf(operations, numbering);
   const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok').reverse();
-  /** By element: the rank of the read in which it was found last. */
+  /** For each element, the rank of the read in which the scan most recently found it. */
   const metIn: number[] = [];
   const again = new Map<number, Again>();
   for (const [rank, read] of reads.entries()) {
@@ -125,10 +125,10 @@ function outlasting(): (read: Operation) => boolean {
 }
 
 /**
- * The last read without the element, among those that had not ended when it was first added. That is the read before
- * the consecutive ones that contain it, unless it had ended by then; in that case the element was never missing since.
- * An element without consecutive reads can only have been seen by reads that overlap its `add`, of which the last one
- * counts.
+ * Finds the last read that lacks the element, among the reads that had not ended when the element was first added. This
+ * is the read just before the final streak of reads that contain the element. If that read ended before the `add`, the
+ * element was never missing. An element without such a streak can only have been seen by reads that overlap its `add`,
+ * and the last of those reads is used.
  */
 function lastWithout(
   { streak, add, lastWith }: Draft,

@@ -12,7 +12,7 @@ import { type Item, type Pairing, pairValues } from './pairing.js';
 import { overtaken, type Pattern, tooOften } from './patterns.js';
 
 /**
- * Checks operations, which must be sorted by invocation; `undefined` if a search is necessary.
+ * Checks operations, which must be sorted by invocation. Returns `undefined` if a search is necessary.
  *
  * @param patterns violations of a FIFO or of an unordered queue
  * @param stateOf the state of a queue with these values, oldest first
@@ -25,7 +25,7 @@ export function decideQueue<S>(
 ): Decision<S> | undefined {
   const pairing = pairValues(operations, initial);
   const isFifo = patterns.includes(overtaken);
-  // Equal values matter only for the order, and for what was left when the queue was empty.
+  // Duplicate values make the pairing ambiguous, which matters only for FIFO order and for dequeues that found nothing.
   if (!pairing.clear && (isFifo || pairing.empties.length > 0)) return refute(pairing);
   for (const pattern of patterns) {
     const violation = pattern(pairing);
@@ -39,8 +39,8 @@ export function decideQueue<S>(
 }
 
 /**
- * Finds values that were dequeued too often, which violates any discipline, including a stack. Everything else needs a
- * search.
+ * Finds values that were dequeued more often than they were enqueued, which is illegal for any queue or stack. Other
+ * violations need a search.
  */
 export function refute(pairing: Pairing): Illegal<never> | undefined {
   const violation = tooOften(pairing);

@@ -1,7 +1,8 @@
 /**
  * Explains the violations of a queue, with the operations that show them.
  *
- * Describes the moment at which the violation first shows: operations that completed later count as incomplete.
+ * An explanation describes the moment at which the violation first shows. Operations that completed later count as
+ * incomplete.
  */
 import { byStart } from '../../../../kernel/collect.js';
 import { invariant } from '../../../../kernel/invariant.js';
@@ -26,7 +27,7 @@ export function explainViolation(
   const { window, because } = description;
   const lost = violation.kind === 'overtaken' ? explainLost(history, stuckAt) : undefined;
   if (lost !== undefined) {
-    // The first wrong completion may be wrong for another reason.
+    // The first illegal completion may have a cause other than the loss, so check whether the loss involves it.
     const isShown = lost.window.some(({ id }) => id === stuckAt.id);
     return isShown ? lost : { ...lost, window: [...lost.window, ...window] };
   }
@@ -171,8 +172,8 @@ function neverEmpty(dequeue: Operation, held: readonly Item[], pairing: Pairing)
 }
 
 /**
- * The values without a known dequeue that were certainly in the queue before this one, and the incomplete dequeues that
- * are assumed to have taken them. -1 if this value has a known dequeue.
+ * Finds the values without a known dequeue that were certainly in the queue before `item`, and the incomplete dequeues
+ * that are assumed to have taken them. `rank` is -1 if `item` has a known dequeue.
  */
 function rivalsOf(item: Item, { untold, unfinished }: Pairing) {
   const rank = untold.indexOf(item);

@@ -1,4 +1,4 @@
-/** Finds values that a queue lost: acknowledged, and never dequeued, although later ones were. */
+/** Finds values that a queue lost: their enqueue was acknowledged, but only later values were dequeued. */
 import { byStart } from '../../../../kernel/collect.js';
 import type { Operation } from '../../../history/history.js';
 import { whatTheyShare } from '../../shared.js';
@@ -18,7 +18,7 @@ export function explainLost(history: readonly Operation[], stuckAt: Operation): 
   const lost = puts
     .filter((put) => put.outcome === 'ok' && put.end < last.start && !isTaken(put))
     .sort((a, b) => a.end - b.end);
-  // Incomplete dequeues may have taken this many.
+  // Each incomplete dequeue may have taken one of the missing values.
   const withoutResponse = history.filter(({ f, outcome }) => f === 'dequeue' && outcome === 'info').length;
   const [first] = lost;
   if (first === undefined || lost.length <= withoutResponse) return undefined;

@@ -19,16 +19,18 @@ import { occupiedSpans } from './patterns.js';
 export interface Placed {
   readonly at: number;
   readonly kind: 'enqueue' | 'dequeue' | 'empty';
-  /** Number of the section between empty moments. */
+  /** Index of the section. The moments at which a dequeue finds the queue empty divide the history into sections. */
   readonly section: number;
   readonly item: Item | undefined;
-  /** `undefined` if the value was there initially. */
+  /** The operation, or `undefined` if the value was in the queue initially. */
   readonly operation: Operation | undefined;
 }
 
 const RANK = { enqueue: 0, dequeue: 1, empty: 2 };
 
-/** All completed operations, and incomplete ones whose effect was observed. Only for histories without violations. */
+/**
+ * Orders all completed operations, and the incomplete operations whose effect was observed. The history must be valid.
+ */
 export function orderValues({ items, empties }: Pairing, isFifo: boolean): readonly Placed[] {
   const placed = placeEmpties(items, empties);
   const moments: number[] = [];
@@ -41,7 +43,7 @@ export function orderValues({ items, empties }: Pairing, isFifo: boolean): reado
     if (!isFifo) enqueued = dequeued = -Infinity;
     enqueued = Math.max(enqueued, item.enqueueStart, moments[section - 1] ?? -Infinity);
     dequeued = Math.max(dequeued, enqueued, item.dequeueStart);
-    // The value is unknown; taking it as late as possible keeps the number of possibilities small.
+    // The dequeued value is unknown. Placing the dequeue as late as possible keeps the number of possible states small.
     if (!isFifo && item.dequeue?.outcome === 'info') dequeued = moments[section] ?? Infinity;
     invariant(
       enqueued <= item.enqueueEnd && dequeued <= item.dequeueEnd,
@@ -55,7 +57,7 @@ export function orderValues({ items, empties }: Pairing, isFifo: boolean): reado
   return placed.sort((a, b) => a.at - b.at || a.section - b.section || RANK[a.kind] - RANK[b.kind]);
 }
 
-/** The empty moments, each as early as possible, in order. */
+/** Places each dequeue that found the queue empty at the earliest possible moment, and returns them in order. */
 function placeEmpties(items: readonly Item[], empties: readonly Operation[]): Placed[] {
   const spans = occupiedSpans(items);
   let next = 0;
@@ -76,7 +78,7 @@ function placeEmpties(items: readonly Item[], empties: readonly Operation[]): Pl
   });
 }
 
-/** For each value, the first empty moment by which it must have been dequeued. */
+/** For each value, finds the first moment with an empty queue by which the value must have been dequeued. */
 function sectionsOf(items: readonly Item[], moments: readonly number[]): readonly number[] {
   let section = 0;
   return items.map(({ enqueueEnd }) => {

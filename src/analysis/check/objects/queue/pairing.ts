@@ -22,21 +22,21 @@ import { jsonKey } from '../value.js';
 /** A value, with the spans within which it was enqueued and dequeued. */
 export interface Item {
   readonly value: Json;
-  /** `undefined` if it was there initially. */
+  /** The value's enqueue, or `undefined` if the value was in the queue initially. */
   readonly enqueue: Operation | undefined;
   /** The `dequeue` that returned the value, or the incomplete one that is assumed to have taken it. */
   readonly dequeue: Operation | undefined;
   readonly enqueueStart: number;
   readonly enqueueEnd: number;
-  /** `Infinity` if it stays. */
+  /** The start of the dequeue, or `Infinity` if the value stays in the queue. */
   readonly dequeueStart: number;
   readonly dequeueEnd: number;
 }
 
 export interface Pairing {
-  /** Sorted by completion of the enqueue. */
+  /** The values, sorted by the completion of their enqueues. */
   readonly items: readonly Item[];
-  /** Items without a known dequeue, in the same order. */
+  /** The items without a known dequeue, in the same order as `items`. */
   readonly untold: readonly Item[];
   /** Incomplete dequeues, sorted by invocation. */
   readonly unfinished: readonly Operation[];
@@ -49,7 +49,7 @@ export interface Pairing {
   readonly initial: readonly Json[];
 }
 
-/** The enqueue of a value; without an operation if the value was there before position `at`. */
+/** The enqueue of a value. It has no operation if the value was already in the queue before position `at`. */
 interface Source {
   readonly value: Json;
   readonly enqueue: Operation | undefined;

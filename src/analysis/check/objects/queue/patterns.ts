@@ -1,6 +1,6 @@
 /**
- * The violations of a queue with unique values; a history without any is linearizable. In an unordered queue,
- * overtaking is no violation.
+ * Finds the violations of a queue with unique values. A history without such violations is linearizable. In an
+ * unordered queue, overtaking is not a violation.
  *
  * The violations are those of T. Henzinger, A. Sezgin and V. Vafeiadis, "Aspect-Oriented Linearizability Proofs"
  * (CONCUR 2013: VFresh and VRepet combined, VOrd, VWit), in the form of A. Bouajjani, M. Emmi, C. Enea and J. Hamza,
@@ -16,7 +16,7 @@ import type { Item, Pairing } from './pairing.js';
 export type Violation =
   /** When this `dequeue` completed, all enqueues of its value that had begun were already paired. */
   | { readonly kind: 'too often'; readonly dequeue: Operation }
-  /** `first` was in the queue before `second`, and still was when `second` had left. */
+  /** `first` was enqueued before `second`, but was still in the queue after `second` had been dequeued. */
   | { readonly kind: 'overtaken'; readonly first: Item; readonly second: Item }
   /** At every moment of the `dequeue`, at least one of these values was in the queue. */
   | { readonly kind: 'never empty'; readonly dequeue: Operation; readonly held: readonly Item[] };
