@@ -57,7 +57,7 @@ export interface Aggregate {
   add(run: RunSummary): void;
   /** Adds a run that crashed, in the order of seeds. */
   lose(run: LostRun): void;
-  /** The result of all runs so far; at least one must have been added. */
+  /** Returns the result of all runs so far. At least one run must have been added. */
   result(): Result;
   /** The result with its charts, and the details of one run. */
   report(result: Result, detail: RunDetail): ReportData;
@@ -73,7 +73,7 @@ type Kept = RunFacts &
   RunMetrics &
   Pick<RunSummary, 'digest' | 'endedAt' | 'evaluations' | 'informational' | 'measures' | 'outages'>;
 
-/** `theory`: predictions to add to the rows. `steadiness`: decides which metrics are reliable. */
+/** `theory` supplies the predictions that are added to the rows. `steadiness` decides which metrics are reliable. */
 export function createAggregate(
   scenario: Scenario,
   version: string,
@@ -81,7 +81,7 @@ export function createAggregate(
   steadiness: SteadinessWatch = watchSteadiness(scenario, theory.loads),
 ): Aggregate {
   const merged = emptyMetrics(scenario);
-  /** Known after the first run, which shows which stations exist. */
+  /** The list of metrics. It is filled in after the first run, which shows which stations exist. */
   let statistics: readonly Metric[] = [];
   let tails = createTails([]);
   let shares = createShares([]);
@@ -271,7 +271,7 @@ function mostInformative(expectations: readonly Expectation[], runs: readonly Ke
 const longestOf = ({ outages }: Kept): number =>
   Math.max(0, ...outages.map(({ operation, longest = 0 }) => (operation === undefined ? longest : 0)));
 
-/** Every run has the same faults in the same order. */
+/** Combines the fault results of all runs. Every run has the same faults in the same order. */
 function faultsOf(runs: readonly RunFacts[]): readonly FaultResult[] {
   const perRun = runs.map(({ faults }) => groupRepeated(faults));
   return (perRun[0] ?? []).map(({ text }, i) => {

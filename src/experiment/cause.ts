@@ -25,7 +25,7 @@ import type { RunOptions } from './run-one.js';
 import type { Models } from './simulate.js';
 import { summarise } from './summary.js';
 
-/** In a longer plan, the occurrences of a repeated fault are removed together. */
+/** If a fault plan is longer than this, all occurrences of a repeated fault are removed together. */
 const SEPARATE_MAX = 6;
 const NAMED_MAX = 4;
 
@@ -40,15 +40,15 @@ export interface Explained {
   readonly cause: Cause;
   /** The record, with the faults that are not the cause marked as incidental. */
   readonly record: RunRecord;
-  /** The same verdicts, with reasons that do not blame those faults. */
+  /** The run's evaluations with unchanged verdicts, but with reasons that no longer blame the incidental faults. */
   readonly evaluations: readonly Evaluation[];
   /** The test results for the timeline. The first call takes one more run. */
   tested(): Tested;
 }
 
 /**
- * Returns a function that explains a run, or gives `undefined` without faults or a symptom. It caches its last
- * result.
+ * Returns a function that explains a run. That function returns `undefined` if the run has no faults or no symptom, and
+ * caches its last result.
  */
 export function createCauseFinder(scenario: Scenario, models: Models, options: RunOptions) {
   const hasTimeline = isSystem(scenario, models);
@@ -128,7 +128,7 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
     record,
     evaluations: run.evaluations.map((each, i) => (isMarked && isAlike(i) ? again(i) : each)),
     tested() {
-      // Without any fault, a run shows only what began before the first one, so that run is not needed.
+      // Skip the trial if it would remove every fault: it would show only the events that began before the first fault.
       without ??= removed.length === suspects.length || !complete ? [] : trial(absent, true).timeline();
       return { faults: marked, isConclusive: complete, without, ...(isOfTimeline && { text: cause.text }) };
     },

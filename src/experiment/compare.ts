@@ -1,8 +1,9 @@
 /**
  * Compares two scenarios over the same seeds, with the difference of each row.
  *
- * Both runs of a pair share their random numbers as far as the scenarios allow, so their difference varies less than
- * either; its interval is computed from the pairs' differences (`stats/paired.ts`). A pair with a lost run is ignored.
+ * The two runs of a pair share their random numbers as far as the scenarios allow, so their difference varies less than
+ * either run does. The confidence interval of a difference is computed from the pairs (`stats/paired.ts`). A pair with
+ * a lost run is ignored.
  */
 
 import type { Result, Row } from '../analysis/results/result.js';
@@ -24,7 +25,9 @@ export type Both<T> = readonly [T, T];
 
 export interface ComparisonOptions {
   readonly version: string;
-  /** Stop when the relative half-width of every mean's interval is below this; `undefined`: use all seeds. */
+  /**
+   * Stop when the relative half-width of every mean's interval is below this value. If `undefined`, all seeds are used.
+   */
   readonly untilCi: number | undefined;
 }
 
@@ -108,7 +111,7 @@ function note(perRun: PerRun, seed: string, rows: readonly Row[]): void {
 const keyOf = ({ metric, of, operation, quantile, unit }: Row): string =>
   JSON.stringify([metric, of, operation, quantile ?? null, unit]);
 
-/** Rows of both sides: those of the first in its order, then those that only the second has. */
+/** Lists the rows of the first scenario in their order, followed by the rows that only the second scenario has. */
 function comparedRows(
   results: Both<Result>,
   perRun: Both<PerRun>,
@@ -139,7 +142,7 @@ function comparedRows(
   });
 }
 
-/** Compares an infinite value with a finite one, by which runs have a value. */
+/** Compares an infinite value with a finite value, based on which runs of each scenario have a value. */
 function byRuns(row: Row, perRun: Both<PerRun>, seeds: readonly string[]): Pick<ComparedRow, 'verdict'> {
   const [a, b] = perRun.map((side) => seeds.map((seed) => (side.get(keyOf(row))?.has(seed) ? 0 : 1)));
   return { verdict: pairedComparison(a!, b!)?.verdict ?? 'too few' };
@@ -176,7 +179,7 @@ function comparedRow(
     const [one, two] = [perRun[0].get(key)?.get(seed), perRun[1].get(key)?.get(seed)];
     return one === undefined || two === undefined ? [] : [{ seed, a: one, b: two }];
   });
-  // If some runs have no value, the others are a biased sample and give no interval.
+  // Give no interval if some runs have no value, because the remaining pairs are a biased sample.
   if (pairs.length < seeds.length || pairs.length < 2)
     return { ...values, ...none, difference, verdict: 'too few' };
   // The spread of maxima says nothing about the error of the overall maximum.

@@ -5,7 +5,7 @@ import { datasetsIn } from '../scenario/family.js';
 import type { DatasetRun } from '../scenario/scenario.js';
 import type { Aggregate } from './aggregate.js';
 
-/** `shown`: the run that the report shows. */
+/** Adds the datasets to the report's data. `shown` belongs to the run that the report shows in detail. */
 export function reportWithDatasets(report: ReportData, aggregate: Aggregate, shown: DatasetRun): ReportData {
   const datasets = datasetsIn(shown.scenario.families, shown.record);
   const all = { ...aggregate.datasets(datasets) };

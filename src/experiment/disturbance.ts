@@ -19,7 +19,7 @@ import { lastOfLoad } from './steadiness/constant-load.js';
 
 type Last = Pick<Disturbance, 'what' | 'over'>;
 
-/** `undefined` without faults and peaks. The run without them is simulated on demand. */
+/** Returns `undefined` if the scenario has no faults and no load peaks. The baseline run is simulated on demand. */
 export function disturbanceOf(
   scenario: Scenario,
   { seed, faults }: Pick<RunRecord, 'seed' | 'faults'>,
@@ -70,7 +70,10 @@ function calmed(scenario: Scenario): Scenario {
   return { ...scenario, clients, faults, expect: [], observe: [] };
 }
 
-/** Removes peaks but keeps an initial ramp that ends in the warm-up or before all faults. A cold cache may need it. */
+/**
+ * Removes the peaks from a load profile. An initial ramp is kept if it ends during the warm-up or before all faults,
+ * because a cold cache may need it.
+ */
 function withoutPeaks(points: Profile['points'], { warmUp, faults }: Scenario): Profile['points'] {
   const last = points.at(-1)!;
   const top = points.findIndex(({ rate }) => rate >= last.rate);

@@ -25,12 +25,12 @@ import { theoryOf } from './theory.js';
 import { unrepeatable } from './unrepeatable.js';
 
 export interface ExperimentOptions extends RunOptions {
-  /** Unique; runs are aggregated in this order. */
+  /** The seeds, which must be unique. Runs are aggregated in this order. */
   readonly seeds: readonly string[];
   readonly version: string;
   /** Path of the scenario file, for commands that reproduce a failure. */
   readonly file: string;
-  /** Settings from the command line, for the same commands. */
+  /** Settings from the command line, for commands that reproduce a failure. */
   readonly settings?: readonly string[];
   /** What to observe in the run that is shown. */
   readonly follow?: Follow | undefined;
@@ -53,9 +53,9 @@ export interface Collector {
   /** Number of runs that were not lost. */
   readonly finished: number;
   /**
-   * The result of the runs so far; at least one must have finished.
+   * Returns the result of the runs so far. At least one run must have finished.
    *
-   * @param interrupted there should have been more runs
+   * @param interrupted whether the experiment was stopped before all runs were done
    * @param findsCause whether to repeat the shown run with fewer faults; by default unless interrupted
    */
   conclude(interrupted?: boolean, findsCause?: boolean): Experiment;
@@ -146,7 +146,9 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
   };
 }
 
-/** Maximum number of repeated runs; after eight halvings, a window of two seconds is down to eight milliseconds. */
+/**
+ * Maximum number of times that the traced window is halved. Eight halvings reduce two seconds to eight milliseconds.
+ */
 const NARROWINGS_MAX = 8;
 
 /**

@@ -8,7 +8,10 @@ import type { Focus } from '../sim/spans/timeline/relevance.js';
 import { isSystem } from './is-system.js';
 import { type Models, type Simulated, type SimulateOptions, simulate } from './simulate.js';
 
-/** Like `simulate`, with the same record. `system` follows only scenarios that are systems; `spans` follows any. */
+/**
+ * Like `simulate`, and returns the same record, but also traces spans. The mode `system` traces only scenarios that get
+ * the system view; the mode `spans` traces every scenario.
+ */
 export function simulateAndFollow(
   scenario: Scenario,
   models: Models,

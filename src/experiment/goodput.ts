@@ -10,7 +10,7 @@ import type { Expectation } from '../scenario/expectations/index.js';
 export interface Goodput {
   offered: number;
   succeeded: number;
-  /** Succeeded within the latency bound. */
+  /** The number of operations that succeeded within the latency bound. */
   good: number;
 }
 

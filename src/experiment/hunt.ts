@@ -21,7 +21,7 @@ import type { Models } from './simulate.js';
 export interface Found {
   readonly signature: string;
   readonly explanation: string;
-  /** In order; the first one is explained and shrunk. */
+  /** The seeds that had this failure, in order. The failure of the first seed is explained and shrunk. */
   readonly seeds: string[];
   /** The time by which the failure had occurred in the run with the first seed. */
   readonly at: Instant;

@@ -2,7 +2,7 @@
 import { formatCount } from '../analysis/format.js';
 import { type Verdict, worst } from '../analysis/verdict.js';
 
-/** `interrupted after 2 of 20 runs, which passed` */
+/** Describes an interruption, for example `interrupted after 2 of 20 runs, which passed`. */
 export const interruptedText = (done: number, requested: number, verdict?: Verdict): string =>
   `interrupted after ${formatCount(done)} of ${formatCount(requested, 'run')}${verdict === 'pass' ? ', which passed' : ''}`;
 

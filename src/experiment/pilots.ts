@@ -3,7 +3,10 @@ import type { Point } from './run-one.js';
 import { type Runner, runAll } from './runs.js';
 import { needsPilots, PILOTS, type Pilot, settleWarmUp } from './warm-up.js';
 
-/** The points with their detected warm-up; unchanged if they need no pilots, or if interrupted. */
+/**
+ * Returns the points with their detected warm-up. They are unchanged if they need no pilot runs, or after an
+ * interruption.
+ */
 export async function warmedUp<P extends Point>(
   points: readonly P[],
   seeds: readonly string[],

@@ -1,12 +1,12 @@
 /**
  * Decides whether the means of a scenario are known precisely enough.
  *
- * Uses each client group's mean latency, or without clients each station's mean sojourn time: the half-width of its 95
- * % interval over the runs, relative to the mean.
+ * Precision is the half-width of the 95 % interval over the runs, relative to the mean. It is computed for each client
+ * group's mean latency or, if there are no clients, for each station's mean response time.
  *
- * Checking after every run would stop too early, whenever the interval happens to be narrow. So it checks after {@link
- * RUNS_MIN} runs, and then after the number of runs that those predict. If a backlog grows, or more runs of this length
- * would not help, it gives up and recommends a longer duration.
+ * Checking after every run would stop too early, whenever the interval happens to be narrow. The first check therefore
+ * comes after {@link RUNS_MIN} runs, and the next after the number of runs that the first runs predict to be needed. If
+ * a backlog grows, or more runs of this length would not help, the check gives up and recommends a longer duration.
  *
  * Source: Law, Simulation Modeling and Analysis, 5th ed., §9.4.1 (relative precision).
  */
@@ -28,7 +28,7 @@ export const RUNS_MIN = LONGER_RUNS;
 
 /** A metric and its precision. */
 export interface Precision {
-  /** `mean latency of app`. */
+  /** The name of the metric, such as `mean latency of app`. */
   readonly what: string;
   /** Half-width of the interval relative to the mean; `null` if unknown. */
   readonly relative: number | null;
@@ -47,10 +47,10 @@ export interface PrecisionWatch {
   readonly longer: Duration | undefined;
 }
 
-/** Plans slightly more runs than predicted, because the spread may turn out larger. */
+/** The predicted number of runs is multiplied by this margin, because the spread may turn out larger. */
 const MARGIN = 1.2;
 
-/** `loads`: of stations, as stated in the scenario; see `steadiness.ts`. */
+/** `loads` holds the load of each station as stated in the scenario; see `steadiness.ts`. */
 export function watchPrecision(
   scenario: Scenario,
   ratio: number,
@@ -149,7 +149,7 @@ function watchStations(scenario: Scenario): Watch {
   };
 }
 
-/** From the rows with means over all customers. */
+/** Reads the precision of each station from the rows that hold its mean over all customers. */
 export function precisionOfStations(rows: readonly Row[]): readonly Precision[] {
   return rows
     .filter((row) => row.metric === 'sojourn' && row.quantile === undefined && row.operation === 'all')

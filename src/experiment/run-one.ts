@@ -74,7 +74,10 @@ export function runJob(
   return { kind: 'pilot', seed, pilot: pilot(scenario, models, seed) };
 }
 
-/** Expectations of families contain functions, which cannot be sent between threads. Shrinking runs the case again. */
+/**
+ * Removes expectations from an outcome, because they may contain functions, which cannot be sent between threads.
+ * Shrinking recovers them by running the case again.
+ */
 const portable = (outcome: CaseOutcome): CaseOutcome =>
   outcome.failures.length === 0
     ? outcome

@@ -16,10 +16,10 @@ export interface ScenarioRequest extends SeedOptions, Pick<ExperimentOptions, 'f
   readonly sensitivity?: boolean;
 }
 
-/** `undefined` if it was interrupted before the first run ended. */
+/** The finished experiment, or `undefined` if it was interrupted before the first run ended. */
 export type Ran = (Experiment & { readonly scenario: Scenario }) | undefined;
 
-/** How often the duration may be increased; each time it is estimated from the last runs. */
+/** Maximum number of times that the duration is increased. Each new duration is estimated from the latest runs. */
 const LONGER_MAX = 4;
 
 /**

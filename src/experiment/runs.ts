@@ -29,7 +29,8 @@ export interface Executor {
   /** Number of workers, if it is a fleet. */
   readonly workers?: number;
   /**
-   * Rejects for bugs in Foretell and for workers that cannot be used; a run that crashes its thread has the outcome `lost`.
+   * Executes one job. The promise rejects only for a bug in Foretell or an unusable worker. A run that crashes its
+   * thread has the outcome `lost`.
    *
    * @param isOver true after Ctrl-C or the time limit; a fleet without workers then drops its runs
    */
@@ -76,7 +77,10 @@ export interface Work<P extends Point = Point> {
   readonly before?: () => string;
 }
 
-/** Maximum number of runs started after the oldest one in progress, because their outcomes wait in memory. */
+/**
+ * Maximum number of runs started after the oldest unfinished run. The limit exists because their outcomes wait in
+ * memory.
+ */
 export const AHEAD_MAX = 100;
 
 interface Ended<K extends Outcome['kind'], P extends Point> {
@@ -151,7 +155,7 @@ export async function* summariesOf(
   seeds: readonly string[],
   runner: Runner,
 ): AsyncGenerator<FinishedRun['summary'], void, void> {
-  // Part of a longer experiment, so threads pay off even for a few seeds.
+  // These runs are part of a longer experiment, so worker threads are worthwhile even for a few seeds.
   const work = { label: point.name, jobs: seeds.map((seed) => ({ point, seed })), runs: undefined };
   for await (const { outcome } of runAll('finished', work, runner))
     if (outcome.kind === 'finished') yield outcome.summary;

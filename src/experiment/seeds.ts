@@ -3,19 +3,19 @@
 import { firstFew } from '../kernel/text.js';
 import type { Setting } from '../scenario/settings.js';
 
-/** An ordered list of unique seeds, computed on demand. Arrays qualify. */
+/** An ordered list of unique seeds, which may be computed on demand. An array satisfies this interface. */
 export interface Seeds {
   readonly length: number;
   at(index: number): string | undefined;
 }
 
-/** Seed of the i-th run, from 0: a number counts up, other text gets `/2`, `/3`, … */
+/** The seed of the run at `index`, from 0. A numeric seed is incremented; any other seed gets a suffix `/2`, `/3`, … */
 export function seedAt(first: string, index: number): string {
   if (index === 0) return first;
   return /^\d{1,15}$/.test(first) ? String(Number(first) + index) : `${first}/${index + 1}`;
 }
 
-/** Index of the seed among those that start at `first`, from 0; -1 if it is not one. Inverse of {@link seedAt}. */
+/** The position of `seed` in the sequence that starts at `first`, or -1 if it is absent. Inverse of {@link seedAt}. */
 export function seedIndex(first: string, seed: string): number {
   const index = /^\d{1,15}$/.test(first)
     ? Number(seed) - Number(first)
@@ -23,7 +23,7 @@ export function seedIndex(first: string, seed: string): number {
   return index >= 0 && Number.isSafeInteger(index) && seedAt(first, index) === seed ? index : -1;
 }
 
-/** Every `of`-th of `count` seeds, starting with number `shard`, from 1. */
+/** The seeds of one shard: the `count` seeds are dealt in turn to `of` shards, which are numbered from 1. */
 export function shardOf(first: string, count: number, shard = 1, of = 1): Seeds {
   const length = Math.max(0, Math.ceil((count - (shard - 1)) / of));
   const at = (index: number) =>
@@ -34,7 +34,7 @@ export function shardOf(first: string, count: number, shard = 1, of = 1): Seeds 
 /** Maximum number of seeds listed in a sentence; the rest are counted. */
 const NAMED_MAX = 5;
 
-/** `seed 4`, `seeds 1, 4, 7`, `seeds 1, 2, 3, 4, 5 and 15 more`. */
+/** Formats seeds for a sentence: `seed 4`, `seeds 1, 4, 7`, `seeds 1, 2, 3, 4, 5 and 15 more`. */
 export function seedList(seeds: readonly string[]): string {
   return `${seeds.length === 1 ? 'seed' : 'seeds'} ${firstFew(seeds, NAMED_MAX)}`;
 }

@@ -53,7 +53,7 @@ export type { Models };
 
 export interface SimulateOptions {
   readonly seed: string;
-  /** The event queue. Both give the same record. Default `fast`. */
+  /** The implementation of the event queue. Both implementations give the same record. The default is `fast`. */
   readonly queue?: 'fast' | 'heap';
   readonly shuffleTies?: boolean;
   /** Freezes messages and disk records, to detect models that share state. */
@@ -70,7 +70,7 @@ export interface SimulateOptions {
 
 /** Receives operations as they happen. Instants in ns. */
 export interface Watcher {
-  /** An operation should start at this instant; returning true ends the run. */
+  /** Called with the intended start time of each operation. Returning true ends the run. */
   began(intendedAt: Instant): boolean;
   /** Called when an operation of that client group succeeds, or a customer of that station has been served. */
   ended(of: string, latency: Duration, endedAt: Instant): void;
@@ -188,7 +188,7 @@ function rulesOf({ groups }: World): RunRecord['rules'] {
   return all;
 }
 
-/** Adds to each station which moments of its times exist. */
+/** Records for each station which statistical moments (mean, variance, …) of its times are finite. */
 function withMoments(
   stations: readonly StationMetrics[],
   scenario: Scenario,
@@ -245,7 +245,7 @@ function warmUpUntil(world: World, warmUp: Instant): void {
   kernel.schedule(warmUp, over, 0, 0, undefined);
 }
 
-/** Reports customers of all stations to the watcher, if there are no clients. */
+/** If the scenario has no clients, reports the customers of all stations to the watcher. */
 function watched(watchFor: WatchFor, watcher: Watcher | undefined, world: () => World): WatchFor {
   if (watcher === undefined) return watchFor;
   return (clock, group, members, resource) => {

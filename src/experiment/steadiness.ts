@@ -36,11 +36,14 @@ export type Steadiness =
    */
   | ({ readonly kind: 'growing'; readonly why: string | undefined } & Backlog)
   /**
-   * A backlog has built up, and only runs of the duration `needs` may show whether it keeps growing. `isChanging`: load or
-   * faults change until near the end of the run.
+   * A backlog has built up, and runs must last for `needs` to show whether it keeps growing. `isChanging` is true if
+   * the load or the faults change until near the end of the run.
    */
   | ({ readonly kind: 'unclear'; readonly needs: Duration; readonly isChanging: boolean } & Backlog)
-  /** Each run needs the duration `needs` for quantiles up to p99, because of the queue `slowest`. */
+  /**
+   * The runs are too short. To determine quantiles up to p99, each run must last for `needs`, because of the queue
+   * `slowest`.
+   */
   | { readonly kind: 'too short'; readonly needs: Duration; readonly slowest: Queue }
   /** Load or system change by design, so the metrics describe only these runs. */
   | { readonly kind: 'changing'; readonly why: string };
@@ -56,7 +59,7 @@ export interface Backlog extends Pick<Queue, 'resource' | 'servers'> {
   readonly from: number;
   readonly to: number;
   readonly perSecond: number;
-  /** Work per second that arrived, and that was completed. */
+  /** The work per second that arrived, and the work per second that was completed. */
   readonly offered: number;
   readonly completed: number;
   /** Whether this follows from the scenario itself, and not only from measurements. */
@@ -66,10 +69,13 @@ export interface Backlog extends Pick<Queue, 'resource' | 'servers'> {
 /** How reliable the metrics of a client group or station are. */
 export interface Worth {
   readonly growing: boolean;
-  /** Equivalent number of independent observations; `undefined` without stations, 0 if runs are too short. */
+  /**
+   * The equivalent number of independent observations. It is `undefined` without stations, and 0 if runs are too short.
+   */
   readonly independent: number | undefined;
   /**
-   * Estimates for runs that are too short: independent observations, and the share by which their values are too low.
+   * Rough estimates for runs that are too short: the number of independent observations, and the share by which the
+   * measured values are too low.
    */
   readonly rough: { readonly independent: number; readonly missing: number };
   /** For a station: whether its queue has reached the steady state after starting empty. */
@@ -99,9 +105,9 @@ export interface SteadinessWatch {
 
 /** Safety margin of estimated durations. */
 const MARGIN = 1.25;
-/** Maximum factor by which an estimate from a short run may lengthen it. */
+/** Maximum factor by which runs are lengthened on the basis of an estimate from a short run. */
 const FARTHEST = 100;
-/** 100 days, because virtual time ends after 104. */
+/** The longest duration to recommend is 100 days, because virtual time ends after 104 days. */
 const LONGEST: Duration = 100 * 86_400 * SECOND;
 
 /** The factor by which runs are lengthened if a trend is unclear. It doubles the trend's significance. */
@@ -113,7 +119,7 @@ const STEADY: Worth = {
   rough: { independent: Infinity, missing: 0 },
 };
 
-/** `loads`: of stations by node group, as stated in the scenario, if known. */
+/** `loads` holds the load of each node group's stations as stated in the scenario, if it is known. */
 export function watchSteadiness(
   scenario: Scenario,
   loads: ReadonlyMap<string, StatedQueue>,
@@ -147,7 +153,7 @@ export function watchSteadiness(
       const isKnown = stated?.bounded === true || stated?.load !== undefined || closed || station.dropped > 0;
       return trend === 'unclear' && !isKnown && trendOf(sums) !== 'none' ? sums : [];
     });
-  // The changes may be the reason for such a growth, so it is never certain.
+  // The changes in load or faults may explain growth at the end of a run, so such growth is never reported as certain.
   const growingAtEnd = () =>
     finals
       .flatMap(({ sums }) => [...sums.values()])
@@ -261,7 +267,7 @@ export function watchSteadiness(
   };
 }
 
-/** For runs that are only compared with equally short ones. */
+/** Treats runs of any length as steady. It is used for runs that are compared only with equally short runs. */
 export const ANY_LENGTH: SteadinessWatch = {
   add() {},
   steadiness: { kind: 'steady' },

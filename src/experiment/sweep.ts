@@ -70,7 +70,7 @@ export interface SweepParts extends Omit<Provenance, 'seeds'>, Pick<SweepResult,
   readonly limits?: SweepResult['limits'];
 }
 
-/** Maximum number of points that are not listed, but named with their reasons. */
+/** Maximum number of unlisted points that the result still names, together with their reasons. */
 const FAILING_MAX = 100;
 
 /** Builds the result of a sweep. If points are missing, the verdict is at best inconclusive. */

@@ -39,7 +39,10 @@ export const NO_THEORY: ScenarioTheory = {
   holds: () => undefined,
 };
 
-/** `quantiles`: of waiting and sojourn times that may be requested. */
+/**
+ * Computes the predictions for a scenario. `quantiles` lists the quantiles of waiting and response times that may be
+ * requested.
+ */
 export function theoryOf(scenario: Scenario, models: Models, quantiles: readonly number[]): ScenarioTheory {
   const { faults, network } = scenario;
   const perfect =

@@ -1,9 +1,9 @@
 /**
  * Detects the end of the warm-up with a few pilot runs, if the scenario does not state it.
  *
- * All runs get the same cut. If each run chose its own, busy periods would be removed as transients, and results would
- * be too good; see `stats/warm-up.ts`. Pilots use the first seeds, so the cut depends only on the scenario and its
- * seeds.
+ * The same warm-up is removed from all runs. If each run chose its own, busy periods would be removed as transients,
+ * and results would be too good; see `stats/warm-up.ts`. Pilot runs use the first seeds, so the warm-up depends only on
+ * the scenario and its seeds.
  */
 
 import { type BatchSeries, createBatchSeries, recordObservation } from '../analysis/stats/batch-series.js';
@@ -20,7 +20,9 @@ export const PILOTS = 5;
 export interface Pilot {
   /** Latencies by client group, or sojourn times by station, in order of completion. */
   readonly series: ReadonlyMap<string, BatchSeries>;
-  /** When the last operation of a warm-up by count arrived, if it did. */
+  /**
+   * If the warm-up is a number of operations, the time at which the last of them arrived; `undefined` if it never did.
+   */
   readonly reachedAt: Instant | undefined;
 }
 
@@ -52,7 +54,10 @@ export function pilot(scenario: Scenario, models: Models, seed: string): Pilot {
   return { series, reachedAt };
 }
 
-/** The scenario with the warm-up that the pilots determine: those of the first seeds that were not lost, in order. */
+/**
+ * Returns the scenario with the warm-up that the pilot runs determine. `pilots` holds the runs of the first seeds, in
+ * order, without lost runs.
+ */
 export function settleWarmUp(scenario: Scenario, pilots: readonly Pilot[]): Scenario {
   const { warmUpBy, duration } = scenario;
   invariant(needsPilots(scenario), 'pilots are for a warm-up that is not known');
@@ -63,7 +68,7 @@ export function settleWarmUp(scenario: Scenario, pilots: readonly Pilot[]): Scen
   return { ...scenario, warmUp: at, warmUpBy: { ...warmUpBy, found } as Scenario['warmUpBy'] };
 }
 
-/** The same, with pilots run in this thread. */
+/** Like {@link settleWarmUp}, but first executes the pilot runs in this thread. */
 export function withWarmUp(scenario: Scenario, models: Models, seeds: readonly string[]): Scenario {
   if (!needsPilots(scenario)) return scenario;
   return settleWarmUp(
@@ -77,14 +82,14 @@ interface Cut {
   readonly found: WarmUpFound;
 }
 
-/** The cut of the slowest pilot. */
+/** Ends the warm-up when the slowest pilot run reached the required number of operations. */
 function cutByCount(pilots: readonly Pilot[]): Cut {
   const instants = pilots.flatMap(({ reachedAt }) => reachedAt ?? []);
   if (instants.length === 0 || instants.length < pilots.length) return { at: 0, found: 'too few' };
   return { at: instants.reduce((latest, at) => Math.max(latest, at), 0), found: 'found' };
 }
 
-/** The latest cut of all client groups and stations. */
+/** Ends the warm-up at the latest MSER truncation point of any client group or station. */
 function cutByMser(pilots: readonly Pilot[]): Cut {
   const names = [...new Set(pilots.flatMap(({ series }) => [...series.keys()]))];
   const cuts = names.map((name): Cut => {

@@ -20,10 +20,13 @@ const YEAR = 365 * 24 * 60 * MINUTE;
 const RECOVERED = 0.9;
 const LAST_WINDOWS = 3;
 
-/** Windows by run. */
+/** The goodput in each time window of each run. */
 type Runs = readonly (readonly Goodput[])[];
 
-/** `undefined` if there is no goodput even without the faults, or if a run is lost or interrupted. */
+/**
+ * Estimates the minutes lost per year. Returns `undefined` if there is no goodput even without the faults, or if a run
+ * is lost or interrupted.
+ */
 export async function lossPerYear(
   point: Point,
   seeds: readonly string[],

@@ -7,9 +7,10 @@ import type { Steadiness } from '../steadiness.js';
 import type { Pooled } from './pool.js';
 
 /**
- * Corrects the verdict on a model's measure or a keyword expectation; `long-run.ts` does so for clients and stations.
- * An expectation about a group that feeds or drains the backlog fails. A measure of the same group is inconclusive,
- * because the model does not declare whether it includes the wait in that queue.
+ * Corrects the verdict on a model's measure or a keyword expectation when a backlog grows. (`long-run.ts` corrects the
+ * verdicts on clients and stations.) An expectation about a group that feeds or drains the backlog fails. A bound on a
+ * measure of that group is inconclusive, because the model does not declare whether the measure includes the wait in
+ * that queue.
  */
 export function behindBacklog(
   expectation: Expectation,

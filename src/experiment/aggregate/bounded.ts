@@ -1,4 +1,4 @@
-/** The metric of each bounded expectation over all runs, with its interval, and its row. */
+/** Computes the value, confidence interval and result row of each metric that an expectation puts a bound on. */
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { type Measure, measure } from '../../analysis/metrics/measure.js';
 import type { MetricResult, Row } from '../../analysis/results/result.js';
@@ -80,7 +80,7 @@ export function estimated(
   around = (finite: number) => intervalOverRuns(metric, finite, evaluations),
 ): Estimated {
   if (value === undefined) return NONE;
-  // JSON has no `Infinity`.
+  // An infinite value is reported as missing, because JSON cannot represent `Infinity`.
   if (!Number.isFinite(value)) return { ...NONE, missing: 'failed', at_least_ms: 0 };
   const { scale } = UNITS[metric.unit];
   const interval = around(value);
@@ -103,7 +103,10 @@ export function besideOf(measured: Measure): Pick<Row, 'missing' | 'at_least_ms'
   return { succeeded: measured.succeeded! };
 }
 
-/** No interval unless every run has a value, because the others would be a biased sample. */
+/**
+ * Computes a confidence interval only if every run has a value. Otherwise the runs with a value would be a biased
+ * sample.
+ */
 function intervalOverRuns(
   { isMaximum }: BoundedMetric,
   value: number,

@@ -22,7 +22,7 @@ const NS_PER_MS = 1e6;
 const NS_PER_S = 1e9;
 const ALL = 'all';
 
-/** Omits quantiles for which a time window, or the whole, has too few operations. */
+/** Builds the chart data. A quantile is omitted if its time window, or the whole run, has too few operations. */
 export function chartsOf(
   scenario: Pick<Scenario, 'clients'>,
   estimates: readonly Estimate[],
@@ -38,7 +38,7 @@ export function chartsOf(
   };
 }
 
-/** A point of a latency curve: of clients, or of stations if there are no clients. */
+/** A point on the latency curve of a client group, or of a station if the scenario has no clients. */
 function pointOf(
   { statistic, value, ciLow, ciHigh, missing }: Estimate,
   { clients }: Pick<Scenario, 'clients'>,
@@ -102,7 +102,7 @@ function latencyOverTime({ clients }: Pick<Scenario, 'clients'>, merged: Metrics
   );
 }
 
-/** Includes zeros, because gaps matter, but no line for outcomes that never occurred. */
+/** Outcome rates over time. Windows with a rate of zero are included, but outcomes that never occurred are omitted. */
 export function throughputOverTime(
   { clients }: Pick<Scenario, 'clients'>,
   merged: Metrics,

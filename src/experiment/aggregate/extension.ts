@@ -1,4 +1,4 @@
-/** The note that runs continued noticeably after their duration, and why. */
+/** Builds the note which reports that runs continued noticeably beyond their configured duration, and why. */
 import { formatDuration } from '../../analysis/format.js';
 import type { Result } from '../../analysis/results/result.js';
 import type { Instant } from '../../kernel/time.js';

@@ -15,7 +15,7 @@ export function inTheLongRun(bound: Bound, evaluated: Evaluation, runs: Steadine
   const why = untrusted(bound, runs);
   const { value, verdict, observed } = evaluated;
   if (why === undefined || why === 'too few' || value === undefined || value === Infinity) return evaluated;
-  // The bound is violated for another reason: failed operations.
+  // Keep the verdict if it is inconclusive or was decided by failed operations rather than by the value.
   if (verdict === 'inconclusive' || (verdict === 'pass') !== holds(bound, value)) return evaluated;
   if (why === 'growing') return whileGrowing(bound, evaluated, runs);
   const { low, high } = rangeOf(bound, value, runs);

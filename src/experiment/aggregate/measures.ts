@@ -26,14 +26,17 @@ import { sampleOfMeasure } from './shares.js';
 /** Measures of one run. */
 export type Measured = readonly MeasureRecord[];
 
-/** Quantiles of a distribution's curve. */
+/** The quantiles at which the curve of a distribution is plotted. */
 const CURVE = Array.from({ length: 99 }, (_, i) => (i + 1) / 100).concat([0.995, 0.999]);
 const TABLE: readonly number[] = [0.5, 0.9, 0.99, 1];
-/** Minimum number of values beyond a quantile, as for latencies. */
+/** A quantile is reported only if at least this many values lie beyond it. Latencies follow the same rule. */
 const BEYOND = 5;
 const NS_PER_MS = 1e6;
 
-/** Rows by measure: its mean (quantile `null`), and quantiles unless it is a share. `isSteady`: see `shares.ts`. */
+/**
+ * Builds the rows of each measure: one for the mean (with quantile `null`) and, unless the measure is a share, one per
+ * quantile. `isSteady` is explained in `shares.ts`.
+ */
 export function measureRows(runs: readonly Measured[], isSteady = true): readonly MeasureRow[] {
   return series(runs).flatMap(({ of, key, measure, unit, perRun, theory, after }) => {
     const all = sorted(pooled(perRun));
@@ -122,7 +125,7 @@ export function tableRows(measures: readonly MeasureRow[], runs: number): readon
     );
 }
 
-/** The largest value of all runs, as quantile 1, of each measure whose maximum has a bound. */
+/** For each measure whose maximum has a bound, builds a row with the largest value of all runs, as quantile 1. */
 export function maximumRows(
   runs: readonly Measured[],
   expectations: readonly Expectation[],

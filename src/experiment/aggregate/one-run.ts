@@ -1,5 +1,5 @@
 /**
- * Confidence intervals from a single run, by its time windows after the warm-up.
+ * Computes confidence intervals from a single run, using its time windows after the warm-up as samples.
  *
  * The stations show whether the run is long enough for this (`steadiness.ts`). Without stations, there is an interval
  * only if neighbouring windows are uncorrelated; see `stats/batches.ts`. For metrics without windows, the interval
@@ -22,14 +22,15 @@ import { independentMean, independentQuantile } from '../../analysis/stats/indep
 import type { Interval } from '../../analysis/stats/interval.js';
 import { type Tails, timesOf } from './tails.js';
 
-/** With fewer operations or customers, most windows are empty. */
+/** Minimum number of operations or customers. With fewer, most time windows would be empty. */
 const OBSERVATIONS_MIN = 200;
 
 export interface OneRun {
   readonly merged: Metrics;
   readonly tails: Tails;
   /**
-   * Number of independent observations in the run, if its stations show it; the run is then long enough for windows.
+   * The number of independent observations in the run, estimated from its stations. If it is defined, the run is long
+   * enough to be split into time windows.
    */
   readonly independent: number | undefined;
 }
@@ -72,7 +73,7 @@ function ofStation(
   longEnough: boolean,
 ): BatchedInterval | undefined {
   const measured = station && metrics.stations.get(stationKey(of, station.resource));
-  // Windows contain only sums, without classes or quantiles.
+  // Time windows store only sums, so they give no interval for a single class of customers or for a quantile.
   if (station === undefined || measured === undefined || operation !== undefined) return undefined;
   const { servers } = measured;
   const windows = wholeWindows(metrics, measured.windows);
@@ -93,7 +94,7 @@ function ofStation(
   }
 }
 
-/** The interval for a sample of this many independent customers. */
+/** Computes the interval as if the run were a sample of `independent` independent customers. */
 function asIndependent(what: What, value: number, { merged, independent }: OneRun): Interval | undefined {
   if (independent === undefined) return undefined;
   const { metric } = what;

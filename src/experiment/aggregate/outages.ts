@@ -9,7 +9,7 @@ import { partsOf } from './statistics.js';
 
 /** The longest outage of a run, by client group and operation. */
 export type LongestOutages = readonly (Pick<Outages, 'client' | 'operation'> & {
-  /** `undefined` without operations. */
+  /** The length of the longest outage, or `undefined` if there were no operations. */
   readonly longest: Duration | undefined;
 })[];
 
@@ -17,8 +17,8 @@ const ALL = 'all';
 const NS_PER_MS = 1e6;
 
 /**
- * Two rows for each client group and operation, in ms: `longest outage`, the mean over the runs' longest outages with
- * its interval, and `worst outage`, the maximum, without one.
+ * Builds two rows for each client group and operation, in ms. `longest outage` is the mean of each run's longest
+ * outage, with a confidence interval. `worst outage` is the maximum over all runs, and has no interval.
  */
 export function outageRows(
   { clients }: Pick<Scenario, 'clients'>,
@@ -32,7 +32,7 @@ export function outageRows(
       });
       const known = lengths.length > 0;
       const worst = lengths.reduce((max, each) => Math.max(max, each), 0);
-      // Runs without operations have no value; the others would be a biased sample.
+      // Give no interval if some run had no operations, because the remaining runs would be a biased sample.
       const interval = lengths.length === runs.length ? meanInterval(lengths) : undefined;
       const row = (metric: string, value: number): Row => ({
         metric,

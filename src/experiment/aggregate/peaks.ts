@@ -12,8 +12,8 @@ import { nameOfStation } from './statistics.js';
 const APART = 1.1;
 
 /**
- * One row for each station whose busiest time window is much busier than the mean, over all runs. None if load and
- * system stay the same, because then windows differ only by chance.
+ * Builds one row for each station whose busiest time window is much busier than its mean over all runs. There are no
+ * rows if the load and the system are constant, because windows then differ only by chance.
  */
 export function peakRows(scenario: Scenario, { stations, runs, ...windowed }: Metrics): readonly Row[] {
   if (changeOf(scenario) === undefined) return [];

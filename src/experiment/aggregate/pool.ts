@@ -90,7 +90,7 @@ function poolMetric(
 ): Pooled {
   const { text, metric } = bound;
   const { verdict, checked, reason } = pooled;
-  // Further runs may contain a larger maximum, or the first failure.
+  // Such a result describes only these runs: further runs may contain a larger maximum, or the first failure.
   const isOfTheseRuns = metric.kind === 'max' || (isUniform(share) && isAbsolute(bound));
   const scope = heard.length === 1 ? 'this run' : 'these runs';
   const observed = pooled.observed + (verdict === 'pass' && isOfTheseRuns ? `, in ${scope} only` : '');
@@ -122,9 +122,9 @@ function poolRuns(expectation: Expectation, heard: readonly Heard[]): Pooled {
 }
 
 /**
- * Pools an expectation that passed in all runs, and lists rules that were never tested. Those do not change the
- * verdict, because a scenario cannot test every rule. An expectation that names a rule does fail if it was never
- * tested.
+ * Pools an expectation that passed in all runs, and lists the rules that were never tested. Untested rules do not
+ * change the verdict, because a scenario cannot test every rule. However, an expectation that names a rule fails if
+ * that rule was never tested.
  */
 function poolPassed(expectation: Expectation, evaluations: readonly Heard[], checked: number): Pooled {
   const [one, ...others] = evaluations.map(({ evaluation }) => evaluation.untested);

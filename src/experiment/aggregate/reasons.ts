@@ -21,7 +21,7 @@ export interface Reason {
   readonly text: string;
 }
 
-/** Facts about one run that can be reasons. */
+/** The facts about one run from which the reasons for the verdict are derived. */
 export interface RunFacts {
   readonly seed: string;
   readonly stopped: string | undefined;
@@ -31,7 +31,9 @@ export interface RunFacts {
 
 export interface Outcome {
   readonly verdict: Verdict;
-  /** Worst first, then in the order of expectations, rules, clients, faults, stops, losses. */
+  /**
+   * Sorted by severity, worst first, and then by source: expectations, rules, clients, faults, stopped runs, lost runs.
+   */
   readonly reasons: readonly Reason[];
 }
 
@@ -44,7 +46,7 @@ export function outcomeOf(
 ): Outcome {
   const rules = brokenRules([...expect, ...evaluate], runs);
   const reasons = [
-    // After an exception, all other problems of the run are its consequences.
+    // Exceptions are listed first, because all other problems of such a run are consequences of the exception.
     ...rules.filter(({ rule }) => rule === 'no-exception'),
     ...pooled.flatMap(ofExpectation),
     ...rules.filter(({ rule }) => rule !== 'no-exception'),
@@ -67,7 +69,9 @@ function ofExpectation({ result, reason }: Pooled): Reason[] {
   return [{ verdict: result.verdict, text: `${result.text}: ${reason ?? result.observed}` }];
 }
 
-/** Violated rules that no expectation names; for the others the expectation is the reason. */
+/**
+ * Reports violated rules that no expectation names. A rule that an expectation names is reported by that expectation.
+ */
 function brokenRules(
   expectations: readonly Expectation[],
   runs: readonly RunFacts[],

@@ -5,7 +5,7 @@ import { stationKey } from '../../analysis/metrics/station.js';
 import type { ResourceResult } from '../../analysis/results/result.js';
 import { SECOND } from '../../kernel/time.js';
 
-/** The busiest first, then plain queues. */
+/** Lists the resources in order of decreasing utilisation, followed by the plain queues. */
 export const resourceResults = (metrics: Metrics): readonly ResourceResult[] =>
   resourcesIn(metrics)
     .filter(({ time, offered, waiting, busy }) => time > 0 && offered + waiting + busy > 0)

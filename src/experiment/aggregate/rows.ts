@@ -1,5 +1,5 @@
 /**
- * The rows of results: one metric each, over all runs.
+ * Builds the rows of a result. Each row holds one metric, aggregated over all runs.
  *
  * Latencies, rates and ratios come from merged metrics. Counts (outcomes, events, counters) are means per run, so that
  * scenarios with different numbers of runs are comparable.
@@ -14,7 +14,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { RunSummary } from '../summary.js';
 import { type Estimate, nameOfStation, partsOf, type Reading } from './statistics.js';
 
-/** Data of a run that rows need: metric values by index, counts by name. */
+/** The data of one run from which rows are built: its metric values by index, and its counts by name. */
 export interface RunMetrics {
   readonly statistics: readonly Reading[];
   readonly counts: readonly Count[];
@@ -112,7 +112,7 @@ function groupOf(node: string): string {
   return slash < 0 ? node : node.slice(0, slash);
 }
 
-/** Means per run; a missing count is 0. */
+/** Builds rows with the mean of each count per run. A count that a run lacks is taken as 0. */
 function countRows(runs: readonly (readonly Count[])[]): readonly Row[] {
   const series = new Map<string, { readonly count: Count; readonly values: number[] }>();
   runs.forEach((counts, run) => {

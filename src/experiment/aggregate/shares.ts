@@ -1,5 +1,6 @@
 /**
- * Shares over all runs: their counts by run and time window, and the verdict on a bound.
+ * Handles metrics that are shares, such as an error rate: counts them by run and time window, and evaluates bounds on
+ * them.
  *
  * A bound passes or fails only if the one-sided 95 % confidence limit is on the same side as the estimate. Otherwise it
  * is inconclusive, and the reason says how many operations are needed.
@@ -67,7 +68,9 @@ export function sampleOfMeasure(perRun: readonly Sample[], isSteady: boolean): S
   return runs.every((run) => run !== undefined) ? sampleOf(runs, isSteady) : undefined;
 }
 
-/** No sample can prove a share of exactly 0 or 100 %, so such a bound describes the simulated runs only. */
+/**
+ * Whether the bound is exactly 0 or 100 %. No sample can prove such a bound, so it describes only the simulated runs.
+ */
 export const isAbsolute = ({ bound }: Compared): boolean => bound <= 0 || bound >= 1;
 
 /** Makes an evaluation inconclusive if the sample is too small for the bound. `noun`: what the sample counts. */

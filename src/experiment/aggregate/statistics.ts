@@ -29,7 +29,7 @@ export interface Metric {
   readonly what: What;
   /** Name of the metric in rows. */
   readonly metric: string;
-  /** Subject in rows: `what.of`, with the resource if the group has several. */
+  /** The subject shown in the row: `what.of`, plus the resource's name if the group has several resources. */
   readonly of: string;
   readonly unit: 'ms' | '1/s' | 'ratio' | 'count';
   /** Divisor that converts a measured value to the unit. */
@@ -70,8 +70,8 @@ const NS_PER_MS = 1e6;
 type Station = Pick<StationMetrics, 'group' | 'resource' | 'servers'>;
 
 /**
- * All metrics of a scenario: by client group, first for all operations and then for each; by station, first for all
- * customers and then for each class named like an operation.
+ * Lists all metrics of a scenario. Each client group has metrics for all operations together, then for each operation.
+ * Each station has metrics for all customers together, then for each class that is named after an operation.
  */
 export function metricsOf(
   scenario: Pick<Scenario, 'clients'>,
@@ -86,7 +86,7 @@ export function metricsOf(
   return [...clients, ...stations.flatMap((station) => metricsOfStation(station, stations, classes, curves))];
 }
 
-/** The parts of a client group that are reported: all operations (`undefined`), then each name if there are several. */
+/** The operations reported for a client group: `undefined` for all together, then each name if there are several. */
 export const partsOf = ({ operations }: Pick<ClientGroup, 'operations'>): readonly (string | undefined)[] =>
   operations.length === 1 ? [undefined] : [undefined, ...operations.map(({ f }) => f)];
 
@@ -112,8 +112,9 @@ export function readMetrics(statistics: readonly Metric[], metrics: Metrics): re
 }
 
 /**
- * Estimates over all runs: the value from merged metrics, and its interval from the differences between runs. No
- * interval unless every run has a value, because the others would be a biased sample.
+ * Estimates metrics over all runs. The value comes from the merged metrics, and its interval from the differences
+ * between runs. There is no interval unless every run has a value, because the runs with a value would be a biased
+ * sample.
  */
 export function estimate(
   metrics: readonly Metric[],
@@ -146,7 +147,7 @@ export interface Together {
   readonly steadiness: SteadinessWatch;
 }
 
-/** Values of a metric by run, in the metric's unit; fewer than runs if some have none. */
+/** The values of a metric by run, in the metric's unit. Runs without a value are left out. */
 export interface PerRun {
   readonly runs: number;
   readonly values: readonly number[];
@@ -195,7 +196,7 @@ function metricsOfOne(client: string, operation: string | undefined, mayAbort: b
   return [...quantiles, ...[...others, ...aborts].map((kind) => statistic({ kind }))];
 }
 
-/** For all customers, then by class: waiting and sojourn times. */
+/** Lists the waiting-time and response-time metrics of a station, first for all customers and then for each class. */
 function metricsOfStation(
   { group, resource, servers }: Station,
   all: readonly Station[],
@@ -229,7 +230,9 @@ function metricsOfStation(
   return [...whole, ...[undefined, ...classes].flatMap(times), ...curve];
 }
 
-/** Name in rows: the group for its first resource, which is the station; with the resource's name for any other. */
+/**
+ * The name of a station in rows. A group's first resource uses the group's name; other resources add their own name.
+ */
 export function nameOfStation(
   { group, resource }: Pick<Station, 'group' | 'resource'>,
   all: readonly Pick<Station, 'group' | 'resource'>[],

@@ -2,8 +2,9 @@
  * Data for the confidence intervals of quantiles: how many values of each run lie beyond a given one; see
  * `stats/pooled-quantile.ts`.
  *
- * Keeps a histogram per run and quantity. Beyond a thousand runs, neighbours are merged to limit memory; groups of runs
- * are as independent as runs. For a single run, its parts are used instead.
+ * Keeps one histogram per run and quantity. Beyond a thousand runs, consecutive runs are merged into groups to limit
+ * memory; the groups are still independent of each other. A single run is split into parts, which take the place of
+ * runs.
  */
 
 import {
@@ -21,7 +22,7 @@ import type { Interval } from '../../analysis/stats/interval.js';
 import { pooledQuantileInterval, type Tail } from '../../analysis/stats/pooled-quantile.js';
 import { countHolding } from '../../kernel/collect.js';
 
-/** Maximum number of runs, or groups of equally many runs. */
+/** Maximum number of histograms per quantity. Each covers one run, or an equally sized group of runs. */
 const GROUPS_MAX = 1024;
 
 export interface Tails {
@@ -34,14 +35,14 @@ export interface Tails {
   interval(what: What, quantile: number, longEnough?: boolean): Interval | undefined;
 }
 
-/** `quantities`: those whose quantiles will be requested. Their `metric` is ignored. */
+/** `quantities` lists the quantities whose quantiles will be requested. Their `metric` field is ignored. */
 export function createTails(quantities: readonly What[]): Tails {
   const kinds = new Map(quantities.map((what) => [keyOf(what), what]));
   let groups: (readonly Histogram[])[] = [];
   /** Runs of the group that is not complete yet. */
   let open: readonly Histogram[] | undefined;
   let [size, inOpen] = [1, 0];
-  /** The first run, until there is a second. */
+  /** The metrics of the first run, kept only until a second run is added. */
   let only: Metrics | undefined;
   /** Cached results by quantity, cleared by a new run. */
   let cached = new Map<string, Merged>();
@@ -85,9 +86,9 @@ function intervalIn(
   return found && { low: lows[candidates.indexOf(found.low)]!, high: found.high };
 }
 
-/** From this quantile on, values beyond it may come from few bursts. */
+/** For this quantile and higher ones, the values beyond the quantile may all come from a few bursts. */
 const FAR = 0.9;
-/** Minimum share and number of runs that must then have values beyond it. */
+/** For such a high quantile, the minimum share and number of runs that must have values beyond it. */
 const REACHING_SHARE = 0.5;
 const REACHING_MIN = 4;
 
@@ -112,7 +113,7 @@ function reachedByMany(
   );
 }
 
-/** Parts of a single run: neighbouring time windows after the warm-up. */
+/** Splits a single run into parts, each made of consecutive time windows after the warm-up. */
 function partsOf(metrics: Metrics, { of, operation }: What): readonly Histogram[] {
   return groupsOf(wholeWindows(metrics, windowsOf(metrics, of, operation))).map((windows) => {
     const all = createHistogram();

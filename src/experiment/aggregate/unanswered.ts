@@ -13,7 +13,10 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Pooled } from './pool.js';
 import type { Reason } from './reasons.js';
 
-/** Fails each group without a success, unless it has expectations (such as `errors(app) > 99%`) and none fails. */
+/**
+ * Fails each client group that has no successful operation. A group is exempt if it has expectations, such as
+ * `errors(app) > 99%`, and none of them fails.
+ */
 export function neverSucceeded(
   { clients, expect }: Pick<Scenario, 'clients' | 'expect'>,
   pooled: readonly Pooled[],

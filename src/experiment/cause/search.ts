@@ -1,15 +1,15 @@
 /**
- * Finds a smallest set of suspects whose removal removes a symptom, with a bounded number of trials.
+ * Finds a smallest set of suspected faults whose removal makes a symptom disappear, within a limited number of trials.
  *
- * Removes all suspects, puts back by halves those that are not needed, and then looks for a smaller set. It assumes that
- * a symptom which survives the removal of a set also survives the removal of a part of it. Compare A. Zeller and
- * R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE 28(2), 2002.
+ * The search removes all suspects, uses bisection to restore the suspects that need not be removed, and then looks for
+ * a smaller set. It assumes that a symptom which survives the removal of a set also survives the removal of any subset.
+ * Compare A. Zeller and R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE TSE 28(2), 2002.
  */
 import { numbersFrom } from '../../kernel/collect.js';
 
 /** Maximum number of trials. When it is reached, the smallest set so far is returned as incomplete. */
 export const TRIALS_MAX = 20;
-/** Maximum number of sets that are considered for a trial, with the same outcome. */
+/** Maximum number of sets that are considered for a trial. Reaching it also makes the result incomplete. */
 const CANDIDATES_MAX = 10_000;
 
 const FEW = 4;
@@ -20,7 +20,9 @@ export type Suspects = readonly number[];
 export interface Found {
   /** Empty if the symptom persists even with all suspects removed. */
   readonly removed: Suspects;
-  /** If one suspect is removed: the others whose removal alone is enough too. */
+  /**
+   * If `removed` has one suspect, this lists the other suspects whose removal alone also makes the symptom disappear.
+   */
   readonly alternatives: Suspects;
   readonly complete: boolean;
 }
@@ -49,7 +51,7 @@ export function smallestRemoval(
     const rest = removed.filter((each) => !part.includes(each));
     if (isEnough(rest)) removed = rest;
     else if (part.length > 1) {
-      // Later suspects first: of two that are both necessary, the earlier one remains.
+      // Restore later suspects first. If the symptom needs two faults, the earlier fault is then reported as the cause.
       putBack(part.slice(part.length >> 1));
       putBack(part.slice(0, part.length >> 1));
     }

@@ -18,7 +18,7 @@ export interface Findings {
 export interface Symptom {
   readonly kind: 'expectation' | 'invariant' | 'story';
   readonly text: string;
-  /** What the absence of the symptom means, to follow "without this fault, ". */
+  /** A phrase that describes the absence of the symptom. It completes the sentence "without this fault, …". */
   readonly absent: string;
   isIn(run: Findings): boolean;
 }
@@ -54,7 +54,7 @@ export const ofExpectation = (expectation: Expectation, index: number, original:
   absent: `${expectation.text} does not fail`,
   isIn(run) {
     const { verdict, checked, value } = run.evaluation(index);
-    // An expectation about faults has nothing to check without them, which is not the same failure.
+    // An expectation about faults also fails when it has nothing to check. That does not count as the original failure.
     if (verdict === 'fail') return checked > 0 || original.checked === 0;
     // One run may be too small a sample for a verdict that all runs together support.
     return (
@@ -75,7 +75,7 @@ function ofViolation(violation: ViolationRecord | undefined): Symptom | undefine
   };
 }
 
-/** The worst kinds first. */
+/** The kinds of timeline event that count as symptoms, worst first. */
 const SYMPTOMS: readonly TimelineEvent['kind'][] = [...OF_CLIENTS, 'backlog', 'breaker', 'failing'];
 
 const ABSENT: Partial<Record<TimelineEvent['kind'], (at: string) => string>> = {

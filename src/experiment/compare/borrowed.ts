@@ -1,6 +1,6 @@
 /**
- * Bounds on measures that only one of two designs states. Every run records its measures, so the other design is checked
- * against them afterwards, without a change to its runs or its verdict.
+ * When only one of two compared designs has a bound on a measure, the other design "borrows" that bound. Every run
+ * records its measures, so the borrowed bound is checked afterwards, without changing that design's runs or verdict.
  */
 import type { Result } from '../../analysis/results/result.js';
 import { withoutBound } from '../../scenario/expectations/keyword.js';

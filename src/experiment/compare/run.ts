@@ -15,7 +15,7 @@ import { precisionNote, type SeedOptions, seedsRequested, seedsText } from '../u
 
 export type Side = Pick<ComparedSide, 'name' | 'file' | 'settings'> & { readonly loaded: LoadedScenario };
 
-/** `undefined` if it was interrupted before the first pair was complete. */
+/** Runs the comparison. Returns `undefined` if it was interrupted before the first pair of runs was complete. */
 export async function compareScenarios(
   sides: Both<Side>,
   options: SeedOptions & { readonly report?: boolean },

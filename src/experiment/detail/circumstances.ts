@@ -11,7 +11,9 @@ import { aftermath } from './lasting-effects.js';
 const FAULTS_REPORTED_MAX = 3;
 const NODES_REPORTED_MAX = 4;
 
-/** Sentences; empty if the run has neither series nor faults. `node`: the node concerned. */
+/**
+ * Describes the state of the run around `node`, in sentences. The text is empty if the run has no series and no faults.
+ */
 export function circumstances(
   { series, faults }: Pick<RunRecord, 'series' | 'faults'>,
   at: Instant,
@@ -44,7 +46,7 @@ function valuesAt(series: readonly SeriesPoint[], at: Instant): readonly SeriesP
   for (const point of series) {
     if (point.at > at) continue;
     const key = JSON.stringify([point.node, point.series]);
-    // If a series is set to the same value again, its first time counts.
+    // If a series is set to its current value again, keep the time at which that value was first set.
     if (held.get(key)?.value !== point.value) held.set(key, point);
   }
   return [...held.values()];

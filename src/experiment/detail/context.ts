@@ -10,7 +10,7 @@ import { circumstances } from './circumstances.js';
 import { describeDoubleWrite } from './double-write.js';
 import { explainStaleRead, findStaleRead, type Owned } from './stale-read.js';
 
-/** Where a failure appears: the operations that have no valid order, or an instant and a node. */
+/** The location of a failure: either the operations that cannot be ordered consistently, or an instant and a node. */
 export interface Place {
   readonly window: readonly OperationRef[];
   readonly at: Instant | undefined;
@@ -18,7 +18,7 @@ export interface Place {
 }
 
 export interface FailureContext {
-  /** Sentences; empty if there is no context. */
+  /** Sentences that describe the context, or an empty string if there is none. */
   readonly context: string;
   readonly isStale: boolean;
 }

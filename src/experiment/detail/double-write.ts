@@ -1,7 +1,7 @@
 /**
  * Finds writes that took effect twice, because a client retried and the store did not deduplicate the request.
  *
- * Based on the order of versions that stores reported; only for operations that are part of a failure.
+ * The search uses the order of versions that stores reported, and covers only operations that are part of a failure.
  */
 
 import { sameJson } from '../../analysis/check/objects/value.js';
@@ -11,7 +11,10 @@ import { orderedVersions } from '../../analysis/history/version-order.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import type { Owned } from './stale-read.js';
 
-/** A sentence; empty if there is no such write, or it has nothing to do with these operations. */
+/**
+ * Describes a write that took effect twice. Returns an empty string if no such write concerns the operations in
+ * `about`.
+ */
 export function describeDoubleWrite({ clients, orders }: RunRecord, about: readonly Owned[]): string {
   for (const order of orders)
     for (const { key, twice } of orderedVersions(order)) {
@@ -23,7 +26,7 @@ export function describeDoubleWrite({ clients, orders }: RunRecord, about: reado
           .filter((each) => sameJson(each.key ?? null, key) && sameJson(writtenBy(each) ?? null, value))
           .map(({ process }) => `${name}#${process}`),
       );
-      // Two writes with the same value are no duplicate.
+      // If two separate operations wrote this value, its second appearance is not a duplicate.
       if (writers.length !== 1) continue;
       return (
         `The write of ${JSON.stringify(value)} to key ${JSON.stringify(key)} by ${writers[0]} took effect twice: ` +

@@ -1,8 +1,8 @@
 /**
  * Explains a failure: what was violated, why, and what else was happening.
  *
- * Based on the failing run if possible, otherwise on all runs together. Combines the checkers' explanations with
- * context from faults and series.
+ * The explanation is based on the failing run if possible, and otherwise on all runs together. It combines the
+ * checkers' explanations with context from faults and series.
  */
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { formatInstant } from '../../analysis/format.js';

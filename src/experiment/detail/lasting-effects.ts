@@ -20,7 +20,7 @@ interface Effect {
   readonly how: string;
 }
 
-/** A sentence about the effects; empty if there are none. `node`: mentioned first. */
+/** Describes the remaining effects in one sentence, starting with `node`. Returns an empty string if there are none. */
 export function aftermath(faults: readonly FaultRecord[], at: Instant, node: string | undefined): string {
   const over = faults.filter((fault) => fault.to < at);
   const effects = [clocksOff(over, at), recordsLost(over), carriedOut(over, at), underWay(over, at)].flat();
@@ -37,7 +37,7 @@ export function aftermath(faults: readonly FaultRecord[], at: Instant, node: str
 export const leftBy = (fault: FaultRecord): readonly string[] =>
   [...clocksOff([fault], fault.to), ...recordsLost([fault])].map(({ what, how }) => `${what} ${how}`);
 
-/** Clock offsets after the last clock fault of each node, with the clock's own drift since. */
+/** The offset of each node's clock after its last clock fault, including the drift accumulated since that fault. */
 function clocksOff(over: readonly FaultRecord[], at: Instant): readonly Effect[] {
   const clocks = new Map<string, number>();
   for (const { to, left } of over.toSorted((a, b) => a.to - b.to))

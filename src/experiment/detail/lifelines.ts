@@ -1,17 +1,21 @@
 /**
  * Chooses the nodes to show in a space-time diagram if there are too many.
  *
- * First the nodes concerned, then those that exchange most messages with them.
+ * The nodes involved in the failure or fault are chosen first, then the nodes that exchange the most messages with
+ * them.
  */
 import type { NodeId } from '../../model/message.js';
 import type { Trace } from '../../sim/world/trace.js';
 
 /** Maximum number of nodes in a diagram. */
 const LIFELINES_MAX = 12;
-/** Maximum number of nodes concerned, to leave room for those they communicate with. */
+/** Maximum number of directly involved nodes. The limit leaves room for the nodes that they communicate with. */
 const FOCUS_MAX = 6;
 
-/** Sorted by number. `nodes`: number of nodes with a model, which come first; `focus`: the nodes concerned. */
+/**
+ * Returns the chosen nodes, sorted by number. `nodes` is the number of nodes that have a model; these have the lowest
+ * numbers. `focus` lists the directly involved nodes.
+ */
 export function chooseLifelines(nodes: number, focus: readonly NodeId[], trace: Trace): readonly NodeId[] {
   const all = Array.from({ length: Math.min(nodes, LIFELINES_MAX) }, (_, id) => id);
   if (nodes <= LIFELINES_MAX) return all;

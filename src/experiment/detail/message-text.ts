@@ -1,7 +1,7 @@
 /**
  * A short text for a message: its kind and first fields.
  *
- * Requests and replies read as operations do: `read "x"`, `ok 3`.
+ * Requests and replies are formatted like operations: `read "x"`, `ok 3`.
  */
 import type { Message, NodeId, Reply, Request } from '../../model/message.js';
 

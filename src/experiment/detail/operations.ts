@@ -19,8 +19,9 @@ interface Owned {
 }
 
 /**
- * Operations of all clients in order of invocation: those invoked within the scenario's duration or part of a failure.
- * If there are too many: failing ones with their surroundings, or else a contiguous part around the first fault.
+ * Lists the operations of all clients in order of invocation. An operation is included if it was invoked within the
+ * scenario's duration or is part of a failure. If there are too many, the list keeps the failing operations and their
+ * neighbours, or else a contiguous range around the first fault.
  */
 export function operationRows(
   record: RunRecord,
@@ -57,7 +58,7 @@ function sample(all: readonly Owned[], { faults }: RunRecord): readonly Owned[] 
     return stretch(all, first - Math.floor((OPERATIONS_MAX - span) / 2), OPERATIONS_MAX);
   const around = first >= 0 ? first : firstAt(all, faults);
   if (first < 0) return stretch(all, around - Math.floor(OPERATIONS_MAX * LEAD), OPERATIONS_MAX);
-  // Failing operations far apart: all of them, and the surroundings of the first.
+  // If the failing operations are far apart, keep all of them, but keep the neighbours of only the first.
   const apart = all.filter((owned) => owned.failing).slice(0, OPERATIONS_MAX);
   const room = OPERATIONS_MAX - apart.length;
   const near = new Set([...stretch(all, first - Math.floor(room / 2), room), ...apart]);

@@ -1,5 +1,6 @@
 /**
- * Series that nodes tracked, as intervals for charts: of all nodes, or of the most relevant.
+ * Converts the series that nodes tracked into intervals for charts. With many nodes, only the most relevant are
+ * included.
  *
  * Long series are thinned out.
  */
@@ -34,7 +35,7 @@ export function seriesRows(record: Record): Series {
   return { series: rows, nodesTracked: nodes.length };
 }
 
-/** All nodes, or if there are too many: first those that violated a rule, led or were hit by a fault. */
+/** Selects all nodes if they fit. Otherwise prefers nodes that violated a rule, were leader or were hit by a fault. */
 function mostInformative(
   nodes: readonly string[],
   { series, faults, violations }: Record,

@@ -21,7 +21,7 @@ export interface StaleRead {
   readonly overwrittenBy: Owned;
   /** The first operation that showed the overwriting write: the write itself, or a read of its value. */
   readonly reportedBy: Owned;
-  /** Time from then until the read began. */
+  /** The time from the completion of `reportedBy` until the read began. */
   readonly staleBy: Duration;
 }
 

@@ -23,11 +23,11 @@ export interface Span {
   readonly why: string;
   /** Operations whose clients are shown, with marks at their start and end. */
   readonly operations: readonly Shown[];
-  /** Whether the end of the window matters most, or its start. */
+  /** True if the end of the window matters most, false if its start does. */
   readonly leadsUp: boolean;
   /** Names of the nodes concerned, most important first. */
   readonly focus: readonly string[];
-  /** For a violated rule: the message that arrived at this instant is the cause. */
+  /** For a violated rule, the instant of the violation. The message that arrived at this instant is its cause. */
   readonly brokenAt?: Instant;
 }
 
@@ -93,8 +93,8 @@ export function secondHalf(shown: Span): Span {
 }
 
 /**
- * The rows of the diagram. `nodes`: number of nodes with a model, which come first. Clients are shown only if their
- * operations are concerned.
+ * Builds the rows of the diagram. `nodes` is the number of nodes that have a model; these have the lowest numbers. A
+ * client is shown only if one of its operations is involved.
  */
 export function windowRows(
   shown: Span,
@@ -152,10 +152,10 @@ function readable(
   trace: Trace,
   messages: readonly TracedMessage[],
 ): { readonly from: Instant; readonly to: Instant; readonly messages: readonly TracedMessage[] } {
-  // A full trace lacks the later messages.
+  // If the trace reached its size limit, it lacks the later messages, so the window ends at its last message.
   const to = trace.left > 0 ? Math.min(end, trace.messages.at(-1)?.sentAt ?? end) : end;
   if (messages.length <= MAX_ARROWS) return { from, to, messages };
-  /** The time that matters: arrival, or sending if the arrival is not in the trace. */
+  /** The time at which a message arrived, or at which it was sent if its arrival is not in the trace. */
   const seenAt = ({ sentAt, receivedAt = Infinity }: TracedMessage) =>
     receivedAt <= to ? receivedAt : sentAt;
   const times = messages.map(seenAt).sort((a, b) => a - b);

@@ -39,7 +39,7 @@ export class Comparing {
     return this.difference !== undefined;
   }
 
-  /** The run is over; `same`: whether the digests of both runs are equal. */
+  /** Called when the run has ended. `same` is true if the digests of both runs are equal. */
   end(same: boolean): void {
     const { first, events } = this;
     if (this.difference !== undefined) return;
@@ -56,7 +56,7 @@ export class Comparing {
     else this.agreed = index + 1;
   }
 
-  /** The event was the same, but its effects differ. */
+  /** Records that an event was identical in both runs but had different effects. */
   private effects(index: number): void {
     const both = this.first.event(index);
     this.differs(index, both, both, ['effects']);

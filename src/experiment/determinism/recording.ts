@@ -1,4 +1,7 @@
-/** Records every event of a run in 36 bytes; beyond a maximum, only a digest per thousand events. */
+/**
+ * Records each event of a run in 36 bytes. Beyond a maximum number of events, keeps only one digest per thousand
+ * events.
+ */
 
 import type { EventSeen } from '../../analysis/results/determinism.js';
 import type { Kernel } from '../../kernel/kernel.js';
@@ -8,7 +11,7 @@ import { fingerprint } from './content.js';
 
 /** Maximum number of events recorded in full: 144 MiB. */
 export const EVENTS_KEPT_MAX = 2 ** 22;
-/** Number of later events per digest. */
+/** Number of events that one digest covers, once events are no longer recorded in full. */
 export const STRETCH = 1000;
 
 const FIRST_CAPACITY = 2 ** 14;
@@ -16,18 +19,18 @@ const FIRST_CAPACITY = 2 ** 14;
 const WHAT = 0;
 const A = 1;
 const B = 2;
-/** Kind of the message that it carries. */
+/** The column for the kind of message that the event carries. */
 const KIND = 3;
-/** Number of the event that scheduled it. */
+/** The column for the number of the event that scheduled this event. */
 const BY = 4;
-/** Hashes of its payload, and of all events before it. */
+/** The columns for the hash of the event's payload, and for the hash of all earlier events. */
 const CONTENT = 5;
 const DIGEST = 6;
 const CELLS = 7;
 
 /** An event, just before it is carried out. */
 export interface Happening {
-  /** From 0. */
+  /** The position of the event in the run, counted from 0. */
   readonly index: number;
   readonly at: Instant;
   readonly what: number;

@@ -5,7 +5,7 @@ import type { RunRecord } from '../../analysis/run-record.js';
 const DEPTH_MAX = 100;
 const SHOWN_MAX = 60;
 
-/** Compared separately, because they show only that something differs. */
+/** These fields are compared separately, because they show that the runs differ but not where. */
 const ELSEWHERE: ReadonlySet<string> = new Set(['digest', 'events']);
 
 export function recordDifference(first: RunRecord, second: RunRecord): RecordDifference | null {

@@ -1,8 +1,9 @@
 /**
- * Generates shrink candidates: all single simplifications of a scenario, in passes, largest step first in each pass.
+ * Generates shrink candidates, which are scenarios with one simplification each. Candidates are grouped into passes,
+ * and each pass tries its largest simplification first.
  *
- * Each candidate is valid and has a smaller measure (`shrink/measure.ts`) than the original, so shrinking terminates.
- * Pure and lazy.
+ * Each candidate is valid and has a smaller measure (`candidates/measure.ts`) than the original, so shrinking
+ * terminates. The generators are pure and lazy.
  */
 
 import type { Instant } from '../../kernel/time.js';
@@ -64,8 +65,9 @@ function onlySmaller(propose: Propose): Propose {
 }
 
 /**
- * The shrinking passes, most useful first. Those that shorten the run, remove services or move plans earlier make all later
- * candidates cheaper to run. The remaining passes reduce faults, operations, clients, nodes, duration and latencies.
+ * The shrinking passes, most useful first. The first passes shorten the run, remove services or move faults earlier,
+ * which makes all later candidates cheaper to run. The remaining passes reduce faults, operations, clients, nodes,
+ * duration and latencies.
  */
 export const PASSES: readonly Pass[] = [
   boldly((scenario, knowledge) =>
@@ -98,13 +100,13 @@ function defaultsIn({ nodes }: Scenario, { models }: Knowledge): DefaultsOf {
   return ({ model }) => settings.get(model);
 }
 
-/** End of the run for a plan without a scenario. */
+/** The assumed end of the run when a fault plan is shrunk without a scenario. */
 const FAR: Instant = 1e15;
 
 const PLAN_PASSES: readonly PlanPass[] = [fewer, shrink, shorter, rounder, pairs];
 
 /**
- * Simpler plans: fewer, simpler or shorter faults.
+ * Generates smaller fault plans, with fewer, simpler or shorter faults.
  *
  * @param scope the groups that can be hit; if omitted, only the first node of each group can be named
  */

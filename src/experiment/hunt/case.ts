@@ -22,15 +22,16 @@ import { type Models, type SimulateOptions, simulate } from '../simulate.js';
 
 /** A failure of a case. */
 export interface Failure {
-  /** `linearizable(app)`, `invariant(db): leader-completeness`, `invariant(db): no-exception`. */
+  /** Identifies the kind of failure, such as `linearizable(app)` or `invariant(db): leader-completeness`. */
   readonly signature: string;
   readonly explanation: string;
   /** Context: how stale a read was, which node responded, which one led, which faults were active. */
   readonly context: string;
-  /** When the failure had occurred; the run need not be longer. */
+  /** The time by which the failure had occurred. A run that reproduces it need not be longer. */
   readonly at: Instant;
   /**
-   * The expectations that detect this failure. Empty for failures that every run checks, and in the outcomes of jobs.
+   * The expectations that detect this failure. The list is empty if every run checks for the failure anyway. It is also
+   * emptied in the outcome of a job, which must be transferable between threads.
    */
   readonly expect: readonly Expectation[];
 }
@@ -42,7 +43,8 @@ export interface CaseOutcome {
   readonly events: number;
   readonly operations: number;
   /**
-   * Violated rules first, because they are closest to the cause, then violated histories. Empty if the case passed.
+   * The failures of the case, or an empty list if it passed. Violated rules come before violated histories, because
+   * they are closer to the cause.
    */
   readonly failures: readonly Failure[];
   /** All expectations that were checked, and the number of operations or checks for each. */

@@ -44,7 +44,9 @@ const waitsOf = ({ expect }: Scenario): readonly Duration[] =>
 const DURATION = 2 * SECOND;
 const THINK: Duration = 20 * MILLISECOND;
 
-/** The scenario with one sequential client per group, and a network without loss. */
+/**
+ * Removes concurrency and message loss: each client group gets one sequential client, and the network loses nothing.
+ */
 const calmed = (scenario: Scenario): Scenario => ({
   ...scenario,
   duration: DURATION + Math.max(0, ...waitsOf(scenario)),

@@ -22,10 +22,13 @@ import { type ProbeResults, probeResultsOf } from './probe.js';
 
 /** The input from which a hunt generates its scenarios. Plain data. */
 export interface Cases {
-  /** The scenarios that result from `hunting.vary`, in any order; only the file's if it varies nothing. */
+  /**
+   * The scenarios that result from `hunting.vary`, in any order. If nothing is varied, this is just the file's
+   * scenario.
+   */
   readonly variants: readonly Scenario[];
   readonly hunting: Hunting;
-  /** Observed behaviour of the models; without it, all supported faults are generated. */
+  /** The behaviour of the models as observed in trial runs. If it is omitted, all supported faults are generated. */
   readonly probeResults?: ProbeResults;
   /** The file itself, needed if values are drawn from ranges. */
   readonly readable?: Readable;
@@ -44,7 +47,10 @@ export const createCases = (
   ...(readable && { readable }),
 });
 
-/** Share of seeds that use the observed behaviour; under faults, models may behave differently. */
+/**
+ * Share of seeds whose faults are limited by the probe results. The other seeds ignore them, because models may behave
+ * differently under faults.
+ */
 const BY_PROBE_RESULTS = 0.9;
 
 /** The scenario of a seed. Each part has its own random stream, so that they do not affect each other. */
@@ -99,7 +105,7 @@ const mayBeLonger = ({ expect }: Scenario, { workload, progress, vary }: Hunting
   !expect.some(({ kind }) => kind === 'recovers') &&
   !vary.some(({ path }) => /^duration$|^clients\.[^.]*\.(arrivals|from|until)/.test(path));
 
-/** The values of this mapping that the file varies. They take precedence over generated values. */
+/** The values in this mapping that the file varies explicitly. They take precedence over generated values. */
 function variedIn<T extends object>(section: T, path: string, { vary }: Hunting): Partial<T> {
   const names = vary
     .filter((each) => each.path.startsWith(`${path}.`))

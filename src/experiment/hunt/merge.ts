@@ -2,9 +2,9 @@
  * Merges the shards of a hunt (`--shard 2/5`) into the result that a single hunt would have, byte for byte, except for
  * the paths of files.
  *
- * Counts and digests can be added in any order, seeds determine positions, and other lists are sorted by name. Each
- * shard continues after a failure, because it does not know those of the others. Shards that do not belong together are
- * refused with all reasons.
+ * Counts and digests can be added in any order, results are positioned by their seed, and other lists are sorted by
+ * name. Each shard continues after a failure, because it does not know about failures in other shards. If shards do not
+ * belong together, the merge is refused and every mismatch is reported.
  */
 
 import { conditionName } from '../../analysis/format.js';
@@ -19,7 +19,7 @@ export type Merged =
   | { readonly ok: true; readonly result: HuntResult }
   | { readonly ok: false; readonly problems: readonly MergeProblem[] };
 
-/** The results may be in any order. */
+/** Merges the results of the shards, which may be given in any order. */
 export function mergeHunts(results: readonly HuntResult[]): Merged {
   const problems = mergeProblems(results);
   if (problems.length > 0) return { ok: false, problems };
@@ -51,8 +51,8 @@ function whole(parts: readonly Part[]): HuntResult {
 }
 
 /**
- * Conditions that the file names keep their order. If all conditions are required, each shard lists only those it
- * saw.
+ * Lists the required conditions. Conditions that the file names keep their order. If all conditions are required, each
+ * shard lists only the conditions that it saw.
  */
 function requiredNames(parts: readonly Part[], conditions: HuntResult['conditions']): readonly string[] {
   const lists = parts.map(({ required }) => required.map(({ condition }) => condition));

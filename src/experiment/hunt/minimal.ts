@@ -89,7 +89,7 @@ export function sizeOf(
 }
 
 export interface Provenance {
-  /** The command that found it. */
+  /** The command that found the failure. */
   readonly foundBy: string;
   readonly version: string;
   readonly signature: string;

@@ -23,7 +23,10 @@ export interface OwnTime {
 
 type RequestTiming = Pick<Scenario, 'nodes' | 'clients'>;
 
-/** Longest first; equal ones in the order of the file. Service times are excluded, because they depend on the load. */
+/**
+ * Lists the time parameters, longest first. Equal times keep the order of the file. Service times are excluded, because
+ * they depend on the load.
+ */
 export function ownTimes(system: RequestTiming, models: ReadonlyMap<string, AnyModel>): readonly OwnTime[] {
   const ofModels = system.nodes.flatMap(({ name, model, params }) =>
     Object.entries((models.get(model)?.params ?? {}) as ParamsSpec).flatMap(([key, { kind }]) =>
@@ -38,7 +41,7 @@ export function ownTimes(system: RequestTiming, models: ReadonlyMap<string, AnyM
     .toSorted((a, b) => b.length - a.length);
 }
 
-/** Each length once, with the name that comes first. */
+/** Keeps one time parameter for each distinct length, under the name that comes first. */
 export const distinctTimes = (
   scenario: RequestTiming,
   models: ReadonlyMap<string, AnyModel>,
@@ -68,7 +71,7 @@ function policiesOf({ params, calls }: NodeGroup): NodeGroup['calls'] {
 
 const TIMES: ReadonlySet<string> = new Set(['duration', 'durations', 'delay']);
 
-/** For a random time, its p99. */
+/** A random time is represented by this quantile of its distribution. */
 const RARELY = 0.99;
 
 function longestOf(setting: ParamSetting): Duration {

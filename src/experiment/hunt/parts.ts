@@ -13,7 +13,7 @@ export interface MergeProblem {
 
 export type Part = HuntResult & { readonly shard: NonNullable<HuntResult['shard']> };
 
-/** All problems; empty if the parts belong together. */
+/** Lists every reason why the shards cannot be merged. The list is empty if they belong together. */
 export function mergeProblems(results: readonly HuntResult[]): readonly MergeProblem[] {
   const none = {
     expected: 'shards of a hunt',
@@ -75,7 +75,7 @@ function count(parts: readonly Part[]): readonly MergeProblem[] {
 
 const nth = ({ shard }: Part): string => `${shard.index}/${shard.of}`;
 
-/** Seeds that do not belong to their part. */
+/** Reports seeds that appear in a shard to which they do not belong. */
 function strays(parts: readonly Part[]): readonly MergeProblem[] {
   return parts.flatMap((part, at) => {
     const { shard, seeds, failures, inconclusive } = part;
@@ -94,7 +94,7 @@ function strays(parts: readonly Part[]): readonly MergeProblem[] {
   });
 }
 
-/** Past failures must have the same result in every part. */
+/** Reports past failures whose replay gave different results in different shards. */
 function disagreements(parts: readonly Part[]): readonly MergeProblem[] {
   const known = new Map<string, string>();
   return parts.flatMap(({ regressions }, at) =>

@@ -23,7 +23,7 @@ export interface ProbedBehaviour {
 /** Observed behaviour of all groups. Plain data. */
 export interface ProbeResults {
   readonly groups: readonly ProbedBehaviour[];
-  /** Events per second without clients, relative to those with clients. */
+  /** The event rate of a run without clients, as a share of the event rate with clients. */
   readonly idleShare: number;
 }
 
@@ -61,7 +61,7 @@ function eventsPerNs(scenario: Scenario, models: Models): number {
   return events / Math.max(1, endedAt);
 }
 
-/** The model with contexts that record which functions it uses. */
+/** Wraps a model so that its contexts record which context functions it calls. */
 function spiedOn(model: AnyModel, seen: ReadonlyMap<string, Set<Act>>): AnyModel {
   const spies = new Map<AnyContext, AnyContext>();
   const spyOn = (ctx: AnyContext): AnyContext => {
@@ -146,8 +146,8 @@ function spy(ctx: AnyContext, seen: ReadonlyMap<string, Set<Act>>): AnyContext {
 }
 
 /**
- * The fields and bound methods of an instance, as a plain object. Objects that inherited from it would each have their
- * own hidden class, and the model's code would stay slow for the whole hunt.
+ * Copies the fields and bound methods of an instance into a plain object. Objects that inherited from the instance
+ * would each have their own hidden class, and the model's code would stay slow for the whole hunt.
  */
 function plain<T extends object>(instance: T): T {
   const methods = Object.entries(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(instance)));

@@ -34,7 +34,7 @@ export interface HuntRequest extends Partial<Pick<Hunting, 'faults' | 'progress'
 export interface Checkpoints {
   /** The checkpoint to resume from. */
   readonly kept: Checkpoint | undefined;
-  /** Called after each seed and at the end; saves periodically. */
+  /** Called after each seed and at the end of the hunt. It saves a checkpoint periodically. */
   save(hunt: Hunt, isLast: boolean): void;
 }
 
@@ -155,7 +155,7 @@ async function casesOf(
   );
 }
 
-/** Varied values without those that a setting fixes. */
+/** Removes from `vary` the values that a setting overrides. */
 export const stillVaried = (vary: Hunting['vary'], settings: readonly Setting[]): Hunting['vary'] =>
   vary.filter(({ path }) => !settings.some((setting) => setting.path === path));
 

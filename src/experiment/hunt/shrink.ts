@@ -1,8 +1,8 @@
 /**
  * Shrinking: finds a minimal scenario that still fails in the same way, by trying smaller ones.
  *
- * Greedy: a smaller scenario that fails is shrunk next. Repeats all passes until none finds anything, or the budget
- * is used up. The seed does not change.
+ * The search is greedy: as soon as a smaller scenario fails, shrinking continues from that scenario. All passes are
+ * repeated until no pass finds a smaller failing scenario, or the budget of runs is used up. The seed does not change.
  */
 
 import { createDigest } from '../../kernel/digest.js';
@@ -20,7 +20,9 @@ export interface Shrunk {
   readonly finished: boolean;
 }
 
-/** The candidate failed in the same way; `at`: when the failure had occurred. */
+/**
+ * Reports that a candidate failed in the same way as the original. `at` is the time by which the failure had occurred.
+ */
 export interface FailedAgain {
   readonly at: Instant;
 }
@@ -34,7 +36,9 @@ export interface ShrinkOptions extends Omit<Knowledge, 'first'> {
 
 /** Maximum number of runs. */
 export const TRIES_MAX = 5000;
-/** Number of candidates remembered to avoid repetitions; beyond it, the memory is cleared. */
+/**
+ * Maximum number of candidates that are remembered to avoid running them twice. When it is exceeded, all are forgotten.
+ */
 const REMEMBERED_MAX = 100_000;
 
 /** @param fails whether a candidate fails in the same way; called once for each candidate */
@@ -86,7 +90,7 @@ function isNew(known: Set<string>, scenario: Scenario): boolean {
   return true;
 }
 
-/** Equal for equal scenarios. Distinguishes `Infinity` from a missing value, unlike JSON. */
+/** A key that is equal for equal scenarios. Unlike JSON, it distinguishes `Infinity` from a missing value. */
 function keyOf(scenario: Scenario): string {
   const digest = createDigest();
   digest.text(

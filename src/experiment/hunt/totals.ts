@@ -1,5 +1,6 @@
 /**
- * Adds up the counts of a hunt, run by run or shard by shard (`--shard`), with the same result.
+ * Adds up the counts of a hunt. The totals are the same whether they are added run by run or shard by shard
+ * (`--shard`).
  *
  * Lists are sorted by name, so that the output is identical.
  */

@@ -35,7 +35,7 @@ export function huntResult(added: Added): HuntResult {
   };
 }
 
-/** Worst reasons first. */
+/** Computes the verdict and its reasons, with the worst reasons first. */
 function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
   const { failures, regressions, required } = parts;
   const past = (verdict: Verdict) =>
@@ -67,7 +67,7 @@ function vacuous({ seeds, expectations }: Added): readonly string[] {
     .map(({ expectation }) => `${expectation}: nothing to check`);
 }
 
-/** One line per cause. */
+/** Describes the inconclusive runs, with one line per cause. */
 const unchecked = ({ inconclusive }: Added): readonly string[] =>
   [...groupedBy(inconclusive, ({ why }) => why)].map(
     ([why, runs]) => `inconclusive: ${why} (${seedList(runs.map(({ seed }) => seed))})`,
@@ -82,8 +82,8 @@ export function digestOfCase(seed: string, digest: string): string {
 }
 
 /**
- * Number of runs in which each condition was reached; during a kind of fault, if named so: `db: a vote is lost during
- * crash`.
+ * Counts the runs in which each required condition was reached. If the condition's name includes a kind of fault, as in
+ * `db: a vote is lost during crash`, it must be reached during such a fault.
  */
 export function requiredOf(
   names: readonly string[],

@@ -1,4 +1,4 @@
-/** Recovery of the backlogs after an overload, whether or not an expectation depends on them. */
+/** Measures how long backlogs take to drain after an overload, whether or not an expectation depends on them. */
 import { formatCount } from '../../analysis/format.js';
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { resourcesIn } from '../../analysis/metrics/resource.js';
@@ -12,7 +12,7 @@ const SLACK = 3;
 /** A backlog that keeps more than this share of its length after the peak does not drain. */
 const STANDING = 0.9;
 
-/** Extends a recovery to the time at which the last backlog has drained. `metrics`: of the runs of the overload. */
+/** Extends the recovery time until the last backlog has drained. `metrics` comes from the runs of the overload. */
 export function withBacklogs(recovery: Recovery, metrics: Metrics): Recovery {
   const { step, runs } = metrics;
   let found = recovery;

@@ -90,10 +90,10 @@ function scaledBy({ name, count, arrivals }: ClientGroup, factor: number): Setti
 const LEAST = 1 / 256;
 const MOST = 65_536;
 
-/** The load as the axis of a search that starts at the file's load. */
+/** Makes the load the parameter that a search varies. The search starts at the file's load. */
 export function loadAxis({ unit, stated, groups, settingsAt }: Load): Axis {
   const whole = unit === 'count';
-  // An overload needs room for more clients.
+  // The range leaves room for the additional clients that an overload needs.
   const [from, to] = whole
     ? [Math.min(stated, groups.length), Math.max(stated, MOST_NODES / 4)]
     : [Number((LEAST * stated).toPrecision(1)), MOST * stated];

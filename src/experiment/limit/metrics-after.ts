@@ -1,5 +1,5 @@
 /**
- * Recovery of the bounded metrics that clients do not see, such as the lag of a consumer.
+ * Measures recovery after an overload for metrics that have a bound but that clients do not see, such as consumer lag.
  *
  * Metrics exclude the warm-up, so an overload is repeated with a warm-up that ends some time after its peak.
  */

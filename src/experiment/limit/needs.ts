@@ -1,4 +1,4 @@
-/** How many nodes the highest load of a file needs, if that load is above the limit. */
+/** Finds how many nodes are needed for the highest load in a scenario file, if that load is above the limit. */
 import type { Needs } from '../../analysis/results/limit.js';
 import { accepts, ifMistake, sweepOf } from '../../scenario/source.js';
 import type { Runner } from '../runs.js';
@@ -49,7 +49,7 @@ async function highestLoad({ source, fixed }: Sizing, load: Load): Promise<Pick<
   let highest: Pick<Needs, 'name' | 'load'> = { name: null, load: load.stated };
   for (const { path, values } of await sweepOf(source))
     for (const value of path.includes('.') ? [] : values) {
-      // Settings of the command line come last, and win.
+      // Settings from the command line are applied last, so they take precedence.
       const other = await source
         .load([{ path, value }, ...fixed])
         .then(({ scenario }) => loadOf(scenario), ifMistake(undefined));

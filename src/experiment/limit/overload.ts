@@ -37,7 +37,7 @@ export interface AtLimit {
   readonly seeds: readonly string[];
 }
 
-/** `stated`: the load in the file. An overload with a lost or interrupted run is left out. */
+/** Runs the overloads. `stated` is the load in the file. An overload with a lost or interrupted run is left out. */
 export async function runOverloads(
   limit: AtLimit,
   stated: number,
@@ -91,7 +91,7 @@ function afterPeak(informational: readonly Evaluation[], stepS: number): Recover
   const has = (all: readonly Evaluation[] = [], wanted: string) =>
     all.find(({ verdict }) => verdict === wanted);
   const first = checks.findLastIndex((all) => has(all, 'fail')) + 1;
-  // A group with too few operations has no verdict, and the others decide.
+  // A client group with too few operations has no verdict, so the remaining groups decide.
   const stopped = informational.find(({ verdict, idle }) => verdict === 'inconclusive' && idle === undefined);
   if (!stopped && has(checks[first], 'pass'))
     return { after: 'recovers', within_s: WITHIN[first]! * stepS, why: null };

@@ -56,7 +56,8 @@ export function withPeak(
     const steady = { ...group, from: 0, until: duration, maxOperations: Infinity, history: true };
     if (!groups.some(({ name }) => name === group.name)) return [steady];
     const { arrivals, count } = extra.clients[i]!;
-    // Only Poisson arrivals can change their rate. Others are joined by a second group of the same kind.
+    // Only Poisson arrivals can change their rate. For other arrivals, a second client group of the same kind adds the
+    // peak.
     if (arrivals.kind !== 'poisson' && arrivals.kind !== 'profile')
       return [
         steady,
@@ -90,7 +91,7 @@ export function withPeak(
   };
 }
 
-/** The name of the group that joins another during the peak. */
+/** The name of the additional client group that sends the extra load during the peak. */
 export const joining = (name: string): string => `more ${name}`;
 
 const stepUp = (from: Instant, to: Instant, low: number, high: number) => [

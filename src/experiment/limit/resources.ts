@@ -79,7 +79,7 @@ function bottleneckBehind(busiest: Used, all: readonly Used[], scenario: Scenari
   return path.at(-1)!;
 }
 
-/** Whether work that holds `one` goes on to `other`. */
+/** Whether requests that hold the resource `one` go on to use the resource `other`. */
 function isBehind(other: Used, one: Used, all: readonly Used[], { nodes, clients }: Scenario): boolean {
   const [from, to] = [one.resource.group, other.resource.group];
   if (one.resource.isRate) return false;
@@ -92,7 +92,7 @@ function isBehind(other: Used, one: Used, all: readonly Used[], { nodes, clients
   return reachedFrom(nodes, clients.find(({ name }) => name === from)?.target ?? from).has(to);
 }
 
-/** A plain queue states no capacity, but the rate at which it completes work under overload is that capacity. */
+/** A plain queue has no configured capacity, so its completion rate under overload is used as its capacity. */
 function shareOfQueue({ group, name, completed, time }: ResourceMetrics, beyond: readonly Metrics[]): number {
   const capacities = beyond
     .flatMap((metrics) => [...metrics.meters.values()])

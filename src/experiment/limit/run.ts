@@ -30,7 +30,7 @@ export interface Limited {
   readonly interrupted: boolean;
 }
 
-/** Without an axis, the load is varied. */
+/** `axis` is the parameter to vary. If it is `undefined`, the load is varied. */
 export type LimitRequest = Omit<Sizing, 'axis'> & { readonly axis: Axis | undefined };
 
 /** Default maximum number of runs per value. */
@@ -38,7 +38,10 @@ const RUNS_MAX = 20;
 /** Below this utilisation, queues hardly add to latency. */
 const IDLE = 0.05;
 
-/** `undefined` if it was interrupted before the first value was evaluated. Throws {@link UsageError} without a load. */
+/**
+ * Finds the limit. Returns `undefined` if it was interrupted before the first value was evaluated. Throws {@link
+ * UsageError} if there is no load to vary.
+ */
 export async function runLimit(search: LimitRequest, runner: Runner): Promise<Limited | undefined> {
   const { source } = search;
   const { scenario } = await source.load(search.fixed);

@@ -22,7 +22,7 @@ export interface Design {
 export interface Guess {
   readonly path: string;
   readonly label: string;
-  /** Lower, then higher; empty if the number cannot be varied. */
+  /** The lower and then the higher value to try. The list is empty if the number cannot be varied. */
   readonly ends: readonly End[];
 }
 
@@ -33,12 +33,12 @@ interface End {
 }
 
 const FACTORS = [0.8, 1.2];
-/** A value with more numbers is a table, such as a profile, and is scaled as a whole. */
+/** A value with more numbers than this is treated as a table, such as a load profile, and is scaled as a whole. */
 export const NUMBERS_MAX = 5;
 export const GUESSED = /^(nodes|network|clients|faults)\./;
 const MIX = /^clients\.[^.]+\.operations\./;
 
-/** `ranges`: values by path that the file sweeps or hunts over. */
+/** Lists the inputs to vary. `ranges` holds, by path, the values that the file's `sweep` or `hunt` mapping gives. */
 export function guessesOf({ source, settings }: Design, ranges: readonly SweptPath[]): readonly Guess[] {
   const values = source.values(settings).filter(({ path }) => GUESSED.test(path));
   const isValid = (end: End) => accepts(source, [...settings, ...end.settings]);
@@ -109,7 +109,7 @@ function shareOf(text: string): number {
   return read.ok ? read.value : Number.NaN;
 }
 
-/** `api threads` for `nodes.api.params.threads`, `fault 1 for` for `faults.0.for`. */
+/** A short name for a path: `api threads` for `nodes.api.params.threads`, `fault 1 for` for `faults.0.for`. */
 export const placeOf = (path: string): string =>
   path
     .replace(/^faults\.(\d+)/, (_, index) => `fault ${Number(index) + 1}`)

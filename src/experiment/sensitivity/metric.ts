@@ -19,11 +19,14 @@ export interface Runs {
 }
 
 export interface Metric extends Pick<BoundedMetric, 'name' | 'unit'> {
-  /** In the unit of results. */
+  /** Reads the metric's value from the runs, in the unit that results use. */
   read(runs: Runs): Pick<Answer, 'value' | 'text'>;
 }
 
-/** The metric of the expectation; without one, the p99 of the first client group. */
+/**
+ * The metric that the expectation bounds. If there is no expectation, the p99 latency of the first client group is
+ * used.
+ */
 export function metricOf(expectation: Expectation | undefined, [client]: Scenario['clients']): Metric {
   const metric = expectation && boundedBy(expectation);
   if (expectation !== undefined && metric !== undefined)

@@ -38,7 +38,7 @@ export async function sensitivityOfRun(
   return rank(metric, await answer([]), await guessesIn(design), answer, runner);
 }
 
-/** A number that both designs share changes in both. */
+/** Analyses the sensitivity of a comparison. An input that both designs share is changed in both. */
 export async function sensitivityOfComparison(
   designs: Both<Design>,
   seeds: readonly string[],
@@ -71,7 +71,10 @@ export async function sensitivityOfComparison(
   );
 }
 
-/** The metric of a bound that all designs expect. If there are several, runs show which of them fails or differs. */
+/**
+ * Chooses the metric of a bound that all designs have. If there are several such bounds, the designs are run to find
+ * which bound fails or differs between them.
+ */
 async function metricFor(
   designs: readonly Design[],
   seeds: readonly string[],
@@ -171,7 +174,7 @@ function difference(
   };
 }
 
-/** `undefined` if a run is lost or interrupted. */
+/** Runs one design and measures it. Returns `undefined` if a run is lost or interrupted. */
 async function run(
   { source, settings }: Design,
   changes: readonly Setting[],

@@ -10,7 +10,7 @@ import type { Runner } from '../runs.js';
 import { settingText } from '../seeds.js';
 import { type Design, type Guess, guessesOf } from './guesses.js';
 
-/** An answer, compared with that for the file as it is. */
+/** The answer with one input changed, compared with the answer for the unchanged file. */
 export interface Changed extends Answer {
   readonly shown: boolean;
   /** The size of the change by several criteria; a later one decides only if the earlier ones are equal. */
@@ -19,11 +19,11 @@ export interface Changed extends Answer {
 
 export interface SensitivityOptions<G extends Guess> extends Omit<Sensitivity, 'guesses'> {
   readonly guesses: readonly G[];
-  /** `undefined` if a run is lost or interrupted. */
+  /** Repeats the command with one input changed. Returns `undefined` if a run is lost or interrupted. */
   answer(settings: readonly Setting[], guess: G): Promise<Changed | undefined>;
 }
 
-/** The guesses of a design, with the ranges that its file gives. */
+/** Lists the inputs of a design that can be varied, with the ranges that its file gives them. */
 export async function guessesIn(design: Design): Promise<readonly Guess[]> {
   const { hunting } = await design.source.load(design.settings);
   return guessesOf(design, [...hunting.vary, ...(await sweepOf(design.source))]);

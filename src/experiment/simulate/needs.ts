@@ -12,7 +12,7 @@ import type { Wanted } from '../../sim/world/family-observers.js';
 import { reachedFrom } from '../hunt/called-groups.js';
 
 export interface Needs {
-  /** Node groups whose order of versions is recorded, also to explain how stale a read is. */
+  /** Node groups for which the order of versions is recorded. The order also helps to explain how stale a read is. */
   readonly orders: ReadonlySet<string>;
   /** Node groups whose replicas are compared, and the shortest time in which they must converge. */
   readonly contents: ReadonlySet<string>;

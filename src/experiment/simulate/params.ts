@@ -111,7 +111,7 @@ function bindOperations(
     });
 }
 
-/** Creates each operation's draw on first use; caches the last one. */
+/** Creates the sampling function of each operation on first use, and caches the most recently used function. */
 function byOperation(operations: readonly string[], make: (operation: string) => Draw): DrawByOperation {
   const draws = new Map<string, Draw>();
   let last: string | undefined;

@@ -18,7 +18,7 @@ const CHECKPOINTS_WITHIN = 20;
 const CHECKPOINTS_MAX = 200_000;
 const CHECKPOINTS_MIN = 10;
 
-/** Operations still in progress after this many durations count as timed out. */
+/** Operations that are still in progress after this multiple of the scenario's duration count as timed out. */
 const WAIT_MAX = 10;
 /** The corresponding limit for customers of stations whose operations have already ended. */
 const WAIT_MAX_WITH_STATIONS = 2;
@@ -55,13 +55,13 @@ export function awaitResponses(
 
 export interface Looking {
   /**
-   * Runs until that instant, which may have passed; in steps if replicas are sampled. Does nothing if the world or a
-   * watcher has ended the run.
+   * Runs until the instant `until`, which may already have passed. If replicas are sampled, the run advances in steps.
+   * Does nothing if the world or a watcher has ended the run.
    */
   runTo(until: Instant): void;
   /** Ends {@link runTo} after the current event. */
   stop(): void;
-  /** Takes a last sample, and returns all. */
+  /** Takes a last sample of the replicas, and returns all samples. */
   finish(): readonly ContentsRecord[];
 }
 

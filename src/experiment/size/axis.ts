@@ -14,7 +14,7 @@ export interface Axis {
   readonly describe: Describe;
 }
 
-/** The axis of one number of the file. */
+/** Creates the search axis that varies one number in the scenario file. */
 export function axisOf(varied: Varied): Axis {
   const { path } = varied;
   const unitAt = (number: number) => sweptNumbers([textOf(varied, number), textOf(varied, number + 1)]);
@@ -26,7 +26,9 @@ export function axisOf(varied: Varied): Axis {
   };
 }
 
-/** The same axis, searched from an estimate of the answer. `stride`: factor of the first step. */
+/**
+ * Returns the axis with its search starting at `value`, an estimate of the answer. `stride` is the first step's factor.
+ */
 export const near = (axis: Axis, value: number, stride: number): Axis => ({
   ...axis,
   range: { ...axis.range, near: { value, stride } },

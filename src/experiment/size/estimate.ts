@@ -11,7 +11,10 @@ export interface BoundEstimate {
   readonly value: number | null;
   readonly low: number | null;
   readonly high: number | null;
-  /** Confidence in the verdict, 0.5..1, corrected for repeated checks and several bounds; `null` if unknown. */
+  /**
+   * Confidence in the verdict, from 0.5 to 1, corrected for repeated checks and multiple bounds. It is `null` if
+   * unknown.
+   */
   readonly confidenceReached: number | null;
   readonly observed: string;
   /** If the sample is too small: an estimate of the runs that are needed. */

@@ -43,7 +43,7 @@ import { durationForShares, runsForQuantile, withAdvice } from './shares.js';
 import { longerRuns, whileGrowing, whileSettling } from './steady.js';
 
 export interface EvaluatorOptions {
-  /** Maximum set of seeds; unique, at least two. */
+  /** All seeds that may be used. There must be at least two, and they must be unique. */
   readonly seeds: readonly string[];
   /** One-sided confidence of each verdict, 0.5..1. */
   readonly confidence: number;
@@ -55,7 +55,10 @@ export interface SizeEvaluation extends Busiest {
   readonly verdict: SizeVerdict;
   /** Estimates for the expectations that have a metric, in the scenario's order. */
   readonly bounds: readonly BoundEstimate[];
-  /** Their values in these runs, even if a backlog grows and `bounds` has none. */
+  /**
+   * The metric of each bound as measured in these runs. It is present even if a backlog grows and `bounds` has no
+   * value.
+   */
   readonly measured: readonly (number | null)[];
   readonly runs: number;
   /** The merged metrics of these runs. */
@@ -87,7 +90,10 @@ export function checkpointsOf(runsMax: number): readonly number[] {
   return [...checkpoints, runsMax];
 }
 
-/** All expectations of `scenario` must hold. Those that are not bounds on clients or stations are checked in `others.ts`. */
+/**
+ * Creates an evaluator that requires all expectations of `scenario` to hold. Expectations other than bounds on clients
+ * or stations are checked in `others.ts`.
+ */
 export function createSizeEvaluator(
   scenario: Scenario,
   { seeds, confidence, loads = new Map() }: EvaluatorOptions,
@@ -98,7 +104,7 @@ export function createSizeEvaluator(
   const tails = createTails(bounds.filter(({ metric }) => metric.kind === 'quantile'));
   const beyond = bounds.map((): Tail[] => []);
   const sections = createSections(scenario);
-  // A system with a permanent fault has a steady state too.
+  // Permanent faults are ignored here, because a system with a permanent fault still has a steady state.
   const faults = scenario.faults.filter((fault) => !isPermanent(fault));
   const steadiness = watchSteadiness({ ...scenario, faults }, loads);
   const checks = checkpointsOf(seeds.length);
@@ -171,8 +177,8 @@ export function createSizeEvaluator(
     const { metric, comparison } = bound;
     if (metric.kind !== 'quantile')
       return boundVerdict(known, { comparison, limit: bound.bound }, { confidence, estimate: value });
-    // p99 < x means that less than 1 % of values exceed x; their number in each run shows the variance, including
-    // bursts.
+    // p99 < x means that less than 1 % of the values exceed x. The share above x in each run therefore gives the
+    // variance, including the effect of bursts.
     const ratios = all.flatMap(({ above, count }) => (count === 0 ? [] : [above / count]));
     const [above, count] = all.reduce(([a, c], tail) => [a + tail.above, c + tail.count], [0, 0]);
     return boundVerdict(
@@ -252,13 +258,13 @@ export function createSizeEvaluator(
   return { take, checked: () => last ?? check() };
 }
 
-/** Maximum number of sections, and minimum for an interval. */
+/** The maximum number of sections (groups of merged runs), and the minimum number that a confidence interval needs. */
 const SECTIONS_MAX = 20;
 const SECTIONS_MIN = 5;
 
 /**
- * Merges runs in groups of two, four or eight if a single run has too few operations. Sections have the same number of
- * runs; remaining runs are ignored.
+ * Merges runs into "sections" of two, four or eight runs if a single run has too few operations. All sections have the
+ * same number of runs, and leftover runs are ignored.
  */
 function createSections(scenario: Scenario) {
   let size = 1;
@@ -286,7 +292,7 @@ function createSections(scenario: Scenario) {
       sections = halve(sections);
       size *= 2;
     },
-    /** Values by section; `undefined` if too few sections have one. */
+    /** The metric's value in each section, or `undefined` if too few sections have a value. */
     values(bound: Bound): readonly number[] | undefined {
       for (let parts: readonly Metrics[] = sections; parts.length >= SECTIONS_MIN; parts = halve(parts)) {
         const metrics = parts.flatMap((part) => evaluateBound(bound, part).value ?? []);
@@ -297,7 +303,7 @@ function createSections(scenario: Scenario) {
   };
 }
 
-/** All bounds must hold; one violation decides. */
+/** Combines the verdicts on all bounds. Every bound must hold, so one violation fails the value. */
 function together(verdicts: readonly SizeVerdict[]): SizeVerdict {
   if (verdicts.includes('fail')) return 'fail';
   return verdicts.includes('inconclusive') ? 'inconclusive' : 'pass';

@@ -8,11 +8,14 @@ import { resourcesOf } from '../limit/resources.js';
 export interface Busiest {
   /** Offered load of the bottleneck, relative to its capacity; `null` if no resource is limited. */
   readonly load: number | null;
-  /** Its name: `api threads`. */
+  /** The name of the bottleneck, such as `api threads`. */
   readonly resource: string | undefined;
 }
 
-/** The load includes work that was rejected or is still in a growing backlog, also one in front of the bottleneck. */
+/**
+ * Finds the bottleneck and its load. The load includes rejected work and work that waits in a growing backlog, even if
+ * that backlog is upstream of the bottleneck.
+ */
 export function busiest(scenario: Scenario, metrics: Metrics, growing: boolean): Busiest {
   const [first] = resourcesOf(scenario, metrics, [], undefined);
   const all = resourcesIn(metrics);

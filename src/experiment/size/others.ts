@@ -119,7 +119,7 @@ function ofMeasure(
   return found.verdict === 'pass' && verdict === 'fail' ? statistic : found;
 }
 
-/** A share needs enough values, even if all runs agree. */
+/** Evaluates a bound on a share. The verdict requires a large enough sample, even if all runs agree. */
 function ofShare(
   metric: BoundEstimate,
   bound: Measured,

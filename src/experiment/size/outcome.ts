@@ -25,7 +25,7 @@ export type SizingOutcome = Pick<
   readonly undecided: boolean;
   /** Whether the search was interrupted. */
   readonly interrupted: boolean;
-  /** All values, in the order of `steps`, and the one that is the answer. */
+  /** All values that were tried, in the order of `steps`, and the value that is the answer. */
   readonly tried: readonly Tried[];
   readonly chosen: Tried | undefined;
 };
@@ -80,7 +80,7 @@ export function outcomeOf(
   };
 }
 
-/** The bound that the next cheaper value violates; else the first. */
+/** The index of the bound that the next cheaper value violates, or of the first bound if there is no such violation. */
 function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]): number {
   const failed = tried.filter(({ evaluation: evaluated }) => evaluated.verdict === 'fail');
   const failing =
@@ -97,8 +97,8 @@ const isGrowing = ({ bounds }: SizeEvaluation): boolean =>
   bounds.some(({ beside }) => beside.missing === 'growing');
 
 /**
- * The bound to report for a growing backlog, which fails all bounds: one already violated, or the one that changes
- * most.
+ * Chooses the bound to report when a growing backlog fails all bounds: a bound that is already violated, or else the
+ * bound whose metric changes most.
  */
 function worstBound({ bounds, measured }: SizeEvaluation, tried: readonly Tried[]): number {
   const violated = measured.findIndex(
@@ -160,8 +160,8 @@ const textOf =
     several ? `${bound.text}: ${observed}` : observed;
 
 /**
- * The confidence of a verdict: for a pass, the lowest among all bounds; for a failure, the highest among the
- * violated.
+ * The confidence of a verdict. For a pass, it is the lowest confidence among all bounds. For a failure, it is the
+ * highest confidence among the violated bounds.
  */
 function confidenceReachedOf(
   verdict: SizeEvaluation['verdict'],

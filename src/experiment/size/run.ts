@@ -69,7 +69,7 @@ const CUT_OFF =
 /** Default maximum number of runs per value. */
 const RUNS_MAX = 100;
 
-/** `undefined` if it was interrupted before the first value was evaluated. */
+/** Runs the sizing. Returns `undefined` if it was interrupted before the first value was evaluated. */
 export async function runSizing(
   { source, fixed, axis, asked, ...thrift }: Sizing,
   runner: Runner,
@@ -144,19 +144,27 @@ export async function runSizing(
 
 export interface SizingOptions extends Omit<EvaluatorOptions, 'loads'>, Thrift {
   readonly range: Range;
-  /** `undefined`: determined from the results at both ends of the range. */
+  /**
+   * Whether to find the smallest or the largest value. If `undefined`, the results at both ends of the range decide.
+   */
   readonly goal: Goal | undefined;
   /** The goal if both ends give the same result. */
   readonly goalByDefault: Goal;
-  /** The scenario with this value and the bounds as expectations; `duration` replaces its own if that is too short. */
+  /**
+   * Builds the scenario for a value, with the bounds as expectations. `duration` overrides a duration that is too
+   * short.
+   */
   readonly scenarioAt: (number: number, duration?: Duration) => Scenario;
-  /** Runs it in the order of these seeds; fewer if interrupted. `tried`: number of values evaluated before. */
+  /**
+   * Runs the scenario with the seeds in order, and stops early if interrupted. `tried` counts the values already
+   * evaluated.
+   */
   readonly runsOf: (
     scenario: Scenario,
     seeds: readonly string[],
     value: { readonly number: number; readonly tried: number },
   ) => AsyncIterable<RunOutcome>;
-  /** Loads of its stations, where the scenario states them; see `steadiness.ts`. */
+  /** Returns the loads of a scenario's stations, where the scenario states them; see `steadiness.ts`. */
   readonly loadsOf?: (scenario: Scenario) => ReadonlyMap<string, StatedQueue>;
   readonly describe: Describe;
 }

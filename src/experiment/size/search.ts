@@ -36,7 +36,7 @@ export interface Found {
   readonly nextCheaper: number | null;
 }
 
-/** Maximum number of values tried; bisection needs fewer. */
+/** Maximum number of values to try. This is a safeguard: bisection always needs fewer. */
 const MOST_TRIES = 200;
 
 /**
@@ -72,7 +72,7 @@ function* ladder({ from, to, open }: Range): Generator<number, void, void> {
   yield to;
 }
 
-/** Finds out whether larger values are better, from the first two that differ in their verdict. */
+/** Determines whether larger values are better, using the first two values that have different verdicts. */
 function* goalOf(range: Range, request: Probe, byDefault: Goal): Generator<number, Goal, SizeVerdict> {
   let first: SizeVerdict = 'inconclusive';
   for (const value of ladder(range)) {
@@ -138,7 +138,7 @@ function* fromEstimate(
   return yield* bisect(range, request, { goal, answer, nextCheaper });
 }
 
-/** The estimate, then values ever farther from it, up to one end of the range. */
+/** Yields the estimate, and then values at increasing distances from it until one end of the range is reached. */
 function* strides(
   { whole, precision }: Range,
   { value, stride }: Near,
@@ -196,7 +196,7 @@ function* probeAround(
   for (const probe of probes) if (probe !== undefined) yield* request(probe);
 }
 
-/** From this ratio between the ends on, bisects geometrically instead of arithmetically. */
+/** If the ends differ by at least this factor, bisection uses their geometric mean instead of their arithmetic mean. */
 const WIDE = 4;
 
 /** A value strictly between two others; `undefined` if they are neighbours. */

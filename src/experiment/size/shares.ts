@@ -13,7 +13,10 @@ export interface Effort extends Extent, Pick<Scenario, 'maxEvents'> {
   readonly events: number;
 }
 
-/** Runs are lengthened until a share at the bound would have this many failures. That decides a share 30 % below it. */
+/**
+ * Runs are lengthened until a share equal to the bound would produce this many failures. Such a sample can decide a
+ * share that is 30 % below the bound.
+ */
 const FAILURES_MAX = 200;
 /** The largest sample is approached in steps of this factor, because most values are decided much earlier. */
 const STEP = 20;
@@ -44,8 +47,8 @@ export const runsForQuantile = (quantile: number, count: number, runs: number) =
   count > 0 && count < valuesNeeded(quantile) && { runsNeeded: runsFor(valuesNeeded(quantile), count, runs) };
 
 /**
- * The duration of the next, longer runs; `undefined` if the limits on the effort are reached, or if longer runs would
- * dilute a fault or a peak. `samples`: for each bound that is on a share and undecided.
+ * Returns the duration of the next, longer runs. Returns `undefined` if the limits on the effort are reached, or if
+ * longer runs would dilute a fault or a peak. `samples` has one entry for each undecided bound on a share.
  */
 export function durationForShares(
   bounds: readonly Compared[],

@@ -42,7 +42,7 @@ function whyLeftOut(expectation: Expectation, { ofLoad, isAlwaysFaulty }: Search
   return ofLoad && describesLoad(expectation) ? 'it depends on the load, which the search varies' : undefined;
 }
 
-/** Bounds such as a minimum latency or a maximum availability. */
+/** Whether an expectation forbids better performance, as a minimum latency or a maximum availability does. */
 function limitsImprovement(expectation: Expectation): boolean {
   if (expectation.kind !== 'bound') return false;
   const { metric, comparison } = expectation;
@@ -50,7 +50,9 @@ function limitsImprovement(expectation: Expectation): boolean {
   return (metric.kind === 'availability') === comparison.startsWith('<');
 }
 
-/** Bounds on throughput, and lower bounds on utilisation or on another rate. */
+/**
+ * Whether an expectation describes the load: any bound on throughput, or a lower bound on utilisation or another rate.
+ */
 function describesLoad(expectation: Expectation): boolean {
   const metric = boundedBy(expectation);
   if (metric === undefined) return false;

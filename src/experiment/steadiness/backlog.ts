@@ -24,11 +24,17 @@ export interface BacklogSums
 
 /** Minimum trend, in standard errors. Fewer than 1 in 200 stable queues exceed it by chance. */
 export const GROWTH_MIN = 3.3;
-/** A smaller rise per run is the phase of periodic arrivals, or rounding. */
+/**
+ * Minimum rise of the queue length per run. A smaller rise can result from the phase of periodic arrivals or from
+ * rounding.
+ */
 const RISE_MIN = 3;
 /** A window with a lower mean queue length counts as empty. */
 const EMPTY = 0.5;
-/** Minimum factor by which a queue must lengthen. A queue with a steady content, such as a pipeline, stays below it. */
+/**
+ * Minimum factor by which a queue must lengthen to count as growing. A steadily filled queue, such as a pipeline, stays
+ * below it.
+ */
 const LONGER = 1.5;
 
 /** The index range of the time windows that lie entirely within the period; the end is exclusive. */
@@ -61,7 +67,10 @@ function addBacklog(sums: BacklogSums, resource: ResourceMetrics, step: Duration
   if (examined.every((level) => level >= EMPTY)) sums.neverEmpty++;
 }
 
-/** `unclear`: a backlog has built up, and the runs show neither that it grows nor that it drains. */
+/**
+ * Classifies the trend. `unclear` means that a backlog has built up, but the runs do not show whether it grows or
+ * drains.
+ */
 export function trendOf({
   changes,
   before,

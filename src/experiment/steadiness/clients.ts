@@ -11,14 +11,14 @@ import { type StatedQueue, type StationSums, stayOf } from './station.js';
 
 export interface ClientWatch {
   add(metrics: Metrics): void;
-  /** `operation`: `undefined` for all. */
+  /** Whether the client group waits for the station. If `operation` is `undefined`, all operations are considered. */
   waitsFor(client: string, operation: string | undefined, station: StationSums): boolean;
-  /** `time`: total measured time of all runs. */
+  /** How soon all closed-loop clients have sent a new request. `time` is the total measured time of all runs. */
   round(time: Duration): Duration;
 }
 
 interface Seen {
-  /** Longest latency by operation, and over all. */
+  /** The longest latency of each operation. The key `undefined` stands for all operations together. */
   readonly slowest: Map<string | undefined, Duration>;
   answers: number;
   /** Total latency of all successful operations. */

@@ -6,7 +6,7 @@ import type { Fault } from '../../sim/faults/index.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
 
 export interface Change {
-  /** Description, for a sentence. */
+  /** A description of the change, phrased for use within a sentence. */
   readonly why: string;
   /** When the last change takes place; `Infinity` if unknown. */
   readonly last: Instant;
@@ -17,7 +17,7 @@ export interface Period {
   readonly to: Instant;
 }
 
-/** What changes by design; `undefined` if nothing does. */
+/** Describes how the scenario deliberately changes its load or system. Returns `undefined` if nothing changes. */
 export function changeOf(scenario: Scenario): Change | undefined {
   const { faults, clients, duration } = scenario;
   const changes = [
@@ -58,8 +58,9 @@ export function examinedPeriod(scenario: Scenario): Period | undefined {
 const SHORTEST = 1 / 10;
 
 /**
- * If load or faults change until near the end of a run: the final periods, in which a backlog must not grow. The longer one
- * reveals slow growth under repeated faults, the shorter one the effect of a rising load or of a late permanent fault.
+ * The final periods of a run, in which a backlog must not grow. They are used if the load or the faults change until
+ * near the end. The longer period reveals slow growth under repeated faults. The shorter period reveals the effect of a
+ * rising load or of a late permanent fault.
  */
 export function finalPeriods(scenario: Scenario): readonly Period[] {
   const { duration, warmUp, faults } = scenario;

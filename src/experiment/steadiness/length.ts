@@ -7,8 +7,9 @@ import type { Duration, Instant } from '../../kernel/time.js';
 /** Runs must be long enough for quantiles up to this one. */
 const QUANTILE = 0.99;
 /**
- * Runs that start with empty queues underestimate their metrics at first. This bias is small compared to the interval if each
- * run lasts this many correlation times per run (measured: M/M/1, 10 to 100 runs).
+ * Runs that start with empty queues underestimate their metrics at first. This bias is small compared to the confidence
+ * interval if the length of each run, in correlation times, is at least this factor times the number of runs (measured
+ * for M/M/1 with 10 to 100 runs).
  */
 const START = 0.75;
 /** Beyond this many correlation times, the bias is below one percent and does not matter. */

@@ -33,9 +33,9 @@ export interface StationSums extends Pick<StationMetrics, 'group' | 'resource' |
   atMost: number;
   served: number;
   dropped: number;
-  /** Maximum of the runs' mean sojourn times. */
+  /** The largest mean response time of any run. */
   sojourn: Duration;
-  /** Longest sojourn time by class. */
+  /** The longest response time of each class of customers. */
   readonly slowest: Map<string, Duration>;
   /** Changes in the number of customers during the last two thirds of each run. */
   readonly changes: Changes;
@@ -47,7 +47,7 @@ const NS_PER_S = 1e9;
 /** Minimum utilisation of a queue that grows permanently. */
 const BUSY_MIN = 0.98;
 /**
- * Minimum growth, in standard errors, at which no further run is needed. Growth in just one run reaches 6.2 at most.
+ * If growth exceeds this many standard errors, no further run is needed. Growth in just one run reaches at most 6.2.
  */
 const OVERRUN_MIN = 10;
 const MISSING_MAX = 0.01;
@@ -100,11 +100,17 @@ export function addStation(
 export const stayOf = ({ sojourn, present, arrivals }: StationSums): Duration =>
   Math.max(sojourn, present / Math.max(1, arrivals));
 
-/** With priorities, one class may be served as usual while the backlog of others grows. */
+/**
+ * Whether an operation is unaffected by the backlog. With priorities, one class may be served as usual while others
+ * queue up.
+ */
 export const isSpared = (sums: StationSums, operation: string | undefined): boolean =>
   operation !== undefined && (sums.slowest.get(operation) ?? Infinity) < stayOf(sums);
 
-/** `stated`: the load of each node's queue according to the scenario, if known. */
+/**
+ * Estimates the queue's correlation time. `stated` is the load of each node's queue according to the scenario, if
+ * known.
+ */
 export function memoryOf(sums: StationSums, stated: StatedQueue | undefined): Memory {
   if (stated?.load === undefined) return { correlation: correlationTime(measured(sums)), queues: 1 };
   // With random routing, the queues of several nodes are independent.
@@ -115,7 +121,9 @@ export function memoryOf(sums: StationSums, stated: StatedQueue | undefined): Me
 export const isBusy = ({ lateBusy, lateTime, servers }: StationSums): boolean =>
   lateBusy >= BUSY_MIN * lateTime * servers;
 
-/** `demand`: number of clients that wait for a response before they send again. */
+/**
+ * Whether the station's queue grows. `demand` is the number of clients that wait for a response before they send again.
+ */
 export function grows(sums: StationSums, stated: StatedQueue | undefined, demand: number): boolean {
   if (stated?.bounded === true || sums.servers === Infinity) return false;
   if (stated?.load !== undefined) return stated.load.load >= 1;
@@ -142,7 +150,9 @@ export function isFilled({ sojourn, served }: StationSums, warmUp: Instant, span
 const offered = ({ atMost, busy, served, time, servers }: StationSums): number =>
   served === 0 ? 0 : (atMost * busy) / served / (time * servers);
 
-/** One node's queue, times in ns. Assumes the variability of M/M/c, which runs do not measure. */
+/**
+ * Describes one node's queue from measurements, with times in ns. Runs do not measure variability, so M/M/c is assumed.
+ */
 function measured(sums: StationSums): LoadedQueue {
   const { servers, nodes, busy, present, arrivals, atMost, served, dropped } = sums;
   // A run that is stopped in its warm-up has measured no time.

@@ -84,7 +84,7 @@ const ratesOf = ({ offered, completed }: Backlog): string =>
 
 const capitalised = (text: string): string => text[0]!.toUpperCase() + text.slice(1);
 
-/** `all of its 96 threads are busy`. */
+/** Describes a saturated resource, for example `all of its 96 threads are busy`. */
 function busy({ resource, servers }: Pick<Queue, 'resource' | 'servers'>): string {
   const one = resource.replace(/s$/, '');
   return servers === 1 ? `its ${one} is always busy` : `all of its ${formatCount(servers)} ${one}s are busy`;

@@ -20,8 +20,8 @@ export const placeOf = (axes: Axes, index: number): readonly number[] =>
   axes.map(({ values }, i) => Math.floor(index / sizeOf(axes.slice(i + 1))) % values.length);
 
 /**
- * The numbers of the points that a result lists, ascending: all up to {@link POINTS_HELD}, else a coarser grid with
- * evenly spaced values from the first to the last.
+ * The numbers of the points that a result lists, in ascending order. A grid of up to {@link POINTS_HELD} points is
+ * listed in full. A larger grid is reduced to evenly spaced values, from the first to the last of each parameter.
  */
 export function listedPoints(axes: Axes): readonly number[] {
   const counts = axes.map(({ values }) => values.length);

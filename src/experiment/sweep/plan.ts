@@ -1,6 +1,6 @@
 /**
- * Plans a sweep: parses the scenario of each point before the first run, so that errors are reported at once. Of a grid
- * that does not fit into memory, it parses each value and the points that the result lists.
+ * Plans a sweep. The scenario of each point is parsed before the first run, so that errors are reported immediately. If
+ * the grid does not fit into memory, only each single value and the points that the result lists are parsed.
  */
 
 import { formatCount } from '../../analysis/format.js';
@@ -18,7 +18,7 @@ import { listedPoints, placeOf, sizeOf } from './grid.js';
 const FOLLOWED_MAX = 12;
 
 export interface SweepRequest extends SeedOptions {
-  /** Swept parameters from the command line; those of the file if there are none. */
+  /** The swept parameters from the command line. If there are none, the file's swept parameters are used. */
   readonly set?: readonly string[];
   /** Whether a report is wanted, which shows the first run of each point as a system. */
   readonly report?: boolean;

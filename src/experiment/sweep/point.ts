@@ -22,7 +22,9 @@ export interface PointOptions {
   readonly replay: (seed: string) => string;
   /** Theory to show beside its rows. */
   readonly theory?: ScenarioTheory;
-  /** Stop when the relative half-width of every mean's interval is below this; `undefined`: use all seeds. */
+  /**
+   * Stop when the relative half-width of every mean's interval is below this value. If `undefined`, all seeds are used.
+   */
   readonly untilCi: number | undefined;
 }
 

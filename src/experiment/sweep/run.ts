@@ -24,7 +24,7 @@ export interface PointStore extends Iterable<SweepPoint> {
   add(point: SweepPoint): void;
 }
 
-/** `undefined` if it was interrupted before the first point was complete. */
+/** Runs the sweep. Returns `undefined` if it was interrupted before the first point was complete. */
 export async function runSweep(
   plan: SweepPlan,
   store: PointStore,

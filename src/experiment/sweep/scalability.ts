@@ -1,8 +1,8 @@
 /**
  * Fits the Universal Scalability Law to a sweep over the number of clients.
  *
- * Only for clients in a closed loop, whose number is the concurrency; with open arrivals, throughput says nothing about
- * scaling. `stats/theory/usl.ts` has the law and its fit.
+ * The fit applies only to closed-loop clients, whose number is the concurrency. With open arrivals, throughput says
+ * nothing about scaling. The law and the fitting method are in `stats/theory/usl.ts`.
  */
 import type { ScalabilityFit, SweepParameter, SweepPoint } from '../../analysis/results/sweep.js';
 import { fitUsl, type Measurement, uslPeak, uslThroughput } from '../../analysis/stats/theory.js';
@@ -20,7 +20,8 @@ export function scalabilityOf(
 ): readonly ScalabilityFit[] {
   const changing = parameters.filter(({ values }) => values.length > 1);
   const [parameter] = changing;
-  // Along any other axis, the points are different systems.
+  // Fit only if the number of clients is the sole parameter that varies. Otherwise the points describe different
+  // systems.
   if (parameter === undefined || changing.length > 1) return [];
   const of = /^clients\.([^.]+)\.count$/.exec(parameter.path)?.[1];
   if (of === undefined || !closed.includes(of)) return [];

@@ -1,7 +1,7 @@
 /**
  * Flows of customers to each station, in open and closed networks.
  *
- * `undefined` if anything in the scenario is unsupported, because then no flow is certain.
+ * The result is `undefined` if anything in the scenario is unsupported, because then no flow is known for certain.
  */
 
 import { invariant } from '../../kernel/invariant.js';
@@ -29,7 +29,7 @@ export interface ClosedFlow {
   readonly kind: 'closed';
   readonly to: string;
   readonly customers: number;
-  /** In seconds. */
+  /** The think time, in seconds. */
   readonly think: Distribution;
   readonly operations: Flow['operations'];
 }
@@ -127,7 +127,10 @@ export function poissonOf(arrivals: ClientGroup['arrivals']): readonly [number |
   return [undefined, ALONE];
 }
 
-/** Flow of a source, which chooses nodes at random: Poisson arrivals remain Poisson, others only with a single node. */
+/**
+ * The flow from a source, which chooses nodes at random. Poisson arrivals remain Poisson at each node. Other arrival
+ * processes are supported only if there is a single node.
+ */
 function ofSource(
   { model, params, count }: NodeGroup,
   models: Models,

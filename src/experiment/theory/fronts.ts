@@ -1,6 +1,6 @@
 /**
- * Theory of front nodes, such as dispatchers and fork-join: the closed form that holds behind them, and what clients
- * see.
+ * Predictions for systems with a front node, such as a dispatcher or a fork-join node: the closed form for the stations
+ * behind that node, and the latency that clients see.
  *
  * Supports one front node, used by all clients, and one group of stations behind it.
  */
@@ -58,7 +58,7 @@ export function behindFront(
   const at = (quantiles: readonly number[]) => theoriesOf(front, quantiles);
   const found = at(quantiles);
   const known = knownOf(found, nodes, true);
-  // The front node's own row shows what it does, if it has one; otherwise the stations' rows do.
+  // The prediction goes in the front node's own row if it has one, and otherwise in the rows of the stations.
   const of = found.some((each) => each.of === name) ? name : station.name;
   const mean = known.get('sojourn', of);
   const refused = known.get('dropped', station.name) ?? 0;

@@ -2,7 +2,7 @@
 import type { Theory } from '../../analysis/stats/theory.js';
 import { rowKey, rowOf } from './row-key.js';
 
-/** A theory and its station; theories of networks name stations themselves. */
+/** A theory and the station that it describes. Theories of networks name their stations in each prediction instead. */
 export interface StationTheory {
   /** The node group. */
   readonly of: string | undefined;
@@ -18,10 +18,10 @@ export interface Known {
   get(metric: string, of: string, quantile?: number): number | undefined;
 }
 
-/** Metrics that rows sum over all nodes of a group, which are alike. */
+/** Metrics whose rows hold the sum over all nodes of a group. All nodes of a group are identical. */
 const ADDED_UP: readonly string[] = ['throughput', 'queue length', 'in system'];
 
-/** `nodes`: number of nodes per group. Infinite values are omitted. */
+/** Indexes predictions by row, omitting infinite values. `nodes` gives the number of nodes in each group. */
 export function knownOf(
   found: readonly StationTheory[],
   nodes: ReadonlyMap<string, number>,

@@ -1,7 +1,7 @@
 /**
  * The load of each station as stated in the scenario: arrival rates and service times.
  *
- * Known exactly before any run.
+ * These loads are known exactly before any run.
  */
 
 import type { LoadedQueue } from '../../analysis/stats/correlation.js';
@@ -11,7 +11,9 @@ import type { StatedQueue } from '../steadiness/station.js';
 import type { Flow } from './flows.js';
 import type { TheoryStation } from './stations.js';
 
-/** Stated queues by node group. `flows`: `undefined` if arrivals are unknown. */
+/**
+ * Describes the queues of each node group as the scenario states them. `flows` is `undefined` if arrivals are unknown.
+ */
 export function statedQueues(
   stations: readonly TheoryStation[],
   flows: readonly Flow[] | undefined,
@@ -49,7 +51,7 @@ function loadsOf(
 const isBounded = ({ queueLimit, patience, orbit }: TheoryStation): boolean =>
   patience !== undefined || (queueLimit !== Infinity && orbit?.tries !== Infinity);
 
-/** Requests from other stations have the same operations. */
+/** Describes a station's queue. Requests forwarded by other stations are assumed to have the same mix of operations. */
 function queueOf(station: TheoryStation, rate: number, flows: readonly Flow[]): LoadedQueue {
   const { servers, queueLimit, patience } = station;
   let [weights, first, second] = [0, 0, 0];
@@ -61,7 +63,7 @@ function queueOf(station: TheoryStation, rate: number, flows: readonly Flow[]): 
       first += share * moments.mean;
       second += share * moments.square;
     }
-  // Nothing may be sent to the station, and its service may take no time.
+  // Avoid dividing by zero: the station may receive no requests, and its service time may be zero.
   const service = weights === 0 ? 0 : first / weights;
   const ofServices = service === 0 ? 0 : second / weights / (service * service) - 1;
   // Customers with a queue timeout leave, which makes room for others.

@@ -16,7 +16,7 @@ import { stationsOf, type TheoryStation } from './stations.js';
 /** Disciplines where a request may wait for a whole service that began before it arrived. */
 const BEHIND: readonly TheoryStation['discipline'][] = ['fifo', 'lifo', 'random', 'priority'];
 
-/** Moments by node group, for stations. */
+/** Finds which moments of the waiting time are finite, for each node group that is a station. */
 export function momentsOf(scenario: Scenario, models: Models): ReadonlyMap<string, Moments> {
   const requested = [...new Set(scenario.clients.flatMap(({ operations }) => operations.map(({ f }) => f)))];
   const operations = requested.length === 0 ? ['request'] : requested;

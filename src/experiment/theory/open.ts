@@ -52,7 +52,10 @@ function alone(
   return theoryOfQueue({ ...queueOf(station, operations), arrivals }, quantiles);
 }
 
-/** Combined arrivals: Poisson processes can be merged, others must be alone. */
+/**
+ * Combines the arrivals of several flows. Only Poisson processes can be merged; any other process must be the only
+ * flow.
+ */
 function together(flows: readonly Flow[]): QueueDescription['arrivals'] | undefined {
   if (flows.every(isPoisson) && flows.every(comeAlone))
     return { kind: 'poisson', rate: flows.reduce((sum, { arrivals }) => sum + arrivals.rate, 0) };

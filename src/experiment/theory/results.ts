@@ -1,4 +1,6 @@
-/** The latency that clients see of a station, including those that it forwards requests to. */
+/**
+ * Predicts the latency that clients of a station see, including the time at the stations that it forwards requests to.
+ */
 import { quantilesThrough } from '../../analysis/stats/theory.js';
 import type { Known } from './known.js';
 import type { TheoryStation } from './stations.js';
@@ -14,11 +16,14 @@ export interface TheoryResults {
   readonly quantiles: (quantiles: readonly number[]) => readonly (number | undefined)[];
   /** Mean number of messages between request and response; each adds the network's latency. */
   readonly messages: number;
-  /** Whether that number is the same for all requests, so that it shifts quantiles as much as the mean. */
+  /**
+   * Whether all requests need the same number of messages. If so, network latency shifts the quantiles as much as the
+   * mean.
+   */
   readonly sameWay: boolean;
 }
 
-/** `at`: theory of the stations with these quantiles. */
+/** `at` returns the theory of the stations for the given quantiles. */
 export function theoryResultsOf(
   target: TheoryStation,
   stations: readonly TheoryStation[],

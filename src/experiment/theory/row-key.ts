@@ -22,8 +22,8 @@ const NAMES: Readonly<Record<string, string>> = { 'loss probability': 'dropped',
 const OF_CLASSES: readonly string[] = ['wait', 'sojourn'];
 
 /**
- * The row that a prediction belongs to, if any. `of`: the station; `undefined` for predictions about a network, which
- * name the station themselves. Otherwise a name in the prediction is a class of customers.
+ * Finds the row that a prediction belongs to, if any. If `of` names a station, a name in the prediction is a class of
+ * customers. `of` is `undefined` for predictions about a network, where that name is the station.
  */
 export function rowOf(of: string | undefined, prediction: Prediction): RowName | undefined {
   const { metric, quantile } = prediction;

@@ -13,7 +13,7 @@ import { inOrder, type Plan } from './plans.js';
 import { withText } from './refer.js';
 import type { ShrinkCandidate } from './step.js';
 
-/** Maximum number of faults in a plan for this pass. */
+/** This pass is tried only on plans with at most this many faults. */
 const FAULTS_MAX = 4;
 const STARTS: readonly Instant[] = [200, 300, 400, 600, 1000].map((ms) => ms * MILLISECOND);
 /** Factors for the duration of faults. */

@@ -24,7 +24,7 @@ import { isAboutLoad, withClients, withoutGroups } from './parts.js';
 import { numbersNamed } from './refer.js';
 import type { ShrinkCandidate } from './step.js';
 
-/** Limits to try if there is none yet. */
+/** The limits on the number of operations to try if the client group has no limit yet. */
 const LIMITS = [1, 10, 100, 1000, 10_000];
 
 /** Minimum time during which clients are active. */
@@ -103,17 +103,17 @@ function* shrinkTransactions(group: ClientGroup): Iterable<readonly [ClientGroup
       yield [{ ...group, transactions: { ...transactions, [name]: shorter } }, printTransaction(shorter)];
 }
 
-/** Single arrivals instead of batches, and rounder rates. */
+/** Generates simpler arrival processes, with single arrivals instead of batches, or with rounder rates. */
 function* shrinkArrivals(arrivals: Arrivals): Iterable<Arrivals> {
   if (arrivals.kind === 'batches') yield arrivals.of;
   if (arrivals.kind !== 'poisson' && arrivals.kind !== 'constant') return;
-  // In thousandths, because the search works on whole numbers.
+  // The rate is converted to thousandths, because the search works on whole numbers.
   const rate = Math.round(arrivals.rate * 1000);
   for (const rounder of [...rounderBelow(rate), ...rounderAbove(rate)])
     yield { ...arrivals, rate: rounder / 1000 };
 }
 
-/** Whether the load is higher, which is no simplification. */
+/** Whether `a` has a higher rate than `b`. A higher rate does not count as a simplification. */
 const isMore = (a: Arrivals, b: Arrivals): boolean => 'rate' in a && 'rate' in b && a.rate > b.rate;
 
 /** Complexity of an arrival process. */
@@ -122,7 +122,7 @@ export function weightOfArrivals(arrivals: Arrivals): number {
   return [...shrinkArrivals(arrivals)].length;
 }
 
-/** Equal shares in whole percent; the first operation gets the remainder. */
+/** Gives all operations equal shares in whole percent. The first operation gets the remainder. */
 function evenly(operations: ClientGroup['operations']): ClientGroup['operations'] {
   const each = Math.floor(100 / operations.length);
   const first = 100 - each * (operations.length - 1);

@@ -1,12 +1,12 @@
 /**
  * Defines the size of a scenario for shrinking: each scenario has a measure, and shrinking must reduce it.
  *
- * A measure is a list of numbers, compared lexicographically. First come faults: their number, complexity, duration,
- * and number of durations stated. Then services, operations and clients, nodes, steps and policies, parameters, the
- * network, the duration of the run, random latencies, and digits of times. All numbers are non-negative integers, so
- * that shrinking terminates.
+ * A measure is a list of numbers, compared lexicographically. The first numbers describe the faults: their count,
+ * complexity, total duration, and how many state a duration. The later numbers describe services, operations and
+ * clients, nodes, steps and policies, parameters, the network, the duration of the run, random latencies, and the
+ * digits in times. All numbers are non-negative integers, so shrinking terminates.
  *
- * Passes may propose any candidate, because those with no smaller measure are discarded.
+ * A pass may propose any candidate, because candidates whose measure is not smaller are discarded.
  */
 
 import { sumOf } from '../../../kernel/collect.js';
@@ -33,7 +33,7 @@ export type Measure = readonly number[];
 /** Default parameters of a group; `undefined` if unknown. */
 export type DefaultsOf = (group: NodeGroup) => Readonly<Record<string, ParamSetting>> | undefined;
 
-/** @param a evaluated only as far as necessary */
+/** Whether measure `a` is smaller than `b`. `a` is evaluated only as far as necessary. */
 export function isSmaller(a: Iterable<number>, b: Measure): boolean {
   let at = 0;
   for (const metric of a) {

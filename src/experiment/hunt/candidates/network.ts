@@ -8,7 +8,7 @@ import type { Network, Scenario } from '../../../scenario/scenario.js';
 import { constantOf } from '../../../sim/faults/shrink/constants.js';
 import type { ShrinkCandidate } from './step.js';
 
-/** Each feature switched off. `any` order counts as off if all latencies are equal. */
+/** The changes that switch off each network feature. The order `any` counts as off if all latencies are equal. */
 const OFF: readonly (readonly [Partial<Link>, string])[] = [
   [
     { loss: 0, duplicate: 0, corrupt: 0, checksum: true, bandwidth: Infinity },

@@ -33,8 +33,8 @@ export function* fewerNodes(scenario: Scenario, models: Models): Iterable<Shrink
 }
 
 /**
- * Maps node numbers above `count` that the scenario refers to onto unreferenced lower numbers. Returns `undefined` if
- * there are too few of those.
+ * Maps each referenced node number above `count` to a lower number that the scenario does not refer to. Returns
+ * `undefined` if too few lower numbers are free.
  */
 function inPlaceOf(named: readonly number[], count: number): ReadonlyMap<number, number> | undefined {
   const high = named.filter((number) => number > count);

@@ -1,7 +1,7 @@
 /**
  * Removes or replaces parts of a scenario, together with the expectations about them.
  *
- * Returns `undefined` if the rest is not a valid scenario.
+ * The functions return `undefined` if the remaining scenario would not be valid.
  */
 
 import type { Instant } from '../../../kernel/time.js';

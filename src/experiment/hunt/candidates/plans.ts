@@ -1,5 +1,6 @@
 /**
- * Simplifies fault plans, in passes: fewer, simpler and shorter faults at rounder times; finally pairs.
+ * Simplifies fault plans. The passes make faults fewer, simpler and shorter, and round their times. The last pass
+ * removes or merges pairs of faults.
  *
  * As in delta debugging (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002), many faults
  * are removed together before single ones. Early faults are removed first, because causes are often close to the
@@ -26,10 +27,12 @@ export type PlanPass = (plan: Plan, scope: Scope) => Iterable<ShrunkPlan>;
 
 /** Minimum duration of a fault. */
 const SHORTEST: Duration = MILLISECOND;
-/** Maximum number of faults in a plan to try pairs. */
+/** Pairs of faults are tried only in plans with at most this many faults. */
 const PAIRED_MAX = 8;
 
-/** Removes all faults, halves, quarters, …, single ones. */
+/**
+ * Generates plans with faults removed: first all faults, then each half, each quarter, and so on down to single faults.
+ */
 export function* fewer(plan: Plan): Iterable<ShrunkPlan> {
   for (let size = plan.length; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2))
     for (let from = 0; from < plan.length; from += size)

@@ -19,7 +19,7 @@ export const isNamed = (scenario: Scenario, group: string): boolean =>
   selectorsOf(scenario).some((selector) => groupsOf(selector).has(group)) ||
   scenario.clients.some(({ target }) => target === group);
 
-/** The node group with each callee replaced; `undefined` removes it. */
+/** Replaces each group that `group` calls by the result of `other`. A result of `undefined` removes the callee. */
 export function rerouted(group: NodeGroup, other: (name: string) => string | undefined): NodeGroup {
   const all = (names: readonly string[]) => [...new Set(names.flatMap((name) => other(name) ?? []))];
   const params = Object.entries(group.params).map(([key, setting]): [string, ParamSetting] => {
@@ -77,7 +77,7 @@ function numbersIn(selector: Selector, group: string): readonly number[] {
   return numbers;
 }
 
-/** The scenario with nodes of a group renumbered; those not in the map keep their numbers. */
+/** Renumbers the nodes of a group in the scenario. Nodes that are not in the map keep their numbers. */
 export function renumbered(
   scenario: Scenario,
   group: string,
@@ -91,7 +91,9 @@ export function renumbered(
   );
 }
 
-/** @param leaf replaces selectors without nested ones */
+/**
+ * Rewrites the scenario's node selectors. `leaf` maps each selector that has no nested selectors to its replacement.
+ */
 function withOtherSelectors(scenario: Scenario, leaf: (selector: Selector) => Selector): Scenario {
   const other = (selector: Selector): Selector => mapped(selector, leaf);
   const { faults, network } = scenario;

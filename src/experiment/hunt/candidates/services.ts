@@ -21,7 +21,10 @@ export function* fewerServices(scenario: Scenario, models: Models): Iterable<Shr
     if (isSound(candidate.scenario, models)) yield candidate;
 }
 
-/** Clients call a service further down directly; services that it does not need are removed. Smallest systems first. */
+/**
+ * Generates candidates in which clients call a downstream service directly, and services that are no longer needed are
+ * removed. The smallest systems come first.
+ */
 function targetedDirectly(scenario: Scenario): readonly ShrinkCandidate[] {
   const { nodes, clients } = scenario;
   const fronts = new Set(clients.map(({ target }) => target));
@@ -41,7 +44,9 @@ function targetedDirectly(scenario: Scenario): readonly ShrinkCandidate[] {
     });
 }
 
-/** The policies with which a service is called: by clients now, and by each other service. */
+/**
+ * The call policies to try for a service: the clients' current policy, and the policy of each service that calls it.
+ */
 const manners = (nodes: readonly NodeGroup[], callee: string): readonly Partial<Policy>[] => [
   ...nodes.flatMap(({ calls }) => calls[callee] ?? []),
   {},
@@ -56,8 +61,9 @@ function reachedFrom(nodes: readonly NodeGroup[], front: string): ReadonlySet<st
 }
 
 /**
- * Redirects clients that call one of the groups in `before` to the given service. If it does not support their
- * operations, they switch to one that it does when only the load matters; otherwise returns `undefined`.
+ * Redirects clients that call one of the groups in `before` to the given service. If the service does not support their
+ * operations and only the load matters, the clients switch to a supported operation. If the operations do matter,
+ * returns `undefined`.
  */
 function retargetClients(
   scenario: Scenario,
@@ -79,7 +85,7 @@ function retargetClients(
   return retargeted;
 }
 
-/** Callers of a service call one of its callees instead. */
+/** Generates candidates in which the callers of a service bypass it and call one of its callees. */
 const bypassing = (scenario: Scenario): readonly ShrinkCandidate[] =>
   scenario.nodes.flatMap((middle) =>
     groupsCalledBy(middle)

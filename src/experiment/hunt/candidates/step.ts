@@ -11,9 +11,9 @@ export interface ShrinkCandidate {
 
 /** Additional information for simplifications. */
 export interface Knowledge {
-  /** To look up default parameters. */
+  /** The models, which are used to look up default parameters. */
   readonly models?: ReadonlyMap<string, AnyModel> | undefined;
-  /** When the failure had occurred; later events do not matter. */
+  /** The time by which the failure had occurred. Later events do not matter. */
   readonly failedAt?: Instant | undefined;
   /** The original scenario. */
   readonly first?: Scenario | undefined;

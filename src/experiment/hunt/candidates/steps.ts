@@ -45,7 +45,9 @@ function* shrinkTimes(time: Distribution): Iterable<Distribution> {
   for (const metric of [...rounderBelow(value), value]) yield { kind: 'constant', value: metric };
 }
 
-/** Complexity: number of steps including nested ones, number of random times, number of digits of the others. */
+/**
+ * The complexity of steps as three counts: all steps including nested ones, random times, and digits in constant times.
+ */
 export function weightOfSteps(
   steps: readonly Step[],
 ): readonly [count: number, random: number, digits: number] {

@@ -13,10 +13,10 @@ import { withText } from './refer.js';
 import type { ShrinkCandidate } from './step.js';
 
 const SHORTEST_RUN: Duration = MILLISECOND;
-/** Minimum share of the run by which to move a plan; less saves too little. */
+/** Faults are moved earlier only if that saves at least this share of the run. */
 const WORTHWHILE = 1 / 50;
 
-/** A single run without warm-up, because nothing is measured. */
+/** Reduces the scenario to a single run without a warm-up, because shrinking does not measure performance. */
 export function* tidier(scenario: Scenario): Iterable<ShrinkCandidate> {
   const plain = { ...scenario, runs: 1, warmUp: 0, warmUpBy: { kind: 'time' } } as const;
   yield { scenario: plain, what: 'one run, without a warm-up' };
@@ -36,7 +36,7 @@ export function* shorterRuns(scenario: Scenario, failedAt: Instant | undefined):
   }
 }
 
-/** Times to try for the first fault, from about when a cluster has elected a leader. */
+/** Start times to try for the first fault. The earliest is about when a cluster has elected its first leader. */
 const STARTS: readonly Instant[] = [100, 200, 300, 400, 500, 700, 1000, 1500, 2000, 3000, 5000].map(
   (ms) => ms * MILLISECOND,
 );
@@ -60,7 +60,7 @@ function movedFrom(scenario: Scenario, first: number, by: Duration): Scenario | 
   const faults = scenario.faults.map((fault, i) =>
     i < first ? fault : withText({ ...fault, at: fault.at - by }),
   );
-  // Clients that stop before the end stop earlier too, to keep the time since the fault.
+  // Clients that stop before the end are moved too, so that they stop equally long after the fault.
   const clients = scenario.clients.map((group) => ({
     ...group,
     from: Math.max(0, group.from - by),

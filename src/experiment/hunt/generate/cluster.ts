@@ -20,7 +20,10 @@ export const timesWithin = (scenario: Scenario, models: Models): readonly Durati
     .map(({ length }) => length)
     .filter((length) => length <= scenario.duration * OUTLASTED);
 
-/** Longest time parameter to outlast, as a share of the run. Longer faults leave no time to observe their effect. */
+/**
+ * A fault is made to outlast a time parameter only if the parameter is at most this share of the run. Longer faults
+ * would leave no time to observe their effect.
+ */
 const OUTLASTED = 0.5;
 
 /** Faults that are not generated unless a model declares that it tolerates them. */
@@ -34,7 +37,7 @@ export function clusterOf(
 ): HuntedCluster {
   const { duration, nodes, clients, network } = scenario;
   const assumed = nodes.map(({ model, params }) => models.get(model)!.assumes?.(params) ?? {});
-  // Most designs assume connections that do not duplicate messages, so this is left as the file says.
+  // Duplicate messages only if the file's network does, because most designs assume connections without duplicates.
   const foreign: readonly FaultKind[] = duplicates(scenario) ? [] : ['message-duplicated'];
   const nevers = assumed.map(({ never = NEVER_BY_DEFAULT }) => new Set([...never, ...foreign]));
   const system = isSystem(scenario);
@@ -108,7 +111,10 @@ function healingAt({ duration, faults }: Scenario, calm: Duration | undefined): 
   return Math.min(duration, Math.max(0, Math.floor(duration - calm), ...ends));
 }
 
-/** Clock drift that the model still tolerates, after subtracting the clocks' own and that of the file's faults. */
+/**
+ * The clock drift that the model still tolerates, after subtracting the configured drift and the drift of the file's
+ * faults.
+ */
 function driftLeft({ faults }: Scenario, { clock }: NodeGroup, { clockDriftMax }: Assumptions): number {
   if (clockDriftMax === undefined) return Infinity;
   const ofFaults = faults.map(({ action }) => (action.kind === 'clock' ? Math.abs(action.drift) : 0));

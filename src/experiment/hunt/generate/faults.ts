@@ -1,5 +1,5 @@
 /**
- * Generates random fault plans for a cluster; each could be written in a scenario file.
+ * Generates random fault plans for a cluster. Every plan could also be written in a scenario file.
  *
  * First chooses which kinds occur (swarm testing), then the number of faults, their times and their effects.
  */
@@ -35,7 +35,9 @@ export { clusterOf } from './cluster.js';
 
 type Drawn = Omit<Fault, 'text'>;
 
-/** Between `min` and `max` faults, sorted by start time; none if the cluster tolerates none. */
+/**
+ * Generates between `min` and `max` faults, sorted by start time. The plan is empty if the cluster tolerates no faults.
+ */
 export function generateFaults(
   choose: Choose,
   cluster: HuntedCluster,
@@ -73,7 +75,7 @@ const withText = (fault: Drawn): Fault => ({
  */
 const rhythmOf = ({ duration, times }: Cluster): number => (times[0]! > duration / 30 ? 0.8 : 0.2);
 
-/** Probability of each kind to occur in a plan. */
+/** The probability that a given kind of fault is enabled in a plan. */
 const ON = 0.4;
 
 const possibleKinds = cached((cluster: HuntedCluster): readonly AnyFault[] =>
@@ -95,7 +97,9 @@ const CALM_END = 0.85;
 /** Minimum length of the phase with faults. */
 const SHORTEST = 4 * WAIT;
 
-/** Most plans have no faults at the end of the run, so that their effects show. */
+/**
+ * Draws the period in which faults occur. It usually ends before the run does, so that the faults' effects can show.
+ */
 function drawSpan(choose: Choose, { duration, healedAt, times }: Cluster): Span {
   const calm = chance(choose, 0.85);
   if (healedAt !== undefined)
@@ -109,7 +113,7 @@ const AGAIN = 0.12;
 const TOGETHER = 0.4;
 const ENDLESS = 0.3;
 
-/** The next fault, or two if one alone would have no effect. */
+/** Draws the next fault. Draws two faults if one alone would have no effect. */
 function drawNext(
   choose: Choose,
   cluster: HuntedCluster,
@@ -147,7 +151,7 @@ function drawNext(
 const latest = (choose: Choose, plan: readonly Drawn[]): Drawn =>
   chance(choose, 0.5) ? plan[plan.length - 1]! : oneOf(choose, plan);
 
-/** A crash, and a restart during it. */
+/** Draws a crash, together with a restart that takes place while the node is down. */
 function drawRestart(
   choose: Choose,
   cluster: HuntedCluster,

@@ -1,4 +1,4 @@
-/** A permanent failure: a minority of nodes stays down until the end of the run, and the others must make progress. */
+/** Generates permanent failures: a minority of nodes stays down until the run ends, and the rest must make progress. */
 
 import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
 import { ask } from '../../../sim/faults/ask.js';
@@ -11,7 +11,10 @@ import { pause } from '../../../sim/faults/pause.js';
 
 const OFTEN = 0.5;
 
-/** At most one fault that lasts until the end, if the run has a phase without faults. */
+/**
+ * Generates at most one fault that lasts until the end of the run, and only if the run has a phase without other
+ * faults.
+ */
 export function generateGone(
   choose: Choose,
   cluster: HuntedCluster,
@@ -19,7 +22,7 @@ export function generateGone(
   span: Span,
 ): readonly Omit<Fault, 'text'>[] {
   if (cluster.healedAt === undefined || cluster.healedAt < span.endsBy || !chance(choose, OFTEN)) return [];
-  // If membership changes, the failed nodes might be the only remaining members.
+  // Skip permanent failures if the membership can change, because the failed nodes might be the only remaining members.
   const groups = kinds.includes(ask) ? [] : cluster.groups.filter(({ goneMax }) => goneMax > 0);
   if (groups.length === 0) return [];
   const group = oneOf(choose, groups);

@@ -9,8 +9,9 @@ import { isRandom } from '../../../sim/faults/generate/nodes.js';
 import { type AnyFault, type FaultAction, selectorsOf } from '../../../sim/faults/index.js';
 
 /**
- * Half of the draws are uniform over groups, half over nodes. For clock faults, prefers groups that notice jumps,
- * because drift takes long to have an effect.
+ * Chooses the group that a fault hits. Half of the time every group is equally likely; otherwise groups are weighted by
+ * their number of nodes. Clock faults prefer groups that notice clock jumps, because drift takes long to have an
+ * effect.
  */
 export function generateGroup(choose: Choose, kind: AnyFault, able: readonly Target[]): Target {
   const jumping = kind === clock ? filtered(able, canJump) : [];

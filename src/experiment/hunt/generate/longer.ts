@@ -1,8 +1,8 @@
 /**
  * Lengthens runs for protocols with long timeouts, so that a run contains many of them.
  *
- * The number of operations stays the same, at a lower rate, so that a longer run costs hardly more. Not used if the
- * nodes are busy without clients.
+ * The number of operations stays the same and their rate is lowered, so a longer run costs hardly more to simulate.
+ * Runs are not lengthened if the nodes generate many events even without clients.
  */
 
 import { type Instant, MILLISECOND } from '../../../kernel/time.js';
@@ -14,7 +14,7 @@ import type { ProbeResults } from '../probe.js';
 /** Target length of a run, in multiples of the models' longest timeout. */
 const TIMES_PER_RUN = 24;
 const LONGEST = 10;
-/** Maximum relative cost that the nodes' own events may add. */
+/** Maximum share by which the nodes' background events may increase the cost of a lengthened run. */
 const DEARER = 0.25;
 
 /** @param longest the longest of the models' timeouts that fits into a run */

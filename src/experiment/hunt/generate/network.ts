@@ -1,5 +1,6 @@
 /**
- * Generates the network of a run. Each of these varies in some runs: latency distribution, loss, duplication, order.
+ * Generates the network of a run. The latency distribution, loss, duplication and ordering are each varied in some
+ * runs.
  *
  * Links with overrides keep their latency, but get the other generated properties.
  */
@@ -43,7 +44,8 @@ export function generateNetwork(
 }
 
 /**
- * A latency without late messages. With ordered delivery, each would delay all messages behind it, in every service.
+ * Removes very late messages from a latency distribution. With ordered delivery, each late message would delay all
+ * messages behind it, in every service.
  */
 const withoutLate = (latency: Distribution): Distribution =>
   latency.kind === 'mixture' ? latency.branches[0]!.of : latency;

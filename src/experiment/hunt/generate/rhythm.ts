@@ -1,6 +1,6 @@
 /**
- * Generates periodic fault plans: the same fault type repeatedly, each about as long as one of the models' timeouts,
- * with pauses of similar length.
+ * Generates periodic fault plans, which repeat one type of fault. Each fault lasts about as long as one of the models'
+ * timeouts, and the pauses between faults have a similar length.
  *
  * Bugs in leases, sessions and timeouts show only if faults begin and end at certain moments. Many faults in a row find
  * these moments sooner than single ones.
@@ -35,10 +35,13 @@ const HAMPERING: ReadonlySet<AnyFault> = new Set([slow, delay, degrade, disk]);
 /** Share of these plans that also contain requests of administrators, such as membership changes. */
 const REQUEST_ANCHOR_CHANCE = 0.8;
 
-/** Share of crashes that end before other nodes detect them, so that lost memory matters more than the absence. */
+/**
+ * Share of crashes that end before other nodes detect them. Such crashes test the loss of memory rather than the
+ * downtime.
+ */
 const SHORT_CRASH = 0.7;
 
-/** Up to `count` faults, as many as fit. */
+/** Generates as many periodic faults as fit into the run, up to `count`. */
 export function generateRhythm(
   choose: Choose,
   cluster: HuntedCluster,

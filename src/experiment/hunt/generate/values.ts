@@ -16,7 +16,7 @@ import type { Models } from '../../simulate.js';
 /** A scenario file with everything needed to parse it again. Plain data except for the families. */
 export interface Readable {
   readonly file: string;
-  /** The texts of the file itself and then its data files, by path. */
+  /** The path and text of the scenario file, followed by those of its data files. */
   readonly texts: readonly (readonly [path: string, text: string])[];
   readonly settings: readonly Setting[];
   readonly families: readonly Family[];
@@ -36,7 +36,7 @@ export function readableOf(
   models: Models,
 ): Readable | undefined {
   if (vary.every(({ range }) => range === undefined)) return undefined;
-  // A rename that converts its value has a function, which cannot be sent to a thread. So the file is upgraded here.
+  // Upgrade former names in the file here, because a rename may contain a function, which cannot be sent to a thread.
   const texts = source
     .sources()
     .map(([path, text], i) => [path, i === 0 ? upgraded(text, source.renames, models) : text] as const);
@@ -44,7 +44,7 @@ export function readableOf(
   return { file: source.file, texts, settings, families, renames };
 }
 
-/** `undefined` if no valid combination was found. */
+/** Draws the varied values and parses the scenario with them. Returns `undefined` if no valid combination was found. */
 export function generateVariant(
   choose: (purpose: string) => Choose,
   vary: Hunting['vary'],

@@ -42,7 +42,7 @@ const isPartOfProtocol = ({ like, balance: { kind } }: ClientGroup): boolean =>
 
 const BALANCES = [{ kind: 'sticky' }, { kind: 'random' }, { kind: 'round-robin' }] as const;
 
-/** Another rate, sometimes in batches; at most the same number of operations. */
+/** Draws a new arrival rate, sometimes with batches. The total number of operations does not increase. */
 function drawRate(
   choose: Choose,
   { arrivals, from, until, maxOperations }: ClientGroup,
@@ -68,7 +68,7 @@ function drawRate(
   return { arrivals: drawn, maxOperations: most };
 }
 
-/** Other weights, in whole percent; sometimes an operation is omitted. */
+/** Draws new weights for the operations, in whole percent. Sometimes an operation is omitted. */
 function drawMix(choose: Choose, operations: ClientGroup['operations']): ClientGroup['operations'] {
   if (operations.length < 2 || chance(choose, 0.2)) return operations;
   const missing =
