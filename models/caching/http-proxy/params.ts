@@ -57,7 +57,7 @@ export const params = {
   lockTimeout: lockTimeout('unlimited', 'After this time, the request bypasses the cache', unlimited),
   lockAge: duration(
     'unlimited',
-    'Age of a fetch in progress at which one more request may fetch the same key',
+    'When a fetch has been in progress for this long, one more request may fetch the same key',
     unlimited,
   ),
   lockPoll: orNone(

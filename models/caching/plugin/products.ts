@@ -98,7 +98,7 @@ ${ORIGIN}`,
     model: 'caching/http-proxy',
     about: 'A CDN with edge caches and an origin shield.',
     approximation:
-      'No CDN was measured, so there is no like preset. Copy the TTLs and the rules for stale responses from your configuration.',
+      'No CDN was measured, so the parameter "like" has no preset for it. Copy the TTLs and the rules for stale responses from your configuration.',
     snippet: `edge:
   model: caching/http-proxy
   count: 4

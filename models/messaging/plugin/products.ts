@@ -49,7 +49,7 @@ ${WORKER}`,
     model: 'messaging/queue',
     about: 'An Amazon SQS standard queue: a message is delivered again when its visibility timeout expires.',
     approximation:
-      'SQS was not measured, so there is no like preset. The model does not reproduce the occasional duplicates and reordering of standard queues.',
+      'SQS was not measured, so the parameter "like" has no preset for it. The model does not reproduce the occasional duplicates and reordering of standard queues.',
     snippet: `jobs:
   model: messaging/queue
   params:

@@ -36,7 +36,7 @@ ${API}`,
     model: 'traffic/load-balancer',
     about: 'A layer 7 load balancer with active health checks.',
     approximation:
-      'This product was not measured, so there is no like preset. Copy the algorithm, timeouts and retries from your configuration.',
+      'This product was not measured, so the parameter "like" has no preset for it. Copy the algorithm, timeouts and retries from your configuration.',
     snippet: `lb:
   model: traffic/load-balancer
   params:
@@ -64,7 +64,7 @@ ${API}`,
     model: 'traffic/gateway',
     about: 'An API gateway with a rate limit.',
     approximation:
-      'This product was not measured, so there is no like preset. Choose the algorithm that your gateway uses.',
+      'This product was not measured, so the parameter "like" has no preset for it. Choose the algorithm that your gateway uses.',
     snippet: `gateway:
   model: traffic/gateway
   params:

@@ -76,7 +76,7 @@ export const NETWORKS: readonly Definition[] = [
     about: 'customers join the shortest of d random queues; the limit for infinitely many queues',
     example: 'power-of-d --arrivals 9/s --service 100ms --choices 2',
     arguments: {
-      arrivals: { ...RATE, about: 'customers per second and server (Poisson)' },
+      arrivals: { ...RATE, about: 'arrival rate at each server (Poisson)' },
       service: { ...MEAN_TIME, about: MEAN_SERVICE },
       choices: { is: 'count', min: 1, max: 1000, about: 'number of queues sampled' },
     },
