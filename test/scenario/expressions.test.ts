@@ -95,7 +95,7 @@ test.each([
   ['halves(db)', { kind: 'halves', of: db }],
   ['ring(db)', { kind: 'ring', of: db }],
   ['bridge(db)', { kind: 'bridge', of: db }],
-  ['majority(db)', { kind: 'isolate', of: { kind: 'minority', of: db } }],
+  ['minority(db)', { kind: 'isolate', of: { kind: 'minority', of: db } }],
   ['split(leader(db), db)', { kind: 'split', left: leader, right: db }],
   ['one-way(leader(db), db)', { kind: 'one-way', from: leader, to: db }],
   ['one-way(to=db, from=leader(db))', { kind: 'one-way', from: leader, to: db }],

@@ -107,7 +107,7 @@ test.each([
 test.each([
   ['read-committed', 't: transfer, a: audit', 'money-conserved', /a total of/],
   ['snapshot-isolation', 't: transfer, u: transfer(by=add), a: audit', 'money-conserved', /^pass/],
-  ['two-phase-locking', 'a: audit', 'money-conserved', /judged nothing/],
+  ['two-phase-locking', 'a: audit', 'money-conserved', /nothing was checked/],
   ['read-committed', 't: reserve(20)', 'never-oversold', /has a stock of 20/],
   ['read-committed', 't: reserve(20, by=add)', 'never-oversold', /^pass 100 /],
   ['read-committed', 't: reserve(20, by=for-update)', 'never-oversold', /^pass 100 /],
