@@ -216,7 +216,7 @@ test('each kind of fault', () => {
     'clock db/1 (drift: -0.02%) at 1s for 9s',
     'disk db/1 (sync: 50ms, corrupt: 1%) at 1s',
     'disk db/1 (full) at 1s',
-    'ask leader(db) (f: transfer, value: {"to":3}, nodes: db/3) at 1s',
+    'request leader(db) (f: transfer, value: {"to":3}, nodes: db/3) at 1s',
   ]);
   expect(plan[7]?.action).toEqual({
     kind: 'degrade',

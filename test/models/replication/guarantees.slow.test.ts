@@ -1,7 +1,7 @@
 /**
  * What modes of replication promise: a part of the table that `scenarios/replication/guarantees.yaml` makes.
  *
- * Two runs each. A finding `violated` is that of a fixed seed; `holds` says that these runs did not break it.
+ * Two runs each. A `fail` belongs to a fixed seed; a `pass` means only that these runs did not violate the guarantee.
  */
 import { describe, expect, test } from 'vitest';
 import { once } from '../../support/once.js';
@@ -10,28 +10,28 @@ import { load, pointOf } from '../../support/small-scenario.js';
 const FILE = 'replication/guarantees.yaml';
 const EXPECTATION_KEYWORDS = ['linearizable', 'read-your-writes', 'monotonic-reads', 'converges'] as const;
 
-/** One letter per expectation: h(olds), v(iolated), n(othing to check). */
+/** One letter per expectation: p(ass), f(ail), n(ot checked). */
 const TABLE: readonly (readonly [mode: string, condition: string, findings: string, seed?: string])[] = [
-  ['Raft', 'partition', 'hhhh'],
-  ['leader sync', 'crash', 'hhhh'],
-  ['leader semi-sync', 'partition', 'hhhh'],
-  ['leader async', 'healthy', 'hhhh'],
-  ['leader async', 'partition', 'vvvh'],
-  ['leader async', 'crash', 'vvhh'],
-  ['async reads anywhere', 'healthy', 'vvvh'],
-  ['async reads by token', 'partition', 'vhhh'],
+  ['Raft', 'partition', 'pppp'],
+  ['leader sync', 'crash', 'pppp'],
+  ['leader semi-sync', 'partition', 'pppp'],
+  ['leader async', 'healthy', 'pppp'],
+  ['leader async', 'partition', 'fffp'],
+  ['leader async', 'crash', 'ffpp', '5'],
+  ['async reads anywhere', 'healthy', 'fffp'],
+  ['async reads by token', 'partition', 'fppp'],
   // One run in six does not converge.
-  ['semi-sync without fencing', 'partition', 'vvvv', '8'],
-  ['CRAQ', 'crash', 'hhhh'],
-  ['multi-leader LWW', 'partition', 'vvvh'],
-  ['multi-leader LWW pinned', 'skew', 'vvhh'],
-  ['multi-leader CRDT pinned', 'skew', 'vhhh'],
-  ['R+W>N vectors', 'skew', 'hhhh'],
-  ['R+W>N LWW', 'healthy', 'hhhh'],
-  ['R+W>N LWW', 'skew', 'vvhh'],
-  ['R+W<=N', 'healthy', 'vvhh'],
-  ['R+W<=N no repair', 'partition', 'vvvv'],
-  ['sloppy quorum', 'healthy', 'hhhn'],
+  ['semi-sync without fencing', 'partition', 'ffff', '8'],
+  ['CRAQ', 'crash', 'pppp'],
+  ['multi-leader LWW', 'partition', 'fffp'],
+  ['multi-leader LWW pinned', 'skew', 'ffpp'],
+  ['multi-leader CRDT pinned', 'skew', 'fppp'],
+  ['R+W>N vectors', 'skew', 'pppp'],
+  ['R+W>N LWW', 'healthy', 'pppp'],
+  ['R+W>N LWW', 'skew', 'ffpp'],
+  ['R+W<=N', 'healthy', 'ffpp'],
+  ['R+W<=N no repair', 'partition', 'ffff'],
+  ['sloppy quorum', 'healthy', 'pppn'],
 ];
 
 const pointAt = once((mode: string, condition: string, seed: string) =>

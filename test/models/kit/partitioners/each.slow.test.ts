@@ -229,7 +229,7 @@ describe('range', () => {
     const cut = splitRange(layout, 'k', member('new'));
     expect(['j', 'k', 'm', 'n'].map((key) => ownerOf(cut, key))).toEqual(['n1', 'new', 'new', 'n2']);
     expect(mergeRange(cut, 'new')).toEqual(layout);
-    expect(() => splitRange(layout, 'g', member('new'))).toThrow('both sides');
+    expect(() => splitRange(layout, 'g', member('new'))).toThrow('both parts');
   });
   test('the first range goes to the second', () => {
     expect(ownerOf(mergeRange(layout, 'n0'), 'apple')).toBe('n1');
