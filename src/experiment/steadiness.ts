@@ -11,7 +11,7 @@ import { stationKey } from '../analysis/metrics/station.js';
 import { type Duration, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { addBacklogs, type BacklogSums, spanForBurst, trendOf, windowsIn } from './steadiness/backlog.js';
-import { watchClients } from './steadiness/clients.js';
+import { behindQueues, watchClients } from './steadiness/clients.js';
 import { changeOf, examinedPeriod, finalPeriods } from './steadiness/constant-load.js';
 import type { Memory } from './steadiness/length.js';
 import { missingShare, startSpan, steadySpan } from './steadiness/length.js';
@@ -125,18 +125,19 @@ export function watchSteadiness(
   const finals = finalPeriods(scenario).map((period) => ({ period, sums: new Map<string, BacklogSums>() }));
   const backlogs = new Map<string, BacklogSums>();
   const stations = new Map<string, StationSums>();
-  const asked = watchClients(clients, loads);
+  const clientWatch = watchClients(clients, loads);
+  const asynchronous = new Map(clients.map((group) => [group.name, behindQueues(scenario, group)]));
   let runs = 0;
 
-  const asking = clients.reduce(
+  const demand = clients.reduce(
     (sum, { arrivals, count }) => sum + (arrivals.kind === 'closed' ? count : 0),
     0,
   );
 
   const all = () => [...stations.values()].filter(({ arrivals }) => arrivals > 0);
   const stationsOf = (client: string, operation?: string) =>
-    all().filter((station) => asked.waitsFor(client, operation, station));
-  const isGrowing = (each: StationSums) => grows(each, loads.get(each.group), asking);
+    all().filter((station) => clientWatch.waitsFor(client, operation, station));
+  const isGrowing = (each: StationSums) => grows(each, loads.get(each.group), demand);
   // A station's growth is assessed using its utilisation, and the scenario may state that it is stable.
   const withTrend = (trend: 'growing' | 'unclear') =>
     [...backlogs].flatMap(([key, sums]) => {
@@ -150,11 +151,11 @@ export function watchSteadiness(
   const growingAtEnd = () =>
     finals
       .flatMap(({ sums }) => [...sums.values()])
-      .filter((sums) => trendOf(sums) !== 'none' && sums.changes.last > asking * sums.changes.runs);
+      .filter((sums) => trendOf(sums) !== 'none' && sums.changes.last > demand * sums.changes.runs);
   const closed = clients.length > 0 && clients.every(({ arrivals }) => arrivals.kind === 'closed');
   const memory = (each: StationSums): Memory => {
     const own = memoryOf(each, loads.get(each.group));
-    return closed ? { ...own, correlation: Math.min(own.correlation, asked.round(runs * span)) } : own;
+    return closed ? { ...own, correlation: Math.min(own.correlation, clientWatch.round(runs * span)) } : own;
   };
   const spans = (many: number): Spans & { readonly slowest?: Queue } => {
     if (withTrend('unclear').length + growingAtEnd().length > 0)
@@ -228,7 +229,7 @@ export function watchSteadiness(
         stations.set(key, sums);
         addStation(sums, station, metrics, windows);
       }
-      asked.add(metrics);
+      clientWatch.add(metrics);
     },
     get steadiness(): Steadiness {
       const [first, ...others] = withTrend('growing').map(backlogOf);
@@ -254,7 +255,8 @@ export function watchSteadiness(
       if (change !== undefined) return STEADY;
       const own = resource === undefined ? undefined : stations.get(stationKey(of, resource));
       if (own !== undefined) return isGrowing(own) && isSpared(own, operation) ? STEADY : worthOf([own]);
-      return clients.some(({ name }) => name === of) ? worthOf(stationsOf(of, operation)) : STEADY;
+      const skipped = asynchronous.get(of);
+      return skipped ? worthOf(stationsOf(of, operation).filter(({ group }) => !skipped.has(group))) : STEADY;
     },
   };
 }

@@ -1,4 +1,4 @@
-/** Words of the language: name, meaning and example. Each list of words defines one kind of expression. */
+/** Keywords of the scenario language, with name, description and example. Each kind of expression has a list of them. */
 import { invariant } from '../kernel/invariant.js';
 import type { Call } from './arguments.js';
 import { type Expression, fail, ok, show } from './expression.js';
@@ -12,23 +12,23 @@ export interface Keyword {
   readonly example: string;
 }
 
-/** Parses a call of one of the words. `what` names the kind in messages: `keys`, `arrivals`. */
+/** Parses a call of one of the keywords. `what` names the kind in messages: `keys`, `arrivals`. */
 export function readCall<W extends Keyword>(
   expression: Expression,
-  words: readonly W[],
+  keywords: readonly W[],
   what: string,
 ): Read<{ readonly call: Call; readonly keyword: W }> {
   const name = expression.kind === 'call' ? expression.name : show(expression);
-  const keyword = words.find((each) => each.name === name);
+  const keyword = keywords.find((each) => each.name === name);
   if (keyword === undefined) {
-    const expected = `${what} such as ${words.map(({ example }) => example).join(', ')}`;
+    const expected = `${what} such as ${keywords.map(({ example }) => example).join(', ')}`;
     return fail(
       expression,
       expected,
       name,
       didYouMean(
         name,
-        words.map((each) => each.name),
+        keywords.map((each) => each.name),
       ),
     );
   }
@@ -37,27 +37,27 @@ export function readCall<W extends Keyword>(
     : fail(expression, `${name} with its arguments`, name, keyword.example);
 }
 
-/** Data of a user-defined keyword, which contains the word itself. */
+/** The parsed data of a user-defined keyword, together with that keyword's definition. */
 export interface Own<W extends Keyword> {
   readonly kind: 'own';
   readonly keyword: W;
   readonly of: { readonly kind: string };
 }
 
-/** The word that some data belongs to, and the data in the word's own format. */
+/** Returns the keyword that parsed this data, and the data in the format that the keyword's functions take. */
 export function keywordOf<W extends Keyword>(
-  words: readonly W[],
+  keywords: readonly W[],
   data: { readonly kind: string } | Own<W>,
 ): readonly [word: W, of: { readonly kind: string }] {
   if ('keyword' in data) return [data.keyword, data.of];
   const { kind } = data;
-  for (let i = 0; i < words.length; i++) if (words[i]!.name === kind) return [words[i]!, data];
+  for (let i = 0; i < keywords.length; i++) if (keywords[i]!.name === kind) return [keywords[i]!, data];
   invariant(false, `${kind} is a word`);
 }
 
-/** Adds the word to the parsed data if it is user-defined. */
+/** Attaches the keyword to the parsed data if the keyword is user-defined. */
 export const withKeyword = <W extends Keyword, D extends { readonly kind: string }>(
-  words: readonly W[],
+  keywords: readonly W[],
   keyword: W,
   of: D,
-): D | Own<W> => (words.includes(keyword) ? of : { kind: 'own', keyword, of });
+): D | Own<W> => (keywords.includes(keyword) ? of : { kind: 'own', keyword, of });

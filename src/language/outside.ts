@@ -1,4 +1,4 @@
-/** What a scenario loads from outside its file: data files and the words of families. */
+/** What a scenario loads from outside its file: data files and the keywords of families. */
 import { invariant } from '../kernel/invariant.js';
 import type { ReadFile } from './data-file.js';
 import type { Keyword } from './keyword.js';
@@ -22,7 +22,7 @@ export type KeywordKind = (typeof KEYWORD_KINDS)[number];
 
 export type OwnKeywords = Readonly<Partial<Record<KeywordKind, readonly Keyword[]>>>;
 
-/** No files and no words: for defaults and documentation. */
+/** An environment without files or custom keywords, for parsing defaults and generating documentation. */
 export const NOTHING_OUTSIDE: Outside = { readFile: () => undefined, keywords: {} };
 
 /** A user-defined keyword, as exported by a module. */
@@ -32,13 +32,12 @@ export type OwnKeyword = Keyword & { readonly keyword: KeywordKind };
  * Replaces user-defined keywords by their kind and name, because functions cannot be sent between threads. {@link
  * withKeywords} restores them.
  */
-export const withoutKeywords = <T>(data: T): T =>
-  replaced(data, ({ keyword: word, name }) => ({ keyword: word, name }));
+export const withoutKeywords = <T>(data: T): T => replaced(data, ({ keyword, name }) => ({ keyword, name }));
 
 export const withKeywords = <T>(data: T, keywords: OwnKeywords): T =>
-  replaced(data, ({ keyword: word, name }) => {
-    const found = keywords[word]?.find((each) => each.name === name);
-    invariant(found !== undefined, `the ${word} ${name} is loaded before it is needed`);
+  replaced(data, ({ keyword, name }) => {
+    const found = keywords[keyword]?.find((each) => each.name === name);
+    invariant(found !== undefined, `the ${keyword} ${name} is loaded before it is needed`);
     return found;
   });
 
@@ -49,7 +48,7 @@ export const isOwnKeyword = (data: unknown): data is OwnKeyword =>
   'name' in data &&
   KEYWORD_KINDS.some((kind) => kind === data.keyword);
 
-/** The data with its words replaced; the same object if there are none. */
+/** The data with its keywords replaced; the same object if there are none. */
 function replaced<T>(data: T, other: (keyword: OwnKeyword) => object): T {
   if (typeof data !== 'object' || data === null) return data;
   if (Array.isArray(data)) {

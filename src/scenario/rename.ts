@@ -2,15 +2,7 @@
 import type { Problem } from '../language/problem.js';
 
 export type Rename = { readonly from: string; readonly to: string } & (
-  | {
-      readonly kind: 'param';
-      readonly models: readonly string[];
-      /**
-       * Converts the value if its notation has changed too. `textOf` returns another parameter of the group as it is written.
-       * If several former parameters have the same current name, they all return the same text.
-       */
-      readonly convert?: (textOf: (param: string) => string | undefined) => string;
-    }
+  | { readonly kind: 'param'; readonly models: readonly string[] }
   | { readonly kind: 'value'; readonly models: readonly string[]; readonly param: string }
   | { readonly kind: 'measure'; readonly models: readonly string[] }
   /** A top-level key of a scenario file. */
@@ -18,6 +10,8 @@ export type Rename = { readonly from: string; readonly to: string } & (
   | { readonly kind: 'step' }
   | { readonly kind: 'fault' }
   | { readonly kind: 'expectation' }
+  /** A condition of a built-in model, as listed under `hunt.sometimes`. */
+  | { readonly kind: 'condition' }
   /** The keyword at the start of a field's value, such as `least-connections` in `balance`. */
   | { readonly kind: 'keyword'; readonly field: string }
   /** A named argument of such a keyword. */

@@ -75,7 +75,7 @@ function faults() {
     '# Faults',
     'Each entry under `faults` has one key that names the kind of fault, as in `{ at: 5s, for: 2s, crash: db/1 }`. These keys set its timing:',
     keysTable({ properties: times, required: ['at'] }),
-    'Three faults make a service unavailable, and callers can tell them apart:',
+    'Three faults make a service unavailable, each with a different effect on callers:',
     [
       '- `crash: payments` makes the nodes refuse calls immediately.',
       '- `pause: payments` suspends the nodes. Nothing is lost, and waiting calls get their responses when the nodes resume.',
@@ -95,7 +95,7 @@ function faults() {
 
 const quantities = () => [
   '## Quantities',
-  'Every quantity needs a unit, except for 0 and for shares.',
+  'Every quantity needs a unit, except for 0 and for shares. Whole numbers and rates accept the suffixes `k` (thousand) and `M` (million), as in `10M` and `6k/s`.',
   ...Object.entries(QUANTITIES).flatMap(([kind, heading]) => [
     `### ${heading}`,
     `Write ${expectedQuantity(kind)}. Units: ${unitsOf(kind).filter(Boolean).map(code).join(', ')}.`,

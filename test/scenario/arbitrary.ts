@@ -1,7 +1,4 @@
-/**
- * Generates arbitrary scenarios with every feature that needs no data file. They are built from the example and the
- * tiny models in this folder.
- */
+/** Generates arbitrary scenarios from the example and the tiny models, with every feature that needs no data file. */
 import * as fc from 'fast-check';
 import { parseScenario } from '../../src/host/builtin.js';
 import type { Arrivals, SingleArrivals } from '../../src/language/arrivals/index.js';

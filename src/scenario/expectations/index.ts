@@ -34,7 +34,7 @@ import { type Known, readBound, resolveBound } from './read-bound.js';
 import { SCRIPT_EXPECTATIONS } from './script.js';
 import { staleness } from './staleness.js';
 
-// biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
+// biome-ignore lint/suspicious/noExplicitAny: each keyword has a different data type.
 export type AnyExpectation = ExpectationKeyword<any>;
 
 /** In the order of the documentation. */
@@ -122,14 +122,14 @@ function unknownName(at: Expression, name: string, own: readonly Keyword[]): Rea
 /** Resolves the names in an expectation, or returns why it is not applicable to this scenario. */
 export function resolveExpectation(read: Expectation, known: Known): Expectation | Misuse {
   if (read.kind === 'bound' || read.kind === 'measured') return resolveBound(read, known);
-  const [word, expectation] = keywordOf(EXPECTATION_KEYWORDS, read);
-  const name = word.groupOf(expectation);
+  const [keyword, expectation] = keywordOf(EXPECTATION_KEYWORDS, read);
+  const name = keyword.groupOf(expectation);
   const group = known.groups.get(name);
-  if (group?.kind !== word.groups) return strangeGroup(name, group, word.groups, known.groups);
-  return word.misuse?.(expectation, group, known.groups) ?? read;
+  if (group?.kind !== keyword.groups) return wrongGroup(name, group, keyword.groups, known.groups);
+  return keyword.misuse?.(expectation, group, known.groups) ?? read;
 }
 
-function strangeGroup(name: string, group: Group | undefined, wanted: Group['kind'], groups: Groups): Misuse {
+function wrongGroup(name: string, group: Group | undefined, wanted: Group['kind'], groups: Groups): Misuse {
   const names = namesOf(groups, wanted);
   const what = wanted === 'nodes' ? 'a node group' : 'a client group';
   const hint = group === undefined ? didYouMean(name, names) : `${name} is the other kind of group`;
@@ -141,47 +141,47 @@ export function evaluate(expectation: Expectation, evidence: Evidence): Evaluati
   if (expectation.kind === 'bound') return evaluateBound(expectation, evidence.metrics);
   if (expectation.kind === 'measured')
     return evaluateMeasured(expectation, metricsIn(expectation, evidence.record.measures));
-  const [word, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
-  const evaluated: Evaluation | undefined = word.evaluate(spec, evidence);
+  const [keyword, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
+  const evaluated: Evaluation | undefined = keyword.evaluate(spec, evidence);
   if (evaluated?.verdict === undefined)
-    throw new UsageError(`evaluate of the expectation ${word.name} must return an evaluation(…)`);
+    throw new UsageError(`evaluate of the expectation ${keyword.name} must return an evaluation(…)`);
   return evaluated;
 }
 
 /**
- * Whether it is a bound on a value, which is evaluated on all runs together; other expectations are evaluated for each run.
+ * Whether the expectation is a bound on a metric. Bounds are evaluated on all runs together, others on each run.
  */
 export const isMetric = (expectation: Expectation): expectation is Bound | Measured =>
   expectation.kind === 'bound' || expectation.kind === 'measured';
 
-/** The client or node group that it is about. */
+/** The client or node group that the expectation refers to. */
 export function groupOf(expectation: Expectation): string {
   if (expectation.kind === 'bound') return expectation.of;
   if (expectation.kind === 'measured') return expectation.group;
-  const [word, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
-  return word.groupOf(spec);
+  const [keyword, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
+  return keyword.groupOf(spec);
 }
 
 /** The definition of an expectation, with the data that its functions take; `undefined` for bounds. */
 export const keywordAndDataOf = (expectation: Expectation): readonly [AnyExpectation, object] | undefined =>
   isMetric(expectation) ? undefined : keywordOf(EXPECTATION_KEYWORDS, expectation);
 
-/** Which value to show if all runs are valid; `undefined` for bounds. */
+/** Which value to show if all runs pass; `undefined` for bounds. */
 export function summaryOf(expectation: Expectation): AnyExpectation['summary'] | undefined {
   return isMetric(expectation) ? undefined : keywordOf(EXPECTATION_KEYWORDS, expectation)[0].summary;
 }
 
-/** The node groups that must report the order of versions or their contents, so that it can be evaluated. */
+/** The node groups that must record version order or replica contents for this expectation. */
 export function targetsOf(
   expectation: Expectation,
   need: 'orders' | 'contents',
   clients: readonly { readonly name: string; readonly target: string }[],
 ): readonly string[] {
   if (isMetric(expectation)) return [];
-  const [word, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
-  if (!word.needs.includes(need)) return [];
-  const name = word.groupOf(spec);
-  return word.groups === 'nodes'
+  const [keyword, spec] = keywordOf(EXPECTATION_KEYWORDS, expectation);
+  if (!keyword.needs.includes(need)) return [];
+  const name = keyword.groupOf(spec);
+  return keyword.groups === 'nodes'
     ? [name]
     : clients.filter((each) => each.name === name).map(({ target }) => target);
 }

@@ -7,13 +7,14 @@ import {
 } from '../../../analysis/check/check-history.js';
 import type { LinearizabilityFailure } from '../../../analysis/check/explain.js';
 import type { LinearizabilityResult } from '../../../analysis/check/linearizability.js';
+import { formatCount } from '../../../analysis/format.js';
 import { GUARANTEE_OBJECTS } from '../../../analysis/history/guarantee-names.js';
 import type { ObjectName } from '../../../analysis/history/object-names.js';
 import type { ReadHistory } from '../../../analysis/history/read-history.js';
 import type { HistorySummary } from '../../../analysis/results/check-result.js';
 import { UsageError } from '../exit.js';
 import { guaranteeOf, type Named } from './guarantee.js';
-import { accepted, answerText, type CheckOutput, failureText, wrapped } from './output.js';
+import { accepted, type CheckOutput, failureText, resultText, wrapped } from './output.js';
 
 export interface OperationFlags extends Pick<CheckHistoryOptions, 'failed' | 'nullReads' | 'keyed'> {
   readonly budget?: number;
@@ -70,7 +71,7 @@ export function checkOperationsOf(
         ? { partitions: result.partitions, failure: failure ?? null, steps: result.steps }
         : { ...(observed !== undefined && { observed }), failure: failure ?? null }),
     },
-    text: answerText({
+    text: resultText({
       verdict,
       title: `${file} as ${model}${expectation === undefined ? '' : `: ${expectation}`}`,
       reason,
@@ -91,7 +92,7 @@ const prefixesText = ({ longestPrefixes }: LinearizabilityFailure): readonly str
   'The longest valid orders before the violation',
   ...longestPrefixes.slice(0, PREFIXES_SHOWN).flatMap(({ order, state }) => {
     const ids = order.length > 12 ? ['…', ...order.slice(-12)] : order;
-    return wrapped(`  ${order.length} operations, leading to ${state}: ${ids.join(' ')}`);
+    return wrapped(`  ${formatCount(order.length, 'operation')}, leading to ${state}: ${ids.join(' ')}`);
   }),
   '',
 ];
