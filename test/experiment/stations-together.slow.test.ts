@@ -85,7 +85,9 @@ describe('metrics that cannot be estimated', () => {
 
   test('have a line each if theory is shown, or if all can be estimated', () => {
     const short = linesOf({ duration: '2s', arrivals: 'poisson(900/s)' });
-    expect(short.filter((line) => /^ +sojourn (mean|p50|p90|p99) +too short +\d/.test(line))).toHaveLength(4);
+    expect(
+      short.filter((line) => /^ +response time (mean|p50|p90|p99) +too short +\d/.test(line)),
+    ).toHaveLength(4);
     expect(linesOf({ arrivals: 'poisson(300/s)' }).join('')).not.toContain('other metrics');
   });
 });

@@ -51,7 +51,7 @@ describe('a hunt', () => {
       replay: 'foretell replay out/raft-hunt/hunt-seed-1/minimal.yaml',
     });
     expect(problem!.timeline[1]).toMatch(
-      /^At 0\.32 s db\/3 had role leader and term 2\. .*No fault was active then/,
+      /^At 0\.32 s db\/3 had role leader and term 2\. .*No fault was active at that time/,
     );
     expect(problem!.timeline.slice(2)).toEqual([
       '12 of 1,000 runs, first with seed 17 (17, 93, 94, 230, 231, 402, 403, 588, 712, 713, 801, 977)',
