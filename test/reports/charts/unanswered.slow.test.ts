@@ -116,7 +116,7 @@ describe('of a sweep', () => {
       overloaded(hockeyStick({ loads }), ([at]) => at! >= 2),
     );
     expect(title).toMatch(/; from 80 per s on, more than 1 % of operations fail/);
-    expect(title).not.toContain('less than twice its minimum');
+    expect(title).toContain('10 per s to 50 per s;'); // no statement about a knee beyond the measured loads
     expect(new Set(arrows.map(({ x }) => x))).toEqual(new Set([80, 90]));
   });
 
