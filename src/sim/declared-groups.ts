@@ -6,7 +6,7 @@ import type { Selector } from '../language/selectors/selector.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import type { AnyModel } from '../model/model.js';
 
-/** A group as far as it could be parsed; parts with problems are `undefined` and not checked again. */
+/** The parts of a group that could be parsed. A part with an error is `undefined` and is not checked again. */
 export interface Group {
   readonly name: string;
   readonly kind: 'nodes' | 'clients';

@@ -131,7 +131,7 @@ export class Pauses {
   }
 }
 
-/** An upper limit on the first `count` pauses, in ns. */
+/** Returns an upper bound on the length of any of the first `count` pauses, in ns. */
 export function longestPause(backoff: Exclude<Backoff, { kind: 'none' }>, count: number): Duration {
   if (!('cap' in backoff)) return backoff.base * (backoff.kind === 'linear' ? count : 1);
   if (backoff.kind !== 'exponential') return backoff.cap;

@@ -109,15 +109,15 @@ export interface Balancer {
   /** Chooses the member for a retry, for algorithms that apply only to first attempts (round robin, keys). */
   next?(member: NodeId): NodeId;
   sent?(to: NodeId): void;
-  /** `latency` is `undefined` if the attempt did not succeed. */
+  /** Called when an attempt ends. `latency` is `undefined` if the attempt did not succeed. */
   ended?(by: NodeId, latency: Duration | undefined, now: Instant): void;
-  /** A redirect named the member for this operation. */
+  /** Called when a redirect names this member as the target of the request. */
   named?(member: NodeId, request: RequestSpec): void;
-  /** The member responded successfully. */
+  /** Called when the member has responded successfully. */
   prefer?(member: NodeId): void;
-  /** The member failed or did not respond. */
+  /** Called when the member has failed or has not responded. */
   avoid?(member: NodeId): void;
-  /** The member for the second request of an operation, if it differs from `next`. */
+  /** Chooses the member for an operation's first retry or hedge. Omitted if `next` makes that choice. */
   second?(first: NodeId): NodeId;
   /** An attempt failed. May return another member, which gets the request as part of the same attempt. */
   failed?(member: NodeId, cause: Cause, request: RequestSpec): NodeId | undefined;
@@ -125,7 +125,7 @@ export interface Balancer {
   isDown?(): boolean;
   /** Whether the balancer's choice for a retry is used even if that member has already been tried. */
   readonly isFinal?: true;
-  /** The `news` of a redirect, for routers. */
+  /** Receives the routing information that a redirect carries in its `news` field. */
   learned?(news: Json): void;
 }
 
@@ -138,7 +138,7 @@ export interface BalancePort {
   readonly now: () => Instant;
 }
 
-/** The next member in order, for a retry. */
+/** Returns the member that follows `member` in the list. Retries use this order. */
 export const after = (members: readonly NodeId[], member: NodeId): NodeId =>
   members[(members.indexOf(member) + 1) % members.length]!;
 
@@ -166,7 +166,7 @@ export function createBalancer(data: Balance, port: BalancePort): Balancer {
       return { pick: () => picker.pick(always)!.id };
     }
     case 'least-connections': {
-      // Ties go to the first in this order, so callers start with different members.
+      // The first member in the list wins a tie, so each caller starts the list at a different member.
       const start = place % members.length;
       return byLoad([...members.slice(start), ...members.slice(0, start)], leastConnections);
     }
@@ -223,14 +223,14 @@ function pickFirst(members: readonly NodeId[]): Balancer {
   };
 }
 
-/** A group with a leader redirects writes to it, and perhaps reads: each operation follows its own redirects. */
+/** Round robin. A group with a leader may redirect requests, but a redirect affects only its own operation. */
 function inTurn(members: readonly NodeId[], place: number): Balancer {
   const leaders = new Map<string, NodeId>();
   let turn = place;
   let second = place;
   return {
     pick: ({ f }) => (leaders.size === 0 ? undefined : leaders.get(f)) ?? members[turn++ % members.length]!,
-    // Not always the neighbour, which would get the whole share of a member that is down.
+    // Vary the retry target. Otherwise the next member in the list would get all the load of a member that is down.
     second: (first) =>
       members[(members.indexOf(first) + 1 + (second++ % (members.length - 1))) % members.length]!,
     next: (member) => after(members, member),
@@ -247,7 +247,7 @@ interface Server extends Candidate {
 
 const always = (): boolean => true;
 
-/** The weights repeat if there are more members. */
+/** Pairs each member with a weight. The list of weights repeats if it is shorter than the list of members. */
 const serversOf = (members: readonly NodeId[], weights: readonly number[]): Server[] =>
   members.map((id, index) => ({ id, index, weight: weights[index % weights.length]!, load: 0, penalty: 0 }));
 
@@ -259,7 +259,7 @@ function byLoad(
   const servers = serversOf(members, [1]);
   const byId = new Map(servers.map((server) => [server.id, server]));
   const picker = create(servers);
-  /** The last pick, until a request is sent. */
+  /** The server that was picked last, as long as no request has been sent to it. */
   let unused: Server | undefined;
   return {
     pick() {

@@ -85,7 +85,7 @@ export interface Breaker {
   isClosed(): boolean;
   /** Returns the current period if an attempt may begin, else `undefined`. */
   admits(now: Instant): Period | undefined;
-  /** An attempt of that period ended. `ok`: the callee responded successfully within the `slow` threshold. */
+  /** Records the end of an attempt that began in `period`. `ok` means that it succeeded within the `slow` threshold. */
   ended(period: Period, ok: boolean, now: Instant): void;
   /** An attempt was cancelled before it had a result. */
   withdrawn(period: Period): void;

@@ -1,8 +1,8 @@
 /**
  * Retry budgets: limit the retries of a caller, so that they cannot multiply the load of a failing callee.
  *
- * As a share of calls: Beyer et al., "Site Reliability Engineering", 2016, chapter 21; as tokens with costs and
- * refunds: the standard retry mode of the AWS SDKs; throttling: gRFC A6, "gRPC Retry Design".
+ * Budgets as a share of calls follow Beyer et al., "Site Reliability Engineering", 2016, chapter 21. Token budgets
+ * follow the standard retry mode of the AWS SDKs. Throttling follows gRFC A6, "gRPC Retry Design".
  */
 import type { Variant } from '../../language/variants.js';
 import type { Budget as BudgetData, Cause } from '../../model/policy.js';
@@ -53,11 +53,11 @@ export interface Budget {
   failed?(): void;
   /** Whether a retry whose pause is over may be sent. */
   allows?(): boolean;
-  /** An operation succeeded; `paid`: the cost of its last retry, 0 without one. */
+  /** Records a successful operation. `paid` is the cost of its last retry, or 0 if it was not retried. */
   succeeded(paid: number): void;
 }
 
-/** `undefined` if retries are not limited. */
+/** Creates a retry budget. Returns `undefined` if retries are not limited. */
 export function createBudget(data: BudgetData): Budget | undefined {
   if (data.kind === 'none') return undefined;
   if (data.kind === 'throttling') return throttling(data.tokens, data.ratio);

@@ -28,7 +28,7 @@ const HOPS_MAX = 1000;
 /** Maximum depth of nested calls, to stop endless recursion. */
 const DEPTH_MAX = 100;
 const TOO_DEEP = `calls are nested more than ${DEPTH_MAX} deep, probably in a cycle`;
-/** Message kinds that cancel an attempt, and that report that the callee has started work on it. */
+/** Kinds of control message: one cancels an attempt, the other reports that the callee has started work. */
 export const CANCEL = 'cancel call';
 export const BEGUN = 'call begun';
 
@@ -87,7 +87,7 @@ export class Calls implements Engine {
     else if (status === 'ok' || status === 'no') this.answered(attempt, reply as Response);
     else if (status === 'fail' || status === 'unknown')
       this.failed(attempt, reply as Response, reply.failure?.kind ?? 'error');
-    // Anything else is a corrupted message.
+    // Ignore a reply of any other form, because it is a corrupted message.
   }
 
   /** The callee has started to work on the request, so other attempts can be cancelled. */
@@ -106,7 +106,7 @@ export class Calls implements Engine {
     for (const attempt of underWay(operation)) this.withdraw(attempt);
   }
 
-  /** The caller has crashed: drops its operations without notifying it. */
+  /** Drops the operations of a caller that has crashed, without notifying the caller. */
   crash(edges: Iterable<Edge>): void {
     for (const edge of edges) edge.alive = false;
     this.ledger.crash();
@@ -280,7 +280,7 @@ export class Calls implements Engine {
     this.failed(attempt, nothing('unknown', TIMEOUT, 'timeout'), 'timeout');
   }
 
-  /** An attempt was never sent. */
+  /** Handles an attempt whose request was never sent. */
   private lost(attempt: Attempt, why: string): void {
     const { operation, period } = attempt;
     operation.edge.breaker?.withdrawn(period);
@@ -300,7 +300,7 @@ export class Calls implements Engine {
       remove(attempt.operation, attempt);
       return;
     }
-    // The cancellation may arrive too late.
+    // The outcome is unknown, because the cancellation may reach the callee too late.
     attempt.operation.unknownOutcome ??= { error: 'cancelled' };
     this.sendCancel(attempt);
     this.close(attempt, undefined);
@@ -312,7 +312,7 @@ export class Calls implements Engine {
       this.port.send(edge.caller, to, { kind: CANCEL, id } as Message);
   }
 
-  /** Ends an attempt: stops waiting for its reply, and passes its connection to the next waiting one. */
+  /** Stops waiting for the attempt's reply, and passes its connection to the next queued attempt. */
   private close(attempt: Attempt, latency: Duration | undefined): void {
     const { operation, to } = attempt;
     const { edge } = operation;

@@ -1,4 +1,4 @@
-/** Default policies: only a timeout. */
+/** The default call policies, which set a timeout and no other resilience feature. */
 import { SECOND } from '../../kernel/time.js';
 import type { Policy } from '../../model/policy.js';
 
@@ -29,7 +29,10 @@ export const POLICY_DEFAULTS: Policy = {
 /** Clients keep using the member that responded last. */
 export const CLIENT_DEFAULTS: Policy = { ...POLICY_DEFAULTS, balance: { kind: 'sticky' } };
 
-/** The policy with its deadline as the timeout, if the default timeout would end its only attempt earlier. */
+/**
+ * Returns the policy with its timeout set to its deadline, if the default timeout would end its only attempt before the
+ * deadline.
+ */
 export function withTimeoutOfDeadline(policy: Partial<Policy>): Partial<Policy> {
   const { timeout, deadline = 0, attempts } = policy;
   const isCut = timeout === undefined && attempts === undefined && deadline > POLICY_DEFAULTS.timeout;
@@ -38,7 +41,7 @@ export function withTimeoutOfDeadline(policy: Partial<Policy>): Partial<Policy> 
 
 const KEYS = Object.keys(POLICY_DEFAULTS) as readonly (keyof Policy)[];
 
-/** The fields of a policy among other values, without undefined ones. */
+/** Extracts the defined policy fields from an object that also has other fields. */
 export function policyOf(values: { readonly [K in keyof Policy]?: Policy[K] | undefined }): Partial<Policy> {
   const policy: Record<string, unknown> = {};
   for (const key of KEYS) if (values[key] !== undefined) policy[key] = values[key];

@@ -55,14 +55,16 @@ export class Edge {
   readonly callee: Callee;
   readonly group: string;
   readonly members: readonly NodeId[];
-  /** Distinguishes calls to this callee from those to others, for their identities. */
+  /**
+   * A number that identifies the callee. It is mixed into the identities of calls, so that they differ between callees.
+   */
   readonly step: number;
   readonly balancer: Balancer;
   readonly breaker: Breaker | undefined;
   readonly budget: Budget | undefined;
   readonly hedge: Hedge | undefined;
   readonly pace: Pace | Throttle | undefined;
-  /** Whether attempts must pass `gates.ts`. */
+  /** Whether attempts must pass the checks in `gates.ts` before they start. */
   readonly hasGates: boolean;
   readonly pool: Pool<Attempt> | undefined;
   /** False after the caller has crashed. */
@@ -73,8 +75,8 @@ export class Edge {
   private merged: Policy;
 
   /**
-   * `stated`: policy in the scenario, which takes precedence. `given`: policy of the first call, which determines
-   * everything that applies to the callee as a whole.
+   * `stated` is the policy in the scenario file, which takes precedence. `given` is the policy passed with the first
+   * call. It determines the settings that all calls to this callee share.
    */
   constructor(
     private readonly port: EdgePort,
@@ -112,7 +114,7 @@ export class Edge {
     return this.stream();
   }
 
-  /** The policy of a call with overrides. */
+  /** Returns the policy for a call that overrides some of the edge's settings. */
   with(given: Partial<Policy> | undefined): Policy {
     if (given === undefined) return this.base;
     if (given !== this.given) {
@@ -129,19 +131,22 @@ export class Operation {
   tries = 0;
   hedges = 0;
   over = false;
-  /** Set if an earlier attempt may have taken effect: the reason. */
+  /** The error of an earlier attempt that may have taken effect, if there was such an attempt. */
   unknownOutcome: Pick<Response, 'error' | 'code'> | undefined = undefined;
-  /** Created after a failure. `scheduled`: hedged requests that wait for a pause. `givenUp`: only the fallback is left. */
+  /**
+   * Retry state, created at the first failure. `scheduled` counts hedged requests that wait for a backoff pause.
+   * `givenUp` means that only the fallback remains.
+   */
   retries: { pauses: Pauses; scheduled: number; givenUp: boolean } | undefined = undefined;
-  /** Cost of the last retry. */
+  /** The amount that the last retry took from the retry budget. */
   paid = 0;
-  /** Tokens from failed attempts. */
+  /** The session tokens that failed attempts returned. */
   tokens: Tokens | undefined = undefined;
   /** Whether a crash of the callee resets the connection; see `ctx.relay`. */
   relayed = false;
   /** The member called last; -1 if none. */
   asked: NodeId = -1;
-  /** The member that received the first request; -1 until a second request is sent. */
+  /** The member that received the first request. It is -1 until the operation is retried or hedged. */
   firstTarget: NodeId = -1;
   /** The operation that this one is a fallback for. */
   insteadOf: Operation | undefined = undefined;
@@ -161,21 +166,21 @@ export class Operation {
 export class Attempt {
   /** The previous attempt in progress. */
   before: Attempt | undefined = undefined;
-  /** Id of the request that it waits for; changes with each redirect. */
+  /** The id of the request whose reply the attempt waits for. Each redirect changes the id. */
   id = 0;
   to: NodeId = -1;
   sentAt: Instant = 0;
   endsAt: Instant = 0;
-  /** Whether its timeout has an event. */
+  /** Whether an event has been scheduled for the attempt's timeout. */
   armed = false;
   hops = 0;
-  /** Whether the callee has started to work on it; then there is no other attempt in progress. */
+  /** Whether the callee has started work on this attempt. If so, no other attempt of the operation is in progress. */
   begun = false;
   over = false;
 
   constructor(
     readonly operation: Operation,
-    /** Period of the breaker. */
+    /** The number of state changes of the circuit breaker before the attempt began. */
     readonly period: number,
   ) {}
 }
@@ -207,7 +212,10 @@ export function underWay({ last }: Operation): readonly Attempt[] {
   return all;
 }
 
-/** Avoids a spread, which would give each policy its own hidden class and slow down every access. */
+/**
+ * Builds a full policy without an object spread, which would give each policy its own V8 hidden class and slow down
+ * every access.
+ */
 const complete = (given: Partial<Policy> | undefined, stated: Partial<Policy>): Policy =>
   Object.assign({}, POLICY_DEFAULTS, withTimeoutOfDeadline({ ...(given && withProgram(given)), ...stated }));
 

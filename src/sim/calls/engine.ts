@@ -1,4 +1,4 @@
-/** What retries, hedges and gates need from the engine for calls. */
+/** The interface of the call engine that the code for retries, hedging and admission checks uses. */
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Cause } from '../../model/policy.js';
@@ -10,7 +10,7 @@ import type { CallsPort } from './port.js';
 export interface Engine {
   readonly port: CallsPort;
   readonly ledger: Ledger;
-  /** Counts the next attempt, and starts it as soon as the edge's gates allow. */
+  /** Counts the next attempt, and starts it as soon as the checks in `gates.ts` allow. */
   attempt(operation: Operation): void;
   /** Starts an attempt now; fails it if that is impossible. */
   start(operation: Operation): void;
@@ -18,7 +18,7 @@ export interface Engine {
   begin(operation: Operation): string | undefined;
   /** An attempt has failed. */
   ended(operation: Operation, response: Response, cause: Cause): void;
-  /** The operation has failed, unless it has a fallback. */
+  /** Ends the operation as failed, or runs its fallback if it has one. */
   giveUp(operation: Operation, response: Response): void;
   isLate(operation: Operation): boolean;
   /** The instant after `duration` on the caller's clock. */
@@ -37,13 +37,13 @@ export interface Step {
 export const TIMEOUT = 'timeout';
 export const REFUSED = 'connection refused';
 
-/** The outcome without a reply. */
+/** Creates the outcome of a call that received no reply. */
 export const nothing = (status: 'fail' | 'unknown', error: string, code?: ErrorCode): Response => ({
   status,
   value: null,
   error,
   code,
-  // Copies set these fields. V8 gives each copy a new hidden class if it has more fields than the original.
+  // List the fields that copies will set, because V8 creates a new hidden class for each copy that adds a field.
   tokens: undefined,
   degraded: undefined,
 });

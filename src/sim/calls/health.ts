@@ -25,7 +25,7 @@ export function withHealth(inner: Balancer, { eject, reconnect }: Policy, port: 
     return member;
   };
   const pick: Balancer['pick'] = (request) => {
-    // Picking again spreads the load; only balancers that insist on one member fall back to its neighbour.
+    // Pick again to spread the load. The next member in the list is used only if the balancer keeps picking one member.
     let member = inner.pick(request);
     for (let i = 1; i < members.length && isOut(member); i++) member = inner.pick(request);
     return usableFrom(member);
@@ -50,7 +50,7 @@ export function withHealth(inner: Balancer, { eject, reconnect }: Policy, port: 
       }
       const state = down.get(member) ?? { pauses: new Pauses(reconnect, port), until: now() };
       down.set(member, state);
-      // Reconnects that were due since the last request would have been refused too.
+      // Skip the reconnection attempts that were due since the last request, because they would have been refused too.
       while (state.until <= now()) state.until += Math.max(MILLISECOND, state.pauses.next());
       return isDown() ? undefined : pick(request);
     },

@@ -36,13 +36,13 @@ export interface Hedge {
   /** Time to wait for the first response; `undefined` if not yet known. */
   delay(): Duration | undefined;
   /**
-   * `latency`: time since the first attempt, whichever attempt succeeded. Otherwise fast hedges would hide slow first
-   * attempts.
+   * Records a response. `latency` is measured from the first attempt, whichever attempt succeeded. Otherwise fast
+   * hedged requests would hide slow first attempts.
    */
   answered(latency: Duration): void;
 }
 
-/** The percentile is recomputed after this share of its latencies is new. */
+/** The percentile is recomputed whenever this share of the recorded latencies has been replaced. */
 const RENEW = 0.05;
 /** Minimum number of latencies beyond the percentile, as in histograms. */
 const BEYOND_MIN = 5;
@@ -72,7 +72,10 @@ export function createHedge(data: HedgeData): Hedge | undefined {
   };
 }
 
-/** Number of responses of which {@link BEYOND_MIN} are expected beyond the quantile; `Infinity` for 100 %. */
+/**
+ * Returns how many responses are needed for {@link BEYOND_MIN} of them to lie beyond the quantile, or `Infinity` for
+ * 100 %.
+ */
 const samplesFor = (quantile: number): number =>
   // Allows for rounding: 1 - 0.9 is slightly below 0.1.
   Math.ceil((BEYOND_MIN * (1 - 8 * Number.EPSILON)) / Math.min(quantile, 1 - quantile));

@@ -19,18 +19,18 @@ export interface Identity {
 }
 
 const HALF = 2 ** 32;
-/** Derived sessions have larger numbers than all others, so that they never collide with them. */
+/** Derived session numbers start here, above all ordinary session numbers, so that the two never collide. */
 const STEPS_FROM = 2 ** 52;
 
 /** Mixes two whole numbers into one below 2^52. Collisions are as rare as for random numbers. */
 export function mix(a: number, b: number): number {
-  // Operators on bits take the lowest 32 of a whole number.
+  // Bitwise operators use only the lowest 32 bits of an integer.
   const low = scramble(scramble(a | 0) ^ b);
   const high = scramble(low ^ (a / HALF) ^ Math.imul(b / HALF, 0x9e3779b1));
   return (low >>> 0) + ((high ^ scramble(b | 0)) & 0xfffff) * HALF;
 }
 
-/** The finaliser of MurmurHash3 (A. Appleby), after a step that changes 0. */
+/** Applies the finaliser of MurmurHash3 (A. Appleby), with an extra first step so that 0 does not map to 0. */
 function scramble(word: number): number {
   let h = (word + 0x9e3779b9) | 0;
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);
@@ -62,7 +62,7 @@ export const drawFrom = (operationSeed: number, purpose: string): number =>
 /** Tokens of a session, by node group; see `ctx.token`. */
 export type Tokens = Readonly<Record<string, Json>>;
 
-/** Merges tokens: the later one for each store. */
+/** Merges two sets of session tokens, keeping the later token for each store. */
 export function joinTokens(a: Tokens | undefined, b: Tokens | undefined): Tokens | undefined {
   if (a === undefined || b === undefined || a === b) return a ?? b;
   const joined: Record<string, Json> = { ...a };

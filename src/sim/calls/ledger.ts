@@ -1,4 +1,7 @@
-/** Counts calls for the conservation audit. A call in progress must wait for a reply, or be known to be paused. */
+/**
+ * Counts calls for the audit that checks that no call is lost. Every call in progress must be waiting for a reply or be
+ * registered as paused.
+ */
 import type { Balance } from '../../model/monitor.js';
 import type { Operation } from './edge.js';
 import type { Waiting } from './waiting.js';
@@ -8,7 +11,7 @@ export class Ledger {
   private answered = 0;
   private abandoned = 0;
   private crashed = 0;
-  /** Calls in progress that have had to wait for something else: a retry, a redirect, a pool or a gate. */
+  /** Calls in progress that have had to wait for a retry, a redirect, a connection pool or an admission check. */
   readonly paused = new Set<Operation>();
 
   constructor(private readonly waiting: Waiting) {}

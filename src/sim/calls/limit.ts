@@ -28,13 +28,15 @@ export const LIMITS: readonly Variant[] = [
   ...ADAPTIVE_LIMITS,
 ];
 
-/** `W`: type of the waiting items. */
+/** A limit on concurrent calls. `W` is the type of the items that wait for a slot. */
 export interface Pool<W> {
   /** The present limit. */
   size: number;
-  /** Adaptive limits only: an item succeeded, or failed with this cause. */
+  /** Reports to an adaptive limit that an item succeeded, or that it failed with `cause`. */
   adapt?(item: W, latency: Duration, cause?: Cause): void;
-  /** `in`: may proceed; `waits`: queued; `refused`: the queue is full. */
+  /**
+   * Requests a slot. Returns `in` if the item may proceed, `waits` if it was queued, or `refused` if the queue is full.
+   */
   enter(item: W): 'in' | 'waits' | 'refused';
   /** Releases a slot and returns the waiting item that gets it. `wasUsed` is false if the holder had already expired. */
   leave(wasUsed: boolean): W | undefined;

@@ -4,7 +4,7 @@ import type { Policy } from '../../model/policy.js';
 import { longestPause } from './backoff.js';
 import { CLIENT_DEFAULTS } from './defaults.js';
 
-/** In ns; `Infinity` for no limit. Ignores delays that servers request with Retry-After. */
+/** Returns the maximum duration in ns, or `Infinity` if there is no limit. Ignores Retry-After delays. */
 export function longestOf({ timeout, deadline, attempts, backoff }: Policy): number {
   const pause = backoff.kind === 'none' ? 10 * MILLISECOND : longestPause(backoff, attempts - 1);
   const longest = Math.min(deadline, attempts === 1 ? timeout : attempts * timeout + (attempts - 1) * pause);

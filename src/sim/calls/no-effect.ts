@@ -25,7 +25,8 @@ export function unusedIn(policy: Partial<Policy>, { members, repeats, timeout }:
   // gRPC's hedging policy obeys pushback, and its configuration may have a budget.
   const hedgesOnFailure = hedge?.kind === 'after' && hedge.onFailure;
   const forRetries = [
-    // A library's own rule, which this one replaces, also decides how responses are passed on.
+    // `retry` also has an effect with `like`: it replaces the library's rule, which decides how responses are passed
+    // on.
     (retry === 'safe' || retry === 'failed') && like === 'none' && !hedgesOnFailure && ('retry' as const),
     backoff !== undefined && backoff.kind !== 'none' && ('backoff' as const),
     budget !== undefined && budget.kind !== 'none' && !hedgesOnFailure && ('budget' as const),

@@ -4,14 +4,14 @@ import type { Response } from './outgoing.js';
 
 export interface CallObserver {
   callBegan(operation: Operation): void;
-  /** The next call to begin is the fallback of this one. */
+  /** Reports that the next call to begin is the fallback of this operation. */
   fallsBack(operation: Operation): void;
-  /** `response` is missing if the caller has abandoned the call. Only the first report counts. */
+  /** Reports the end of a call. `response` is missing if the caller abandoned the call. Repeated reports are ignored. */
   callEnded(operation: Operation, response?: Response): void;
   /** The breaker or the pool refused an attempt, or its deadline had passed. */
   attemptRefused(operation: Operation, why: string): void;
   attemptBegan(attempt: Attempt): void;
-  /** Its request is about to be sent, for the first time or after a redirect. */
+  /** Reports that the attempt's request is about to be sent, for the first time or after a redirect. */
   attemptSent(attempt: Attempt): void;
   /** Called after the breaker has counted the attempt. `response` is missing if it was withdrawn. */
   attemptEnded(attempt: Attempt, response?: Response): void;

@@ -9,7 +9,7 @@ export interface OutgoingRequest extends Identity {
   /** The session's tokens. */
   readonly tokens: Tokens | undefined;
   readonly priority: number | undefined;
-  /** Id of the attempt on whose behalf it is made; `undefined` for a client's operation. */
+  /** The id of the upstream attempt that caused this request, or `undefined` for a client's operation. */
   readonly parent: number | undefined;
   /** Depth of nested calls. */
   readonly depth: number;
@@ -20,8 +20,8 @@ export interface OutgoingRequest extends Identity {
 }
 
 /**
- * The outcome of an operation: a reply, or a substitute without `from` if there was none. With several attempts, the
- * least certain outcome counts.
+ * The outcome of an operation. If no reply arrived, the outcome is generated locally and has no `from`. If the
+ * operation had several attempts, the least certain of their outcomes is used.
  */
 export interface Response
   extends Pick<Reply, 'value' | 'error' | 'code' | 'failure' | 'meta' | 'degraded' | 'tokens'> {

@@ -34,7 +34,7 @@ export const PACES: readonly Variant[] = [
 ];
 
 const LIMIT_PER_S_MIN = 0.5;
-/** The rate is measured in periods of this length; the latest has this weight. */
+/** The sending rate is measured over periods of this length. The next constant is the weight of the latest period. */
 const PERIOD = SECOND / 2;
 const WEIGHT = 0.8;
 
@@ -49,9 +49,12 @@ export class Pace {
   private measuredPerS = 0;
   private responses = 0;
   private period: number;
-  /** The last throttling: when, the rate before it, and the seconds until the limit is back at that rate. */
+  /**
+   * The most recent throttling: its time, the sending rate before it, and the seconds that the limit takes to return to
+   * that rate.
+   */
   private cut: { readonly at: Instant; readonly perS: number; readonly backS: number } | undefined;
-  /** A token bucket for one second, which starts full. */
+  /** The tokens in a bucket that holds one second's worth of attempts. The bucket starts full. */
   private tokens = Infinity;
   private filledAt: Instant = 0;
   private readonly waiting = new Fifo<Waiter>();

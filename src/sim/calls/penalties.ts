@@ -27,7 +27,10 @@ export function withPenalties(
   };
   return {
     isFinal: true as const,
-    /** Each round lowers the level, and uses the members whose weight reaches it. */
+    /**
+     * Picks the next member. Each round lowers a threshold and uses the members whose weight is at least that
+     * threshold.
+     */
     pick(): NodeId {
       for (;;) {
         turn = (turn + 1) % states.length;

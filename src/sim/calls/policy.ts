@@ -38,9 +38,9 @@ interface PolicyKeyword<T> {
   readonly print: (value: T) => Json;
   /** Durations in the value. */
   readonly times?: (value: T) => readonly Duration[];
-  /** Simpler values, the simplest first; those that are not simpler are filtered out later. */
+  /** Proposes simpler values, the simplest first. Proposals that are not simpler are filtered out later. */
   readonly shrink?: (value: T) => Iterable<T>;
-  /** The same property with other defaults for the arguments of its variants. */
+  /** Returns a copy of this property in which the arguments of its variants have different defaults. */
   readonly adapted?: (adapt: (variant: Variant) => Variant) => PolicyKeyword<T>;
 }
 
@@ -206,7 +206,7 @@ export function policyFields(defaults: Policy): PolicyFields {
   return Object.fromEntries(KEYS.map((key) => [key, field(key)])) as unknown as PolicyFields;
 }
 
-/** A property whose arguments default to those of the program. */
+/** Returns a policy property whose arguments default to those of the client library named by `like`. */
 const keywordLike = <K extends keyof Policy>(
   key: K,
   program: Program | undefined,
@@ -214,7 +214,7 @@ const keywordLike = <K extends keyof Policy>(
   (program && POLICY[key].adapted?.((each) => defaultingTo(each, argumentsOf(program, key, each.name)))) ??
   POLICY[key];
 
-/** The fields of a policy mapping that names this program. */
+/** Returns the fields of a policy mapping whose `like` names this client library. */
 export const fieldsLike = (program: Program): PolicyFields =>
   Object.fromEntries(
     KEYS.map((key) => [key, keywordLike(key, program).field.optional()]),
@@ -224,7 +224,10 @@ export const fieldsLike = (program: Program): PolicyFields =>
 export const changedIn = (policy: Partial<Policy>, defaults: Partial<Policy>): readonly (keyof Policy)[] =>
   KEYS.filter((key) => policy[key] !== undefined && !isSame(policy[key]!, defaults[key]));
 
-/** The values that are stated and differ from the program's or else the defaults, in the notation of the file. */
+/**
+ * Prints, in scenario syntax, the values that differ from the defaults of the library in `like`, or else from the
+ * general defaults.
+ */
 export function printPolicy(
   policy: Partial<Policy>,
   defaults: Partial<Policy> = {},

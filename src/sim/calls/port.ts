@@ -1,4 +1,4 @@
-/** What the engine for calls needs from the world. */
+/** The interface through which the call engine accesses the simulated world. */
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Message, NodeId } from '../../model/message.js';
 import type { Edge } from './edge.js';

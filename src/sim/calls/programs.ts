@@ -1,4 +1,4 @@
-/** `like`: the list of programs, and how a program fills in what a policy leaves out. */
+/** The client libraries ("programs") that `like` can name, and how their defaults complete a policy. */
 import { fail, ok } from '../../language/expression.js';
 import type { Keyword } from '../../language/keyword.js';
 import type { Read } from '../../language/problem.js';
@@ -33,7 +33,7 @@ export const LIKES: readonly Keyword[] = [{ name: 'none', about: 'No library.' }
 
 const libraryOf = (name: string): string => name.split('@')[0]!;
 
-/** Finds `got@16` also as `got`, its newest version, and as `got@16.3.2`. */
+/** Looks up a library by name. `got@16` is also found as `got@16.3.2`, and as `got` if it is the newest version. */
 export const programOf = (like: string | undefined): Program | undefined =>
   like === undefined || like === 'none'
     ? undefined

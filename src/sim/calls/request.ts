@@ -9,10 +9,12 @@ import type { OutgoingRequest } from './outgoing.js';
 
 /** Kind of the message that opens a connection. */
 export const HANDSHAKE = 'open connection';
-/** Maximum number of choices to find another member. */
+/** Maximum number of times that the balancer is called to find a different member. */
 const PICKS_MAX = 8;
 
-/** Avoids members with an attempt in progress and the one that failed last, if there are others. */
+/**
+ * Chooses the member to call. If possible, avoids members with an attempt in progress and the member that failed last.
+ */
 export function choose(operation: Operation): NodeId {
   const { edge, question: outgoing, asked } = operation;
   return asked < 0 || edge.members.length === 1
@@ -26,7 +28,7 @@ function chooseAnother(operation: Operation): NodeId {
   if (balancer.isFinal) return balancer.next?.(asked) ?? balancer.pick(outgoing.request);
   let to = spread(operation) ?? balancer.next?.(asked) ?? balancer.pick(outgoing.request);
   const taken = (id: NodeId) => id === asked || underWay(operation).some((each) => each.to === id);
-  // Some balancers draw again, others would always return the same member.
+  // Call the balancer again only if it has no `next`. A balancer with `next` could keep returning the same member.
   for (let i = 0; i < PICKS_MAX && balancer.next === undefined && taken(to); i++)
     to = balancer.pick(outgoing.request);
   for (let i = 1; i < members.length && taken(to); i++) to = after(members, to);
@@ -46,7 +48,7 @@ function spread(operation: Operation): NodeId | undefined {
   return next === firstTarget ? after(members, next) : next;
 }
 
-/** `left`: time until the deadline, if it is passed on. */
+/** Creates the request message of an attempt. `left` is the time until the deadline, if the deadline is propagated. */
 export function requestOf(
   { caller }: Edge,
   outgoing: OutgoingRequest,
@@ -79,7 +81,10 @@ export function requestOf(
   return keyless ? Object.assign(request, { keyless }) : request;
 }
 
-/** A proxy forwards a key but never adds one. Only `idempotencyKeys: false` without `like` removes the key. */
+/**
+ * Whether the request carries an idempotency key. A proxy forwards a key but never adds one. Only `idempotencyKeys:
+ * false` without `like` removes the key.
+ */
 const sendsKey = ({ cameWithKey }: OutgoingRequest, { idempotencyKeys, like }: Policy): boolean =>
   cameWithKey === undefined ? idempotencyKeys : cameWithKey && (idempotencyKeys || like !== 'none');
 
@@ -104,7 +109,7 @@ export const oneWayRequest = ({ caller }: Edge, request: RequestSpec, id: number
     revocable: undefined,
   });
 
-/** The field is added only if it is used, so that other requests stay small. */
+/** Adds the `meta` field only to requests that use it, so that other requests stay small. */
 const withMeta = ({ meta }: RequestSpec, request: Request): Request =>
   meta === undefined
     ? request

@@ -42,7 +42,10 @@ export const RETRY_RULES: readonly Variant[] = [
   },
 ];
 
-/** `f`: name of the operation. `hadNoEffect`: the attempt certainly had no effect. */
+/**
+ * Whether the rule allows a retry. `f` is the operation's name. `hadNoEffect` means that the attempt certainly had no
+ * effect.
+ */
 export function isRetryable(retry: RetryRule, f: string, cause: Cause, hadNoEffect: boolean): boolean {
   if (typeof retry === 'string')
     return retry === 'any' || hadNoEffect || (retry === 'safe' && READS.includes(f));

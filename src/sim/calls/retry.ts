@@ -8,7 +8,7 @@ import type { Response } from './outgoing.js';
 import { agreedPause } from './pushback.js';
 import { isRetryable, mostRequests } from './retry-rule.js';
 
-/** Pause after a redirect without a target, or after all members refused: there may be an election. */
+/** The pause after a redirect without a target, or after all members refused. It allows time for a leader election. */
 export const REST: Duration = 10 * MILLISECOND;
 
 /** An attempt has failed. Schedules the next request if there is one; returns whether the operation continues. */
@@ -80,7 +80,7 @@ function scheduleRetry(engine: Engine, operation: Operation, response: Response,
   return true;
 }
 
-/** In ns; `Infinity` if the server's response rules out a retry. */
+/** Returns the pause before the next retry in ns, or `Infinity` if the server's response rules out a retry. */
 function nextPause(operation: Operation, { failure, code }: Response, cause: Cause): Duration {
   const { edge, policy, tries } = operation;
   const { retry, pushback, backoff, attempts } = policy;
@@ -89,7 +89,7 @@ function nextPause(operation: Operation, { failure, code }: Response, cause: Cau
   if (failure?.retryAfter !== undefined && pushback.kind === 'exactly' && pushback.restart)
     retries.pauses = new Pauses(backoff, edge);
   if (pause > 0 || cause === 'timeout') return pause;
-  // Virtual time must advance. Libraries retry immediately, but an endless loop needs more than a nanosecond per round.
+  // Libraries retry immediately, but virtual time must advance. Pause for 1 ns, or for 1 ms if attempts are unlimited.
   if (typeof retry !== 'string') return attempts === Infinity ? MILLISECOND : 1;
   // All members share the breaker and the pool, so another member would not help an attempt that was never sent.
   return cause === 'unsent' || (code === 'refused' && tries % edge.members.length === 0) ? REST : 1;

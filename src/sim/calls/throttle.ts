@@ -27,7 +27,7 @@ export class Throttle {
     }
   }
 
-  /** An attempt counts when it ends, so that those in progress do not look rejected. */
+  /** Counts an attempt when it ends rather than when it starts, so that attempts in progress do not count as rejected. */
   ended(cause: Cause | undefined): void {
     const accepted = Number(cause === undefined || cause === 'permanent');
     this.slide();

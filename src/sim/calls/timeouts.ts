@@ -13,7 +13,7 @@ export class Timeouts {
   private readonly event: number;
   private readonly timer: number;
   private earliest: Instant = Infinity;
-  /** Ids of the last attempt that the timer has seen, and of the last one sent. */
+  /** The ids of the last attempt that the timer has processed and of the last attempt that was sent. */
   private seenId = 0;
   private lastId = 0;
 
@@ -40,7 +40,10 @@ export class Timeouts {
     this.kernel.setTimer(this.timer, attempt.endsAt);
   }
 
-  /** Gives an attempt its own event. Needed if the attempt continues without waiting for a reply. */
+  /**
+   * Schedules a separate timeout event for an attempt. This is needed if the attempt continues without waiting for a
+   * reply.
+   */
   arm(attempt: Attempt): void {
     if (attempt.armed) return;
     attempt.armed = true;

@@ -32,7 +32,7 @@ export class Waiting {
     return this.others.size === 0 ? undefined : this.others.get(id);
   }
 
-  /** False if it was no longer waiting. */
+  /** Removes an attempt. Returns false if the attempt was no longer waiting. */
   remove(attempt: Attempt): boolean {
     const slot = attempt.id & (this.slots.length - 1);
     if (this.slots[slot] === attempt) this.slots[slot] = undefined;
@@ -49,7 +49,7 @@ export class Waiting {
     this.slots = slots;
   }
 
-  /** In the order of their ids. */
+  /** Returns all waiting attempts in the order of their ids. */
   all(): readonly Attempt[] {
     return [...this.slots.filter((attempt) => attempt !== undefined), ...this.others.values()].sort(
       (a, b) => a.id - b.id,

@@ -11,7 +11,7 @@ export interface Action {
 /** When a fault begins and how long it lasts. */
 export interface When {
   readonly at: Instant;
-  /** In ns; `undefined`: until the end of the run, or no duration at all. */
+  /** The duration in ns. It is `undefined` if the fault lasts until the end of the run or is instantaneous. */
   readonly duration: Duration | undefined;
 }
 
@@ -22,9 +22,9 @@ export interface Active {
   affected(): number;
   /** The reason why the fault affected nothing. */
   whyIdle?(): string;
-  /** When the last message that it delayed arrives, which may be after its end. */
+  /** Returns the arrival time of the last message that the fault delayed, which may be after the fault has ended. */
   settledAt?(): Instant;
-  /** For a request: when it was carried out, or `undefined`. */
+  /** For a `request` fault, returns the time at which the request was carried out, or `undefined` if it was not. */
   doneAt?(): Instant | undefined;
   end(): void;
   /** Whether its effect ended early because another fault restarted or crashed its nodes. */

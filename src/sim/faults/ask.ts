@@ -60,7 +60,7 @@ export const ask: FaultKeyword<AdminRequest> = {
     return { kind: 'request', node, f, value: null, nodes };
   },
   *shrink(action, scope) {
-    // The nodes are the argument of the request, and not every set of them makes sense.
+    // Shrink only the receiver. `nodes` is the argument of the request, and a smaller set may not be a valid argument.
     for (const node of shrinkSelectors(action.node, scope)) yield { ...action, node };
   },
   complexity: ({ node, nodes }) =>

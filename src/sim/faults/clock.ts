@@ -76,11 +76,11 @@ export const clock = hitsNodes<ClockFault>({
 export const canJump = ({ never, readsWallClock }: Target): boolean =>
   readsWallClock && !never.has('clock-jump');
 
-/** Whether drift has an effect: in a service that reads no wall clock it changes only timeouts. */
+/** Whether clock drift affects the group. In a service that reads no wall clock, drift changes only timeouts. */
 const isAffectedByDrift = ({ readsWallClock, edges }: Target): boolean =>
   readsWallClock || edges.length === 0;
 
-/** Share of clock faults that are only a jump, where drift is possible too. */
+/** The share of clock faults that have a jump but no drift, in groups where both are possible. */
 const JUMP_ALONE = 0.8;
 
 function draw(

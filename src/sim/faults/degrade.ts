@@ -1,4 +1,7 @@
-/** Degraded links: worse latency, loss or bandwidth between some nodes and all others, or two sets of nodes. */
+/**
+ * Degrades the latency, loss or bandwidth of links, either between some nodes and all others or between two sets of
+ * nodes.
+ */
 import { chance, oneOf } from '../../kernel/choose.js';
 import { LINK_KEYS, type Link, optionalLinkFields, printLink } from '../../language/links/link.js';
 import { selector } from '../../language/selectors/field.js';

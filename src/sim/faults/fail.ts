@@ -19,7 +19,7 @@ export interface Fail extends OnNodes {
   readonly kind: 'fail';
   /** Share of requests, 0..1. */
   readonly share: number;
-  /** An ordinary error if absent. */
+  /** The kind of error to respond with. The default is an ordinary error. */
   readonly as?: Kind | undefined;
   readonly retryAfter?: Duration | undefined;
 }
@@ -83,7 +83,7 @@ export const fail = hitsNodes<Fail>({
   },
   isDrawnByDefault: false,
   weight: 1,
-  // Requests to a node that is down fail too.
+  // Generate this fault only for groups that tolerate crashes, because a crash also makes requests fail.
   canDraw: (_, { never }) => !never.has('crash'),
   draw: (choose, _, group, moment) => ({
     kind: 'fail',

@@ -13,7 +13,7 @@ import type { Administrator } from './administrator.js';
 import type { Cluster, Moment, Target } from './generate/cluster.js';
 import type { Scope } from './shrink/selectors.js';
 
-/** Properties as in a file; `undefined` ones are omitted. */
+/** The properties of a fault as written in a scenario file. Properties that are `undefined` are not printed. */
 export type Printed = Readonly<Record<string, Json | undefined>>;
 
 export interface FaultKeyword<A extends Action> extends Keyword {
@@ -56,7 +56,7 @@ export interface FaultKeyword<A extends Action> extends Keyword {
 
   /** Proposes simpler actions, the simplest first. Proposals that are not simpler are filtered out later. */
   shrink(action: A, scope: Scope): Iterable<Action>;
-  /** Complexity for shrinking. Kinds that are harder to explain start higher. */
+  /** Returns the complexity score that shrinking minimises. Kinds of fault that are harder to explain score higher. */
   complexity(action: A): number;
 }
 

@@ -39,7 +39,7 @@ interface Own<A extends OnNodes> extends Omit<FaultKeyword<A>, Shared> {
   canHit(node: Node): boolean;
   hit(world: World, nodes: readonly Node[], action: A, draw: Stream): Active;
   shrink?(action: A): Iterable<Action>;
-  /** Complexity without the nodes; 0 if omitted. */
+  /** The complexity score of the action, not counting its selector. The default is 0. */
   complexity?(action: A): number;
 }
 
@@ -67,8 +67,8 @@ export const hitsNodes = <A extends OnNodes>(own: Own<A>): FaultKeyword<A> => ({
 });
 
 /**
- * Applies an effect to the nodes until the fault ends. Their model reads it with `ctx.fault`. `unit` names what each
- * such call counts as, for example `responses replaced`.
+ * Applies an effect to the nodes until the fault ends. Their model reads the effect with `ctx.fault`. Those calls are
+ * counted, and `unit` is the label of the count, for example `responses replaced`.
  */
 export function applyEffect<Value>(
   nodes: readonly Node[],

@@ -1,4 +1,4 @@
-/** Faults: what is injected, and when. One file per kind. */
+/** Faults and their timing. Each kind of fault is defined in its own file. */
 
 import type { Choose } from '../../kernel/choose.js';
 import { filtered, mapped } from '../../kernel/collect.js';
@@ -33,7 +33,10 @@ export interface Fault extends When {
   /** Printed form: `partition isolate(leader(db)) at 10s for 10s`. */
   readonly text: string;
   readonly action: FaultAction;
-  /** Mean time between its occurrences in ns, if that is too long to repeat it within a run. */
+  /**
+   * The mean time between occurrences of the fault in ns. Set only if that time is too long for the fault to repeat
+   * within a run.
+   */
   readonly every?: number;
   /** Number of earlier identical faults in the original plan. Keeps the random stream stable when faults are removed. */
   readonly alikeBefore?: number;
@@ -43,7 +46,7 @@ export interface Fault extends When {
 export const isPermanent = ({ at, duration, action }: Fault): boolean =>
   at === 0 && duration === undefined && !isInstant(action);
 
-/** In the order of the documentation. */
+/** The built-in kinds of fault, in the order in which the documentation lists them. */
 const BUILT_IN = [
   partition,
   hold,
@@ -84,7 +87,7 @@ export function faultsWith(keywords: readonly Keyword[] = []): readonly AnyFault
 export type FaultAction = DataOf<(typeof BUILT_IN)[number]> | Own<AnyFault>;
 type DataOf<W> = W extends FaultKeyword<infer A> ? A : never;
 
-/** The key that names the kind in a file; also works for kinds of families. */
+/** Returns the key that names the fault's kind in a scenario file, including kinds that model families define. */
 export const kindOf = (action: FaultAction): string => keywordOf(FAULTS, action)[0].name;
 
 /** The fault as in a file, without its times. */
@@ -154,7 +157,7 @@ export function* shrinkActions(action: FaultAction, scope: Scope): Iterable<Faul
   for (const candidate of keyword.shrink(data, scope)) yield changed(action, () => candidate as FaultAction);
 }
 
-/** Complexity for shrinking. */
+/** Returns the complexity score that shrinking minimises. */
 export function complexityOf(action: FaultAction): number {
   const [keyword, data] = keywordOf(FAULTS, action);
   return keyword.complexity(data);

@@ -1,4 +1,4 @@
-/** Restart: nodes that are down start before their crash would have ended. */
+/** The `restart` fault starts crashed nodes before their crash fault is due to end. */
 import { start } from '../world/lifecycle.js';
 import { groupOf } from './generate/nodes.js';
 import { hasModel, hitsNodes, ids, type OnNodes } from './hits-nodes.js';

@@ -22,7 +22,7 @@ interface Planned {
   readonly draw: Stream;
   active: Active | undefined;
   startedAt: Instant | undefined;
-  /** When its duration was over, or its effect ended early. */
+  /** The time at which the fault's duration expired or its effect ended early. */
   endedAt: Instant | undefined;
   left: Leftovers | undefined;
   syncedAt: Instant;
@@ -102,7 +102,10 @@ function alikeBefore(faults: readonly Fault[], i: number): number {
   return fault.alikeBefore ?? faults.slice(0, i).filter(isAlike).length;
 }
 
-/** Leaves out the definition of a plugin's fault, so that rewording its description does not change any run. */
+/**
+ * Names the fault's random stream. The name omits the definition of a plugin's fault, so that rewording its description
+ * does not change any run.
+ */
 function nameOf({ at, action }: Fault): string {
   const digest = createDigest();
   // The name selects a random stream, so it keeps the original kind of `request`; otherwise results would change.

@@ -42,7 +42,7 @@ interface Open {
 export class CallSpans implements CallObserver {
   private readonly calls = new Map<Operation, Open>();
   private readonly attempts = new Map<Attempt, Open>();
-  /** Keyed by caller and callee rather than by edge, because a restarted node has new edges. */
+  /** Pools and breakers, keyed by caller and callee. The key is not the edge, because a restarted node has new edges. */
   private readonly guards = new Map<string, Guards>();
   private readonly guardsByEdge = new WeakMap<Edge, Guards>();
   private replaced: Span | undefined = undefined;

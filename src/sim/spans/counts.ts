@@ -36,7 +36,7 @@ export function timesOf(whole: Span, uses?: Window): Times {
 
 export class SpanCounts {
   began = 0;
-  /** Total duration, and the working time for callers that had given up; ns. */
+  /** The total duration of the spans, and the time spent working for callers that had given up, both in ns. */
   time = 0;
   abandoned = 0;
   readonly times: Times = { waiting: 0, working: 0, calling: 0, network: 0 };
@@ -78,7 +78,7 @@ export class SpanCounts {
     );
   }
 
-  /** `time`: the measured time, ns. */
+  /** Computes the metrics. `time` is the length of the measured period in ns. */
   metrics(time: number): SystemMetrics {
     const { ended, times } = this;
     const mean = (sum: number) => ratio(sum, ended) / MILLISECOND;

@@ -11,7 +11,7 @@ import type { Hop, Span } from './span.js';
 /** Receives the periods of the path, the last first. They add up to the duration of the span. */
 export type OnPath = (span: Span, hop: Hop, from: Instant, to: Instant) => void;
 
-/** @param depth `own`: a nested call is one period; `whole`: the path goes through it */
+/** @param depth With `own`, a nested call counts as one period. With `whole`, the path continues into nested calls. */
 export function walkPath(span: Span, depth: 'own' | 'whole', on: OnPath, until: Instant = span.to): void {
   const { children } = span;
   let hop = span.silence ?? span.hop;
@@ -30,7 +30,10 @@ export function walkPath(span: Span, depth: 'own' | 'whole', on: OnPath, until: 
   }
 }
 
-/** The child that ended at that instant; else one that was in progress; else the one that ended last. */
+/**
+ * Returns the child span that ended at `at`, or else a child that was in progress then, or else the child that ended
+ * last.
+ */
 function awaited(children: readonly Span[], last: number, at: Instant): Span | undefined {
   let best: Span | undefined;
   for (let i = last; i >= 0; i--) {

@@ -9,7 +9,7 @@ import { MILLISECOND } from '../../kernel/time.js';
 
 const CLIENTS_MAX = 2;
 const CLIENT_SYMPTOMS_MAX = 2;
-/** A smaller share of abandoned work is not mentioned. */
+/** Abandoned work is mentioned only if it is at least this share of all work. */
 const ABANDONED_MIN = 0.1;
 
 /** `cause` describes the cause confirmed by reruns. It replaces the sentence about the fault. */

@@ -15,7 +15,10 @@ export class Gauge {
   waitingMax = 0;
   /** Each window's sum is the time spent saturated, and its peak is the longest queue. */
   readonly full: Series;
-  /** The values of an adaptive limit. After the run, its `size` is the mean over the measured time. */
+  /**
+   * The values of an adaptive limit over time. After the run, the gauge's `size` is the limit's mean over the measured
+   * period.
+   */
   sizes: Series | undefined = undefined;
   private sizeTime = 0;
   private changedAt: Instant = 0;

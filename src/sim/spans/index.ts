@@ -1,5 +1,6 @@
 /**
- * Observes one run as a system. It schedules no event and draws no random number, so the run stays the same.
+ * Traces the calls between the services of one run. Tracing schedules no events and draws no random numbers, so it does
+ * not change the run.
  *
  * The spans of an operation are added up when it ends, and then dropped, except for a bounded number of examples.
  */
@@ -33,7 +34,10 @@ export interface Followed {
   readonly system: System;
   /** Rebuilds the timeline and the findings, taking verdicts and tested causes into account. */
   retell(focus: Focus): System;
-  /** With `spans`: the operations that `system` shows, then an even sample of all. */
+  /**
+   * In `spans` mode, the traces of the operations that `system` mode shows, followed by an even sample of all
+   * operations.
+   */
   readonly traces: readonly OperationTrace[] | undefined;
 }
 

@@ -7,7 +7,7 @@ import { type Hop, type Span, stepOf } from './span.js';
 import type { Visits } from './visits.js';
 
 interface Followed {
-  /** 1 or 0. */
+  /** 1 while the job is waiting, otherwise 0. */
   waiting: number;
   busy: number;
   visit: Span | undefined;
@@ -15,7 +15,7 @@ interface Followed {
 }
 
 export class Jobs implements JobObserver {
-  /** By slot of the job. */
+  /** The traced jobs, indexed by each job's slot. */
   private readonly jobs: Followed[] = [];
 
   /** @param gauge `undefined` if the resource is unlimited */

@@ -13,7 +13,7 @@ export type EdgeRecord = ReturnType<typeof edgeRecord>;
 export type GroupRecord = ReturnType<typeof groupRecord>;
 
 export class Ledger {
-  /** In order of first use. */
+  /** The records of all edges, in the order in which the edges were first used. */
   readonly edges: EdgeRecord[] = [];
   readonly groups = new Map<string, GroupRecord>();
 
@@ -29,7 +29,7 @@ export class Ledger {
     return edges.get(to)!;
   }
 
-  /** The counts of a node; `undefined` if it is the only one of its group. */
+  /** Returns the span counts of a node, or `undefined` if the node is the only member of its group. */
   member(node: Node): SpanCounts | undefined {
     if (node.group.members.length === 1) return undefined;
     const { members } = this.group(node);
@@ -60,7 +60,7 @@ function edgeRecord(from: string, to: string, period: Period) {
     },
     calls: new SpanCounts(),
     counts: { oneWay: 0, attempts: 0, sent: 0, failed: 0, retries: 0, repeated: 0, hedges: 0 },
-    /** One for each caller and callee. */
+    /** One gauge for each pair of caller and callee. */
     pools: [] as Gauge[],
     breakers: [] as Gauge[],
     /** For each attempt: whether it failed, whether it is a retry, and how long it held a connection of a pool. */

@@ -19,14 +19,17 @@ import {
 import { causeOf, hasFailed, type Span } from './span.js';
 import { prune } from './trace.js';
 
-/** The operations of one client group with one name. */
+/** The record of one client group's operations that have the same name. */
 export interface OperationRecord {
   readonly operation: string;
   readonly answered: Ranking;
   readonly unanswered: Ranking;
   readonly failing: Series;
   readonly degraded: Series;
-  /** Covers all outcomes. The causes are the hops of the critical path. */
+  /**
+   * The latency of all operations, whatever their outcome. The `causes` of each window are the hops of the critical
+   * path.
+   */
   readonly latency: Series;
 }
 
@@ -60,7 +63,7 @@ export class Operations {
     // A stuck operation that outlasts the run counts in the last window.
     const isStuck = measured && took > STUCK * period.duration;
     const at = isStuck ? Math.min(span.to, period.duration - 1) : span.to;
-    // A run that is stopped early cuts off healthy operations too.
+    // Ignore unfinished operations that are not stuck, because the end of a run also cuts off healthy operations.
     if (isStuck || span.outcome !== 'unfinished')
       addValue(record.failing, at, Number(failed), failed ? causeOf(span) : undefined);
     addValue(record.degraded, at, Number(degraded), degraded ? causeOf(span) : undefined);
@@ -110,7 +113,7 @@ export function pathsOf({ client, operations }: ClientRecord): readonly Critical
   return [...paths('all', [...operations.values()]), ...each].filter((path) => path.operations > 0);
 }
 
-/** The operations to show, with the reasons. */
+/** Selects the operations to show as examples, each with the reasons why it was selected. */
 export function chosenOf(client: ClientRecord): ReadonlyMap<Span, OperationTrace['roles']> {
   const { answered, unanswered } = bucketsOf([...client.operations.values()]);
   const all = [...answered, ...unanswered];

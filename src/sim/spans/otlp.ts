@@ -11,11 +11,11 @@ import { MILLISECOND, SECOND } from '../../kernel/time.js';
 
 /** The start of a run, 2025-01-01T00:00:00Z, because tools treat a timestamp of 0 as missing. */
 const EPOCH = 1_735_689_600_000_000_000n;
-/** Internal, client and server. */
+/** The OTLP codes of the span kinds: 1 is internal, 3 is client and 2 is server. */
 const KINDS = { call: 1, step: 1, attempt: 3, visit: 2 };
 const ERROR = 2;
 
-/** @param digest of the run, 16 hex digits; the first half of every trace id */
+/** @param digest The run's digest of 16 hex digits, which becomes the first half of every trace id. */
 export function otlpJson(traces: readonly OperationTrace[], digest: string, version: string): string {
   const all = traces.flatMap((trace, i) => spansOf(trace, i + 1, digest));
   const resourceSpans = [...groupedBy(all, ({ node }) => node)].map(([node, own]) => ({

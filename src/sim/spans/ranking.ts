@@ -12,7 +12,7 @@ import { addTo } from './series.js';
 import type { Hop, Span } from './span.js';
 
 export interface Bucket {
-  /** Lower end of its durations, ns. */
+  /** The lower bound of the durations in this bucket, in ns. */
   readonly low: number;
   example: Span;
   readonly hops: Map<Hop, number>;
@@ -22,7 +22,10 @@ export interface Bucket {
 /** Buckets by their lower ends. */
 export type Ranking = Map<number, Bucket>;
 
-/** Counts an operation. The 1st, 2nd, 4th, … of a bucket becomes its example, because the first is rarely typical. */
+/**
+ * Counts an operation. The 1st, 2nd, 4th, … operation in a bucket replaces the bucket's example, because the first
+ * operation is rarely typical.
+ */
 export function enter(ranking: Ranking, example: Span): Bucket {
   const duration = example.to - example.from;
   let width = 1;

@@ -23,7 +23,7 @@ export interface Window {
   peak: number;
   /** The first instant with a high value, to order events within a window. */
   onset: Instant | undefined;
-  /** What the sum consists of: errors, or hops, in order of first appearance. */
+  /** A breakdown of the sum by error or by hop, in order of first appearance. */
   causes: Map<string, number> | undefined;
 }
 
@@ -43,7 +43,7 @@ export const createSeries = ({ duration }: Period): Series => ({
   sum: 0,
 });
 
-/** `undefined` after the end of the run. */
+/** Returns the window that contains `at`, or `undefined` if `at` is after the end of the run. */
 export function windowAt({ width, windows }: Series, at: Instant): Window | undefined {
   const index = Math.floor(at / width);
   if (index >= WINDOWS) return undefined;

@@ -12,7 +12,7 @@ import type { Node } from '../world/node.js';
 
 export type Outcome = SpanRow['outcome'];
 
-/** A place where time is spent. There is one object for each, so hops can be keys. */
+/** A place where a request spends time. Each hop has exactly one object, so hops can be used as map keys. */
 export interface Hop {
   readonly hop: string;
   /** A node group or an edge. */
@@ -21,15 +21,15 @@ export interface Hop {
 }
 
 export class Span {
-  /** `Infinity` while it is open. */
+  /** The end time of the span, or `Infinity` while the span is open. */
   to: Instant = Infinity;
   outcome: Outcome = 'unfinished';
   error: string | undefined = undefined;
-  /** In order of their starts. */
+  /** The child spans, ordered by start time. */
   children: Span[] = [];
   /** Number of children that were dropped to save memory. */
   omitted = 0;
-  /** For an attempt that timed out: the hop for the time after its last child. */
+  /** For an attempt that timed out, the hop that is charged with the time after the attempt's last child span. */
   silence: Hop | undefined = undefined;
 
   /** @param hop is charged with the time that no child span covers */
@@ -42,7 +42,7 @@ export class Span {
     readonly parent: Span | undefined,
   ) {
     if (parent === undefined) return;
-    // Most spans have one child, and the first push would allocate room for seventeen.
+    // Create the array with a literal. Most spans have one child, and `push` would allocate room for seventeen.
     if (parent.children.length === 0) parent.children = [this];
     else parent.children.push(this);
   }

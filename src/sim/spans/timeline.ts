@@ -35,7 +35,10 @@ interface Records {
   readonly awaited: ReadonlySet<string>;
 }
 
-/** In order of time. Of simultaneous events, causes come first: triggers, nodes, the deepest edges, clients. */
+/**
+ * Builds the timeline in chronological order. Simultaneous events are ordered from cause to effect: triggers, nodes,
+ * edges (deepest first), clients.
+ */
 export function timelineOf(
   records: Records,
   triggers: readonly Trigger[],
@@ -63,7 +66,8 @@ export function timelineOf(
   const canCompare = latencies.length > 0 && latencies.every((latency) => detector.usual(latency));
   const isNoticed = symptoms.some(({ kind }) => OF_CLIENTS.includes(kind));
   const unnoticed = canCompare && !isNoticed ? [{ ...UNNOTICED, from: end, to: end }] : [];
-  // A state that began in the warm-up is dated to its end, or to an earlier trigger.
+  // A state that began during the warm-up is dated to the end of the warm-up, or to the first trigger if that is
+  // earlier.
   const start = Math.min(warmUp, triggers[0]?.from ?? Infinity);
   const marked = markIncidental(symptoms, { ...period, triggers, awaited, start }, focus);
   const events: Symptom[] = [
@@ -92,7 +96,7 @@ export function timelineOf(
     }));
 }
 
-/** The last window in which a lasting symptom must show, and the time from which there is no traffic. */
+/** Returns the time at which traffic ends, and the last window in which a symptom must appear to count as lasting. */
 function trafficOf(latencies: readonly Series[], end: Instant) {
   const last = Math.max(...latencies.map(({ windows }) => windows.length - 1));
   const width = latencies[0]?.width ?? end;
@@ -113,7 +117,7 @@ const queueBefore = ({ name }: GroupRecord, { edges, meters }: Records) =>
     ({ waiting }) => waiting,
   );
 
-/** The backlogs of meters, except those of pools that are already known to be full. */
+/** Returns the backlogs at metered resources, except at pools that are already known to be full. */
 function backlogs(
   { meters, step, edges }: Records,
   known: readonly Symptom[],

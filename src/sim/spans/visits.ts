@@ -12,7 +12,7 @@ import type { Ledger } from './ledger.js';
 import { addValue, isMeasured, windowAt } from './series.js';
 import { isAbandoned, isOpen, type Outcome, outcomeOf, Span, stepOf } from './span.js';
 
-/** With this many pending requests, a sweep removes requests that were lost or that a node has discarded. */
+/** When this many requests are pending, a sweep removes the requests that were lost or that a node has discarded. */
 const SWEEP_FROM = 10_000;
 
 /** A request that was sent and has no response yet. */
@@ -26,9 +26,12 @@ interface Pending {
 export class Visits implements RequestObserver {
   /** The visit that the next new job belongs to. */
   serving: Span | undefined = undefined;
-  /** By id of the request. */
+  /** The pending requests, keyed by request id. */
   readonly pending = new Map<number, Pending>();
-  /** Waits that models report, by id of the request: its step, then those of its retries. */
+  /**
+   * The waits that models report, keyed by request id. `steps` holds the span of the request, then the spans of its
+   * retries.
+   */
   private readonly waits = new Map<number, { readonly node: Node; readonly steps: Span[] }>();
   private latest: Span | undefined = undefined;
   private latestAt: Instant = 0;
@@ -85,7 +88,7 @@ export class Visits implements RequestObserver {
     this.waits.set(id, { node, steps: [stepOf(visit, hop, this.world.kernel.now)] });
   }
 
-  /** A retry waits with an earlier attempt of its call at the same node. */
+  /** If an earlier attempt of the same call is waiting at this node, records the retry as waiting too. */
   private joinWait(visit: Span): void {
     const call = visit.parent?.parent;
     if (call === undefined || call.children.length < 2) return;
@@ -158,7 +161,10 @@ export class Visits implements RequestObserver {
     return true;
   }
 
-  /** Counts a request that is sent outside a call. If the node had received it, its visit ends. */
+  /**
+   * Counts a request that is sent outside a call. If the node is forwarding a request that it received, that request's
+   * visit ends.
+   */
   private passed(node: Node, to: Node, { id, from }: Request): void {
     const attempt = this.pending.get(id)?.attempt;
     const visit = this.find(node, id);

@@ -1,4 +1,6 @@
-/** `by chance`: takes one of several branches at random. A repeated request takes the same one, on any server. */
+/**
+ * The step `by chance` takes one of several branches at random. A repeated request takes the same branch on any server.
+ */
 import { fail, ok } from '../../language/expression.js';
 import { parseQuantity } from '../../language/quantity.js';
 import { notation } from '../../language/quantity-format.js';

@@ -1,4 +1,4 @@
-/** Which operations services receive, and which of their steps call which others. */
+/** Determines which operations each service receives, and which operations their steps call. */
 import type { ParseContext } from '../../language/section.js';
 import { oneOf } from '../../language/suggest.js';
 import type { Groups } from '../declared-groups.js';

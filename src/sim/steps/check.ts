@@ -6,7 +6,7 @@ import { checkCycles } from './cycles.js';
 import { insideOf, keywordOf } from './keywords.js';
 import type { Step } from './step.js';
 
-/** `requested`: operations that clients send. */
+/** Checks the steps of all services. `requested` holds the operations that clients send. */
 export function checkSteps(
   context: ParseContext,
   groups: Groups,

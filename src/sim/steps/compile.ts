@@ -23,7 +23,7 @@ export interface OperationSteps {
   readonly steps: readonly Step[];
 }
 
-/** Steps for all operations that are not named. */
+/** The key whose steps handle every operation that has no steps of its own. */
 export const OTHER = 'other';
 
 /** Compiles the steps of one node. */
@@ -37,7 +37,10 @@ export function compileSteps(operations: readonly OperationSteps[], port: StepsP
   return Object.assign(run, { operations: [...all.keys()] });
 }
 
-/** Not a closure: the generators of each closure have a separate hidden class, which makes resuming them slow. */
+/**
+ * This generator is defined at the top level. Generators of different closures have different V8 hidden classes, which
+ * makes resuming them slow.
+ */
 function* runOperation(
   go: RunStep | undefined,
   request: Request,
@@ -53,7 +56,10 @@ function* runOperation(
 /** The result when the deadline has passed: no further step begins. */
 const LATE: CallResult = { ok: false, status: 'failed', error: 'deadline exceeded' };
 
-/** `seen`: number of steps of each keyword in the operation so far, to name their random streams. */
+/**
+ * Compiles a sequence of steps. `seen` counts the operation's earlier steps by keyword, and is used to name random
+ * streams.
+ */
 function inOrder(
   steps: readonly Step[],
   operation: string,

@@ -4,7 +4,7 @@ import type { Process } from '../../model/process.js';
 import { newExecution, outcomeOf, recordResult } from './execution.js';
 import type { Execution, RunStep } from './step.js';
 
-/** `need`: how many branches must succeed; default all. */
+/** Runs branches concurrently. `need` is the number of branches that must succeed, by default all of them. */
 export const concurrently = (branches: readonly RunStep[], need: number | undefined): RunStep =>
   function* (execution) {
     const parts = branches.map(() =>

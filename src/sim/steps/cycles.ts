@@ -37,13 +37,16 @@ export function checkCycles(context: ParseContext, all: readonly ServiceOperatio
 
 const nameOf = ({ group, f }: ServiceOperation): string => (f === OTHER ? group : `${group}.${f}`);
 
-/** A call of an endless operation, and that operation. */
+/** Finds a step that calls an operation that never ends, and returns the step with that operation. */
 const callOf = (
   { calls }: ServiceOperation,
   endless: ReadonlySet<ServiceOperation>,
 ): readonly [Step, ServiceOperation] => [...calls].find(([, callee]) => endless.has(callee))!;
 
-/** Endless operations: those left after repeatedly removing each operation that can end when the removed ones end. */
+/**
+ * Finds the operations that never end. It repeatedly removes each operation that can end if the removed operations end,
+ * and returns the rest.
+ */
 function endlessOf(all: readonly ServiceOperation[]): ReadonlySet<ServiceOperation> {
   const endless = new Set(all);
   for (let before = Infinity; endless.size < before; ) {

@@ -22,8 +22,7 @@ export const newExecution = (
 });
 
 /**
- * Records the result of a call or branch, for the next `if`. Writes often return nothing, which keeps the earlier
- * value.
+ * Records the result of a call or branch for the next `if`. If a write returns no value, the earlier value is kept.
  */
 export function recordResult(execution: Execution, result: CallResult, reads: boolean): void {
   execution.last = result;

@@ -43,7 +43,7 @@ export function isHollow(step: Step): boolean {
   return ways.length > 0 && ways.every((steps) => steps.length === 0);
 }
 
-/** Removes one step, and the following ones that only test its result. */
+/** Removes one step, together with the following steps that only test its result. */
 export function withoutStep(steps: readonly Step[], gone: number): readonly Step[] {
   const testsResult = (step: Step): boolean => keywordOf(step).testsResult === true;
   const next = steps.findIndex((step, i) => i > gone && (testsResult(steps[gone]!) || !testsResult(step)));

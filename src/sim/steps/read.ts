@@ -29,7 +29,7 @@ export function readSteps(
     const step = readStep(context, item, join(path, i), groups);
     if (step !== undefined) steps.push(step);
     else sound = false;
-    // The following items belong to this one.
+    // Stop after a step with an unclosed bracket, because the following list items are the rest of that step.
     if (step === undefined && isCutOff(item)) break;
   }
   return sound ? steps : undefined;

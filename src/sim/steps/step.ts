@@ -27,7 +27,7 @@ export interface Step {
 /** A node group, and the operation that it is called for. */
 export interface Callee {
   readonly group: string;
-  /** The operation; that of the request if `undefined`. */
+  /** The operation to call. If `undefined`, the step calls the operation of the current request. */
   readonly f: string | undefined;
 }
 
@@ -56,11 +56,13 @@ export interface StepKeyword<S extends Step> extends Keyword {
   print(step: S, inner: (steps: readonly Step[]) => Json): { readonly args?: string; readonly inside?: Json };
   /** Compiles the step for one node. */
   compile(step: S, node: OnNode): RunStep;
-  /** The concurrent branches of a step that runs several; the step itself if omitted. */
+  /** Compiles the concurrent branches of the step. If this method is omitted, the step itself is the only branch. */
   branches?(step: S, node: OnNode): readonly RunStep[];
   /** Number of concurrent branches; `undefined` if the callee is invalid. */
   size?(step: S, groups: Groups): number | undefined;
-  /** The same step with other parts; omitted if it has none. Used by hunts to simplify steps. */
+  /**
+   * Returns a copy of the step with its parts replaced. Hunts use it to shrink steps. Omitted for steps without parts.
+   */
   withParts?(step: S, other: OtherParts): S;
 }
 
@@ -100,7 +102,7 @@ export interface OnNode {
   /** Draws from [0, 1) from the step's own stream. */
   readonly uniform: () => number;
   members(group: string): readonly NodeId[];
-  /** Crashes the node after the current event, for that many ns. */
+  /** Crashes the node after the current event, and keeps it down for `down` ns. */
   exit(node: NodeId, down: number): void;
   /** Compiles nested steps to run in order. */
   inOrder(steps: readonly Step[]): RunStep;
@@ -119,7 +121,7 @@ export interface Execution {
   readonly caller: Caller;
   /** Result of the last call. */
   last: CallResult | undefined;
-  /** Whether that call failed or returned `no`, and no `if` has tested it yet. */
+  /** Whether the last call failed or returned `no`, and no `if` has tested that result yet. */
   open: boolean;
   /** The response. Once it is set, no further step begins. */
   answer: CallResult | undefined;

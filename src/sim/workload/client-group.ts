@@ -16,7 +16,7 @@ export interface ClientGroup extends Policy {
   readonly operations: readonly { readonly f: string; readonly weight: number }[];
   /** The operations that are transactions, if any. */
   readonly transactions?: TransactionKinds;
-  /** With transactions: how often an aborted one is started again; may be `Infinity`. */
+  /** The maximum number of times that an aborted transaction is restarted. May be `Infinity`. */
   readonly restarts?: number;
   /** Statements that run once, in place of arrivals and operations. */
   readonly script?: readonly Line[];

@@ -37,7 +37,7 @@ interface PendingOperation extends OutgoingRequest {
   /** Number of the client in its group, from 0. */
   readonly client: number;
   readonly of: Session;
-  /** Numbers of the operation in the record and in the group. */
+  /** The operation's number in the recorder, followed by its number within the group. */
   readonly recorded: number;
   readonly ordinal: number;
   readonly transaction: Transaction | undefined;
@@ -49,7 +49,7 @@ export interface Clients {
    * them ends.
    */
   close(ended: () => void): number;
-  /** For the conservation audit. */
+  /** Returns the counts for the audit that checks that no operation is lost. */
   balance(): Balance;
   /** The group's results, at the end of the run. */
   record(): ClientRecord;
@@ -82,7 +82,7 @@ const callsOf = cached((group: ClientGroup) => ({ [group.target]: policyOf(group
 const nothing = () => undefined;
 
 class Driver {
-  /** A copy with one hidden class in all runs. */
+  /** A copy of the group's settings. The copy has the same V8 hidden class in every run, which keeps access fast. */
   private readonly group: Pick<
     ClientGroup,
     'name' | 'count' | 'arrivals' | 'from' | 'until' | 'maxOperations' | 'maxInFlight' | 'priority'
@@ -92,10 +92,10 @@ class Driver {
   private readonly mix: Mix;
   private readonly transactions: Transactions | undefined;
   private readonly sessions: Sessions;
-  /** Seed of the first operation, less one. The ranges of groups do not overlap. */
+  /** The seed of the group's first operation, minus one. The seed ranges of different groups do not overlap. */
   private readonly operationSeed: number;
   private inFlight = 0;
-  /** `ended` is called for operations with lower numbers. */
+  /** The `ended` callback is called for operations whose number is below this value. */
   private awaitedBelow = 0;
   private awaited: () => void = nothing;
   private started = 0;
@@ -249,7 +249,7 @@ class Driver {
     const at = transactions.restartAt(transaction, kernel.now);
     if (at === undefined) return false;
     recorder.complete(aborted.recorded, 'restarted', null, kernel.now, node, error, code);
-    // It is invoked before the pause, so that it counts if the run ends meanwhile.
+    // Record the invocation before the pause, so that the restart is counted even if the run ends during the pause.
     const request = transactions.ask(transaction);
     const recorded = recorder.invoke(
       session.number,

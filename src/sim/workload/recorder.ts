@@ -37,11 +37,11 @@ export interface Recorder {
 
 /** Observes operations as they start and end. */
 export interface Watch {
-  /** An operation should have started at this instant. */
+  /** Reports the start of an operation, with the instant at which it was scheduled to start. */
   began?(intendedAt: Instant): void;
   /** An operation that should have started at `from` ended with `ok`. */
   ok(f: string, from: Instant, now: Instant): void;
-  /** An operation ended in another way, or the run did. */
+  /** Reports an operation that ended with an outcome other than `ok`, or that was in progress when the run ended. */
   other(operation: Observed, now: Instant): void;
   /** The last operation has been reported. */
   flush(): void;

@@ -35,16 +35,16 @@ type Work<Result = void> = Generator<RequestSpec, Result, Response>;
 interface Connection {
   readonly session: number;
   sequence: number;
-  /** The first is in progress. */
+  /** The connection's pending work. The first item is in progress. */
   readonly queue: Work[];
   isBlocked: boolean;
-  /** Its transaction: the store's id, and its number in the history. */
+  /** The connection's open transaction, with its id in the store and its number in the history. */
   open: { readonly id: Json; readonly recorded: number; hasEnded: boolean } | undefined;
 }
 
 export class ScriptedClients implements Clients {
   private readonly connections = new Map<string, Connection>();
-  /** By the number of the transaction in the history. */
+  /** The steps of each transaction, keyed by the transaction's number in the history. */
   private readonly steps = new Map<number, Step[]>();
   private readonly names = new Map<number, string>();
   private readonly lines: readonly Line[];
@@ -53,7 +53,7 @@ export class ScriptedClients implements Clients {
   private readonly silence: number;
   private started = 0;
   private completed = 0;
-  /** Shared by all connections, so that snapshots follow the order of the script. */
+  /** The session tokens. All connections share them, so that snapshots follow the order of the script. */
   private tokens: Tokens | undefined;
 
   constructor(
@@ -109,7 +109,7 @@ export class ScriptedClients implements Clients {
     return { ...record, operations };
   }
 
-  /** Starts the next line if all connections are idle, or have been silent. */
+  /** Starts the next line of the script if all connections are idle, or if no response has arrived for a while. */
   private goOn(isSilent: boolean): void {
     const { kernel } = this.world;
     const line = this.lines[this.started];

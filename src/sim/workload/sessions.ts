@@ -16,7 +16,7 @@ export interface Session {
 }
 
 export class Sessions {
-  /** By client: the session that was released last. */
+  /** For each client, the session that it released last. */
   private readonly free: (Session | undefined)[] = [];
 
   /** Sessions of `clients` client nodes; `allocate` returns new session numbers. */

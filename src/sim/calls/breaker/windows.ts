@@ -1,7 +1,7 @@
 /**
  * The windows of circuit breakers: they count recent attempts, and decide when to open.
  *
- * `rolling` is opossum's way to count and `sampled` is cockatiel's, both as measured.
+ * The `rolling` window reproduces the measured behaviour of opossum, and the `sampled` window that of cockatiel.
  */
 import { type Instant, SECOND } from '../../../kernel/time.js';
 import type { Breaker } from '../../../model/policy.js';
@@ -17,7 +17,10 @@ interface Window {
 
 type Share = Extract<Breaker, { readonly kind: 'share' }> & { readonly min: number };
 
-/** `min=auto` requires enough calls for the threshold share to equal this many failures per second. */
+/**
+ * With `min=auto`, the minimum number of calls is chosen so that opening the breaker takes this many failures per
+ * second.
+ */
 const FAILURES_PER_S = 5;
 const SAMPLED_BUCKETS_MIN = 5;
 
@@ -105,7 +108,10 @@ function rolling({ share, within, min, buckets = 10 }: Share): Window {
   };
 }
 
-/** Buckets of up to a second. Each outcome moves them by at most one, so counts do not expire while idle. */
+/**
+ * A window with buckets of up to a second. Only an outcome advances the window, by at most one bucket, so counts do not
+ * expire while the caller is idle.
+ */
 function sampled({ share, within, min }: Share): Window {
   const buckets = Math.max(SAMPLED_BUCKETS_MIN, Math.ceil(within / SECOND));
   let counts = new Buckets(buckets);

@@ -71,7 +71,7 @@ export const ADAPTIVE_LIMITS: readonly Variant[] = [
 export type Adapt = (latency: Duration, inFlight: number, dropped: boolean) => number;
 
 type Data<K> = Extract<AdaptiveLimit, { kind: K }>;
-/** The next estimate, which may be a fraction. */
+/** Computes the next estimate of the limit, which may be fractional. */
 type Rule = (limit: number, ...sample: Parameters<Adapt>) => number;
 
 export function createAdapt(data: AdaptiveLimit, uniform: () => number): Adapt {
@@ -86,7 +86,7 @@ export function createAdapt(data: AdaptiveLimit, uniform: () => number): Adapt {
 
 const within = ({ min, max }: AdaptiveLimit, limit: number) => Math.min(max, Math.max(min, limit));
 const blend = (old: number, next: number, weight: number) => old * (1 - weight) + next * weight;
-/** A caller that uses less than half of its limit learns nothing about it. */
+/** Whether at least half of the limit is in use. With less use, a sample does not show whether the limit is right. */
 const isUsed = (limit: number, inFlight: number) => 2 * inFlight >= limit;
 
 const aimd =
@@ -118,7 +118,7 @@ function vegas(data: Data<'vegas'>, uniform: () => number): Rule {
   };
 }
 
-/** The average is a plain mean of this many samples, and exponential after them. */
+/** The average latency is an arithmetic mean up to this many samples, and an exponential moving average afterwards. */
 const FIRST_SAMPLES = 10;
 
 function gradient(data: Data<'gradient'>): Rule {

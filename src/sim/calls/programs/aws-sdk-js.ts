@@ -1,4 +1,4 @@
-/** The AWS SDK for JavaScript v3, since and before its retries changed in November 2026. */
+/** The AWS SDK for JavaScript v3, in two versions: before and after its retry behaviour changed in November 2026. */
 import { MILLISECOND, SECOND } from '../../../kernel/time.js';
 import { BARE, HTTP_LEAVES_OUT, type Program } from './program.js';
 

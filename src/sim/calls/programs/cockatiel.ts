@@ -1,4 +1,4 @@
-/** cockatiel, a set of resilience policies for Node.js. Each is off until the scenario names it. */
+/** cockatiel, a set of resilience policies for Node.js. Each policy is off unless the scenario enables it. */
 import { MILLISECOND, SECOND } from '../../../kernel/time.js';
 import { CAUSES } from '../retry-rule.js';
 import type { Program } from './program.js';

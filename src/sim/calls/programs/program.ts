@@ -5,7 +5,7 @@ import type { Policy } from '../../../model/policy.js';
 type Arguments<V> = V extends { readonly kind: string } ? Partial<V> & Pick<V, 'kind'> : never;
 
 export interface Program {
-  /** As written after `like`: `name@version`. */
+  /** The library's name as written after `like`, in the form `name@version`. */
   readonly name: string;
   readonly about: string;
   /** The exact versions that were measured, and the documents used. */

@@ -19,18 +19,21 @@ export interface Target {
   readonly driftMax: number;
   /** How many nodes may stay down during the liveness phase, in which the group must make progress. */
   readonly goneMax: number;
-  /** Whether a fault of its nodes may last to the end of the run, whichever node it hits. */
+  /** Whether a fault may last until the end of the run on any node of the group. */
   readonly lingers: boolean;
-  /** Whether it reads wall clocks; true if no trial run has shown otherwise. */
+  /** Whether the group reads wall clocks. It is assumed to, unless a trial run has shown otherwise. */
   readonly readsWallClock: boolean;
   readonly syncsDisk: boolean;
   /** Whether the group has resources or syncs a disk. */
   readonly works: boolean;
   /** Node groups that it exchanges messages with, possibly including itself. */
   readonly talksTo: readonly string[];
-  /** Client groups that its partitions may include. In a system of services, these are its callers. */
+  /**
+   * The client groups that a partition of this group may include. In a system of services, they are the group's
+   * callers.
+   */
   readonly clients: readonly string[];
-  /** In a system of services: groups of nodes and clients that it calls or that call it. Empty for a store. */
+  /** In a system of services, the node and client groups that this group calls or is called by. Empty for a store. */
   readonly edges: readonly string[];
 }
 

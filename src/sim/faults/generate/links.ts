@@ -73,7 +73,7 @@ export function generateDelay(choose: Choose, low: number, high: number): Distri
 /** Properties of links that may degrade without violating the models' assumptions. */
 export function linkProperties({ never, inOrder, healedAt }: Cluster): readonly (keyof Link)[] {
   const mixed = never.has('message-reordered');
-  // Messages queued for a slow link may arrive long after it is healed.
+  // Limit bandwidth only if faults need not end, because queued messages may arrive long after the link recovers.
   const slow: readonly (keyof Link)[] = healedAt === undefined ? ['bandwidth'] : [];
   // When a link recovers, new messages overtake messages in flight, unless links keep order.
   const late: readonly (keyof Link)[] = mixed && !inOrder ? [] : ['latency', ...slow];
@@ -91,7 +91,7 @@ export function generateLink(choose: Choose, cluster: Cluster): Partial<Link> {
   );
 }
 
-/** In the order of printing. */
+/** The link properties in the order in which they are printed. */
 const LINK_ORDER = ['latency', 'loss', 'duplicate', 'corrupt', 'order', 'bandwidth'] as const;
 
 function drawProperty(

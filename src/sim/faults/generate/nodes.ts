@@ -118,7 +118,8 @@ const surelyHits = (selector: Selector, name: string, index: number): boolean =>
     : (selector.kind === 'group' || selector.kind === 'node') && mayHit(selector, name, index);
 
 /**
- * The nodes that a concurrent fault hits, or else generated ones. `all` is the probability of the whole group.
+ * Selects the nodes that a concurrent fault hits, or else generates a selector. `all` is the probability of selecting
+ * the whole group.
  */
 export const generateTargets = (
   choose: Choose,

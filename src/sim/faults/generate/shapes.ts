@@ -53,7 +53,10 @@ function drawCutOff(choose: Choose, { groups }: Cluster, group: Target): Selecto
   return clientsToo ? { kind: 'union', of: [nodes, groupOf({ name: oneOf(choose, clients) })] } : nodes;
 }
 
-/** Selects the group, sometimes with another node or client group; always so if it has fewer than `least` nodes. */
+/**
+ * Selects the group, sometimes together with another node or client group. Another group is always added if this group
+ * has fewer than `least` nodes.
+ */
 function drawCrowd(choose: Choose, { groups }: Cluster, group: Target, least: number): Selector {
   const others = [...partnersOf(groups, group), ...group.clients];
   const alone = group.count >= least && (others.length === 0 || chance(choose, 0.75));

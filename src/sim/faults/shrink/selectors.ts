@@ -20,7 +20,7 @@ interface Members {
   readonly count: number;
 }
 
-/** In larger groups, nodes are not tried one by one. */
+/** Shrinking tries the nodes of a group one by one only if the group has at most this many nodes. */
 const NAMED_MAX = 9;
 
 export function* shrinkSelectors(selector: Selector, scope: Scope): Iterable<Selector> {

@@ -6,7 +6,10 @@ import { type Period, ratio } from '../series.js';
 
 /** A backlog must have at least this length, and hold at least one second of the offered work. */
 const LENGTH_MIN = 10;
-/** A backlog that no trigger explains must last until the end, and for this share of the run. */
+/**
+ * A backlog that no trigger explains is reported only if it lasts until the end of the run and for this share of the
+ * run.
+ */
 const STANDING_MIN = 0.25;
 /** A backlog is over after this many windows without it. */
 const QUIET = 2;
@@ -14,7 +17,7 @@ const QUIET = 2;
 export interface Backlog {
   readonly text: string;
   readonly from: Instant;
-  /** `Infinity` if it lasts to the end. */
+  /** The end of the backlog, or `Infinity` if it lasts until the end of the run. */
   readonly to: Instant;
 }
 
@@ -72,7 +75,7 @@ export function ratesOf({ offered, completed, time }: ResourceMetrics): string {
   return `Over the run, ${rate(offered)} arrive there and ${rate(completed)} complete.`;
 }
 
-/** Indices of windows, both included. */
+/** Returns the ranges of windows whose queue length is above the threshold, as inclusive indices. */
 function rangesAbove(lengths: readonly number[], threshold: number) {
   const ranges: { readonly first: number; last: number }[] = [];
   lengths.forEach((length, i) => {

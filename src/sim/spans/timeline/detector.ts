@@ -21,7 +21,7 @@ export class Detector {
     private readonly horizon: number,
   ) {}
 
-  /** All episodes, except those of the warm-up that precede every trigger. */
+  /** Returns the episodes above the threshold, except warm-up episodes that precede every trigger. */
   above(series: Series, threshold: number, evidence: number): readonly Episode[] {
     const start = Math.min(this.warmUp, this.triggers[0]?.from ?? Infinity);
     return episodesOf(series, threshold, evidence, this.horizon).filter(({ to }) => to > start);
@@ -76,7 +76,10 @@ export class Detector {
     return [...groupedBy(episodes, ({ from }) => after(from)).values()].map(spanning);
   }
 
-  /** The part of an episode in which its trigger lasts; all of it if the series has too few values there. */
+  /**
+   * Returns the part of an episode during which its trigger is active, or the whole episode if that part has too few
+   * values.
+   */
   duringTrigger(series: Series, episode: Episode): Range {
     const end = this.triggers.findLast(({ from }) => from <= episode.from)?.to ?? Infinity;
     const part = { ...episode, last: Math.min(episode.last, Math.floor(end / series.width) - 1) };
@@ -86,7 +89,7 @@ export class Detector {
   /** The windows before the first trigger. */
   private baselineRange(series: Series): Range {
     const last = Math.floor((this.triggers[0]?.from ?? 0) / series.width) - 1;
-    // Leaves out the warm-up, but at most half of the time.
+    // Exclude the warm-up from the baseline, but never more than half of the time before the trigger.
     const first = Math.max(0, Math.floor(Math.min(this.warmUp / series.width, last / 2)));
     return { first, last };
   }

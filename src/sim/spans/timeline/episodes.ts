@@ -8,12 +8,12 @@ import { greatest, sumOf } from '../../../kernel/collect.js';
 import type { Instant } from '../../../kernel/time.js';
 import { addTo, ratio, type Series } from '../series.js';
 
-/** An episode is over after this many windows with values that add nothing to it. */
+/** An episode ends after this many non-empty windows that do not increase its total excess. */
 const QUIET = 12;
 /** An episode counts as ended only if this many non-empty windows follow it. */
 const AFTER_MIN = 4;
 
-/** Indices of windows, both included. */
+/** A range of window indices, including both ends. */
 export interface Range {
   readonly first: number;
   readonly last: number;
@@ -21,7 +21,7 @@ export interface Range {
 
 export interface Episode extends Range {
   readonly from: Instant;
-  /** `Infinity` if it lasts to the end. */
+  /** The end of the episode, or `Infinity` if it lasts until the end of the run. */
   readonly to: Instant;
 }
 
@@ -68,7 +68,7 @@ export function largestExcess({ windows }: Series, { first, last }: Range, thres
   return best;
 }
 
-/** One episode from the start of the first to the end of the last. */
+/** Merges episodes into one that lasts from the start of the first episode to the end of the last. */
 export const spanning = (episodes: readonly Episode[]): Episode =>
   episodes.reduce((a, b) => ({
     first: Math.min(a.first, b.first),

@@ -17,7 +17,7 @@ export interface Focus {
 
 /** The outcome of runs with fewer faults. */
 export interface Tested {
-  /** The faults of the run; those that are not the cause are marked. */
+  /** The faults of the run. A fault that is not the cause of the symptom is marked as such. */
   readonly faults: readonly FaultRecord[];
   /** Whether the faults that are not marked are known to be the cause. */
   readonly isConclusive: boolean;
@@ -27,7 +27,7 @@ export interface Tested {
   readonly text?: string;
 }
 
-/** Events of two runs are the same if they begin within this many windows. */
+/** Events from two runs count as the same event if they begin within this many windows of each other. */
 const SAME_WINDOWS = 4;
 
 interface Setting extends Period {

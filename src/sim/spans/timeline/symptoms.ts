@@ -36,7 +36,7 @@ const symptomsOf = (
 ): Symptom[] =>
   episodes.map((episode) => ({ kind, at, text: text(episode), from: episode.from, to: episode.to }));
 
-/** `queue`: the queue from which the group gets its requests, if there is one. */
+/** Returns the symptoms of a node group. `queue` is the queue from which the group gets its requests, if there is one. */
 export function groupSymptoms(
   group: GroupRecord,
   detector: Detector,
@@ -187,7 +187,7 @@ function whyEmpty(
   return ` A call holds a connection for ${formatDuration(mean)}, so ${calls} needs a mean connection count of ${needed}.`;
 }
 
-/** `12 % of the attempts a → b fail: timeout.` */
+/** Describes a share in a sentence such as `12 % of the attempts a → b fail: timeout.` */
 function share(series: Series, episode: Episode, what: string): string {
   const { mean, cause, causeShare, firstCause } = summaryOf(series, episode);
   if (firstCause !== cause) return `${percent(mean)} of ${what}. First: ${firstCause}; most often: ${cause}.`;

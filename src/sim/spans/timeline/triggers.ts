@@ -10,13 +10,13 @@ export interface Trigger {
   readonly at: string;
   readonly text: string;
   readonly from: Instant;
-  /** At or after the end of the run if the trigger is still active then. */
+  /** The end of the trigger. If the trigger is still active when the run ends, this is the end of the run or later. */
   readonly to: Instant;
   /** For a fault: whether it caused the symptom, if runs with fewer faults have tested that. */
   readonly isCause?: boolean;
 }
 
-/** In order of time. */
+/** Returns the triggers of a run in chronological order. */
 export function triggersOf(
   clients: readonly ClientGroup[],
   faults: readonly FaultRecord[],

@@ -29,7 +29,7 @@ export type TransactionKind =
   | IncrementAll
   | Exactly;
 
-/** By the name of the operation. */
+/** The kinds of transaction, keyed by operation name. */
 export type TransactionKinds = Readonly<Record<string, TransactionKind>>;
 
 export const TRANSACTIONS: readonly TransactionKeyword<TransactionKind>[] = [
@@ -65,9 +65,12 @@ export function parseTransaction(text: string): Read<TransactionKind> {
 export const printTransaction = (kind: TransactionKind): string =>
   kind.kind === 'exactly' ? printExactly(kind) : printVariant(kind, TRANSACTIONS);
 
-/** Shorter forms. Other arguments stay, because they are part of the design. */
+/**
+ * Proposes shorter transactions for shrinking. Arguments other than the length are kept, because they are part of the
+ * design under test.
+ */
 export const shorterTransactions = (kind: TransactionKind): readonly TransactionKind[] =>
   'length' in kind ? [...smallerCounts(kind.length)].map((length) => ({ ...kind, length })) : [];
 
-/** Decreases with each of {@link shorterTransactions}. */
+/** The complexity score of a transaction. Every proposal of {@link shorterTransactions} has a lower score. */
 export const weightOfTransaction = (kind: TransactionKind): number => ('length' in kind ? kind.length : 1);

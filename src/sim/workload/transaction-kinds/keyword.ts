@@ -2,21 +2,24 @@
 import type { Variant } from '../../../language/variants.js';
 import type { Access, MicroOp } from '../../../model/transaction.js';
 
-/** What keys hold. Expectations about isolation need lists or registers, whose values are unique. */
+/**
+ * The type of data stored under each key. Expectations about isolation need lists or registers, whose values are
+ * unique.
+ */
 export type Data = 'lists' | 'registers' | 'numbers';
 
 /** The random choices of a client group. */
 export interface Source {
-  /** The largest number of keys of the groups with this target. */
+  /** The largest key count among the client groups that have the same target. */
   readonly keys: number;
-  /** A key, by popularity. */
+  /** Draws a key according to the popularity of the keys. */
   key(): number;
-  /** In [0, 1). */
+  /** Draws a uniform random number from [0, 1). */
   uniform(): number;
 }
 
 export interface TransactionKeyword<K> extends Variant {
-  /** `undefined` if it only reads. */
+  /** Returns the type of data that the transaction writes, or `undefined` if it only reads. */
   data(kind: K): Data | undefined;
   /** If the arguments conflict, returns the `expected` part of the error. */
   misfit?(kind: K): string | undefined;
