@@ -1,4 +1,7 @@
-/** The cost of isolation: tail latency and aborts of each variant, over the swept number if there is one. */
+/**
+ * Charts the cost of isolation: the tail latency and abort rate of each variant, against the swept parameter if it is
+ * numeric.
+ */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Row } from '../../src/analysis/results/result.js';
@@ -45,7 +48,7 @@ export const aborts: Chart<SweepResult> = {
   spec,
 };
 
-/** Compares the first two variants at the highest swept value of the first. */
+/** Compares the first two variants at the highest swept value that the first variant has. */
 function finding(result: SweepResult): string {
   const axis = axisOf(result);
   const variants = drawnVariants(result).slice(0, 2);

@@ -6,7 +6,7 @@ const TICKS_MAX = 20;
 /** Numbers that span more than this factor get a logarithmic axis. */
 const LOG_FROM = 30;
 
-/** Virtual time over `span`, the same for every layer of a panel. */
+/** The axis of virtual time over `span`. All layers of a panel use the same axis. */
 export const timeAxis = (
   span: Span,
   field: string,
@@ -18,7 +18,7 @@ export const timeAxis = (
   axis: { title, tickCount: 12, grid: false, labelFlush: false },
 });
 
-/** Names from top to bottom, in order. */
+/** An axis that lists the given names from top to bottom. */
 export const nameAxis = (field: string, names: readonly string[], axis: Spec = {}): Spec => ({
   field,
   type: 'nominal',
@@ -34,7 +34,7 @@ export function isLogAxis(values: readonly number[]): boolean {
   return low > 0 && high > LOG_FROM * low && middle < high / 4;
 }
 
-/** The axis of swept numbers in column `x`, in ascending order; `even` forces a linear one. */
+/** The axis of a swept parameter, read from column `x`. The values must be ascending. `even` forces a linear scale. */
 export function sweptAxis(
   values: readonly number[],
   title: string | null,
@@ -109,7 +109,10 @@ export const shareAxis = (title: string): Spec => ({
   axis: { title, format: '.0%', tickCount: 5 },
 });
 
-/** Ticks at 1, 2 and 5 in every power of ten between `low` and `high`; only at powers if there are more than three. */
+/**
+ * Ticks at 1, 2 and 5 times each power of ten between `low` and `high`. A range with more than three powers of ten gets
+ * ticks only at the powers.
+ */
 export function logTicks(low: number, high: number): number[] {
   const steps = high / low > 1000 ? [1] : high / low > 200 ? [1, 3] : [1, 2, 5];
   const powers = Array.from({ length: 22 }, (_, i) => i - 9);

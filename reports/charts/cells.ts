@@ -3,7 +3,7 @@ import type { Spec } from '../../src/analysis/results/chart.js';
 import { group, type Row } from './marks.js';
 import { INK, LIGHT_TO_DARK } from './theme.js';
 
-/** `encoding` names the fields with the column and row. */
+/** The data of one cell. The fields that hold its column and row are named by the `encoding` argument of `cells`. */
 export interface CellRow extends Row {
   readonly text: string;
   /** The cell's own colour, instead of the scale. */
@@ -12,7 +12,7 @@ export interface CellRow extends Row {
   readonly ink?: string;
 }
 
-/** `color` is the scale for cells without a colour of their own. */
+/** Draws the cells. `color` is the scale for cells that have no `fill`. */
 export function cells(rows: readonly CellRow[], encoding: Spec, color: Spec | undefined, line = 1): Spec[] {
   const [own, scaled] = [true, false].map((is) => rows.filter(({ fill }) => (fill !== undefined) === is));
   const mark = { type: 'rect', strokeWidth: line };

@@ -16,7 +16,10 @@ const NAMES = { minExtent: 200, maxExtent: 200, labelLimit: 200 };
 
 export type Domain = readonly [number, number];
 
-/** The difference in percent of A; empty if A is 0, or if a side's percentile falls on a failed operation. */
+/**
+ * The difference between the designs in percent of A. The list is empty if A is 0, or if either design's percentile
+ * falls on a failed operation.
+ */
 export function relative(row: Known): { at: number; low: number; high: number }[] {
   const { difference } = row;
   if (row.a === 0 || difference === null) return [];
@@ -36,7 +39,7 @@ export function padded(values: readonly number[]): Domain {
   return [tidy(low - room), tidy(high + room)];
 }
 
-/** Metrics of one unit on the left, their differences on the right. */
+/** Draws the metrics that share a unit: their values on the left and their differences on the right. */
 export function block(rows: readonly Known[], domain: Domain, first: boolean, last: boolean): Spec {
   const names = shortNames(rows.map(comparedName), 30);
   const panel = (title: string, layer: Spec[]): Spec => ({
@@ -54,7 +57,7 @@ export function block(rows: readonly Known[], domain: Domain, first: boolean, la
   };
 }
 
-/** Percent for ratios. */
+/** The unit to display. Ratios are displayed in percent. */
 const unitOf = ({ unit }: { readonly unit: string }) =>
   unit === 'ratio' ? { by: 100, title: '%' } : { by: 1, title: unit === '1/s' ? 'per s' : unit };
 
@@ -102,7 +105,9 @@ function metrics(rows: readonly Known[], names: readonly string[]): Spec[] {
   return [...span, ...ticks, ...marks];
 }
 
-/** Approximate position of a value in the panel, 0..1; in steps of a quarter on a logarithmic scale. */
+/**
+ * The approximate position of a value in the panel, from 0 to 1. On a logarithmic scale, it is a multiple of a quarter.
+ */
 function positionOf(value: number, [low, high]: Domain, log: boolean): number {
   if (!log) return (value - low) / (high - low);
   const steps = (to: number) => {
@@ -171,14 +176,14 @@ function differences(
   ];
 }
 
-/** `−87.7 ms: B is lower`, `+0.02 ms: no difference shown`. */
+/** Describes a difference, for example `−87.7 ms: B is lower` or `+0.02 ms: no difference shown`. */
 function differenceText({ difference, ciLow, unit, verdict }: Known): string {
   const description = verdict === 'lower' || verdict === 'higher' ? `B is ${verdict}` : verdict;
   if (difference === null) return description;
   return `${signed(difference, unit)}: ${ciLow === null ? 'no interval' : description}`;
 }
 
-/** One line per seed, from its value with A to that with B. */
+/** Draws one line per seed, from the seed's value in design A to its value in design B. */
 export function pairsPanel(result: ComparisonResult): Spec[] {
   const row = mainRow(result);
   const pairs = mainPairs(result);

@@ -16,7 +16,7 @@ export type Known = ComparedRow & {
   readonly bounds: readonly number[];
 };
 
-/** The row of the expectation that the comparison is about comes first. */
+/** The rows that can be drawn, starting with the row of the expectation that the comparison is about. */
 export function drawable(result: ComparisonResult): Known[] {
   const first = boundedRow(result);
   const rows = first === undefined ? result.rows : [first, ...result.rows.filter((row) => row !== first)];
@@ -36,7 +36,7 @@ function boundsOn(row: ComparedRow, { a, b }: ComparisonResult): number[] {
   return [...new Set(metrics.filter((metric) => isRowOf(metric, row)).map(({ bound }) => bound))];
 }
 
-/** One side as a row of its own result. */
+/** Extracts the values of design A or B from a compared row, in the form of an ordinary result row. */
 export function sideOf(row: ComparedRow, side: 'a' | 'b') {
   const { [`${side}_missing` as const]: missing, [`${side}_at_least_ms` as const]: at_least_ms } = row;
   const succeeded = row[`${side}_succeeded`];
@@ -62,7 +62,9 @@ const rowOf = ({ rows }: ComparisonResult, metric: MetricResult | undefined): Co
 const isShown = (row: ComparedRow | undefined): boolean =>
   row?.verdict === 'lower' || row?.verdict === 'higher';
 
-/** The row of the bound that fails or differs, among those whose metric both designs have. */
+/**
+ * The row of the bound that fails or differs between the designs. Only metrics that both designs have are considered.
+ */
 function boundedRow(result: ComparisonResult): ComparedRow | undefined {
   const isOfBoth = (row: ComparedRow | undefined) =>
     row !== undefined && (row.a ?? row.a_missing) !== undefined && (row.b ?? row.b_missing) !== undefined;
@@ -72,7 +74,7 @@ function boundedRow(result: ComparisonResult): ComparedRow | undefined {
   return rowOf(result, boundedSubjectOf(sides, (metric) => isShown(rowOf(result, metric)))?.metric);
 }
 
-/** The main metric: one that an expectation bounds, or else one with paired runs, preferably a p99. */
+/** The main metric: a metric that an expectation bounds, or else a metric with paired runs, preferably a p99. */
 export function mainRow(result: ComparisonResult): ComparedRow | undefined {
   const bounded = boundedRow(result);
   if (bounded !== undefined) return bounded;
@@ -88,14 +90,17 @@ export function mainPairs(result: ComparisonResult): ComparedRow['pairs'] {
   return (mainRow(result)?.pairs ?? []).slice(0, PAIRS_MAX);
 }
 
-/** `p99 latency of users`, `throughput of users`. */
+/** The name of a compared metric, such as `p99 latency of users` or `throughput of users`. */
 export function comparedName({ metric, of, operation, quantile }: ComparedRow): string {
   if (namesGroup({ metric, of })) return metric;
   const what = operation === 'all' ? metric : `${metric} (${operation})`;
   return `${quantile === undefined ? '' : `${quantileName(quantile)} `}${what} of ${of}`;
 }
 
-/** Notes on bounds that only one design has: either they were applied to the other too, or it lacks the metric. */
+/**
+ * Notes on bounds that only one design has. Each note says that the bound was applied to the other design too, or that
+ * the other design lacks the metric.
+ */
 export const oneSidedTexts = (result: ComparisonResult): readonly string[] =>
   (['a', 'b'] as const).flatMap((side) => {
     const letter = side.toUpperCase();
@@ -130,7 +135,7 @@ export function comparisonFinding(result: ComparisonResult): string {
     : verdicts;
 }
 
-/** `B, one queue, has a lower p99 latency of users: …`. */
+/** States how the metric differs, for example `B, one queue, has a lower p99 latency of users: …`. */
 function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): string {
   if (row === undefined) return 'There is nothing to compare';
   const what = comparedName(row);
@@ -172,6 +177,6 @@ export function signed(value: number, unit: string): string {
   return value === 0 ? text : `${value < 0 ? '−' : '+'}${text}`;
 }
 
-/** `−86.5 to −72.8 ms`. */
+/** Formats a range with signs, such as `−86.5 to −72.8 ms`. */
 export const signedRange = (low: number, high: number, unit: string): string =>
   joinedRange(signed(low, unit), signed(high, unit));

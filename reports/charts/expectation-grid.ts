@@ -7,9 +7,9 @@ import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.j
 import { settingsText, valueText, varyingParameters } from './sweep-variants.js';
 
 export interface GridExpectation {
-  /** As in the scenario. */
+  /** The expectation as written in the scenario. */
   readonly text: string;
-  /** Without the part that all expectations share: `linearizable`, `converges`. */
+  /** A short name without the part that all expectations share, such as `linearizable` or `converges`. */
   readonly name: string;
   /** Abbreviation for narrow columns: `RYW`, `lin`. */
   readonly initials: string;
@@ -22,13 +22,13 @@ export interface Line {
 }
 
 export interface Block {
-  /** Value of the last varying parameter; empty if it is the only one. */
+  /** The value of the last varying parameter. It is empty if no other parameter varies. */
   readonly title: string;
   readonly lines: readonly Line[];
 }
 
 export interface ExpectationGrid {
-  /** Names of the parameters behind the rows and the grids. */
+  /** The names of the parameters that distinguish the rows, and of the parameter that distinguishes the grids. */
   readonly design: string;
   readonly condition: string;
   readonly expectations: readonly GridExpectation[];
@@ -99,6 +99,6 @@ function initialsOf(name: string): string {
   return words.length === 1 ? name.slice(0, 3) : words.map((word) => word[0]!.toUpperCase()).join('');
 }
 
-/** The short names, or all the long ones if two short ones would be equal. */
+/** Returns the short names if they are all distinct, and otherwise the long names. */
 const distinct = (short: readonly string[], long: readonly string[]): readonly string[] =>
   new Set(short).size === short.length ? short : long;

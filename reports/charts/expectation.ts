@@ -1,4 +1,4 @@
-/** The metric of an expectation against its bound: of a run, and over the points of a sweep. */
+/** Charts an expectation's metric against its bound, for a single run or over the points of a sweep. */
 import { formatMissing } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ExpectationResult, MetricResult, ReportData } from '../../src/analysis/results/result.js';
@@ -68,7 +68,10 @@ export const metricAt = (
   subject: ExpectationResult,
 ): MetricResult | undefined => counterpart(subject, expectations)?.metric;
 
-/** `lag(worker) < 2s holds at 2 of 3 points: lag(worker) is between 120 ms with count 4 and 9.1 s with count 2`. */
+/**
+ * States where the bound holds, for example `lag(worker) < 2s holds at 2 of 3 points: lag(worker) is between 120 ms
+ * with count 4 and 9.1 s with count 2`.
+ */
 function finding(result: SweepResult): string {
   const subject = sweptBound(result)!;
   const { name, unit } = subject.metric!;

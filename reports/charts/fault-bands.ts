@@ -8,7 +8,7 @@ import { timeAxis } from './axes.js';
 import { seconds, short } from './text.js';
 import { INK, textWidth, WIDTH } from './theme.js';
 
-/** Maximum number of faults in the legend; the table of faults has all. */
+/** Maximum number of faults in the legend. The table of faults lists all of them. */
 const SPELLED_MAX = 4;
 const LABEL_SIZE = 11;
 /** Maximum number of separate bands. */
@@ -22,7 +22,7 @@ interface Band extends Record<string, string | number> {
   readonly label: string;
 }
 
-/** A panel over time with the bands behind `layers`; the first panel also has their numbers. */
+/** A panel over time, with the fault bands drawn behind `layers`. The first panel also shows the faults' numbers. */
 export function timePanel(
   { detail: { faults } }: ReportData,
   span: Span,
@@ -50,7 +50,7 @@ export function faultKey(faults: readonly Fault[], span: Span): string[] {
   return more > 0 ? [...lines, `${more} more faults are shaded; see the table of faults.`] : lines;
 }
 
-/** `10–20 s`, `at 12.5 s`. */
+/** Formats the period of a fault, such as `10–20 s` or `at 12.5 s`. */
 export function period(fault: { readonly from_s: number; readonly to_s: number }): string {
   if (fault.from_s === fault.to_s) return `at ${seconds(fault.from_s)}`;
   return `${Number(fault.from_s.toFixed(3))}–${seconds(fault.to_s)}`;
@@ -58,7 +58,7 @@ export function period(fault: { readonly from_s: number; readonly to_s: number }
 
 const overlaps = (fault: Fault, [from, to]: Span): boolean => fault.to_s >= from && fault.from_s <= to;
 
-/** Shades the time in which faults were active, with their numbers if `labels`. */
+/** Shades the periods in which faults were active. If `labels` is true, each band shows its fault's number. */
 export function faultBands(faults: readonly Fault[], span: Span, labels: boolean): Spec[] {
   const each = bandRows(faults, span);
   if (each.length === 0) return [];
@@ -87,7 +87,7 @@ export function faultBands(faults: readonly Fault[], span: Span, labels: boolean
   return labels ? [band, text] : [band];
 }
 
-/** Bands clipped to the visible span; labels are cut to the space until the next one. */
+/** Clips the bands to the visible span, and shortens each label so that it ends before the next band. */
 export function bandRows(faults: readonly Fault[], span: Span): Band[] {
   const perSecond = WIDTH / (span[1] - span[0]);
   const rows = faults

@@ -13,14 +13,14 @@ export interface FrameOptions {
   readonly title: string;
   /** Remarks on this result, most important first. */
   readonly subtitle: Remarks;
-  /** Further lines below it. */
+  /** Further lines of text below the subtitle. */
   readonly key?: readonly string[];
 }
 
 export interface RunFrameOptions extends Omit<FrameOptions, 'key'> {
   /** The part of the run shown, if faults are drawn as bands. */
   readonly span?: Span;
-  /** Whether it shows a single run. */
+  /** Whether the chart shows a single run. */
   readonly oneRun?: boolean;
 }
 
@@ -58,7 +58,7 @@ export const sentences = (...parts: Remarks): string => parts.filter((part) => p
 export const notDrawn = (left: number, noun: string): string | false =>
   left > 0 && `Not shown: ${counted(left, noun)}.`;
 
-/** Panels from top to bottom; a single one is returned unchanged. */
+/** Stacks panels from top to bottom. A single panel is returned unchanged. */
 export const stacked = (panels: readonly Spec[], resolve: 'shared' | 'independent' = 'independent'): Spec =>
   panels.length === 1
     ? panels[0]!

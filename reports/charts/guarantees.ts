@@ -1,7 +1,8 @@
 /**
  * Guarantees: one cell for each design, expectation and condition that shows whether the expectation holds.
  *
- * The text of a cell says the same as its colour; a violation names a seed that shows it.
+ * The text of a cell carries the same information as its colour. A cell with a violation names a seed that reproduces
+ * it.
  */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
@@ -22,7 +23,10 @@ import { frame, notDrawn, type Remarks, sentences } from './frame.js';
 import { counted, listed, short, shortNames } from './text.js';
 import { LABEL_SIZE, textWidth, WIDTH } from './theme.js';
 
-/** Light enough for dark text, and distinguishable in greyscale, where violations are darkest. */
+/**
+ * The cell colours. They are light enough for dark text, and distinguishable in greyscale, where violations are
+ * darkest.
+ */
 const COLORS = { pass: '#d6ecf7', fail: '#f2a27a', inconclusive: '#f6e9a8', 'not checked': '#f1f1f1' };
 const [CELL_MAX, CELL_MIN, ROW, NAME_MAX] = [64, 30, 21, 28];
 const DESIGNS_MAX = 40;
@@ -48,12 +52,15 @@ export const guarantees: Chart<SweepResult> = {
   spec,
 };
 
-/** `All 6 guarantees hold for 3 of 16 variants for every condition: Raft, chain and CRAQ`. */
+/**
+ * States the main finding, such as `All 6 guarantees hold for 3 of 16 variants for every condition: Raft, chain and
+ * CRAQ`.
+ */
 function finding(result: SweepResult): string {
   const grid = expectationGrid(result)!;
   const all = designsOf(grid);
   const full = all.filter((name) => keepsAll(grid, name, ['pass']));
-  // If not every design is checked for all expectations, only the checked ones count.
+  // If a design is not checked against every expectation, only the expectations that were checked count.
   const keeping =
     full.length > 0 ? full : all.filter((name) => keepsAll(grid, name, ['pass', 'not checked']));
   const which =
@@ -147,7 +154,7 @@ function rowsOf(
   return fits ? rows : rows.map((row) => ({ ...row, text: row.text.replace(/^seed /, '') }));
 }
 
-/** `seed 3` for a violation: the run that shows it. */
+/** The text of a cell. For a violation, it names the run that shows it, such as `seed 3`. */
 function textOf(finding: Finding, seed: string | undefined): string {
   if (finding === 'fail') return seed === undefined || seed.length > 4 ? 'no' : `seed ${seed}`;
   return { pass: 'pass', inconclusive: '?', 'not checked': '–' }[finding];

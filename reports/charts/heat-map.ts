@@ -44,7 +44,10 @@ export const heatMap: Chart<SweepResult> = {
   spec,
 };
 
-/** `Without saturation, the p99 latency of users is 45.7 ms (…) to 246 ms (…); 26 of 72 combinations saturate`. */
+/**
+ * States the main finding, for example `Without saturation, the p99 latency of users is 45.7 ms (…) to 246 ms (…); 26
+ * of 72 combinations saturate`.
+ */
 function finding(result: SweepResult): string {
   const { subject, level, all, apart, across, up } = heatView(result)!;
   const known = all
@@ -94,7 +97,7 @@ function spec(result: SweepResult): Spec {
   const encoding = {
     x: nameAxis('x', columns, {
       title: parameterTitle(result.parameters[across]!),
-      // As many labels as fit.
+      // Label only every n-th column if not all labels fit.
       ...(every > 1 && { values: columns.filter((_, i) => i % every === 0) }),
     }),
     y: nameAxis('y', rows.toReversed(), {
@@ -179,7 +182,8 @@ function compact(value: number): string {
 }
 
 /**
- * Dots in the corner of cells, away from the number. Grey, because black could be mistaken for a colour of the scale.
+ * Marks saturated cells with a dot in the corner, away from the number. The dot is grey, because black could be
+ * mistaken for a colour of the scale.
  */
 function dotsOf(busy: readonly Tile[], encoding: Spec, { width, height }: Size): Spec[] {
   const small = width < 20 || height < 16;

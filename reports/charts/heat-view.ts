@@ -28,11 +28,14 @@ export interface HeatView {
   readonly level: Level;
   /** All combinations of values, whether completed or not. */
   readonly all: readonly Combination[];
-  /** Whether to mark cells with saturated servers; not if all are. */
+  /** Whether to mark the cells whose servers are saturated. They are not marked if every cell is saturated. */
   readonly apart: boolean;
 }
 
-/** `undefined` unless exactly two parameters vary and some combination has a value. */
+/**
+ * Builds the data of a heat map. Returns `undefined` unless exactly two parameters vary and some combination has a
+ * value.
+ */
 export function heatView(result: SweepResult): HeatView | undefined {
   const [subject] = subjectsOf(result);
   const varying = varyingParameters(result);
@@ -65,7 +68,7 @@ function whyNot(point: SweepPoint | undefined, row: Row | undefined): string {
   return formatMissing(row ?? {}, 'little room') ?? (point.lost.length > 0 ? 'lost' : 'none');
 }
 
-/** Values of a parameter by index: numbers in ascending order, other values as given. */
+/** The indices of a parameter's values in display order: numbers ascending, and other values in their given order. */
 export function ordinals(result: SweepResult, parameter: number): readonly number[] {
   const { values } = result.parameters[parameter]!;
   const all = values.map((_, i) => i).slice(0, VALUES_MAX);

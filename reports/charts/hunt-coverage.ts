@@ -1,4 +1,7 @@
-/** Coverage of a hunt: each condition by kind of fault, as a share of the runs with such a fault. */
+/**
+ * Charts the coverage of a hunt: for each condition and kind of fault, the share of runs with that fault that reached
+ * the condition.
+ */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ConditionCoverage, HuntResult } from '../../src/analysis/results/hunt.js';
@@ -12,7 +15,7 @@ const NEVER = '#f1f1f1';
 const ANY = 'any run';
 const [CELL_MAX, ROW, NAME_MAX] = [92, 26, 52];
 const ROWS_MAX = 60;
-/** Shares from which cells are too dark for black text. */
+/** Cells with at least this share are too dark for black text. */
 const DARK = 0.6;
 
 export const huntCoverage: Chart<HuntResult> = {
@@ -32,7 +35,7 @@ export const huntCoverage: Chart<HuntResult> = {
   spec,
 };
 
-/** `9 of 11 conditions were reached in 1,000 runs`. */
+/** States the main finding, such as `9 of 11 conditions were reached in 1,000 runs`. */
 function finding({ conditions, seeds }: HuntResult): string {
   const reached = conditions.filter((each) => each.seeds > 0).length;
   const all = counted(conditions.length, 'condition');
@@ -40,7 +43,7 @@ function finding({ conditions, seeds }: HuntResult): string {
   return `${of} ${reached === 1 ? 'was' : 'were'} reached in ${counted(seeds.done, 'run')}`;
 }
 
-/** One row per condition and kind of fault; `null` if it was never reached. */
+/** Builds one row per condition and kind of fault. The share is `null` if the condition was never reached. */
 function rowsOf(
   shown: readonly ConditionCoverage[],
   names: readonly string[],

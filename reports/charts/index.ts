@@ -1,4 +1,4 @@
-/** All charts by kind of result, in the order of reports. */
+/** Lists all charts for each kind of result, in the order in which reports show them. */
 
 import type { Chart } from '../../src/analysis/results/chart.js';
 import type { HuntResult } from '../../src/analysis/results/hunt.js';
@@ -63,8 +63,8 @@ export const sweepCharts = (families: FamilyCharts): readonly Chart<SweepResult>
 ];
 
 /**
- * The charts of a sweep, starting with one about the bound that fails or differs, or else about the first bound. The
- * grid of `observe` expectations stays first if no expectation fails.
+ * Lists the charts of a sweep. The first chart shows the bound that fails or differs between points, or else the first
+ * bound. If no expectation fails, the grid of `observe` expectations stays first.
  */
 export function sweepChartsFor(result: SweepResult, families: FamilyCharts): readonly Chart<SweepResult>[] {
   const all = sweepCharts(families);
@@ -78,7 +78,7 @@ export function sweepChartsFor(result: SweepResult, families: FamilyCharts): rea
   return [...new Set([...(result.verdict === 'fail' ? [] : [guarantees]), ...(lead ? [lead] : []), ...all])];
 }
 
-/** The chart of the bound is drawn even if `selected` does not name it. */
+/** Chooses the charts of a sweep. The chart of the bound is drawn even if `selected` does not name it. */
 export function chooseSweepCharts(
   result: SweepResult,
   selected: readonly string[] | undefined,
@@ -95,7 +95,9 @@ export const limitCharts: readonly Chart<LimitResult>[] = [limit];
 
 export const huntCharts: readonly Chart<HuntResult>[] = [huntCoverage];
 
-/** Names that a scenario's `report:` may contain. Each command draws those for its own results. */
+/**
+ * The chart names that a scenario's `report:` may contain. Each command draws only the charts for its kind of result.
+ */
 export const chartNames = (families: FamilyCharts): readonly string[] => [
   ...new Set(
     [
@@ -110,14 +112,14 @@ export const chartNames = (families: FamilyCharts): readonly string[] => [
   ),
 ];
 
-/** Always shown with a failure, even if not selected. */
+/** These charts are always shown when there is a failure, even if they are not selected. */
 const OF_A_FAILURE: readonly string[] = [operations.name, spaceTime.name];
 
 export interface Choice<Data = ReportData> {
   readonly drawn: readonly Chart<Data>[];
-  /** Selected, but the data has nothing to draw. */
+  /** Charts that were selected but have no data to draw. */
   readonly empty: readonly Chart<Data>[];
-  /** Selected, but there is no such chart. */
+  /** Names that were selected but match no chart. */
   readonly unknown: readonly string[];
 }
 
@@ -135,7 +137,7 @@ export function chooseCharts(
   const ordered = runCharts(families).toSorted((a, b) => rank(a) - rank(b));
   const { metric } = failedBound(data) ?? {};
   const own = ordered.filter(({ name }) => name === metric?.chart);
-  // Operations that show the failure are better evidence than its metric.
+  // If specific operations show the failure, they are better evidence than a chart of the failing metric.
   const hasWitness = (data.detail.failure?.operations.length ?? 0) > 0;
   const lead = hasWitness ? [] : [...own, expectation].filter((chart) => chart.applies(data)).slice(0, 1);
   const always = [...lead.map(({ name }) => name), ...(failed ? OF_A_FAILURE : [])];

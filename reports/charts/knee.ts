@@ -19,8 +19,8 @@ export interface LogScales {
  * The knee of a curve sorted by x, interpolated between points as the curve is drawn; `undefined` if the metric never
  * doubles.
  *
- * Doubled latency is noticeable and, unlike the point of greatest curvature, does not depend on the scale of the axes
- * or the range of the sweep.
+ * The knee is defined by doubling because doubled latency is noticeable. Unlike the point of greatest curvature, this
+ * point does not depend on the scale of the axes or on the range of the sweep.
  */
 export function kneeOf(
   curve: readonly { readonly x: number; readonly y: number }[],

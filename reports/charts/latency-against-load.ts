@@ -1,5 +1,5 @@
 /**
- * Latency against load: percentiles over a swept number, with theory and the knee.
+ * Charts latency percentiles against a swept numeric parameter, with theoretical values and the knee of each curve.
  *
  * With a single design, all percentiles share a panel; otherwise each percentile has its own.
  */
@@ -42,7 +42,7 @@ export const latencyAgainstLoad: Chart<SweepResult> = {
   applies: (result) => {
     const axis = axisOf(result);
     if (axis === undefined || subjectsOf(result).length === 0) return false;
-    // Variants at a single number are drawn by another chart.
+    // If there are several variants but only one value on the axis, another chart draws them.
     return axis.values.length > 1 || variantsOf(result, axis).length === 1;
   },
   finding: loadFinding,
@@ -136,7 +136,10 @@ function remarks(result: SweepResult, view: LoadView, panels: readonly SweptPane
   ];
 }
 
-/** Describes how theory is drawn: as strokes if there is a single number, because a line of one point is invisible. */
+/**
+ * Describes how theoretical values are drawn. With only one swept value they are strokes, because a line would be
+ * invisible.
+ */
 const theoryMark = ({ axis }: LoadView): string =>
   axis.values.length === 1 ? 'Horizontal strokes' : 'Dashed';
 

@@ -1,4 +1,4 @@
-/** Latency by variant: percentiles of each design, if designs do not differ in a number. */
+/** Charts the latency percentiles of each design, for sweeps in which no numeric parameter varies. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
@@ -64,7 +64,10 @@ function rowsOf(result: SweepResult) {
   return raised(rows);
 }
 
-/** `The p99 response time of server is 118 ms for service constant and 230 ms for service exponential`. */
+/**
+ * States the main finding, for example `The p99 response time of server is 118 ms for service constant and 230 ms for
+ * service exponential`.
+ */
 function finding(result: SweepResult): string {
   const subject = subjectsOf(result)[0]!;
   const level = mainLevel(result.points, subject);

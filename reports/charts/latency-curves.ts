@@ -12,13 +12,16 @@ export type LatencyRow = Row & Latency & { readonly series: string; readonly qua
 
 export interface LatencyCurves {
   readonly names: readonly string[];
-  /** Sorted by quantile, up to the first that falls on a failed operation. */
+  /**
+   * The points of the curves, sorted by quantile. Each curve ends at its first quantile that falls on a failed
+   * operation.
+   */
   readonly rows: readonly LatencyRow[];
   /** Number of curves not drawn, for lack of colours. */
   readonly left: number;
 }
 
-/** The curves to draw; if a client has a single operation, only `all`. */
+/** Selects the curves to draw. A client with a single kind of operation gets only the curve `all`. */
 export function latencyCurves({ latencyPercentiles }: ReportData): LatencyCurves {
   // The minimum and the maximum do not exist on a logarithmic axis of 1 - q.
   const all = latencyPercentiles.filter(({ quantile }) => quantile > 0 && quantile < 1);

@@ -28,7 +28,10 @@ export const latencyDistribution: Chart = {
   spec,
 };
 
-/** `Latency: half succeed within 1.2 ms, 1 in 100 takes longer than 44 ms, 1 in 1,000 longer than 270 ms`. */
+/**
+ * States the main finding, for example `Latency: half succeed within 1.2 ms, 1 in 100 takes longer than 44 ms, 1 in
+ * 1,000 longer than 270 ms`.
+ */
 function finding(data: ReportData): string {
   const { names, rows } = latencyCurves(data);
   const curve = rows.filter(({ series }) => series === names[0]);
@@ -89,7 +92,7 @@ function latencyAxis(rows: readonly LatencyRow[], title: string | null): Spec {
   };
 }
 
-/** An axis with powers of ten, the rarest at the bottom. */
+/** A logarithmic axis for the tail, with the smallest share of operations at the bottom. */
 function tailAxis(rows: readonly LatencyRow[]): Spec {
   const rarest = rows.reduce((min, { quantile }) => Math.min(min, 1 - quantile), 0.1);
   const ticks = [1];

@@ -24,7 +24,9 @@ export const latencyOverTime: Chart = {
 
 const isMissing = ({ missing }: Window): boolean => missing !== undefined;
 
-/** The quantiles that at least one window could measure. A panel with only arrows would add no information. */
+/**
+ * The quantiles that have a value in at least one window. Any other panel would show only arrows for failed operations.
+ */
 function quantilesOf(rows: readonly Window[]): number[] {
   const measured = rows.filter((row) => !isMissing(row));
   const drawn = measured.length > 0 ? measured : rows;
@@ -78,7 +80,7 @@ function spec(data: ReportData): Spec {
   );
 }
 
-/** The operation's name, with the client's if there are several. */
+/** Names a series by its operation, and adds the client's name if there are several clients. */
 function seriesName(data: ReportData): (row: Window) => string {
   const several = new Set(data.latencyOverTime.map((row) => row.client)).size > 1;
   return (row) => (several ? `${row.client} ${row.operation}` : row.operation);

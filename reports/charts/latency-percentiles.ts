@@ -68,7 +68,7 @@ function nines(values: readonly number[]): Spec {
   };
 }
 
-/** `p99: read 4.1 ms, write 7.9 ms.` */
+/** Summarises the highest percentile, for example `p99: read 4.1 ms, write 7.9 ms.` */
 function highest(rows: readonly LatencyRow[]): string | false {
   const at = [0.99, 0.95, 0.9, 0.5].find((quantile) => rows.some((row) => row.quantile === quantile));
   if (at === undefined) return false;

@@ -1,6 +1,6 @@
 /**
- * Series of nodes over time: names (such as roles) as coloured lanes, numbers that rarely change (such as terms) as
- * labelled lanes, other numbers as step lines.
+ * Charts the values that nodes track over time. Names, such as roles, are drawn as coloured lanes. Numbers that rarely
+ * change, such as terms, are drawn as labelled lanes. Other numbers are drawn as step lines.
  */
 
 import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
@@ -18,7 +18,7 @@ type Point = RunDetail['series'][number];
 
 const NODES_MAX = 24;
 const SERIES_MAX = 6;
-/** Maximum number of nodes per fault that have priority. */
+/** Maximum number of nodes per fault that are preferred when not all nodes can be drawn. */
 const HIT_MAX = 6;
 /** With more changes per node than this, numbers are drawn as lines. */
 const CHANGES_WRITTEN_MAX = 14;
@@ -59,7 +59,7 @@ export const leadership: Chart = {
 function spec(data: ReportData): Spec {
   const rows = data.detail.series.filter((row) => row.to_s > row.from_s);
   const nodes = [...new Set(rows.map((row) => row.node))];
-  // If there are too many, nodes that led or were hit by a fault come first.
+  // If there are too many nodes, prefer those that were leader or were hit by a fault.
   const drawn = atMost(nodes, NODES_MAX, [
     ...rows.filter((row) => IN_CHARGE.includes(String(row.value))).map((row) => row.node),
     ...data.detail.faults.flatMap((fault) => fault.nodes.slice(0, HIT_MAX)),
@@ -86,7 +86,7 @@ function spec(data: ReportData): Spec {
         total > drawn.length && `${drawn.length} of ${number(total)} nodes are drawn.`,
         names.length > SERIES_MAX && `${SERIES_MAX} of ${names.length} series are drawn.`,
         lines && `Lines: the first ${SERIES.length} nodes.`,
-        // If there are roles, their legend already explains black.
+        // If the chart shows roles, their legend already explains the colour black.
         inCharge(rows).length === 0 &&
           rows.some(({ value }) => ABSENT.includes(String(value))) &&
           'Black: the node was down.',
@@ -123,7 +123,7 @@ function layersOf(
   };
 }
 
-/** All values or, if there are too many, one per node and pixel: the one that lasted longest. */
+/** Returns all points if they fit. Otherwise keeps, for each node and pixel, the value that lasted longest. */
 function visible(rows: readonly Point[], [from, to]: Span): Point[] {
   if (rows.length <= POINTS_MAX) return [...rows];
   const perSecond = WIDTH / (to - from);
@@ -157,7 +157,7 @@ function categoryLanes(
   return group(values, { ...encoding, color }, [{ mark: laneBar(16) }]);
 }
 
-/** Assigns the remaining colours to names without a fixed one, in order. */
+/** Returns a colour for each name. Names without a fixed colour get the remaining colours in order. */
 export function categoryColors(names: readonly string[]): string[] {
   const taken = names.map((name) => COLORS.get(name));
   const free = [...SERIES, '#8a8a8a', '#c4c4c4', OKABE_ITO.yellow].filter((color) => !taken.includes(color));

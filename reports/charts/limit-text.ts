@@ -4,16 +4,16 @@ import type { LimitResult, Overload, Resource } from '../../src/analysis/results
 import { confidenceText, lastSteps, nextCheaperText, sizingFinding, sloText } from './sizing.js';
 import { counted, listed, number } from './text.js';
 
-/** `700/s`, `40 clients`. */
+/** Formats a load, such as `700/s` or `40 clients`. */
 export const loadText = ({ load }: LimitResult, value: number): string =>
   load?.unit === 'count' ? counted(Math.round(value), 'client') : `${number(value)}/s`;
 
-/** `30 s`, `12.5 min`. */
+/** Formats a duration, such as `30 s` or `12.5 min`. */
 export const timeText = (seconds: number): string => formatDuration(seconds * 1e9).replace(/\.0+ /, ' ');
 
 const isOfLoad = ({ parameter }: LimitResult): boolean => parameter.path === 'load';
 
-/** `The design sustains 700/s with p99(users) < 900ms, 99.9 % confidence`. */
+/** States the limit, for example `The design sustains 700/s with p99(users) < 900ms, 99.9 % confidence`. */
 export function limitFinding(result: LimitResult): string {
   if (!isOfLoad(result)) return sizingFinding(result);
   const { nextCheaper } = result;
@@ -73,7 +73,7 @@ function bottleneckText({
   return `${isFull ? 'Bottleneck' : 'No resource is saturated at this load. Busiest resource'}: ${busy(first)}. ${then}`;
 }
 
-/** `recovers within 20 s`. */
+/** Describes the recovery after an overload, for example `recovers within 20 s`. */
 export const afterText = ({ after, within_s }: Overload): string =>
   after === 'recovers'
     ? `recovers within ${timeText(within_s)}`

@@ -43,7 +43,10 @@ function unreportedText({ variants, subject, main }: LoadView): string {
   return growing > 0 ? `at ${growing} of ${missing.length} values it grows with the length of the run` : '';
 }
 
-/** The numbers at which the percentile falls on a failed operation, as in `from 700 per s on`; `undefined` if there are none. */
+/**
+ * Describes the swept values at which the percentile falls on a failed operation, as in `from 700 per s on`. Returns
+ * `undefined` if there are none.
+ */
 function noResponseAt({ points }: Variant, { axis, subject, main }: LoadView): string | undefined {
   const open = points.filter(({ point }) => latencyOf(rowAt(point, subject, main))?.missing !== undefined);
   if (open.length === 0) return undefined;
@@ -55,7 +58,10 @@ function noResponseAt({ points }: Variant, { axis, subject, main }: LoadView): s
   return open.length === last + 1 ? `up to ${text(last)}` : `at ${open.length} of ${points.length} values`;
 }
 
-/** `from 700 per s on, more than 1 % of operations fail; throughput never exceeds 396 per s`. */
+/**
+ * Describes where operations fail, for example `from 700 per s on, more than 1 % of operations fail; throughput never
+ * exceeds 396 per s`.
+ */
 function noResponseText(result: SweepResult, view: LoadView): string {
   const where = noResponseAt(view.variants[0]!, view);
   if (where === undefined || view.main === null) return '';
@@ -66,7 +72,7 @@ function noResponseText(result: SweepResult, view: LoadView): string {
   return `${where}, more than ${quantity(1 - view.main, 'ratio')} of operations fail; throughput never exceeds ${quantity(most, '1/s')}`;
 }
 
-/** The change of the metric from the first number to the last. */
+/** Describes how the metric changes from the first swept value to the last. */
 function rise(view: LoadView, all: readonly { x: number; y: number }[]): string {
   const { parameter } = view.axis;
   const unit = parameter.unit ?? 'count';
@@ -84,7 +90,7 @@ function rise(view: LoadView, all: readonly { x: number; y: number }[]): string 
   return `stays ${between}, less than twice its minimum, from ${setting(parameter, first.x)} to ${quantity(last.x, unit)}`;
 }
 
-/** Compares variants at the highest number for which all have a value. */
+/** Compares the variants at the highest swept value at which all of them have a result. */
 function comparison({ axis: { parameter, values }, subject, variants, levels }: LoadView): string {
   const at = (variant: Variant, x: number, level: Level) =>
     metricsAt(variant, subject, level).find((point) => point.x === x)?.y;

@@ -1,4 +1,6 @@
-/** Data of latency against load: subjects, variants and percentiles. */
+/**
+ * Selects the data for the chart of latency against load: which latencies (subjects), variants and percentiles to draw.
+ */
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { highest, isLogAxis, spreadsWidely } from './axes.js';
 import { type Knee, kneeOf, type LogScales } from './knee.js';
@@ -8,14 +10,14 @@ import { atMost } from './text.js';
 import { SERIES } from './theme.js';
 import { latencyOf } from './unanswered.js';
 
-/** Maximum number of panels for further subjects. */
+/** Maximum number of panels for latencies other than the main one. */
 const OTHERS_MAX = 2;
 
 export interface LoadView {
   readonly axis: Axis;
   readonly subject: Subject;
   readonly others: readonly Subject[];
-  /** Number of subjects not drawn. */
+  /** The number of client groups and stations whose latency is not drawn. */
   readonly subjectsLeft: number;
   readonly variants: readonly Variant[];
   readonly variantsAll: number;
@@ -47,8 +49,8 @@ export function loadView(result: SweepResult): LoadView {
   const tail = [0.5, ...(has(0.99) ? [] : [0.9]), 0.99, 0.999].filter(has);
   const mean = tail.length === 0 || meanAloneHasTheory(points, subject);
   const main = mainLevel(points, subject);
-  // All panels have the same kind of scale, to be comparable. Linear if the main values allow it, because a
-  // logarithmic scale hides the knee.
+  // All panels use the same kind of scale, so that they are comparable. The scale is linear if the main percentile's
+  // values allow it, because a logarithmic scale hides the knee.
   const mainMetrics = variants.flatMap((variant) => metricsAt(variant, subject, main).map(({ y }) => y));
   return {
     ...{ axis, subject, others, variants, main, variantsAll: reported.length },

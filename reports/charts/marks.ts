@@ -101,7 +101,10 @@ export const metricsIn = (rows: readonly Row[], metric = 'value'): number[] =>
     [row[metric], row.low, row.high, row.theory].filter((each) => typeof each === 'number'),
   );
 
-/** Explains the marks that are drawn, except intervals, which the text below the chart explains. */
+/**
+ * Builds the legend for the marks that are drawn. Intervals are left out, because the text below the chart explains
+ * them.
+ */
 export const marksLegend = (rows: readonly Row[], theory: string, bars?: string): (string | false)[] => [
   bars !== undefined && has(rows, 'low') && `${bars}: the 95 % confidence interval over the runs.`,
   has(rows, 'theory') && `${theory}: theory, from a closed-form formula.`,

@@ -1,4 +1,7 @@
-/** The models' measures over a sweep: one panel per metric, with curves over a number or a dot for each design. */
+/**
+ * Charts the models' measures over a sweep, with one panel per metric. A panel has curves over a numeric parameter, or
+ * one dot per design.
+ */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Row } from '../../src/analysis/results/result.js';
@@ -50,15 +53,15 @@ export const measuresByValue: Chart<SweepResult> = {
 type Metric = Pick<Row, 'metric' | 'of' | 'unit' | 'quantile'>;
 
 interface View {
-  /** The number on the axis, if there is one. */
+  /** The numeric parameter on the horizontal axis, if there is one. */
   readonly axis: Axis | undefined;
   readonly statistics: readonly Metric[];
   readonly metricsAll: number;
   readonly variants: readonly Variant[];
   readonly variantsAll: number;
   /**
-   * If there are more variants than colours: those whose metrics do not change along the axis, which are drawn as dots;
-   * empty if that is true of all.
+   * The variants whose metrics do not change along the axis. They are drawn as dots to save colours. The list is empty
+   * if there are enough colours for all variants, or if no variant changes.
    */
   readonly flat: readonly Variant[];
   /** Whether there are more curves than colours. */
@@ -121,7 +124,7 @@ function differs(rows: readonly (Row | undefined)[]): boolean {
 const rowAt = ({ rows }: SweepPoint, { metric, of, quantile }: Metric): Row | undefined =>
   rows.find((row) => isMeasure(row) && row.quantile === quantile && row.metric === metric && row.of === of);
 
-/** Rows with shares in percent. */
+/** Builds the chart rows of a metric, converting shares to percent. */
 function rowsOf(metric: Metric, variants: readonly Variant[]): readonly SweptRow[] {
   const by = metric.unit === 'ratio' ? 100 : 1;
   const shown = (value: number | null | undefined) => (value == null ? null : by * value);
@@ -205,14 +208,17 @@ function axisTitle(metric: Metric, metrics: readonly Metric[]): string {
 
 const labelOf = ({ metric, quantile }: Metric): string => (quantile === 1 ? `maximum ${metric}` : metric);
 
-/** Includes the group if there are several. */
+/** The display name of a metric. It includes the node group if the metrics belong to several groups. */
 function nameOf(metric: Metric, metrics: readonly Metric[]): string {
   const { of } = metric;
   const name = capital(labelOf(metric));
   return metrics.every((each) => each.of === of) ? name : `${name} (${of})`;
 }
 
-/** The first metric at the end of the axis: of each variant if there are few, else the minimum and maximum. */
+/**
+ * Reports the first metric at the end of the axis: each variant's value if there are few variants, or else the minimum
+ * and maximum.
+ */
 function findingOf({ statistics: metrics, axis, variants }: View): string {
   const [metric] = metrics;
   if (metric === undefined) return 'Nothing was measured';

@@ -82,7 +82,7 @@ function shares(rows: readonly MeasureRow[]): Spec {
   return { width: WIDTH, height: 260, layer: dots(values, encoding, { along: 'y' }) };
 }
 
-/** `Median election time: db 180 ms, log 210 ms.` */
+/** States the main finding, such as `Median election time: db 180 ms, log 210 ms.` */
 function finding(rows: readonly MeasureRow[]): string | false {
   const { measure, unit } = rows[0]!;
   const typical = rows.filter(({ quantile }) => quantile === (unit === 'ratio' ? null : 0.5)).slice(0, 8);

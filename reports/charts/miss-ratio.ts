@@ -59,7 +59,7 @@ export const missRatioCharts = METRICS.map(
   }),
 );
 
-/** The curve of the real policy that misses least over all sizes. */
+/** Describes the curve of the practical policy that has the fewest misses over all cache sizes. */
 export function findingOf(result: CacheResult, { value, high, low, of }: Metric): string {
   const sum = (curve: readonly CacheRow[], column: Metric['value' | 'low' | 'high']) =>
     curve.reduce((total, row) => total + (row[column] ?? row[value]!), 0);

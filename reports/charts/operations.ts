@@ -1,6 +1,6 @@
 /**
- * Operations as a timeline: each operation of the failing window in a row of its own, and the surrounding ones in one
- * lane per process. Without a failure, the lanes around the first fault.
+ * Charts operations on a timeline. Each operation of the failing window has its own row, and the surrounding operations
+ * share one lane per process. If there is no failure, the chart shows the lanes around the first fault.
  */
 
 import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
@@ -110,7 +110,7 @@ function around(anchor: number, length: number, end: number): Span {
   return clip([anchor - 0.2 * length, anchor + 0.8 * length], end);
 }
 
-/** Clipped to the run, rounded to 0.1 ms, and never empty. */
+/** Clips a span to the run and rounds it to 0.1 ms. The result is never empty. */
 function clip([from, to]: Span, end: number): Span {
   const low = Math.max(0, Math.floor(from * 1e4) / 1e4);
   const high = Math.ceil(Math.min(end, to) * 1e4) / 1e4;

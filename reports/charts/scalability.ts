@@ -56,7 +56,10 @@ function drawn(result: SweepResult): readonly Drawing[] {
   });
 }
 
-/** `Throughput of workers peaks at workers ≈ 49, near 13,900 per s: 3.1 % of the work is serial`. */
+/**
+ * States the main finding, for example `Throughput of workers peaks at workers ≈ 49, near 13,900 per s: 3.1 % of the
+ * work is serial`.
+ */
 function finding(result: SweepResult): string {
   const { fit, parameter, rows } = drawn(result)[0]!;
   const what = `Throughput of ${short(fit.of, 30)}`;
@@ -104,7 +107,7 @@ function panel({ fit, parameter, rows }: Drawing, count: number, last: boolean):
     .filter(({ n }) => n >= low && n <= high)
     .map(({ n, throughput_per_s }) => ({ x: n, value: throughput_per_s }));
   const top = highest([...rows.map((row) => row.high ?? row.value), ...curve.map(({ value }) => value)]);
-  // Always linear, because that shows the shape of the law.
+  // The axis is always linear, because a linear axis shows the shape of the law.
   const x = sweptAxis(xs, last ? parameterTitle(parameter) : null, parameter.unit, true);
   const y = metricsUpTo(top, 'operations per second', 1.12);
   const encoding = { x, y: { ...y, field: 'value' } };

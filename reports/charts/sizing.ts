@@ -40,7 +40,7 @@ const hasNoResponse = ({ at_least_ms }: SizingStep): boolean => at_least_ms !== 
 export const isGrowing = ({ missing }: SizingStep): boolean => missing === 'growing';
 export const GROWING_REPORTED = 'Arrows at the top: the backlog grows without bound, and so does the metric.';
 
-/** `p99(users) < 90ms despite crash(api/1)`. */
+/** Formats the SLO, for example `p99(users) < 90ms despite crash(api/1)`. */
 export const sloText = ({ slo, expected = [], surviving }: Search): string =>
   `${[slo, ...(expected.length > 2 ? ['the other expectations'] : expected)].join(' and ')}${survivingText(surviving)}`;
 
@@ -67,7 +67,10 @@ export const metricName = ({ slo, deciding = slo }: Search): string =>
 const survivingText = (faults: Search['surviving']): string =>
   faults === undefined ? '' : ` despite ${listed(faults)}`;
 
-/** `The smallest value that meets p99(users) < 90ms is servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % confidence`. */
+/**
+ * States the answer, for example `The smallest value that meets p99(users) < 90ms is servers = 4: 51.1 ms (49 to 53.1
+ * ms), 99.93 % confidence`.
+ */
 export function sizingFinding(result: Search): string {
   const { answer, goal, parameter, unit } = result;
   const slo = sloText(result);
@@ -88,7 +91,7 @@ export function sizingFinding(result: Search): string {
 export function nextCheaperText(result: Search): string | undefined {
   const { answer, nextCheaper, parameter } = result;
   if (answer === null) return undefined;
-  // When the largest value is sought, the next one beyond it is larger and not cheaper.
+  // When the largest value is sought, the next value beyond the answer is called "larger" instead of "cheaper".
   const next = result.goal === 'smallest' ? 'cheaper' : 'larger';
   if (nextCheaper === null) return `No ${next} value lies in the range`;
   const value = quantity(nextCheaper.number, parameter.unit ?? 'count');
@@ -114,7 +117,7 @@ function metricOf({ value, ciLow, ciHigh, observed, violated }: SizingStep, resu
   return ciLow === null || ciHigh === null ? metric : `${metric} (${range(ciLow, ciHigh, unit)})`;
 }
 
-/** Sorted by value; if a value was tried repeatedly, its last result. */
+/** The steps of the search, sorted by value. If a value was tried repeatedly, only its last result is kept. */
 export function lastSteps({ steps }: Search): readonly SizingStep[] {
   const last = new Map(steps.map((step) => [step.number, step]));
   return [...last.values()].sort((a, b) => a.number - b.number);
@@ -165,13 +168,13 @@ export function searchPanel(result: Search, height: number): Spec {
   const bound = { y: by * result.bound, label: `SLO: ${short(result.deciding ?? slo, 60)}` };
   const metrics = [...metricsIn(measured, 'y'), bound.y];
   const log = spreadsWidely(metrics);
-  // High enough for a label between the arrows and the bound.
+  // Place the arrows high enough that a label fits between them and the bound.
   const top = (log ? 4 : 1.3) * highest(metrics);
   const growing = all
     .filter(isGrowing)
     .map((step) => ({ x: step.number, y: top, verdict: VERDICTS.fail.label, missing: 'growing' as const }));
   const rows = [...measured, ...growing].sort((a, b) => a.x - b.x);
-  // Room for labels above the highest and below the lowest.
+  // Leave room for labels above the highest point and below the lowest point.
   const roomy = [...metrics, ...metricsIn(growing, 'y')].flatMap((value) =>
     log ? [value / 1.6, 1.6 * value] : [1.12 * value],
   );

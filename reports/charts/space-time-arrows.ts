@@ -7,7 +7,7 @@ import { atMost, seconds } from './text.js';
 export interface Grid {
   readonly nodes: readonly string[];
   readonly span: Span;
-  /** In pixels, like `laneHeight`. */
+  /** The width in pixels. `laneHeight` is in pixels too. */
   readonly width: number;
   readonly laneHeight: number;
 }
@@ -23,10 +23,10 @@ interface Line {
 export interface Arrow extends Line {
   readonly kind: string;
   readonly lost: boolean;
-  /** Shortened content; empty if unknown. */
+  /** The shortened content of the message, or an empty string if it is unknown. */
   readonly says: string;
   readonly what: string;
-  /** The two strokes of its head; empty if it was lost. */
+  /** The two strokes of the arrowhead. The list is empty if the message was lost. */
   readonly barbs: readonly Line[];
 }
 

@@ -15,7 +15,7 @@ interface Mark {
 export interface PlacedMark extends Record<string, string | number> {
   readonly time_s: number;
   readonly at: number;
-  /** Empty if there was no space. */
+  /** The text of the label. It is empty if there was no space for it. */
   readonly text: string;
   /** Distance above the lane in pixels. */
   readonly dy: number;
@@ -33,7 +33,7 @@ export function placeMarks(marks: readonly Mark[], grid: Grid): PlacedMark[] {
   const inside = marks.filter((mark) => mark.time_s >= grid.span[0] && mark.time_s <= grid.span[1]);
   return grid.nodes.flatMap((node, at) => {
     const taken: [number, number][][] = Array.from({ length: levels }, () => []);
-    // From right to left, so that in a stack the upper label is the earlier one.
+    // Place labels from right to left, so that the earlier of two stacked labels is on top.
     return joined(inside.filter((mark) => mark.node === node))
       .toReversed()
       .map(({ time_s, text }): PlacedMark => {
@@ -61,10 +61,12 @@ const listOf = (marks: readonly Mark[]): string => marks.map(({ text }) => text)
 export const SAID_SIZE = 9;
 /** Maximum number of labels. */
 const LABELS_MAX = 40;
-/** Possible positions on the arrow, as a share of its length; preferably closer to the receiver. */
+/**
+ * The positions to try for a label, as shares of the arrow's length. Positions closer to the receiver are preferred.
+ */
 const PLACES = [0.6, 0.45, 0.75, 0.3, 0.85, 0.15];
 const GAP = 4;
-/** Maximum length; the tooltip has the whole text. */
+/** Maximum length of a label. The tooltip shows the whole text. */
 const TEXT_MAX = 44;
 
 interface Box {
@@ -81,7 +83,7 @@ export interface Said extends Record<string, string | number> {
   readonly kind: string;
 }
 
-/** Labels that overlap neither each other nor those of `marks`. */
+/** Places the labels of messages so that they overlap neither each other nor the labels of `marks`. */
 export function placeSaid(
   drawn: readonly Arrow[],
   marks: readonly PlacedMark[],

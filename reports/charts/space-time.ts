@@ -35,7 +35,7 @@ export const spaceTime: Chart = {
 
 function spec(data: ReportData): Spec {
   const window = data.detail.window!;
-  // If there are too many nodes: first those with marks, then those with messages.
+  // If there are too many nodes, prefer nodes with marks, and then nodes with messages.
   const relevant = [
     ...window.marks.map((mark) => mark.node),
     ...window.messages.flatMap((message) => [message.from, message.to]),
@@ -108,7 +108,7 @@ function closeUp(window: Window, messages: Window['messages'], [from, to]: Span)
   return [Number(start.toFixed(6)), Number(end.toFixed(6))];
 }
 
-/** The most important kinds by name, the rest combined. */
+/** The message kinds for the legend. The most important kinds are named, and the others are combined into one entry. */
 function kindNames(drawn: readonly Arrow[]): string[] {
   const kinds = [...new Set(drawn.map((arrow) => arrow.kind))];
   return kinds.length > KINDS_MAX ? [...kinds.slice(0, KINDS_MAX - 1), 'other'] : kinds;

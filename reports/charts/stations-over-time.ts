@@ -87,7 +87,8 @@ function spec(data: ReportData): Spec {
     'busy',
   );
   const waiting = windows.map((row) => row.waiting);
-  // Starts at 0, because queues are usually empty at times; logarithmic only if no queue ever is.
+  // The scale starts at 0, because queues are usually empty at times. It may be logarithmic only if no queue is ever
+  // empty.
   const log = waiting.every((value) => value > 0) ? undefined : false;
   const panels = [
     { rows: shares, y: shareAxis('utilisation') },

@@ -1,4 +1,4 @@
-/** Which latencies charts of sweeps show: subjects and percentiles. */
+/** Chooses which latencies and which percentiles the charts of a sweep show. */
 import type { Row } from '../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { quantileName, short } from './text.js';
@@ -7,7 +7,7 @@ import { latencyOf } from './unanswered.js';
 /** From this utilisation on, servers count as saturated. */
 const SATURATED = 0.995;
 
-/** A latency: of a client group, or in a station. */
+/** A latency that a chart can show: either that of a client group, or the time spent in a station. */
 export interface Subject {
   readonly metric: 'latency' | 'sojourn';
   readonly of: string;
@@ -17,9 +17,9 @@ export interface Subject {
 export type Level = number | null;
 
 /**
- * The latencies worth showing, best first: those with theory, then client groups, then stations. Stations that only
- * serve a client group are omitted, because they show the same; so are further resources without a limit, such as `front
- * cores`, because no request waits there.
+ * Lists the latencies worth showing: first those with a theoretical value, then client groups, then stations. A station
+ * that only serves a client group is omitted, because it shows the same latency as the group. Secondary resources
+ * without a limit, such as `front cores`, are omitted because no request waits there.
  */
 export function subjectsOf({ points }: SweepResult): readonly Subject[] {
   const rows = points.flatMap((point) => point.rows).filter(({ operation }) => operation === 'all');
@@ -63,14 +63,14 @@ export function rowAt(point: SweepPoint, { metric, of }: Subject, level: Level):
   );
 }
 
-/** `latency of users`, `response time of server`. */
+/** The name of a latency, such as `latency of users` or `response time of server`. */
 export const subjectName = ({ metric, of }: Subject): string =>
   `${metric === 'latency' ? 'latency of' : 'response time of'} ${short(of, 30)}`;
 
-/** `p99`, `mean`. */
+/** The name of a percentile or of the mean, such as `p99` or `mean`. */
 export const levelName = (level: Level): string => (level === null ? 'mean' : quantileName(level));
 
-/** The highest of p99, p90 and p50 that is a number at some point; p50 if there is none. */
+/** The highest of p99, p90 and p50 that has a numeric value at some point of the sweep. The default is p50. */
 export function mainLevel(points: readonly SweepPoint[], subject: Subject): Level {
   const isReported = (level: Level) => points.some((point) => rowAt(point, subject, level)?.value != null);
   const hasNoResponse = points.some((point) => latencyOf(rowAt(point, subject, 0.5)) !== undefined);

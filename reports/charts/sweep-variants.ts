@@ -1,4 +1,7 @@
-/** How the points of a sweep differ: the number on the axis, and the variants that are compared. */
+/**
+ * Describes how the points of a sweep differ: by the numeric parameter on the axis, and by variant (all other
+ * parameters).
+ */
 import type { SweepParameter, SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { quantity, shortNames } from './text.js';
 
@@ -6,11 +9,14 @@ const NAME_LENGTH = 36;
 /** Maximum length of a variant's name in a title. Titles wrap, so only very long values are cut. */
 const REPORTED_LENGTH = 100;
 
-/** A value of a parameter, by indices: `fifo`. */
+/** The text of a parameter's value, such as `fifo`. The parameter and the value are given by their indices. */
 export const valueText = ({ parameters }: SweepResult, parameter: number, at: number | undefined): string =>
   parameters[parameter]?.values[at ?? -1]?.text ?? '?';
 
-/** The value of a single parameter: `fifo`; of several, or if `labelled`: `discipline fifo, servers 4`. */
+/**
+ * Formats parameter values. A single value is shown alone (`fifo`). If there are several, or if `labelled` is true,
+ * each follows its label (`discipline fifo, servers 4`).
+ */
 export const settingsText = (
   result: SweepResult,
   parameters: readonly number[],
@@ -45,13 +51,13 @@ export function axisOf(result: SweepResult): Axis | undefined {
     .sort((a, b) => b.values.length - a.values.length)[0];
 }
 
-/** Points that differ only in the number on the axis. */
+/** A set of points that differ only in the parameter on the chart's axis. */
 export interface Variant {
-  /** Values of the other parameters, empty if there are none: for legends with the title {@link variantTitle}. */
+  /** The values of the other parameters, or empty if there are none. Legends show it under {@link variantTitle}. */
   readonly name: string;
   /** The name with its parameter labels, for use in a sentence: `discipline fifo`, `servers 4`. */
   readonly told: string;
-  /** Sorted by the number on the axis. */
+  /** The points, sorted by their position on the axis. */
   readonly points: readonly { readonly x: number; readonly point: SweepPoint }[];
 }
 
@@ -88,7 +94,7 @@ export function variantsAlone(result: SweepResult): readonly Variant[] {
   return axis !== undefined && axis.values.length > 1 ? [] : variantsOf(result, axis);
 }
 
-/** Title of a legend with variants' names; `null` if the names include it. */
+/** The title of a legend that lists variants, or `null` if the variants' names already include the parameter labels. */
 export function variantTitle(result: SweepResult, axis: Axis | undefined): string | null {
   const others = othersOf(result, axis);
   return others.length === 1 ? result.parameters[others[0]!]!.label : null;
@@ -99,7 +105,7 @@ const othersOf = (result: SweepResult, axis: Axis | undefined): readonly number[
 
 type Named = Pick<SweepParameter, 'label' | 'unit'>;
 
-/** `users arrivals = 55 per s`. */
+/** Formats a parameter with its value, such as `users arrivals = 55 per s`. */
 export const setting = ({ label, unit }: Named, value: number): string =>
   `${label} = ${quantity(value, unit ?? 'count')}`;
 

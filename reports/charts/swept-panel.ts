@@ -1,6 +1,6 @@
 /**
- * A panel of curves over a swept number: simulated points with their interval, dashed theory, and knees. If there are
- * more curves than colours, a grid of small panels.
+ * Draws a panel of curves over a swept numeric parameter: simulated points with their intervals, dashed theoretical
+ * curves, and knees. If there are more curves than colours, it draws a grid of small panels instead.
  */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
@@ -14,7 +14,7 @@ export interface SweptRow extends Row {
   readonly series: string;
   readonly x: number;
   readonly value: number | null;
-  /** Drawn hollow, because servers were saturated. */
+  /** Whether the point is drawn hollow, which indicates that servers were saturated. */
   readonly hollow?: boolean;
 }
 
@@ -31,14 +31,14 @@ export interface SweptPanel {
   /** Heading of the panel, if there are several. */
   readonly heading?: string;
   readonly height: number;
-  /** Numbers of all panels, in ascending order. */
+  /** The swept values of all panels, in ascending order. */
   readonly xs: readonly number[];
   readonly xTitle: string | null;
   readonly xUnit: string | null;
   readonly knees?: readonly { readonly x: number; readonly y: number }[];
-  /** A limit, drawn as a horizontal line unless it is far above all values and not required. */
+  /** A limit to draw as a horizontal line. It is omitted if it is far above all values, unless `isRequired` is set. */
   readonly limit?: { readonly y: number; readonly label: string; readonly isRequired?: true };
-  /** Label of the knee; only if a single curve has one. */
+  /** The label of the knee. It is drawn only if exactly one curve has a knee. */
   readonly kneeLabel?: string;
 }
 
@@ -52,7 +52,7 @@ export const SHAPES = [
   'triangle-right',
 ];
 
-/** A limit further above all values than this factor would flatten the curves. */
+/** A limit that exceeds all values by more than this factor is not drawn, because it would flatten the curves. */
 const LIMIT_MAX = 4;
 
 export function curvePanel(panel: SweptPanel): Spec {
@@ -154,7 +154,7 @@ export function smallMultiples({ rows, names, title, heading, xs, xTitle, xUnit 
   };
 }
 
-/** A small axis, without labels if a neighbour has the same. */
+/** The axis of a small panel. Its labels are omitted if a neighbouring panel already shows them. */
 const small = (encoding: Spec, labels: boolean, axis: Spec): Spec => ({
   ...encoding,
   axis: { ...(encoding.axis as Spec), ...axis, labels, ticks: labels, labelFontSize: 10, titleFontSize: 10 },

@@ -9,7 +9,9 @@ import type { Source } from './text.js';
 /** Maximum number of variants that get a graph each. */
 const GRAPHS_MAX = 6;
 
-/** Named `critical-path`, `hop-by-hop` and `system-graph`; for named variants `system-graph-1` and so on. */
+/**
+ * Creates the charts `critical-path`, `hop-by-hop` and `system-graph`. Named variants get `system-graph-1` and so on.
+ */
 export function systemCharts(variants: readonly Variant[]): readonly Chart<Source>[] {
   const { name, system } = variants[0]!;
   const graphs = variants.map(

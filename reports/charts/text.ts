@@ -6,7 +6,7 @@ import type { OperationRow } from '../../src/analysis/results/result.js';
 import type { Provenance } from '../../src/analysis/results/sweep.js';
 import type { Json } from '../../src/kernel/json.js';
 
-/** `20 runs`; `p99.9`; `4.2 %`. */
+/** Formatters for counts (`20 runs`), quantile names (`p99.9`) and percentages (`4.2 %`). */
 export {
   formatCount as counted,
   formatQuantile as quantileName,
@@ -22,7 +22,7 @@ export function number(value: number): string {
   return trimZeros(formatNumber(value));
 }
 
-/** From here on, milliseconds are converted to larger units. */
+/** Durations of at least this many milliseconds are shown in larger units. */
 const LONG_MS = 60_000;
 
 /** A value with its unit: `41.2 ms`, `15.8 h`, `99.4 %`, `197 per s`. Ratios become percent with two decimals. */
@@ -42,7 +42,7 @@ export const withUnit = (name: string, unit: string): string =>
 export const namesGroup = ({ metric, of }: { readonly metric: string; readonly of: string }): boolean =>
   metric.includes(`(${of}`);
 
-/** `49 to 53.1 ms`. */
+/** Formats a range with its unit, such as `49 to 53.1 ms`. */
 export const range = (low: number, high: number, unit: string): string =>
   joinedRange(quantity(low, unit), quantity(high, unit));
 
@@ -57,7 +57,7 @@ export function seconds(value: number, digits = 3): string {
   return `${Number(value.toFixed(digits))} s`;
 }
 
-/** `seed 7`, `seeds 1–20 (20 runs)`, `seeds a, b, c, … (9 runs)`. */
+/** Summarises seeds, as in `seed 7`, `seeds 1–20 (20 runs)` or `seeds a, b, c, … (9 runs)`. */
 export function seedsText(seeds: readonly string[]): string {
   if (seeds.length === 0) return 'no runs';
   if (seeds.length === 1) return `seed ${short(seeds[0]!, 40)}`;
@@ -84,8 +84,8 @@ export function short(text: string, length: number): string {
 }
 
 /**
- * Shortens names to `length` characters in the middle, because they differ at the ends; leaves those unchanged that
- * would become equal.
+ * Shortens names to `length` characters by cutting out the middle, because names usually differ at the ends. Names that
+ * would become equal are left unchanged.
  */
 export function shortNames(names: readonly string[], length: number): string[] {
   const tail = Math.floor((length - 1) / 2);
@@ -116,7 +116,7 @@ export function value(json: Json): string {
   return short(typeof json === 'string' ? json : JSON.stringify(json), 40);
 }
 
-/** `write 3 := 471`, `read 3 → 471`, `cas 3 [1,2] → fail`. */
+/** Formats an operation, as in `write 3 := 471`, `read 3 → 471` or `cas 3 [1,2] → fail`. */
 export function operationText(row: OperationRow): string {
   const steps = row.output ?? row.input;
   if (row.key === null && isSteps(steps)) {

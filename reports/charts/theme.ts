@@ -65,7 +65,10 @@ export function textWidth(text: string, fontSize: number): number {
 /** A sequential scale, also in greyscale: ColorBrewer's YlGnBu (C. Brewer, 2002). */
 export const LIGHT_TO_DARK = ['#ffffd9', '#c7e9b4', '#7fcdbb', '#41b6c4', '#1d91c0', '#225ea8', '#0c2c84'];
 
-/** Alignment of a label that keeps it inside its panel. `at`: its position, `half`: half its width, both as shares. */
+/**
+ * The alignment that keeps a label inside its panel. `at` is the label's position and `half` is half its width, both as
+ * shares of the panel's width.
+ */
 export const alignAt = (at: number, half: number): 'left' | 'center' | 'right' =>
   at < half ? 'left' : at > 1 - half ? 'right' : 'center';
 
@@ -115,7 +118,7 @@ export const CONFIG: Spec = {
     symbolSize: 120,
     gradientLength: 300,
   },
-  // Titles of panels; `frame.ts` sets that of the whole chart.
+  // This styles the titles of panels. `frame.ts` styles the title of the whole chart.
   title: {
     anchor: 'start',
     fontSize: 12,

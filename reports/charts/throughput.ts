@@ -91,7 +91,7 @@ export function bars(
         field: 'rate_per_s',
         type: 'quantitative',
         stack: 'zero',
-        // Explicit, because a client group may have no completed operations.
+        // The domain is set explicitly, because a client group may have no completed operations.
         scale: { domain: [0, top], nice: true },
         axis: { title, tickCount: 5 },
       },
@@ -101,7 +101,9 @@ export function bars(
   };
 }
 
-/** `app: 198 successes per second in the median window; minimum 0, between 10 s and 11 s.` */
+/**
+ * Summarises throughput, as in `app: 198 successes per second in the median window; minimum 0, between 10 s and 11 s.`
+ */
 function summary(all: readonly Window[], client: string, step: number): string {
   const ok = all.filter((row) => row.client === client && row.outcome === 'ok');
   if (ok.length === 0) return `${client}: no operation succeeded.`;

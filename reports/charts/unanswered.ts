@@ -10,7 +10,7 @@ import type { NoResponse, NoValue, Row } from '../../src/analysis/results/result
 import { quantity } from './text.js';
 import { INK } from './theme.js';
 
-/** A latency to draw; a lower bound if it is `missing`. */
+/** A latency to draw. If `missing` is set, the value is only a lower bound. */
 export interface Latency {
   readonly latency_ms: number;
   readonly missing?: NoResponse;
@@ -44,7 +44,7 @@ export function raised<T extends { readonly missing?: NoValue }>(
   return rows.map((row) => (row.missing === 'failed' ? { ...row, [metric]: top } : row));
 }
 
-/** The points of a curve up to the first that falls on a failed operation. All later points do too. */
+/** Cuts a curve after its first point that falls on a failed operation, because all later points fall on one too. */
 export function upToNoResponse<T extends Latency>(curve: readonly T[]): readonly T[] {
   const first = curve.findIndex(({ missing }) => missing !== undefined);
   return first < 0 ? curve : curve.slice(0, first + 1);

@@ -11,7 +11,10 @@ import { curves, type Row } from './marks.js';
 
 /** Maximum number of windows per line, to limit memory if the step is wrong. */
 const WINDOWS_MAX = 5000;
-/** With more windows, points are drawn smaller. They are needed for windows between gaps. */
+/**
+ * With more windows than this, points are drawn smaller. They are still drawn, because a window between two gaps has no
+ * line.
+ */
 const POINTS_UP_TO = 90;
 
 export interface WindowRow extends Row {

@@ -21,7 +21,10 @@ export const rowsCsv = csvOf<Row>(COLUMNS);
 export const cacheCsv = csvOf<CacheRow>(columnsOf(cacheRow));
 export const comparisonCsv = csvOf<ComparedRow>(columnsOf(comparedRow));
 
-/** Rows of all points, preceded by the parameter values: as numbers if they are numeric. */
+/**
+ * The CSV of all points of a sweep. Each row starts with the parameter values, written as numbers where they are
+ * numeric.
+ */
 export const sweepCsv = ({ parameters, points }: SweepResult): string =>
   [...sweepLines(parameters, points)].join('');
 
@@ -54,7 +57,10 @@ export function* informationalLines(
   }
 }
 
-/** The value itself is the first column, named after the parameter. */
+/**
+ * The columns for a tried value. The value itself is left out here, because it is the first column, named after the
+ * parameter.
+ */
 const TRIED = columnsOf(sizingStep).filter((key) => key !== 'text' && key !== 'number');
 
 /** One line per value tried. */

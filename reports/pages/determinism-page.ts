@@ -1,4 +1,6 @@
-/** Terminal output of a determinism check: equal or not, and the first event that differs. */
+/**
+ * The terminal output of a determinism check: whether the runs were equal and, if not, the first event that differs.
+ */
 
 import { formatCount } from '../../src/analysis/format.js';
 import type {
@@ -86,7 +88,7 @@ function sentence(difference: Difference): string {
   return `Event ${formatCount(number)} is the first that differs, in ${listed(aspects)}.`;
 }
 
-/** The event in each run, and the event that scheduled it, which is where to look for the cause. */
+/** Describes the differing event in each run, and the event that scheduled it, which is where to look for the cause. */
 function eventTexts({ first, second, before, differs }: EventDifference): readonly string[] {
   const isShared = differs.includes('effects');
   const shown: readonly (readonly [string, EventSeen | null | undefined])[] = [
@@ -105,5 +107,5 @@ function eventTexts({ first, second, before, differs }: EventDifference): readon
   );
 }
 
-/** An instant to the nanosecond, because runs may differ by one. */
+/** Formats an instant to the nanosecond, because two runs may differ by a single nanosecond. */
 const instant = (at: number): string => `${(at / 1e9).toFixed(9)} s`;

@@ -1,4 +1,4 @@
-/** The style sheet of HTML reports. Light, and readable on phones and in print. */
+/** The style sheet of HTML reports. It has a light theme and is readable on phones and in print. */
 
 export const STYLE = `
 :root { --ink: #222; --soft: #555; --line: #ddd; --pass: #00664b; --fail: #a33a00; --inconclusive: #595959; }

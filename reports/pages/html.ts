@@ -17,7 +17,7 @@ import {
 } from './page.js';
 import { printable } from './printable.js';
 
-/** Forbids loading and running anything; styles and images are inline. */
+/** The content security policy, which forbids loading or running anything. Styles and images are inline. */
 export const POLICY =
   "default-src 'none'; style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'";
 

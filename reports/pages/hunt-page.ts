@@ -29,7 +29,7 @@ import {
 import { allSeeds, reproduceHunt } from './reproduce.js';
 import { printed } from './terminal.js';
 
-/** Maximum number of failures on the page; the result has all. */
+/** Maximum number of failures on the page. The result file lists all of them. */
 const FAILURES_MAX = 50;
 const SEEDS_MAX = 200;
 

@@ -7,7 +7,7 @@ import { type Block, type Cell, capped, left, only, paragraph, right, table, ver
 
 const ROWS_MAX = 200;
 
-/** Sorted by frequency, unreached conditions first. */
+/** The table of conditions. Conditions that were never reached come first, and the others are sorted by frequency. */
 export function conditionBlocks({ conditions, required, seeds }: HuntResult): Block[] {
   if (conditions.length === 0) return [];
   const needed = new Set(required.map(({ condition }) => condition));
@@ -31,7 +31,7 @@ export function conditionBlocks({ conditions, required, seeds }: HuntResult): Bl
   );
   return [
     ...only('pages', capped(all, ROWS_MAX)),
-    // Unreached conditions are listed in the warnings.
+    // The terminal table omits unreached conditions, because the warnings list them.
     ...only('terminal', [{ ...all, rows: all.rows.slice(rows.length - reached) }]),
   ];
 }
@@ -44,7 +44,7 @@ function reachedCell(runs: number, of: number): Cell {
 /** Maximum number of fault types that a terminal lists for a condition. */
 const DURING_MAX = 2;
 
-/** The most frequent kinds, and the number of others. */
+/** Lists the kinds of fault during which a condition was most often reached, and counts the remaining kinds. */
 function duringText({ during }: ConditionCoverage, max: number): string {
   const kinds = during
     .toSorted((a, b) => b.seeds - a.seeds || (a.kind < b.kind ? -1 : 1))
@@ -85,7 +85,7 @@ export function regressionBlocks({ regressions }: HuntResult): Block[] {
   return capped(table(['Past failure', 'Verdict', 'Reason'], rows), ROWS_MAX);
 }
 
-/** One line per cause. */
+/** The table of inconclusive runs, with one line per cause. */
 export function unknownBlocks(result: HuntResult): Block[] {
   const rows = unchecked(result).map(({ why, seeds }) => [why, formatCount(seeds.length), seedList(seeds)]);
   return capped(table(['Reason', right('Runs'), 'Seeds'], rows), ROWS_MAX);

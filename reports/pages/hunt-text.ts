@@ -4,7 +4,7 @@ import { conditionName, formatCount, formatDuration } from '../../src/analysis/f
 import type { CaseSize, FailureGroup, HuntResult, Minimal } from '../../src/analysis/results/hunt.js';
 import { listed } from '../charts/text.js';
 
-/** `1,000 seeds, 213,452 operations, no failure`. */
+/** Summarises a hunt, for example `1,000 seeds, 213,452 operations, no failure`. */
 export function totalsText(result: HuntResult): string {
   const { failures, inconclusive, operations, regressions } = result;
   const [first] = failures;
@@ -24,7 +24,7 @@ export function totalsText(result: HuntResult): string {
   ].join(', ');
 }
 
-/** `1,000 seeds`; `812 of 1,000 seeds`; `shard 2 of 4: 250 seeds`. */
+/** Describes how many seeds were run, as in `1,000 seeds`, `812 of 1,000 seeds` or `shard 2 of 4: 250 seeds`. */
 export function seedsText(result: Pick<HuntResult, 'seeds' | 'shard'>): string {
   const { seeds, shard } = result;
   const part = shard === null ? '' : `shard ${shard.index} of ${shard.of}: `;
@@ -40,14 +40,17 @@ function shareOf({ seeds, shard }: Pick<HuntResult, 'seeds' | 'shard'>): number 
   return Math.max(0, Math.ceil((seeds.requested - (index - 1)) / of));
 }
 
-/** `12 of 1,000 runs, first with seed 17`. */
+/** Describes how often a failure occurred, for example `12 of 1,000 runs, first with seed 17`. */
 export function howOften({ seeds }: FailureGroup, { done }: HuntResult['seeds']): string {
   const [first = ''] = seeds;
   const of = `${formatCount(seeds.length)} of ${formatCount(done, 'run')}`;
   return seeds.length === 1 ? `${of}, with seed ${first}` : `${of}, first with seed ${first}`;
 }
 
-/** `shrunk from 4 faults and 212 operations to 1 fault and 9 operations in 183 runs`. */
+/**
+ * Describes the effect of shrinking, as in `shrunk from 4 faults and 212 operations to 1 fault and 9 operations in 183
+ * runs`.
+ */
 export function shrunkText({ before, after, tried, finished }: Minimal): string {
   const how =
     tried === 0
@@ -102,11 +105,11 @@ export function lengthsText({
   return `${parts.join(', ')}${hint}.`;
 }
 
-/** `60 of 69 runs`. */
+/** States in how many runs a kind of fault hit anything, such as `60 of 69 runs`. */
 export const hitText = ({ drawn, hit }: HuntResult['faults'][number]): string =>
   `${formatCount(hit)} of ${formatCount(drawn, 'run')}`;
 
-/** A duration such as `14 s`; a dash for faults without one. */
+/** Formats a fault's duration, such as `14 s`, or returns a dash if the fault has no duration. */
 export const lengthText = (seconds: number): string =>
   seconds === 0 ? '–' : formatDuration(Math.round(seconds * 1e9));
 
@@ -119,7 +122,7 @@ const IDLE: ReadonlyMap<string, string> = new Map([
   ['slow', 'no node had work that takes time'],
 ]);
 
-/** `12 past failures run first, all passed`. */
+/** Summarises the replay of past failures, for example `12 past failures run first, all passed`. */
 export function regressionsText({ regressions }: Pick<HuntResult, 'regressions'>): string | undefined {
   if (regressions.length === 0) return undefined;
   const bad = regressions.filter(({ verdict }) => verdict !== 'pass').length;

@@ -35,7 +35,8 @@ import { variantsOfComparison, variantsOfRun, variantsOfSweep } from './system-p
 
 export interface ReportOptions {
   /**
-   * Names of charts from `reports/charts/index.ts`; default all that are applicable. Charts of a failure are always included.
+   * The names of the charts to draw, from `reports/charts/index.ts`. By default, all applicable charts are drawn. The
+   * charts of a failure are always included.
    */
   readonly charts?: readonly string[];
   /** Charts of the model families that the scenario uses. */

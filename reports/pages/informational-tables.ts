@@ -1,6 +1,6 @@
 /**
- * Tables of the `observe` expectations in a sweep: an overview of where each design violates one, and a table with
- * costs for each condition. On a terminal, findings are abbreviated.
+ * Builds the tables of a sweep's `observe` expectations: an overview of where each design violates an expectation, and
+ * a table with the costs under each condition. On a terminal, findings are abbreviated.
  */
 
 import type { InformationalResult } from '../../src/analysis/results/result.js';
@@ -94,7 +94,8 @@ function worstCell(all: readonly Found[]): Cell {
 const isTime = (title: string): boolean => title !== 'success';
 
 /**
- * For a latency, the value in the first condition. For a ratio, the worst value and the condition in which it occurs.
+ * The cell for a cost. A latency is shown for the first condition. A ratio is shown at its worst, with the condition in
+ * which that occurs.
  */
 function costCell(
   { title, rowOf }: PointMetric,

@@ -17,7 +17,7 @@ export interface Page {
 }
 
 export type Block = Content & {
-  /** Where it is shown; everywhere if omitted. */
+  /** The medium in which the block is shown. If omitted, the block is shown in all media. */
   readonly only?: Medium;
 };
 
@@ -42,7 +42,7 @@ type Content =
   | { readonly kind: 'warnings'; readonly texts: readonly string[] }
   /** Text to copy, which is never wrapped. */
   | { readonly kind: 'code'; readonly about?: string; readonly text: string }
-  /** Names with values; files by their paths. */
+  /** A list of named values, and of files with their paths. */
   | {
       readonly kind: 'facts';
       readonly facts: readonly (readonly [string, string])[];
@@ -54,7 +54,7 @@ type Content =
   | ChartBlock
   | { readonly kind: 'details'; readonly summary: string; readonly blocks: readonly Block[] };
 
-/** An event in seconds since the start. */
+/** An event on the timeline. Its time is in seconds since the start of the run. */
 export interface TimelineLine {
   readonly time_s: number;
   readonly text: string;
@@ -71,11 +71,11 @@ export interface Column {
   readonly title: string;
   readonly align: 'left' | 'right';
   /**
-   * Priority: if space is limited, a terminal omits the columns with the lowest weight, and always those with 0. The
-   * first column is always shown.
+   * The priority of the column on a terminal. If space is limited, the columns with the lowest weight are omitted.
+   * Columns with weight 0 are always omitted, and the first column is always shown.
    */
   readonly weight: number;
-  /** Title on a terminal. */
+  /** A shorter title for use on a terminal. */
   readonly brief?: string;
   /** Title of an extra terminal column for the confidence intervals. Without it, the terminal omits them. */
   readonly interval?: string;
@@ -83,7 +83,7 @@ export interface Column {
 
 export interface Cell {
   readonly text: string;
-  /** Text on a terminal. */
+  /** A shorter text for use on a terminal. */
   readonly brief?: string;
   /** Colours the cell by its verdict. */
   readonly verdict?: Verdict;
@@ -119,7 +119,7 @@ export function findingCell({ finding, seeds }: Pick<InformationalResult, 'findi
   return { text: finding, verdict, ...(named && { small: `(seed ${seeds[0]})` }) };
 }
 
-/** Converts a path to a relative URL, even if it looks like an absolute one. */
+/** Converts a path to a relative URL, even if the path looks like an absolute URL. */
 export const addressOf = (path: string): string => {
   const address = path
     .split('/')
@@ -176,7 +176,7 @@ export const factTable = ({ facts, files }: Extract<Content, { kind: 'facts' }>)
 
 const ROWS_MAX = 60;
 
-/** The first rows of a table and the total number; empty if there are no rows. */
+/** Limits a table to its first rows and states the total number of rows. Returns no blocks if the table has no rows. */
 export function capped(whole: Table, max: number = ROWS_MAX): Block[] {
   const { length } = whole.rows;
   if (length <= max) return length === 0 ? [] : [whole];

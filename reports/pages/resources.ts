@@ -14,7 +14,7 @@ const fallsShort = ({ offered_per_s, completed_per_s }: ResourceResult): boolean
 const isNotable = (each: ResourceResult): boolean =>
   fallsShort(each) || each.queue >= QUEUE_MIN || (each.utilisation ?? 0) >= BUSY_MIN;
 
-/** Empty if the table of stations already shows the same information. */
+/** Builds the table of resources. Returns no blocks if the table of stations already shows the same information. */
 export function resourceBlocks(resources: readonly ResourceResult[] = []): Block[] {
   const shown = resources.filter(isNotable);
   if (shown.every((each) => each.isStation && !fallsShort(each))) return [];

@@ -1,7 +1,7 @@
 /**
- * The page for an experiment: from report data and rendered charts.
+ * Composes the page of an experiment from its report data and rendered charts.
  *
- * It must explain what happened to readers who do not know the scenario.
+ * The page must explain what happened to readers who do not know the scenario.
  */
 
 import { formatCount, formatPlural } from '../../src/analysis/format.js';
@@ -293,5 +293,5 @@ function affectedCell({ affected, unit, idleSeeds }: ReportData['result']['fault
   return { text: affected === 0 ? idle : `${text}, ${idle}`, verdict: 'fail' };
 }
 
-/** The first few items, and the number of others. */
+/** Lists the first few items, and states how many more there are. */
 const few = (items: readonly string[]): string => firstFew(items, LISTED_MAX) || '–';

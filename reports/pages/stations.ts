@@ -43,12 +43,12 @@ export interface StationMetric {
   readonly station: string;
   /** Number of nodes in the group; metrics are totals over them. */
   readonly nodes: number;
-  /** `wait p99`, `wait mean`, `dropped: full`, `response time p99 (gold)`. */
+  /** The name of the metric, such as `wait p99`, `wait mean`, `dropped: full` or `response time p99 (gold)`. */
   readonly name: string;
   readonly row: Row;
 }
 
-/** Metrics of all stations, classes last. */
+/** The metrics of all stations. Metrics for single classes of customers come last. */
 export function stationMetrics(rows: readonly Row[]): readonly StationMetric[] {
   return stationNames(rows).flatMap((station) => {
     const all = rows.filter(({ of }) => of === station);
@@ -69,7 +69,7 @@ export function stationMetrics(rows: readonly Row[]): readonly StationMetric[] {
 
 const metricOf = (rows: readonly Row[], metric: string) => rows.find((row) => row.metric === metric)?.value;
 
-/** `api`, or `api (8 nodes, combined)`. */
+/** The label of a station, such as `api` or `api (8 nodes, combined)`. */
 export const stationLabel = ({ station, nodes }: StationMetric): string =>
   nodes > 1 ? `${station} (${formatCount(nodes)} nodes, combined)` : station;
 

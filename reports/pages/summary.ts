@@ -105,7 +105,7 @@ function operations(rows: readonly Row[]): Block[] {
   const hasTheory = body.some(([label]) => label === 'in theory');
   const columns = [
     'Clients',
-    // Theory is most often available for the mean.
+    // The mean gets a higher priority if it has a theoretical value, because theory most often predicts the mean.
     ...shown.map(([title, , weight]) => right(title, title === 'mean' && hasTheory ? 8 : weight)),
     right('ok / negative / failed / unknown', 0),
   ];
@@ -217,7 +217,7 @@ function withoutZeros(metrics: readonly StationMetric[]): readonly StationMetric
 const UNREPORTED: readonly string[] = ['too short', 'growing', 'too few'];
 const UNREPORTED_MIN = 3;
 
-/** Combines missing metrics without theory into one line at the end of their station. */
+/** Combines a station's metrics that have neither a measured nor a theoretical value into one final line. */
 function joinMissing(metrics: readonly StationMetric[]): readonly StationMetric[] {
   const stations = [...new Set(metrics.map(({ station }) => station))];
   return stations.flatMap((station) => {

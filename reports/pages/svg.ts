@@ -56,7 +56,7 @@ type Logger = NonNullable<CompileOptions['logger']>;
 interface MessageLog {
   readonly logger: Logger;
   readonly messages: readonly string[];
-  /** All messages so far, and `more`. */
+  /** Joins all messages collected so far, plus those in `more`, into one text. */
   readonly text: (more: readonly unknown[]) => string;
 }
 

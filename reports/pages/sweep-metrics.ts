@@ -18,7 +18,7 @@ export interface PointMetric {
 }
 
 export interface PointMetrics {
-  /** Subject of the latencies: `latency of users`. */
+  /** Which latency the metrics describe, such as `latency of users`. */
   readonly what: string | undefined;
   readonly statistics: readonly PointMetric[];
   /** The main metric of the sweep. */
@@ -140,7 +140,7 @@ const metricOf = (title: string, weight: number, which: Which): PointMetric => (
     ),
 });
 
-/** The first client group; stations have no availability. */
+/** The name of the first client group. Stations are not considered, because they have no availability. */
 const clientOf = (points: readonly SweepPoint[]): string | undefined =>
   points.flatMap(({ rows }) => rows).find(({ metric }) => metric === 'availability')?.of;
 
@@ -149,7 +149,7 @@ export function busiestStations(points: readonly SweepPoint[]): string {
   return [...new Set(points.flatMap((point) => busiest(point)?.of ?? []))].join(' or ');
 }
 
-/** Utilisation of the same station in its busiest time window, if that is much higher. */
+/** The utilisation of the busiest station in its busiest time window, if that is much higher than its mean. */
 const atPeak = (point: SweepPoint): Row | undefined => {
   const of = busiest(point)?.of;
   return point.rows.find((row) => row.metric === AT_PEAK && row.of === of);

@@ -40,7 +40,7 @@ const OPEN_MAX = 40;
 const POINTS_MAX = 1000;
 const LOST_MAX = 100;
 const REASONS_MAX = 6;
-/** Maximum number of failing points that are all named, each with its first reason. */
+/** If at most this many points fail, each is named with its first reason. */
 const NAMED_MAX = 12;
 /** Maximum number of points named per reason. */
 const PLACES_MAX = 2;
@@ -143,8 +143,8 @@ function pointTables(result: SweepResult): Block[] {
 }
 
 /**
- * One metric by two parameters, with a column for each value of the parameter that has fewer; empty if there are too
- * many.
+ * Builds a table of one metric over two parameters. The parameter with fewer values supplies the columns. Returns no
+ * blocks if there would be too many columns.
  */
 function twoWays(result: SweepResult, { main, what, isBounded }: PointMetrics): Block[] {
   const varying = varyingParameters(result);

@@ -61,7 +61,7 @@ export function systemInDetail({ result: { system } }: ReportData, drawn: Drawn)
   ];
 }
 
-/** One line for each variant, their critical paths, and the timeline and metrics of each. */
+/** Builds one summary line per variant, followed by the critical paths, and by each variant's timeline and metrics. */
 export function systemVariants(variants: readonly Variant[], drawn: Drawn): Block[] {
   if (variants.length === 0) return [];
   const rows = variants.map(({ name, system: { timeline, paths } }) => {

@@ -7,10 +7,13 @@ import { type Paint, toneOf, wrap } from './terminal-text.js';
 const INDENT = '  ';
 const GAP = 2;
 const ROWS_MAX = 40;
-/** Minimum width of a text column. Below it, another column is omitted. Words up to `WORD_MAX` are never split. */
+/**
+ * Minimum width of a text column. If a text column would be narrower, another column is omitted. Words of up to
+ * `WORD_MAX` characters are never split.
+ */
 const TEXT_MIN = 20;
 const WORD_MAX = 32;
-/** Longer titles are wrapped too. */
+/** Column titles longer than this are wrapped. */
 const TITLE_MAX = 15;
 /** Weight of the additional columns for intervals. */
 const INTERVAL_WEIGHT = 6;
@@ -25,7 +28,7 @@ interface Printed {
   readonly max: number;
 }
 
-/** `rest`: where to find the lines that are omitted. */
+/** Formats a table as lines of text. `rest` tells the reader where to find the lines that are omitted. */
 export function tableLines(
   { columns, rows }: Table,
   width: number,
@@ -67,7 +70,7 @@ export function tableLines(
   ];
 }
 
-/** The column, and one for its intervals if requested. */
+/** Formats a column, followed by a column for its confidence intervals if that was requested. */
 function printed(
   { column, cells }: { readonly column: Column; readonly cells: readonly Cell[] },
   place: number,
@@ -75,7 +78,7 @@ function printed(
   const { title, brief, align, interval } = column;
   const weight = place === 0 ? Infinity : column.weight;
   const texts = cells.map(textOf);
-  // Repeated texts are omitted.
+  // In the first column, a text that repeats the previous row's text is left blank.
   const distinct = place === 0 ? texts.map((text, i) => (text === texts[i - 1] ? '' : text)) : texts;
   const metrics = measured({
     title: brief ?? title,
@@ -106,7 +109,7 @@ function measured(column: Omit<Printed, 'min' | 'max'>): Printed {
   return { ...column, min: Math.max(head, least), max: Math.max(widest, title.length) };
 }
 
-/** The columns that fit, with their widths: as wide as needed if possible. */
+/** Selects the columns that fit and assigns their widths. Each column gets its full width if there is room. */
 function fitting(all: readonly Printed[], width: number) {
   let kept = all;
   const needed = () => kept.reduce((sum, { min }) => sum + min + GAP, -GAP);

@@ -2,7 +2,7 @@
  * Writes a page as terminal text: the verdict before the title, then one section per topic. Omits charts, timelines and
  * collapsed parts, which are in the report.
  *
- * A pure function: width and colour are options.
+ * The output depends only on the arguments. Terminal width and colour are passed as options.
  */
 import { type Block, type Drawn, type Page, shownOn } from './page.js';
 import { printable } from './printable.js';
@@ -74,7 +74,7 @@ function head({ title, blocks }: Page, width: number, paint: Paint): string[] {
   return [word + first.slice(margin.length), ...rest];
 }
 
-/** Options for writing blocks; `rest`: where to find what is omitted. */
+/** Options for writing blocks. `rest` tells the reader where to find omitted content. */
 interface Writing {
   readonly width: number;
   readonly paint: Paint;

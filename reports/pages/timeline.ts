@@ -1,4 +1,7 @@
-/** The timeline of one run: faults, changes of leadership, outages, failing operations, and the lines of families. */
+/**
+ * Builds the timeline of one run: faults, changes of leadership, outages, failing operations, and lines that model
+ * families add.
+ */
 
 import type { OutageRow, ReportData, RunDetail } from '../../src/analysis/results/result.js';
 import { IN_CHARGE } from '../../src/analysis/results/roles.js';
@@ -20,7 +23,10 @@ export interface Timeline {
   readonly dropped: number;
 }
 
-/** Sorted by time. If there are too many lines: failures, outages, and the earliest others. */
+/**
+ * Builds the timeline, sorted by time. If there are too many lines, it keeps failures, outages and the earliest other
+ * lines.
+ */
 export function formatTimeline(data: ReportData): Timeline {
   const { detail } = data;
   const [started, ended] = [faults(detail, 'start'), faults(detail, 'end')];
@@ -97,7 +103,10 @@ function groupOf(node: string): string {
   return node.slice(0, Math.max(0, node.lastIndexOf('/')));
 }
 
-/** Outages of all operations, broken down by operation type, and outages of one type while others succeeded. */
+/**
+ * Lines for two kinds of outage: all operations failing, with details by operation type, and one type failing while
+ * others succeeded.
+ */
 function outages({ outages: all }: RunDetail): TimelineLine[] {
   const groups = new Set(all.map((row) => row.client));
   const who = (row: OutageRow) => (groups.size > 1 ? ` of ${row.client}` : '');
@@ -127,7 +136,7 @@ function outages({ outages: all }: RunDetail): TimelineLine[] {
     .map(({ said }) => said);
 }
 
-/** `for 329 ms (10.02 s to 10.35 s)`. */
+/** Describes how long an outage lasted, such as `for 329 ms (10.02 s to 10.35 s)`. */
 function lasted({ from_s, to_s }: Pick<OutageRow, 'from_s' | 'to_s'>): string {
   return `for ${millis({ from_s, to_s })} (${seconds(from_s)} to ${seconds(to_s)})`;
 }

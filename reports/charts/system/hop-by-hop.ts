@@ -17,7 +17,7 @@ const [ROW_HEIGHT, BARS, NAMES, INDENT, DEPTH_MAX] = [18, 470, 290, 8, 12];
 interface Row {
   readonly span: SpanRow;
   readonly depth: number;
-  /** Its own periods on the critical path, and those of children without a row. */
+  /** The periods in which this span, or a child span without its own row, is on the critical path. */
   readonly critical: SpanRow['critical'][number][];
 }
 

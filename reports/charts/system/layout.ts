@@ -18,12 +18,12 @@ export interface Point {
 
 /** A node, or the label of an edge; `x` and `y` are its centre. */
 export interface Box extends Point {
-  /** Of the group, or of the edge: `shop → payments`. */
+  /** The name of the group, or of the edge, such as `shop → payments`. */
   readonly name: string;
   readonly width: number;
   readonly height: number;
   readonly lines: readonly string[];
-  /** `affected`: mentioned in the timeline; `first`: the first to fail. */
+  /** `affected` means that the timeline mentions the node or edge. `first` means that it was the first to fail. */
   readonly state: 'normal' | 'affected' | 'first';
 }
 
@@ -36,7 +36,10 @@ export interface Layout {
   readonly edges: readonly (Box & { readonly points: readonly Point[] })[];
 }
 
-/** From left to right if that fits the page or is narrower, else from top to bottom. */
+/**
+ * Lays out the graph from left to right if that fits the page or is the narrower layout, and otherwise from top to
+ * bottom.
+ */
 export function layoutOf(system: System): Layout {
   const across = arranged(system, 'LR');
   if (across.width <= 1.4 * WIDTH) return across;

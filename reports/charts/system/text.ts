@@ -38,10 +38,10 @@ export const ms = (value: number): string => quantity(value < 1e-6 ? 0 : value, 
 export const percentileText = ({ value_ms, missing }: SystemMetrics['p99']): string =>
   value_ms !== null ? ms(value_ms) : missing === 'too few' ? missing : 'no response';
 
-/** `shoppers`, `shoppers.browse`. */
+/** Names the operations that a critical path covers, such as `shoppers` or `shoppers.browse`. */
 export const whose = ({ client, operation }: CriticalPath): string =>
   operation === 'all' ? client : `${client}.${operation}`;
 
-/** `queue for threads at shop (62 %)`. */
+/** Describes the longest hop of a path, for example `queue for threads at shop (62 %)`. */
 export const longestHop = (path: CriticalPath | undefined): string =>
   path?.hops[0] === undefined ? '–' : `${path.hops[0].hop} (${percent(path.hops[0].mean_ms / path.mean_ms)})`;

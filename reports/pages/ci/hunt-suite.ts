@@ -1,5 +1,6 @@
 /**
- * CI report of `foretell hunt`: one check per expectation, past failure and required condition, and one for all runs.
+ * Builds the CI report of `foretell hunt`. It has one check for each expectation, past failure and required condition,
+ * and one check for the runs as a whole.
  */
 import { formatCount } from '../../../src/analysis/format.js';
 import type { FailureGroup, HuntResult } from '../../../src/analysis/results/hunt.js';

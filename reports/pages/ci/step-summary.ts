@@ -8,7 +8,10 @@ import { escapeMarkdown, writeBlocks } from '../markdown.js';
 import { paragraph, table, verdictCell } from '../page.js';
 import type { Problem, Suite } from './suite.js';
 
-/** GitHub rejects larger summaries completely. A character takes up to three bytes, an escaped one more. */
+/**
+ * The size limit, above which GitHub rejects the whole summary. A character takes up to three bytes, or more if
+ * escaped.
+ */
 const BYTES_MAX = 1_000_000;
 const TIMELINE_MAX = 4000;
 

@@ -1,8 +1,8 @@
 /**
  * The result of a command for CI systems: checks that passed, failed or were inconclusive, with explanations.
  *
- * JUnit files, annotations and step summaries are all derived from it, so that they agree. Plain data that depends only
- * on the result.
+ * JUnit files, annotations and step summaries are all derived from this structure, so that they agree. It is plain data
+ * and depends only on the result.
  */
 import { type Verdict, worst } from '../../../src/analysis/verdict.js';
 import type { Block } from '../page.js';
@@ -26,16 +26,16 @@ export interface Suite {
 
 export interface Check {
   readonly name: string;
-  /** Empty if the check passed. */
+  /** The problems that the check found. The list is empty if it passed. */
   readonly problems: readonly Problem[];
 }
 
 export interface Problem {
   readonly verdict: Exclude<Verdict, 'pass'>;
   readonly title: string;
-  /** One line. */
+  /** A one-line summary of the problem. */
   readonly message: string;
-  /** The whole explanation, by lines. */
+  /** The full explanation, as a list of lines. */
   readonly timeline: readonly string[];
   /** The command that reproduces this problem, if there is one. */
   readonly replay: string | undefined;
