@@ -43,7 +43,7 @@ export function weighted<T>(choose: Choose, options: readonly (readonly [weight:
   return oneOf(choose, options)[1]; // All weights are zero, or rounding excluded the last option.
 }
 
-/** Log-uniform between `low` and `high`; `low` if the range is empty. */
+/** Draws a log-uniform number between `low` and `high`. Returns `low` if the range is empty. */
 export const spread = (choose: Choose, low: number, high: number): number =>
   high > low ? low * exp(choose.share() * log(high / low)) : low;
 

@@ -13,8 +13,9 @@ export function countHolding(length: number, holds: (index: number) => boolean):
 }
 
 /**
- * An empty list for objects, for hot code. V8 creates `[]` as a list of integers and converts it at the first object; code
- * that has seen both kinds is compiled again, and no longer inlines `push` (the rows `raft` and `hunt` of `bench/beside.ts`).
+ * Creates an empty array of objects for hot code. V8 creates `[]` as an array of integers and converts it when the
+ * first object is added. Code that has seen both kinds is recompiled and no longer inlines `push` (see the rows `raft`
+ * and `hunt` of `bench/beside.ts`).
  */
 export const objectList = <T>(): T[] => NO_OBJECTS.slice();
 const NO_OBJECTS = [undefined].slice(1) as never[];
@@ -36,7 +37,10 @@ export function filtered<T>(items: readonly T[], holds: (item: T) => boolean): T
   return results;
 }
 
-/** A shallow copy with the same hidden class in every run. With a spread it varies, and V8 recompiles its readers. */
+/**
+ * Makes a shallow copy that has the same V8 hidden class in every run. With a spread the class varies, and V8
+ * recompiles the code that reads the copy.
+ */
 export const copyOf = <T extends object>(object: T): T => Object.assign({}, object);
 
 /** `count` consecutive whole numbers. */

@@ -10,14 +10,14 @@ import type { Json } from './json.js';
 const LANE_1 = 0x85ebca6b;
 const LANE_2 = 0xc2b2ae35;
 const HIGH = 0x9e3779b1;
-/** Exact, and faster than a division. */
+/** Multiplying by this constant is exact, and faster than dividing by 2^32. */
 const TWO_MINUS_32 = 1 / 4294967296;
 
 /** Bit patterns of doubles; used only within `number`. */
 const scratchDouble = new Float64Array(1);
 const scratchWords = new Int32Array(scratchDouble.buffer);
 
-/** A class, so that both lanes are unboxed fields in the hottest code. */
+/** The hash state. It is a class so that V8 stores its two 32-bit halves unboxed, because this is the hottest code. */
 export class Digest {
   private lane1 = 0x243f6a88;
   private lane2 = 0x13198a2e;
@@ -71,7 +71,7 @@ export class Digest {
   /** Adds a JSON value; the common cases, null and natural numbers, take one word. */
   value(value: Json | undefined): void {
     if (value === null) this.word(1);
-    // Negative, unlike the first word of `json`.
+    // The complement is negative, so it cannot be confused with the first word that `json` adds.
     else if (typeof value === 'number' && (value & 0x7fffffff) === value) this.word(~value);
     else this.json(value);
   }

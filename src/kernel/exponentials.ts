@@ -1,8 +1,8 @@
 /**
  * Exponential durations, the most frequent draw in queues, computed in batches.
  *
- * A single draw is one long chain of dependent instructions; in a loop, the processor overlaps them (row `customers` of
- * `bench/beside.ts`). Batches start small, so that little work is wasted on a rarely used stream.
+ * A single draw is one long chain of dependent instructions. In a loop, the processor overlaps several draws (see the
+ * row `customers` of `bench/beside.ts`). Batches start small, so that little work is wasted on a rarely used stream.
  */
 import { log } from './math.js';
 import type { Stream } from './random.js';
@@ -22,7 +22,7 @@ export class Exponentials {
     private readonly stream: () => Stream,
   ) {}
 
-  /** The n-th value is the quantile of the stream's n-th number, in whole ns. */
+  /** Returns the next duration in whole ns. The n-th duration is the exponential quantile of the stream's n-th number. */
   next(): Duration {
     if (this.left === 0) this.refill();
     return this.batch[--this.left]!;

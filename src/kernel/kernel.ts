@@ -1,8 +1,9 @@
 /**
  * The simulation kernel: virtual time, the event loop, cancellation and timers.
  *
- * An event is a handler's number, two integers and a payload. Events run in the order `(at, seq)`: simultaneous ones
- * first come first served, and work scheduled for the present instant after the current event.
+ * An event consists of a handler number, two integers and a payload. Events run in the order of `(at, seq)`.
+ * Simultaneous events therefore run in the order in which they were scheduled, and an event scheduled for the present
+ * instant runs after the current event.
  */
 import { objectList } from './collect.js';
 import { createDigest, type Digest } from './digest.js';
@@ -17,7 +18,7 @@ export type EventHandler = (a: number, b: number, payload: unknown) => void;
 
 /** Describes a handler's events to observers. */
 export interface EventDescriber {
-  /** Data that may differ between runs, JSON-shaped; its `kind`, if any, names the event. */
+  /** Returns the event's JSON data, which may differ between runs. If the data has a `kind`, that names the event. */
   readonly carries?: (a: number, b: number, payload: unknown) => unknown;
   /** A readable description. */
   readonly describe: (a: number, b: number, kind: string) => string;
@@ -58,7 +59,10 @@ export class Slot {
   constructor(readonly index: number) {}
 }
 
-/** A class, so that its numbers are unboxed fields. Created by {@link createKernel}; `watched.ts` extends it. */
+/**
+ * The event loop. It is a class so that V8 stores its numbers unboxed. Created by {@link createKernel} and extended in
+ * `watched.ts`.
+ */
 export class Kernel {
   /** The present instant. */
   now: Instant = 0;
@@ -73,7 +77,7 @@ export class Kernel {
   private readonly handlers = objectList<EventHandler>();
   private readonly describers = objectList<EventDescriber | undefined>();
   private readonly timers = objectList<Timer>();
-  /** By handler: number of events that were posted beyond the end of virtual time. */
+  /** For each handler, the number of events that were posted beyond the end of virtual time. */
   private readonly beyond = new Map<number, number>();
   private seq = 0;
   private stopping = false;
@@ -110,7 +114,7 @@ export class Kernel {
     return this.describers[handler];
   }
 
-  /** Schedules an event, not before now. Beyond the end of virtual time it never runs. */
+  /** Schedules an event at `at`, which must not be in the past. An event beyond the end of virtual time never runs. */
   schedule(at: Instant, handler: number, a: number, b: number, payload: unknown): Handle {
     if (at > END_OF_TIME) return NEVER;
     const slot = this.place(at, handler, a, b, payload);
@@ -239,13 +243,13 @@ export class Kernel {
     const { slots } = this;
     let count = (this.beyond.get(handler) ?? 0) + (this.nextWhat === handler ? 1 : 0);
     for (const slot of slots) if (slot.what === handler) count++;
-    // A free slot still has the handler of its last event.
+    // Subtract the free slots, because a free slot still has the handler of its last event.
     for (let free = this.free; free >= 0; free = slots[free]!.nextFree)
       if (slots[free]!.what === handler) count--;
     return count;
   }
 
-  /** Whether the timer fires now. If it was moved to a later time, adds an entry for that. */
+  /** Whether the timer fires now. If the timer was moved to a later time, adds a queue entry for that time. */
   private timerDue(timer: number): boolean {
     const { queue } = this;
     const due = this.timers[timer]!;

@@ -14,8 +14,8 @@ export interface EventQueue {
   readonly seq: number;
   /**
    * Adds `item` (a non-negative int32) at `(at, seq)`.
-   * `at` is a safe integer, not before {@link at}; `seq` is a safe integer, unique per queue. It mostly
-   * grows from push to push, but need not: timers that re-arm and shuffled ties push older or arbitrary ones.
+   * `at` is a safe integer, not before {@link at}. `seq` is a safe integer that is unique in the queue. It usually
+   * grows with each push, but re-armed timers push older values and shuffled ties push arbitrary values.
    */
   push(at: Instant, seq: number, item: number): void;
   /** False only if no entry has an instant of at most `limit`. */

@@ -44,7 +44,10 @@ export function* smallerCounts(n: number): Iterable<number> {
   for (let step = Math.floor(n / 2); step >= 1; step = Math.floor(step / 2)) if (n - step > 1) yield n - step;
 }
 
-/** Round durations below `n` and not below `least`, the shortest first; the last is only slightly shorter than `n`. */
+/**
+ * Returns round durations from `least` up to but excluding `n`, the shortest first. The last is only slightly shorter
+ * than `n`.
+ */
 export function smallerNumbers(n: number, least: number): readonly number[] {
   const eighths = [1, 4, 6, 7].map((share) => roundedDown(Math.floor((n / 8) * share), 1));
   const values = [least, ...eighths, roundedDown(n, 1), roundedDown(n, 2)];

@@ -37,7 +37,7 @@ export function addProduct(sums: Float64Array, cell: number, count: number, x: n
   }
 }
 
-/** The sum at `cell` less the one at `other` of another array, rounded once. */
+/** Returns the sum at `cell` in `sums` minus the sum at `other` in `less`, rounded only once. */
 export function difference(sums: Float64Array, cell: number, less: Float64Array, other: number): number {
   return (sums[cell + 1]! - less[other + 1]!) * EXACT + (sums[cell]! - less[other]!);
 }

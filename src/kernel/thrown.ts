@@ -15,9 +15,9 @@ export class ModelMistake extends Error {
 }
 
 export interface Place {
-  /** `lock.js:12` */
+  /** The file name and line, such as `lock.js:12`. */
   readonly text: string;
-  /** False for built-in models. */
+  /** Whether the place is in a user's model rather than a built-in model. */
   readonly isUsers: boolean;
 }
 
@@ -32,7 +32,10 @@ interface Frame {
 /** The folder that contains `src/` and `models/`, in the sources, the build output or the bundle. */
 const PACKAGE = framesOf(new Error('here'))[0]?.path.replace(/(src[\\/]kernel[\\/])?[^\\/]*$/, '') ?? '';
 
-/** Paths relative to that folder which are not models. Files of the bundle are directly in it. */
+/**
+ * Matches paths, relative to the package folder, that are not models. This includes the bundle's files, which lie
+ * directly in that folder.
+ */
 const NO_MODEL = /^src[\\/]|^[^\\/]+$|(^|[\\/])node_modules[\\/]/;
 
 /** Describes an error with its place: `RangeError: too long at lock.js:12`. */

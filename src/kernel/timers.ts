@@ -8,12 +8,12 @@ import type { Instant } from './time.js';
 
 const NOWHERE = Number.POSITIVE_INFINITY;
 
-/** For the kernel only. */
+/** The state of one timer. Only the kernel uses this class. */
 export class Timer {
   /** When it fires, and its position among the events of that instant. */
   at: Instant = NOWHERE;
   seq = NOWHERE;
-  /** Its live entry in the queue. */
+  /** The time of the timer's live entry in the event queue. */
   private queuedAt: Instant = NOWHERE;
   private queuedSeq = NOWHERE;
 

@@ -29,7 +29,7 @@ class Caused {
 }
 
 class WatchedKernel extends Kernel {
-  /** By timer: number of the event that set it. */
+  /** For each timer, the number of the event that set it. */
   private readonly setBy: number[] = [];
   /** Number of the event that set the timer which fires now. */
   private firedBy = 0;

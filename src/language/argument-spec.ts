@@ -43,7 +43,7 @@ export interface ArgumentSpec {
   readonly max?: number;
   /** The exclusive lower bound of a number without `min`. The default is 0. */
   readonly above?: number;
-  /** The allowed names; any if absent. */
+  /** The allowed names. If omitted, any name is allowed. */
   readonly options?: readonly string[] | undefined;
   /** Whether `unlimited` is allowed, for `Infinity`. */
   readonly unlimited?: true;

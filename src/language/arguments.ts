@@ -44,7 +44,10 @@ export function bind(call: Call, names: readonly string[], required: number, exa
   return fail(call, example, show(call), `missing: ${missing.join(', ')}`);
 }
 
-/** Reads the declared arguments of a call. `amount` is the kind of the arguments that are amounts. */
+/**
+ * Reads the declared arguments of a call. `amount` is the kind of quantity, such as a duration, that arguments declared
+ * as `amount` have.
+ */
 export function readArguments<const S extends ArgumentSpecs>(
   call: Call,
   specs: S,

@@ -71,7 +71,7 @@ export function expm1(x: number): number {
   return assemble(k, r, r * (e - lost) - lost - square);
 }
 
-/** 2^k (1 + r - e) - 1, in the order that loses least for each k. */
+/** Computes 2^k (1 + r - e) - 1, ordering the operations for each k so as to lose the least precision. */
 function assemble(k: number, r: number, e: number): number {
   if (k === -1) return 0.5 * (r - e) - 0.5;
   if (k === 1) return r < -0.25 ? -2 * (e - (r + 0.5)) : 1 + 2 * (r - e);

@@ -93,7 +93,7 @@ function leading(a: number, x: number): number {
   );
 }
 
-/** Terms that any a up to 1e8 needs: about 9 sqrt(a). */
+/** The maximum number of terms. About 9 sqrt(a) terms are needed, so this is enough for any `a` up to 1e8. */
 const TERMS_MAX = 100_000;
 const EPSILON = 1.1e-16;
 

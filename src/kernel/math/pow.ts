@@ -7,13 +7,14 @@
  * Permission to use, copy, modify, and distribute this software is freely granted, provided that this notice
  * is preserved.
  *
- * log2 x is found to about 68 bits as a sum of two doubles, multiplied by y in two parts, and raised again.
+ * log2 x is computed to about 68 bits as a sum of two doubles and multiplied by y in two parts. The result is 2 raised
+ * to that product.
  */
 import { head, highWord, powerOfTwo, scale } from './bits.js';
 import { expKernel } from './exp.js';
 
 const TWO_53 = 9007199254740992;
-/** Past this every x but 1 over- or underflows: |log2 x| is at least 1.6e-16. */
+/** Beyond this exponent, x^y overflows or underflows for every x except 1, because |log2 x| is at least 1.6e-16. */
 const HUGE_POWER = 2048 * TWO_53;
 
 // 2 / (3 ln 2) and ln 2, each as a sum of a short double and the rest.

@@ -12,7 +12,7 @@ export const CHUNK_SHIFT = 4;
 export const CHUNK_SIZE = 1 << CHUNK_SHIFT;
 export const CHUNK_MASK = CHUNK_SIZE - 1;
 
-/** Allocated at the first use: most short runs never need the ladder. */
+/** The initial number of chunks. They are allocated on first use, because most short runs never need the ladder queue. */
 const FIRST_CHUNKS = 64;
 
 export class ChunkPool {

@@ -1,6 +1,6 @@
 /**
- * The default event queue: a sorted list while its searches are short, and a ladder queue beyond. See
- * `bench/queue.ts` for the measurements.
+ * The default event queue. It is a sorted list while insertions need only short searches, and a ladder queue otherwise.
+ * See `bench/queue.ts` for the measurements.
  */
 import { InvariantViolation } from '../invariant.js';
 import type { EventQueue } from '../queue.js';
@@ -13,7 +13,10 @@ const LISTED_MAX = 512;
 /** Up to this length, the list is searched from its start. The large queue is converted back to a list at this size. */
 const FEW = 16;
 
-/** Switch to the large queue when the search steps beyond `FEW` per insertion add up to this number. */
+/**
+ * Each insertion's search steps beyond `FEW` are added up. When the sum reaches this number, the list becomes a large
+ * queue.
+ */
 const EXCESS_MAX = 1024;
 
 export interface FastEventQueue extends EventQueue {
@@ -21,7 +24,7 @@ export interface FastEventQueue extends EventQueue {
   readonly capacity: number;
 }
 
-/** An entry of the list. A new one comes after all others, and so marks the end. */
+/** An entry of the sorted list. A newly constructed entry sorts after all others, so it can mark the end of the list. */
 class Listed {
   at: Instant = Infinity;
   seq = Infinity;
@@ -35,10 +38,13 @@ class FastQueue implements FastEventQueue {
   seq = 0;
   private first = new Listed();
   private free = new Listed();
-  /** The entry inserted last for each power of two of the delay. With constant delays, the next one belongs right behind it. */
+  /**
+   * The most recently inserted entry for each power of two of the delay. With constant delays, the next entry belongs
+   * directly after it.
+   */
   private readonly latest = new Array<Listed>(33).fill(this.first);
   private excess = 0;
-  /** Has all entries while it exists; the list is empty then. */
+  /** The large queue. While it is set, it holds all entries and the list is empty. */
   private large: LargeQueue | undefined = undefined;
   /** The large queue while it is not in use, kept for the next burst. */
   private spare: LargeQueue | undefined = undefined;
@@ -76,7 +82,7 @@ class FastQueue implements FastEventQueue {
     const magnitude = Math.clz32((at - this.at) / 1024);
     const near = this.latest[magnitude]!;
     this.latest[magnitude] = this.free;
-    // An entry in the future has not been popped.
+    // Use `near` as a starting point only if it lies in the future, which guarantees that it is still in the list.
     const isBefore = near.at > this.at && (near.at < at || (near.at === at && near.seq < seq));
     const steps = this.insert(at, seq, item, isBefore ? near : undefined);
     this.excess = Math.max(0, this.excess + steps - FEW);

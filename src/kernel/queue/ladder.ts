@@ -24,7 +24,7 @@ const SORTED_MAX = 48;
 const RUNGS_MAX = 24;
 
 export class Ladder {
-  /** Lower bound of all entries. Infinite while the ladder is empty. */
+  /** No entry in the ladder is earlier than this time. It is infinite while the ladder is empty. */
   frontier = Number.POSITIVE_INFINITY;
   private readonly pool = new ChunkPool();
   private readonly rungs: Rung[] = [];
@@ -133,7 +133,7 @@ export class Ladder {
     return count <= SORTED_MAX;
   }
 
-  /** Measures a chain into `spread`; returns true if all its entries are at one instant. */
+  /** Adds the instants in a chain of chunks to `spread`. Returns true if all entries have the same instant. */
   private isOneInstant(first: number, behind: number): boolean {
     const { spread } = this;
     const { data, next } = this.pool;
@@ -163,7 +163,10 @@ export class Ladder {
     }
   }
 
-  /** Moves a long chain: entries in order go to the run, the others to the heap. */
+  /**
+   * Moves a long chain of chunks to the bottom. Entries that are in order go to the sorted run, and the rest go to the
+   * heap.
+   */
   private moveAppending(first: number, behind: number, run: EntryRun, heap: EntryHeap): void {
     const { data, next } = this.pool;
     const last = (behind - 1) >> CHUNK_SHIFT;
@@ -182,7 +185,7 @@ export class Ladder {
     }
   }
 
-  /** Distributes a measured chain over a new, finer rung that extends to `end`. */
+  /** Distributes a chain of chunks, already measured in `spread`, over a new and finer rung that extends to `end`. */
   private split(first: number, behind: number, end: number): void {
     const rung = this.addRung(end);
     const last = (behind - 1) >> CHUNK_SHIFT;

@@ -9,8 +9,8 @@ import { PresentRing } from './present.js';
 import { EntryRun } from './run.js';
 
 /**
- * The ladder takes over the bottom when its heap has more entries than this, and more than a quarter of the run's. The
- * cost of moving the run is then small compared to the work already done on the heap.
+ * The entries of the heap and the sorted run move to the ladder when the heap has more entries than this, and more than
+ * a quarter as many as the run. Moving the run then costs little compared to the work already done on the heap.
  */
 const HEAP_MAX = 64;
 
@@ -83,7 +83,10 @@ export class LargeQueue {
     return item;
   }
 
-  /** Pops while the ring buffer has entries. The bottom's entries for this instant are older and go first. */
+  /**
+   * Pops an entry when the ring buffer is not empty. Entries for this instant in the run or the heap are older and go
+   * first.
+   */
   private popPresent(limit: Instant): number {
     const { present, run, heap, at: now } = this;
     if (now > limit) return -1;

@@ -18,7 +18,10 @@ export class Spread {
   count = 0;
   min = 0;
   max = 0;
-  /** Sums distances from the first instant, because sums of instants would lose precision. */
+  /**
+   * The first instant added. Distances from it are summed, because a sum of the instants themselves would lose
+   * precision.
+   */
   private base = 0;
   private sum = 0;
 

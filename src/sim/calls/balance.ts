@@ -223,7 +223,7 @@ function pickFirst(members: readonly NodeId[]): Balancer {
   };
 }
 
-/** Round robin. A group with a leader may redirect requests, but a redirect affects only its own operation. */
+/** Round robin. After a redirect to a leader, requests with the same operation name go directly to that leader. */
 function inTurn(members: readonly NodeId[], place: number): Balancer {
   const leaders = new Map<string, NodeId>();
   let turn = place;

@@ -36,7 +36,7 @@ import { RETRY_RULES } from './retry-rule.js';
 interface PolicyKeyword<T> {
   readonly field: z.ZodType<T>;
   readonly print: (value: T) => Json;
-  /** Durations in the value. */
+  /** Returns the durations that a value of this property contains. */
   readonly times?: (value: T) => readonly Duration[];
   /** Proposes simpler values, the simplest first. Proposals that are not simpler are filtered out later. */
   readonly shrink?: (value: T) => Iterable<T>;

@@ -89,7 +89,7 @@ function nextPause(operation: Operation, { failure, code }: Response, cause: Cau
   if (failure?.retryAfter !== undefined && pushback.kind === 'exactly' && pushback.restart)
     retries.pauses = new Pauses(backoff, edge);
   if (pause > 0 || cause === 'timeout') return pause;
-  // Libraries retry immediately, but virtual time must advance. Pause for 1 ns, or for 1 ms if attempts are unlimited.
+  // Libraries retry immediately, but virtual time must advance: by 1 ns, or by 1 ms if attempts are unlimited.
   if (typeof retry !== 'string') return attempts === Infinity ? MILLISECOND : 1;
   // All members share the breaker and the pool, so another member would not help an attempt that was never sent.
   return cause === 'unsent' || (code === 'refused' && tries % edge.members.length === 0) ? REST : 1;

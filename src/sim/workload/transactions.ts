@@ -14,7 +14,10 @@ import type { ClientGroup } from './client-group.js';
 import { transactionKeyword } from './transaction-kinds/index.js';
 import type { Source } from './transaction-kinds/keyword.js';
 
-/** Reads return whole lists, so lists must stay short. Elle's `max-writes-per-key`. */
+/**
+ * Limits the appends to one key, like Elle's `max-writes-per-key`. Lists must stay short because reads return them
+ * whole.
+ */
 const APPENDS_MAX = 32;
 /** Virtual time must advance between restarts, even on a network without latency. */
 const PAUSE_MIN: Duration = 10 * MICROSECOND;
@@ -36,7 +39,7 @@ export class Keyspace {
 
   constructor(readonly count: number) {}
 
-  /** The plan with unique values, and with new keys in place of those whose lists are full. */
+  /** Fills unique values into the plan, and replaces each key whose list is full with a new key. */
   fill(plan: readonly MicroOp[]): readonly MicroOp[] {
     const { appends, count } = this;
     const ops = plan.map((op): MicroOp => {
@@ -50,7 +53,7 @@ export class Keyspace {
   }
 }
 
-/** By target, for groups with transactions. */
+/** Creates a keyspace for each target of a client group that sends transactions. */
 export function keyspacesOf(clients: readonly ClientGroup[]): ReadonlyMap<string, Keyspace> {
   const spaces = new Map<string, Keyspace>();
   for (const { target, keys, transactions } of clients)
@@ -77,7 +80,7 @@ export class Transactions {
     }
   }
 
-  /** `undefined` if the operation of that name is not a transaction. */
+  /** Begins a transaction. Returns `undefined` if the operation with this name is not a transaction. */
   begin(name: string, intendedAt: Instant): Transaction | undefined {
     const plan = this.draws.get(name)?.();
     return plan && { name, plan, intendedAt, restarts: 0, pauses: undefined };
@@ -103,6 +106,6 @@ export class Transactions {
   }
 }
 
-/** A request as histories show it: a transaction under its name, and without a key. */
+/** Returns the request as it is recorded in a history. A transaction is recorded under its name, without a key. */
 export const shown = (request: RequestSpec, transaction: Transaction | undefined): RequestSpec =>
   transaction === undefined ? request : { f: transaction.name, key: undefined, value: request.value };

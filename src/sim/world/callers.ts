@@ -1,7 +1,7 @@
 /**
  * Calls between nodes: the state of each caller, and the data that accompanies requests and responses.
  *
- * Connects the engine for calls with models, which see no sessions, tokens or deadlines.
+ * Connects the call engine to the models, so that models need not handle sessions, tokens or deadlines.
  */
 
 import { invariant } from '../../kernel/invariant.js';
@@ -77,7 +77,8 @@ export class Callers {
           return router;
         },
         now: () => world.kernel.now,
-        // A proxy has one edge, and so one pool, for each member of the group.
+        // Identify the meter by its edge, because a proxy has one edge, and thus one pool, for each member of the
+        // group.
         meter: (spec) =>
           world.meters.of(node, spec, [...node.edges.values()].filter((each) => each.group === group).length),
       },
@@ -135,7 +136,8 @@ export class Callers {
       parent: request?.id,
       depth: request === undefined ? 0 : (request.depth ?? 0) + 1,
       until: request?.until ?? Infinity,
-      // The members of one group recognise a request that they pass on to each other, with or without a key.
+      // A request passed between members of one group counts as having an idempotency key, because the members
+      // recognise it anyway.
       cameWithKey:
         identity === request && request.from !== node.id
           ? !request.keyless || edge.group === node.group.name
@@ -158,7 +160,8 @@ export class Callers {
     const node = this.world.nodes[edge.caller]!;
     const request = outgoing.request as Request;
     const { status, value, error, degraded, failure, meta, code } = answer;
-    // The connection to this node is intact, whatever happened to the next one.
+    // Do not pass on connection errors: the caller's connection to this node is intact even if the onward connection
+    // failed.
     const isPassed = failure !== undefined && failure.kind !== 'refused' && failure.kind !== 'reset';
     this.keepTokens(request, answer);
     const details = isPassed ? { failure, meta, code } : (meta ?? code) && { meta, code };
@@ -171,7 +174,10 @@ export class Callers {
     this.calls.notify(this.edge(node, to, undefined), request, session);
   }
 
-  /** Sends a response with the tokens received meanwhile. `where`: details of a redirect or a failure. */
+  /**
+   * Sends a response, with the tokens received while handling the request. `where` holds the details of a redirect or a
+   * failure.
+   */
   answer(
     node: Node,
     request: Request,
@@ -221,7 +227,7 @@ export class Callers {
     return { ...request, until: this.world.kernel.now + node.clock.inVirtualTime(left) };
   }
 
-  /** Handles messages of the engine for calls; false for all others. */
+  /** Handles a message that belongs to the call engine. Returns false for any other message. */
   receive(node: Node, message: Message): boolean {
     switch (message.kind) {
       case 'reply':
@@ -272,7 +278,7 @@ export class Callers {
     this.world.spans?.requests.cancelled(node, id);
   }
 
-  /** Notifies the sender that work on a request has begun, so that it can cancel the others. */
+  /** Notifies the sender that work on a request has begun, so that the sender can cancel its other attempts. */
   begun(node: Node, { id, from, revocable }: Request): void {
     if (revocable === 'on-start') this.world.send(node.id, from, { kind: BEGUN, id } as Message);
   }

@@ -1,7 +1,7 @@
 /**
  * A node's two clocks: a monotonic one that drifts, and a wall clock that also jumps.
  *
- * Timers that are already set keep their instant when the drift changes.
+ * When the drift changes, timers that are already set still fire at their original virtual time.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 
@@ -17,7 +17,9 @@ export class Clock {
   private passed: Duration = -0;
   private bootedAt: Duration = -0;
   private ahead: Duration = -0;
-  /** Sum of all drifts, possibly beyond the limit, so that ending one fault restores the others' effect. */
+  /**
+   * The sum of all active drifts. It is not clamped, so that ending one fault restores the effect of the other faults.
+   */
   private drifts = -0;
 
   constructor(ahead: Duration, drifts: number) {
@@ -26,7 +28,7 @@ export class Clock {
     this.rate = 1 + clamp(drifts);
   }
 
-  /** Relative rate difference of both clocks to virtual time; negative if they are slow. */
+  /** The relative difference between the rate of the node's clocks and virtual time. Negative if the clocks are slow. */
   get gain(): number {
     return this.rate - 1;
   }

@@ -23,7 +23,7 @@ export class Conditions {
   private readonly active: string[] = [];
   private readonly groups = new Map<string, Condition[]>();
 
-  /** Registers conditions with count 0, to report those that are never reached. */
+  /** Registers conditions with a count of 0, so that conditions that are never reached can be reported. */
   declare(group: string, conditions: readonly string[]): void {
     this.groups.set(
       group,
@@ -44,7 +44,7 @@ export class Conditions {
     }
   }
 
-  /** An event happened to a node of the group; it need not be declared. */
+  /** Records a disk event at a node of the group. Unlike conditions, disk events need not be declared. */
   befell(group: string, event: DiskEvent): void {
     const conditions = this.groups.get(group);
     invariant(conditions !== undefined, `group ${group} declared its conditions`);

@@ -1,8 +1,9 @@
 /**
  * Long-lived connections between nodes, like TCP; see `ctx.connect`.
  *
- * A lost message blocks those behind it until a retransmission gets through. The pauses between retransmissions double
- * (RFC 6298 §5.5, with the bounds of Linux), so after a partition ends, a connection can stall for as long as it lasted.
+ * A lost message blocks later messages until a retransmission gets through. The pauses between retransmissions double
+ * (RFC 6298 §5.5, with the bounds of Linux). After a partition ends, a connection can therefore stall for as long as
+ * the partition lasted.
  */
 import { put } from '../../kernel/collect.js';
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
@@ -26,7 +27,7 @@ interface Pipe {
 }
 
 export class Connections {
-  /** By sender and receiver. */
+  /** The directions of all connections, keyed by sender and then by receiver. */
   private readonly pipes = new Map<NodeId, Map<NodeId, Pipe>>();
   private readonly retransmission: number;
 
@@ -44,7 +45,7 @@ export class Connections {
     if (peer.mode !== 'down') this.notify(peer, self, 'connected');
   }
 
-  /** Sends over the connection of the two nodes; false if they have none. */
+  /** Sends a message over the connection between two nodes. Returns false if they are not connected. */
   send(from: NodeId, to: NodeId, message: Message): boolean {
     const pipe = this.pipes.get(from)?.get(to);
     if (pipe === undefined) return false;
@@ -76,7 +77,7 @@ export class Connections {
     this.send(id, to, event);
   }
 
-  /** Only the first of the blocked messages can be lost by chance. */
+  /** Retransmits the blocked messages. Random message loss applies only to the first of them. */
   private retransmit(pipe: Pipe, blocked: unknown): void {
     if (pipe.blocked !== blocked) return;
     for (const [i, message] of pipe.blocked!.entries()) {
@@ -89,7 +90,7 @@ export class Connections {
     pipe.blocked = undefined;
   }
 
-  /** Waits for a pause, or for the end of a hold. */
+  /** Delays the blocked messages until the next retransmission, or until the `hold` fault that blocks them ends. */
   private wait(pipe: Pipe, blocked: Message[], until: Duration | Rule): void {
     const { kernel } = this.world;
     pipe.blocked = blocked;

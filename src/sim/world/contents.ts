@@ -1,8 +1,8 @@
 /**
- * Samples the contents of a group's members at intervals, between events.
+ * Periodically samples the data that the members of a group store. Samples are taken between events.
  *
- * Only for groups with expectations about them. Sampling schedules and changes nothing, so it does not affect events or
- * the digest.
+ * A group is sampled only if an expectation refers to its data. Sampling schedules nothing and changes nothing, so it
+ * does not affect events or the digest.
  */
 
 import type { ContentsRecord } from '../../analysis/run-record.js';
@@ -17,7 +17,7 @@ import type { World } from './world.js';
 export interface ContentsSampler {
   /** Takes a sample. */
   look(): void;
-  /** The record at the end of the run. `every`: interval between samples. */
+  /** Returns the record at the end of the run. `every` is the interval between samples. */
   record(every: Duration): ContentsRecord;
 }
 
@@ -73,7 +73,10 @@ function replicasOf(world: World, { members, model }: Group): ReadonlySet<NodeId
   return new Set(model?.replicas?.(views) ?? members);
 }
 
-/** `undefined` if the node is down or holds no copy. Exceptions are the model's, and fail the run. */
+/**
+ * Returns the node's data, or `undefined` if the node is down or holds no copy. An exception is attributed to the model
+ * and fails the run.
+ */
 function contentsOf(world: World, node: Node): Json | undefined {
   const { model } = node.group;
   if (node.state === undefined || model?.contents === undefined) return undefined;
@@ -115,8 +118,8 @@ function digestOf(contents: Json | undefined): string | undefined {
 }
 
 /**
- * Members that a fault still separates from others at the end: removes those that reach the fewest, until all remaining
- * ones reach each other in both directions.
+ * Returns the members that a fault still separates from the others at the end of the run. Repeatedly removes the
+ * members that reach the fewest others, until the remaining members all reach each other in both directions.
  */
 function cutOffFromOthers({ network, nodes }: World, members: readonly NodeId[]): ReadonlySet<NodeId> {
   const cutOff = new Set<NodeId>();

@@ -65,7 +65,7 @@ export class NodeContext implements ContextWithTimers {
     this.disk = new ContextDisk(world, id);
   }
 
-  /** For the world: the node has been added. */
+  /** Called by the world after it has added the node. */
   attach(): void {
     this.node = this.world.nodes[this.self]!;
   }
@@ -358,7 +358,7 @@ export class NodeContext implements ContextWithTimers {
     return (yield { kind: 'acquire', resource, options }) as Ticket | undefined;
   }
 
-  /** Caches the last resource, because most models use the same one repeatedly. */
+  /** Looks up a resource by name. Caches the last result, because most models use one resource repeatedly. */
   private station(resource: string): NodeResource {
     const { lastStation } = this;
     if (lastStation?.name === resource) return lastStation;

@@ -23,14 +23,14 @@ import type { Trace } from './trace.js';
 
 export interface WorldCore extends TimerPort {
   readonly network: Network;
-  /** By id. */
+  /** All nodes, indexed by id. */
   readonly nodes: Node[];
   readonly groups: ReadonlyMap<string, Group>;
   readonly inboxes: Inboxes;
   readonly stations: Stations;
-  /** Whether messages and disk records are frozen. */
+  /** Whether messages and disk records are frozen, to detect models that modify them. */
   readonly freeze: boolean;
-  /** Operation of the current message; only with the option `byOperation`. */
+  /** The operation that the current message belongs to. Set only with the option `byOperation`. */
   readonly operation: string | undefined;
 
   // ---- what a run records

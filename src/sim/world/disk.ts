@@ -1,8 +1,8 @@
 /**
  * A node's disk: values and logs, whose writes are pending until a sync completes.
  *
- * The node reads its own writes immediately. A crash reverts the pending ones, except, on a disk that tears, a random
- * prefix of them. Syncs run one after the other.
+ * The node reads its own writes immediately. A crash reverts the pending writes, except that a disk with torn writes
+ * keeps a random prefix of them. Syncs run one after the other.
  */
 import { objectList } from '../../kernel/collect.js';
 import { Fifo } from '../../kernel/fifo.js';
@@ -26,7 +26,7 @@ export interface DiskCondition {
   /** Probability that a log record is lost at the next restart. */
   readonly corrupt: number;
   readonly draw: Stream;
-  /** Number of syncs that it affected. */
+  /** The number of syncs that the fault affected. */
   syncs: number;
   /** Number of records that were lost. */
   records: number;
@@ -44,7 +44,7 @@ export class NodeDisk {
   private readonly pending = new Fifo<() => void>();
   /** Number of the first pending write. */
   private firstPending = 0;
-  /** When the last sync so far completes. */
+  /** The time at which the most recently started sync completes. */
   busyUntil: Instant = -Infinity;
   private lastDone: Instant = -Infinity;
 
@@ -96,7 +96,7 @@ export class NodeDisk {
     const sync = this.faults.length === 0 ? this.syncTime : syncIn(this.faults, this.syncTime);
     if (sync === undefined) return Infinity;
     this.busyUntil = Math.max(now, this.busyUntil) + wholeNs(sync() * slowness);
-    // At least a nanosecond apart, so that syncs complete in order even if simultaneous events are shuffled.
+    // Keep completions at least 1 ns apart, so that syncs complete in order even if simultaneous events are shuffled.
     this.lastDone = Math.max(this.busyUntil, this.lastDone + 1);
     return this.lastDone;
   }
@@ -111,7 +111,7 @@ export class NodeDisk {
     for (; this.firstPending < upTo; this.firstPending++) this.pending.shift();
   }
 
-  /** Restores the state that survives a crash. `keep`: share of the pending writes that survive, 0..1. */
+  /** Restores the state that survives a crash. `keep` is the share of pending writes that survive, from 0 to 1. */
   crash(keep: number): { readonly kept: number; readonly lost: number } {
     const { pending } = this;
     const kept = Math.min(Math.floor(keep * (pending.length + 1)), pending.length);
@@ -122,7 +122,7 @@ export class NodeDisk {
     this.firstPending += lost;
     this.busyUntil = -Infinity;
     this.lastDone = -Infinity;
-    // The state before the crash may still refer to the old list.
+    // Copy each log, because the node's state from before the crash may still refer to the old array.
     for (const log of this.logs.values()) log.records = log.records.slice();
     return { kept, lost };
   }

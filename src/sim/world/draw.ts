@@ -9,11 +9,11 @@ import type { Draw } from '../../model/params.js';
 
 /** A compiled distribution, to be used with many streams. */
 export interface DrawFactory {
-  /** Draws from a stream, which is created at the first draw, and never for a constant. */
+  /** Returns a sampler that draws from a stream. The stream is created at the first draw, and never for a constant. */
   bind(stream: () => Stream): Draw;
   /** Converts a uniform number to a duration in whole ns, never negative. */
   readonly of: (u: number) => number;
-  /** Converts each number of a batch, in place; only where that is faster than `of`. */
+  /** Converts a batch of uniform numbers to durations in place. Defined only if that is faster than calling `of`. */
   readonly ofAll: ((batch: number[]) => void) | undefined;
   /** Whether all draws are equal, so that no random number is needed. */
   readonly constant: boolean;

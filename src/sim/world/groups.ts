@@ -66,7 +66,7 @@ export function addNodes(world: ContextPort, group: Group, options: GroupOptions
       slowBy: [],
       slowness: 1,
       fullSpeed: true,
-      // Doubles from the start, for the reason given in `clock.ts`.
+      // Initialise with -0, so that V8 stores these fields as doubles from the start (see `clock.ts`).
       worked: -0,
       workedAt: -0,
       frozen: [],
@@ -80,7 +80,7 @@ export function addNodes(world: ContextPort, group: Group, options: GroupOptions
   });
 }
 
-/** Draws a node's clock: two signs, an offset and a drift. */
+/** Returns a function that creates a node's clock with a random offset and drift, each with a random sign. */
 function compileClock(spec: GroupOptions['clock']): (stream: () => Stream) => Clock {
   if (spec === undefined || (isZero(spec.offset) && isZero(spec.drift))) return () => createClock(0, 0);
   const offset = compileDraw(spec.offset);

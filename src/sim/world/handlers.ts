@@ -9,7 +9,7 @@ export const compileHandlers = cached((model: AnyModel): readonly CompiledHandle
   return kinds.map(([kind, run], id) => ({ kind, id, run: withHooks(model, run) }));
 });
 
-/** Models have few kinds of messages, so a search is faster than a map. */
+/** Finds the handler for a kind of message. Models have few kinds, so a linear search is faster than a map. */
 export function handlerOf({ handlers }: Group, kind: string): CompiledHandler | undefined {
   for (let i = 0; i < handlers.length; i++) if (handlers[i]!.kind === kind) return handlers[i];
   return undefined;
@@ -33,7 +33,7 @@ export const operationOf = (
   return typeof f === 'string' ? f : undefined;
 };
 
-/** The request itself, or the one that a message contains. */
+/** Returns the message if it is a request, or else the request that the message contains. */
 export function requestOf(message: Message & { readonly request?: Request }): Request | undefined {
   return message.kind === 'request' ? (message as Request) : message.request;
 }

@@ -39,7 +39,7 @@ export class Inboxes {
     });
   }
 
-  /** Appends an item. False if the queue is full. */
+  /** Appends an item to the node's queue. Returns false if the queue is full. */
   add(node: Node, run: () => void): boolean {
     const { waiting } = node.inbox;
     if (waiting.length >= MAX_WAITING) return false;
@@ -48,7 +48,7 @@ export class Inboxes {
     return true;
   }
 
-  /** Continues after a pause, or when a delay ends: with the whole queue, or one item. */
+  /** Handles the whole queue after a pause, or one item when a delay ends. */
   go({ id, inbox, delay }: Node): void {
     const { waiting } = inbox;
     if (delay === undefined) {

@@ -1,8 +1,8 @@
 /**
  * The life cycle of nodes: start, crash, pause and resume, and the effects of faults on them.
  *
- * A crash keeps only what is durable. A pause stops the node's own work, while messages, syncs and clocks continue, and
- * their effects wait for it.
+ * A crash keeps only durable state. A pause stops the node's own work. Messages, syncs and clocks continue, but the
+ * node handles their effects only after it resumes.
  */
 
 import { invariant } from '../../kernel/invariant.js';

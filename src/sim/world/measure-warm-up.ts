@@ -4,7 +4,7 @@ import type { Timing } from './meters.js';
 export class MeasureWarmUp<M extends { readonly values: number[] }> {
   /** Measures of elapsed time. Like a latency, a value counts if its interval began in the measured time. */
   readonly elapsed = new Set<M>();
-  /** Measures that were recorded only at time 0 so far. They describe the initial state, and are kept. */
+  /** Measures that have so far been recorded only at time 0. Their values describe the initial state and are kept. */
   private readonly initial = new Set<M>();
 
   /** Whether a value that is recorded now counts. Discards the measure's values of time 0 when a later one arrives. */

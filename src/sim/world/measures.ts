@@ -18,13 +18,13 @@ interface Measure extends MeasureRecord {
 export class MeasureRegistry {
   /** Must be set before measures are declared; otherwise they get no time windows. */
   timing: Timing | undefined = undefined;
-  /** By group and name; for points of a curve also by the time since the event. */
+  /** The measures, keyed by group and then by name. For a point of a curve, the key includes the time since the event. */
   private readonly groups = new Map<string, Map<string, Measure>>();
   private readonly points = new Map<Measure, Map<number, Measure>>();
   private readonly bins = new Map<Measure, Map<number, Bin>>();
   private readonly warmUp = new MeasureWarmUp<Measure>();
 
-  /** Registers measures, to report those that are never recorded. */
+  /** Registers measures, so that measures that are never recorded can be reported. */
   declare(group: string, measures: MeasuresSpec): void {
     const measure = (key: string, { kind, doc, overTime }: MeasureSpec): Measure => ({
       group,
@@ -82,7 +82,7 @@ export class MeasureRegistry {
     return point;
   }
 
-  /** In the order of the models' declarations. */
+  /** Returns the records of all measures, in the order in which the models declare them. */
   records(): readonly MeasureRecord[] {
     for (const [measure, bins] of this.bins) measure.bins = [...bins.values()];
     const records: MeasureRecord[] = [];

@@ -23,14 +23,15 @@ const KEYS_MAX = 20_000;
 export const DISK: MeterSpec = { name: 'disk', capacity: 1 };
 
 export class Meters {
-  /** Without it, nothing is measured. */
+  /** The timing of the run. Nothing is measured unless this is set. */
   timing: Timing | undefined = undefined;
   private readonly totals = new Map<string, Total>();
   private readonly byNode = new Map<NodeId, Map<string, NodeMeter>>();
 
   /**
-   * The first `spec` with that name in the group applies. `instance` distinguishes several resources of one node that have
-   * the same name, such as its links to the members of a group.
+   * Returns a node's meter for a resource. The group's first `spec` with a given name applies to all its nodes.
+   * `instance` distinguishes resources of one node that have the same name, such as its links to the members of a
+   * group.
    */
   of({ id, group }: MeteredNode, spec: MeterSpec, instance = 0): NodeMeter {
     const own = this.byNode.get(id) ?? put(this.byNode, id, new Map<string, NodeMeter>());
@@ -60,7 +61,9 @@ const NEVER: Timing = { duration: 0, warmUp: 0, step: 1, clock: { now: 0 } };
 class Total {
   readonly metrics: ResourceMetrics;
   readonly nodes: NodeMeter[] = [];
-  /** Area of the units in use, by key, and the largest so far. */
+  /**
+   * For each key, the integral of the units in use over time. The next field is the largest of these integrals so far.
+   */
   private keys = new Map<string | number, number>();
   private busiestKey = 0;
 
@@ -82,7 +85,10 @@ class Total {
     return at >= this.timing.warmUp && at < this.timing.duration;
   }
 
-  /** Adds the areas of an interval to the time windows. Returns how much of it is measured. */
+  /**
+   * Adds the waiting and busy counts of an interval to the time windows. Returns how much of the interval is in the
+   * measured period.
+   */
   add(from: Instant, to: Instant, waiting: number, busy: number): Duration {
     const { step, warmUp, duration } = this.timing;
     const end = Math.min(to, duration);
@@ -99,7 +105,7 @@ class Total {
     return measured;
   }
 
-  /** Adds a measured area to a key. */
+  /** Adds `area`, the measured integral of the units in use, to the total of a key. */
   credit(area: number, key: string | number): void {
     const sum = (this.keys.get(key) ?? 0) + area;
     this.keys.set(key, sum);
@@ -129,7 +135,7 @@ class Total {
 export class NodeMeter implements Meter {
   private length = 0;
   private units = 0;
-  /** Measured area of the units in use, up to `since`. */
+  /** The integral of the units in use over the measured time, up to `since`. */
   private area = 0;
   private since: Instant = 0;
   /** When each piece of scheduled work ends. */
@@ -170,7 +176,10 @@ export class NodeMeter implements Meter {
     if (measured > 0) total.credit(measured, key);
   }
 
-  /** Records work that arrives now and ends at `end`, for a single FIFO server. Replaces all other calls. */
+  /**
+   * Records work that arrives now at a single FIFO server and ends at `end`. Use this instead of the meter's other
+   * methods.
+   */
   scheduled(end: Instant): void {
     this.ends ??= new Fifo();
     this.catchUp();

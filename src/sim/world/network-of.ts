@@ -1,4 +1,4 @@
-/** Creates the network of a world, with random streams named after nodes, and sizes of messages. */
+/** Creates the network of a world, and supplies it with message sizes and with random streams named after nodes. */
 import type { Message } from '../../model/message.js';
 import type { WorldCore } from './core.js';
 import { handlerOf } from './handlers.js';
@@ -10,7 +10,7 @@ type NetworkHost = Pick<WorldCore, 'kernel' | 'nodes' | 'meters' | 'trace' | 'st
 
 const DEFAULT_BYTES = 256;
 
-/** `deliver`: the event that delivers a message. */
+/** Creates the network. `deliver` is the number of the event handler that delivers a message. */
 export function networkOf(
   world: NetworkHost,
   deliver: number,
@@ -37,7 +37,10 @@ export function networkOf(
   );
 }
 
-/** The size that the sender's model states for its own messages; a default for all others. */
+/**
+ * Returns the size of a message. The sender's model states the size of its own messages, and other messages have a
+ * default size.
+ */
 function bytesOf(world: NetworkHost, from: Node, message: Message): number {
   const { model } = from.group;
   if (model?.bytes === undefined || handlerOf(from.group, message.kind) === undefined) return DEFAULT_BYTES;

@@ -22,9 +22,9 @@ export interface Rule {
   readonly action: 'drop' | 'hold';
   /** Without `message`, returns whether the rule blocks all messages between the nodes. */
   blocks(from: NodeId, to: NodeId, message?: Message): boolean;
-  /** Whether it also applies to what a node sends to itself. */
+  /** Whether the rule also applies to messages that a node sends to itself. */
   readonly hitsOwn?: boolean;
-  /** Number of messages that it dropped or held. */
+  /** The number of messages that the rule dropped or held. */
   affected: number;
   readonly held: { readonly from: NodeId; readonly to: NodeId; readonly message: Message }[];
   /** Callbacks that resume the connections that the rule has blocked. */
@@ -38,12 +38,12 @@ export interface CompiledLink extends Omit<Link, 'latency'> {
   readonly latency: DrawFactory;
 }
 
-/** A temporary change of links; later ones take precedence. */
+/** A temporary change to the properties of links. Later overrides take precedence over earlier overrides. */
 export interface Override {
   applies(from: NodeId, to: NodeId): boolean;
   readonly link: Partial<CompiledLink>;
   affected: number;
-  /** When the last message that it affected arrives. */
+  /** The arrival time of the last message that the override affected. */
   arrives: Instant;
 }
 
@@ -72,7 +72,7 @@ export interface NetworkPort {
     | undefined;
 }
 
-/** Maximum number of messages held by one rule; more end the run. */
+/** The maximum number of messages that one rule may hold. The run ends if the limit is exceeded. */
 const MAX_HELD = 1_000_000;
 /** Pairs of nodes have the key from * 2^24 + to. */
 const PAIR = 2 ** 24;
@@ -81,7 +81,7 @@ export const compileLink = cached(
   (link: Link): CompiledLink => withChanges({ ...link, ...compileLatency(link.latency) }, {}),
 );
 
-/** Field by field, so that all links share a hidden class. */
+/** Copies a link with changes. Fields are copied one by one, so that all links share a V8 hidden class. */
 const withChanges = (link: CompiledLink, changes: Partial<CompiledLink>): CompiledLink => ({
   fixed: changes.fixed ?? link.fixed,
   latency: changes.latency ?? link.latency,
@@ -142,7 +142,7 @@ export class Network {
     } else this.pass(from, to, message);
   }
 
-  /** A retransmission on a connection counts as another message. */
+  /** Returns the message counts for the conservation audit. A retransmission counts as another message. */
   balance(): Balance {
     const { sent, duplicated, delivered, dropped, rules, port } = this;
     const pending = port.kernel.pendingOf(port.deliver) + sumOf(rules, ({ held }) => held.length);
@@ -159,7 +159,7 @@ export class Network {
     this.forward(from, to, message);
   }
 
-  /** Whether a rule has dropped or held this message of a node to itself. */
+  /** Whether a rule has dropped or held this message, which a node sent to itself. */
   blocksOwn(node: NodeId, message: Message): boolean {
     const rule = this.rules.find((each) => each.hitsOwn === true && each.blocks(node, node, message));
     if (rule === undefined) return false;
@@ -286,7 +286,7 @@ export class Network {
     }
     at += latency;
     if (link.order === 'fifo') {
-      // At least a nanosecond apart, so that the order is kept even if simultaneous events are shuffled.
+      // Keep arrivals at least 1 ns apart, so that they stay in order even if simultaneous events are shuffled.
       const pair = from * PAIR + to;
       at = Math.max(at, (this.lastArrival.get(pair) ?? -1) + 1);
       this.lastArrival.set(pair, at);

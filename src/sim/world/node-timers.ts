@@ -67,7 +67,7 @@ export class NodeTimers {
     return signed(this.timers[index]!.message, this.self);
   }
 
-  /** Changes when the timer is set or cancelled. */
+  /** Returns a counter that changes whenever the timer is set or cancelled. */
   epoch(index: number): number {
     return this.timers[index]!.epoch;
   }

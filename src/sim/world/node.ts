@@ -69,35 +69,35 @@ export interface Node {
   readonly clock: Clock;
   readonly disk: NodeDisk;
   processes: Processes | undefined;
-  /** State for calls, by callee. */
+  /** The node's state as a caller, for each callee. */
   readonly edges: Map<Callee, Edge>;
   /** The edge used last, to save the look-up. */
   lastEdge: Edge | undefined;
-  /** Its resources, from its first start on; a crash empties them. */
+  /** The node's resources. They are created when the node first starts, and a crash empties them. */
   stations: readonly NodeResource[] | undefined;
   /** Events that arrived while it was paused or delayed. */
   readonly inbox: Inbox;
   delay: DelayBy | undefined;
   /** Active faults that make it fail requests. */
   readonly failing: FailBy[];
-  /** Effects of the faults of families, in the order in which they began; see `ctx.fault`. */
+  /** The effects of active faults that model families define, in the order in which they began. See `ctx.fault`. */
   effects?: readonly { readonly name: string; readonly value: unknown; affected: number }[];
   pausedAt: Instant;
   /** Active faults that slow it down, and their combined factor. */
   readonly slowBy: SlowBy[];
   slowness: number;
-  /** Whether it was never paused or slow, so that its work time is virtual time. */
+  /** Whether the node has never been paused or slowed, so that its work time equals virtual time. */
   fullSpeed: boolean;
   /** Its work time at `workedAt`; see `slowness.ts`. */
   worked: Duration;
   workedAt: Instant;
-  /** Jobs whose events came during a pause. */
+  /** Jobs whose completion or timeout event occurred while the node was paused. */
   readonly frozen: Job[];
   readonly counters: Map<string, number>;
   readonly tracked: Map<string, number | string>;
   /** The last value passed to `ctx.persist`. */
   persisted: unknown;
-  /** Number of sessions that it has opened itself; not reset by a crash. */
+  /** The number of sessions that the node has opened itself. A crash does not reset it. */
   readonly taken: { sessions: number };
 }
 

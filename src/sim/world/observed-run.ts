@@ -1,4 +1,4 @@
-/** Observers of families: they watch the messages of a run, and must not change anything. */
+/** Observers that model families define. They watch the messages of a run and must not change anything. */
 import type { Recording } from '../../analysis/observed.js';
 import type { FaultRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
@@ -9,7 +9,7 @@ import type { AnyModel } from '../../model/model.js';
 export interface ObservedGroup {
   readonly name: string;
   readonly members: readonly NodeId[];
-  /** `undefined` for clients. */
+  /** The group's model, or `undefined` for a client group. */
   readonly model: AnyModel | undefined;
 }
 
@@ -26,13 +26,16 @@ export interface ObservedNode {
 
 /** What an observer can see of the run. */
 export interface ObservedRun {
-  /** By id. */
+  /** All nodes, indexed by id. */
   readonly nodes: readonly ObservedNode[];
   readonly groups: ReadonlyMap<string, ObservedGroup>;
   /** The parsed expectations that need this observer. */
   readonly expectations: readonly object[];
   now(): Instant;
-  /** The `operationSeed` of the operation for which the node has sent this request, even if its policy omits it. */
+  /**
+   * Returns the `operationSeed` of the operation for which the node sent this request, even if the call policy leaves
+   * the seed out of the request.
+   */
   operationSeedOf(sender: NodeId, request: number): number | undefined;
 }
 
@@ -51,7 +54,7 @@ export interface Observation<Result> {
 export interface FamilyObserver<Result = unknown> extends Recording {
   readonly kind: 'observer';
   start(run: ObservedRun): Observation<Result>;
-  /** Never set; it carries the type. */
+  /** This field is never set. It exists only to carry the result type. */
   readonly result?: Result;
 }
 

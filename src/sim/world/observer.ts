@@ -19,9 +19,9 @@ export interface Observer {
 }
 
 export interface RequestObserver {
-  /** Any message; a reply, or a request that is passed on, ends the sender's work on it. */
+  /** Called for every message sent. Sending a reply or forwarding a request ends the sender's work on that request. */
   sent(from: NodeId, to: NodeId, message: Message): void;
-  /** Any message that reaches a node that is down, paused, delayed or failing. */
+  /** Called for every message that reaches a node that is down, paused, delayed or failing requests. */
   held(node: Node, message: Message): void;
   /** The node's handler gets a request. */
   received(node: Node, request: Request): void;
@@ -36,6 +36,6 @@ export interface JobObserver {
   /** A job begins to wait: on arrival, or because it was preempted. */
   waits(job: Job): void;
   began(job: Job): void;
-  /** `why`: the reason if it leaves without being served. */
+  /** Called when a job leaves. `why` is the reason if the job was not served. */
   left(job: Job, why: string | undefined): void;
 }

@@ -24,7 +24,7 @@ export interface WorldOptions {
   readonly trace?: Trace | undefined;
   readonly onEvent?: EventWatch | undefined;
   readonly spans?: ((world: WorldView) => Observer) | undefined;
-  /** Observes stations; not observed if omitted. */
+  /** Creates the observers of resources. If omitted, resources are not observed. */
   readonly watch?: WatchFor | undefined;
   /** Whether jobs without a class are measured by the operation that they belong to. */
   readonly byOperation?: boolean;

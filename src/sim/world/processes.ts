@@ -40,7 +40,7 @@ export interface ProcessPort {
   readonly begun: (request: Request) => void;
   /** Registers how to stop the work if the request is cancelled. */
   readonly mayStop: (request: Request, stop: () => void) => void;
-  /** A number for the callee's node group, to derive identities. */
+  /** Returns a number that identifies the callee's node group. It is used to derive the identities of calls. */
   readonly step: (call: Call) => number;
   /** Opens a new session. */
   readonly nextSession: () => number;
@@ -50,7 +50,7 @@ const MAX_PROCESSES = 1_000_000;
 
 interface Running {
   readonly process: Process<unknown>;
-  /** The request that it handles. */
+  /** The request that the process handles. */
   readonly request: Request | undefined;
   /** The operation under which its jobs are measured, if required. */
   readonly operation: string | undefined;
@@ -58,9 +58,12 @@ interface Running {
   readonly branch: number;
   /** Receives the result. */
   readonly ended: ((result: unknown) => void) | undefined;
-  /** What to release when it is stopped; `undefined` if it cannot be stopped. */
+  /** The things to release when the process is stopped, or `undefined` if it cannot be stopped. */
   readonly held: Held | undefined;
-  /** Number of calls so far by callee, to derive identities. The first call needs no map. */
+  /**
+   * With the next field, counts the calls so far to each callee, to derive identities. The first call avoids allocating
+   * a map.
+   */
   firstStep: number | undefined;
   steps: Map<number, number> | undefined;
   /** Number of concurrent processes that it has started. */
@@ -69,7 +72,7 @@ interface Running {
 }
 
 interface Held {
-  /** Processes to stop together with it. */
+  /** The nested processes, which are stopped together with this process. */
   readonly inner: Running[];
   readonly operations: Operation[];
   readonly tickets: { readonly resource: string; readonly ticket: Ticket }[];
@@ -109,7 +112,7 @@ export class Processes {
   }): Running {
     this.running++;
     invariant(this.running <= MAX_PROCESSES, 'more than a million processes on one node');
-    // Written without a spread, because it may run for each call.
+    // List the fields instead of using an object spread, for speed: this code may run for every call.
     return {
       process,
       request,
@@ -138,7 +141,7 @@ export class Processes {
     this.running--;
   }
 
-  /** Its request was cancelled: stops waiting and releases everything that it holds. */
+  /** Stops a process whose request was cancelled, and releases everything that the process holds. */
   private stop(running: Running): void {
     if (running.over) return;
     running.process.return(undefined);
@@ -249,7 +252,7 @@ export class Processes {
     running.held?.operations.push(...operations);
   }
 
-  /** Collects several results, and continues when `need` of them are `ok`, or no longer can be. */
+  /** Collects several results. The process continues when `need` results are `ok`, or when that has become impossible. */
   private gather(
     running: Running,
     size: number,

@@ -52,7 +52,7 @@ export class Sender {
   }
 }
 
-/** Batches start small, so that little work is wasted on a rarely used stream. */
+/** Draws a stream's numbers in batches. Batches start small, so that little work is wasted on a rarely used stream. */
 class ReadAhead {
   readonly batch = [Number.NaN];
   private taken = 1;

@@ -14,7 +14,7 @@ export function signed(message: Message, from: NodeId): Message {
       (message as { from?: NodeId }).from = from;
       return message;
     } catch {
-      // The message is frozen. Calling `Object.isExtensible` first would cost more than sending it.
+      // The message is frozen. Catching the error is cheaper than calling `Object.isExtensible` for every message.
     }
   return { ...message, from } as Message;
 }

@@ -23,7 +23,7 @@ export type WorldPort = Omit<StationPort, 'event'>;
 export class Stations {
   private readonly port: StationPort;
   private readonly watches = new Map<string, Map<string, StationWatch>>();
-  /** In the order of their nodes, which start in order. */
+  /** All resources, in the order in which their nodes started, which is the order of node ids. */
   private readonly all = objectList<Station>();
   private measuring = false;
   private torn = false;
@@ -88,7 +88,7 @@ export class Stations {
     for (const station of this.all) station.beginMeasuring();
   }
 
-  /** An exception ended the run during an event, so counters may be inconsistent. */
+  /** Records that an exception ended the run during an event, so the counters may be inconsistent. */
   tear(): void {
     this.torn = true;
   }

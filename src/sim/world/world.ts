@@ -94,7 +94,7 @@ export class World implements WorldCore {
     const settings = { queue, digest, shuffleTies };
     this.kernel = onEvent === undefined ? createKernel(settings) : createWatchedKernel(settings, onEvent);
     const { kernel, nodes } = this;
-    // A crash cancels a node's own events, so they carry its incarnation.
+    // Events that a node schedules carry its incarnation, so that they can be ignored after a crash.
     this.event = {
       deliver: kernel.handler((to, from, message) => {
         this.network.delivered++;
@@ -234,7 +234,7 @@ export class World implements WorldCore {
     else this.intercept(node, from, message);
   }
 
-  /** Delivers to a node under a fault. */
+  /** Delivers a message to a node that is affected by a fault. */
   private intercept(node: Node, from: NodeId, message: Message): void {
     this.spans?.requests.held(node, message);
     if (message.kind === HANDSHAKE) this.callers.receive(node, message);
@@ -256,7 +256,7 @@ export class World implements WorldCore {
       this.giveUp(`${node.name} was paused or delayed, and more than ${MAX_WAITING} messages were waiting`);
   }
 
-  /** Kept short, so that it is inlined. */
+  /** Passes a message to its handler. Kept short so that V8 inlines it. */
   private handle(node: Node, from: NodeId, message: Message): void {
     const { group } = node;
     const { kind } = message;
@@ -276,7 +276,7 @@ export class World implements WorldCore {
     if (group.hasClasses === true) this.operation = undefined;
   }
 
-  /** Handles a message that is not for the model: a reply to a call, or one to a node without a model. */
+  /** Handles a reply to a call, or a message to a node that has no model. */
   private handleOther(node: Node, from: NodeId, message: Message): void {
     const { model } = node.group;
     if (node.receive !== undefined) node.receive(from, message, node.id);

@@ -23,7 +23,10 @@ export interface TransactionKeyword<K> extends Variant {
   data(kind: K): Data | undefined;
   /** If the arguments conflict, returns the `expected` part of the error. */
   misfit?(kind: K): string | undefined;
-  /** Values of `w` and `append` are `null`; clients fill in new ones for each attempt. */
+  /**
+   * Generates the transaction's micro-operations. The values of `w` and `append` are `null`, because clients fill in
+   * new values for each attempt.
+   */
   draw(kind: K, source: Source): readonly MicroOp[];
 }
 
@@ -31,7 +34,7 @@ export interface TransactionKeyword<K> extends Variant {
 export type By = 'read-write' | 'for-update' | 'add';
 
 const OPERATIONS_MAX = 10_000;
-/** How many random draws look for an unused key before the next key in order is used. */
+/** The maximum number of random draws to find an unused key. After that, the next key in order is used. */
 const DRAWS_MAX = 8;
 
 export const some = (byDefault: number) =>
@@ -45,7 +48,7 @@ export const tooLong = (count: number): string | undefined =>
 
 export const read = (key: number, locks = false): Access => [locks ? 'r-for-update' : 'r', key, null];
 
-/** Different keys; if there are too few, the keys 0 .. count - 1. */
+/** Draws `count` distinct keys. If there are too few keys, returns the keys 0 .. count - 1. */
 export function distinctKeys(count: number, source: Source): readonly number[] {
   const keys: number[] = [];
   while (keys.length < count) {

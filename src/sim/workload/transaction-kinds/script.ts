@@ -9,7 +9,7 @@ import { parseStatement, type Statement } from './script/sql.js';
 
 export interface Line {
   readonly text: string;
-  /** Such as `T1`. Lines that name none share the connection `''`. */
+  /** The name of the connection, such as `T1`. Lines that name no connection share the connection `''`. */
   readonly connection: string;
   readonly statement: Statement;
 }
@@ -18,7 +18,7 @@ export interface Line {
 export interface Effect {
   readonly blocks: boolean;
   readonly fails: boolean;
-  /** As {@link printRows} writes them. */
+  /** The returned rows, in the format of {@link printRows}. */
   readonly rows: string | undefined;
 }
 

@@ -5,7 +5,7 @@ import type { Duration, Instant } from '../../../kernel/time.js';
 const MEMORY = 16;
 
 export class Codel {
-  /** When waiting times will have been above the target for an interval. */
+  /** The time at which waiting times will have stayed above the target for a whole interval. */
   private persistsAt: Instant = Infinity;
   private dropping = false;
   private dropAt: Instant = 0;

@@ -1,8 +1,8 @@
 /**
- * Counters of one station, for the audit at the end of a run.
+ * The counters of one resource, for the audit at the end of a run.
  *
- * Counts the customers' total time twice: as the area under their number, from the times of events, and as the sum of
- * their sojourn times. Both are exact integers, and must agree.
+ * The total time that jobs spend at the resource is computed twice: as the integral of the number of jobs over time,
+ * and as the sum of their sojourn times. Both results are exact integers and must agree.
  */
 
 import type { RunRecord } from '../../../analysis/run-record.js';
@@ -14,9 +14,9 @@ import type { Now } from './watch.js';
 
 export type StationAudit = RunRecord['audits'][number];
 
-/** Area under the number of customers, since measuring began. */
+/** The index of the sum that integrates the number of jobs over time, since measuring began. */
 const AREA = 0;
-/** Sojourn times of customers who arrived and left since then. */
+/** The index of the sum of sojourn times of jobs that arrived and left after measuring began. */
 const SOJOURNS = SUM_CELLS;
 const CELLS = 2 * SUM_CELLS;
 
@@ -37,7 +37,10 @@ export class Counters {
   private area = 0;
   private sojourns = 0;
   private readonly sums = new Float64Array(CELLS);
-  /** Measured time of customers who arrived before measuring began, added when they leave: part of the area only. */
+  /**
+   * The measured time of jobs that arrived before measuring began. It is added when they leave, and counts towards the
+   * integral but not the sojourn times.
+   */
   private readonly early = new Float64Array(SUM_CELLS);
 
   constructor(private readonly clock: Now) {}

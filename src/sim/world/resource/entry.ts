@@ -18,7 +18,7 @@ export const entryOf = (job: Job, work: number): Entry => ({
 
 export type Compare = (a: Entry, b: Entry) => number;
 
-/** Uses comparisons, because `Infinity - Infinity` is NaN. */
+/** Orders entries by priority. It compares rather than subtracts, because `Infinity - Infinity` is NaN. */
 export const byPriority: Compare = (a, b) => compare(a.priority, b.priority) || a.order - b.order;
 export const byWork: Compare = (a, b) => compare(a.work, b.work) || a.order - b.order;
 export const reversed =
@@ -59,7 +59,7 @@ export class Entries {
     return first;
   }
 
-  /** One of its entries was marked as dead. */
+  /** Records that an entry of this heap was marked as dead. */
   died(): void {
     this.living--;
     invariant(this.living >= 0, 'an entry dies once');

@@ -24,10 +24,13 @@ export interface JobOwner {
 
 /** The entry of a job in a heap. A separate object, because job records are reused while dead entries remain. */
 export interface Entry {
-  /** `undefined` if dead. */
+  /** The job, or `undefined` if the job has left and the entry is dead. */
   job: Job | undefined;
   readonly priority: number;
-  /** Remaining work or, for a job in service, the attained work at which it is complete. */
+  /**
+   * The job's remaining work. For a job in service, the value of the attained-work counter at which it completes (see
+   * `shared.ts`).
+   */
   work: number;
   readonly order: number;
 }
@@ -38,23 +41,23 @@ export const SERVING = 2;
 /** The job found the queue full and will retry. */
 export const AWAY = 3;
 
-/** Slots have 25 bits, as many as events can be pending; 28 bits are left for the number of uses. */
+/** A ticket uses 25 bits for the slot, enough for the maximum number of pending events, and 28 bits for the use count. */
 const MAX_JOBS = 2 ** 25;
 const MAX_USES = 2 ** 28;
 
-/** A class, so that its numbers are unboxed fields. */
+/** A job at a resource. It is a class so that V8 stores its numeric fields unboxed. */
 export class Job {
   phase = FREE;
   uses = 0;
   done: Done | undefined = undefined;
   /** Called or delivered when its service begins. */
   started: Done | undefined = undefined;
-  /** Whether it has any of the following three options. */
+  /** Whether the job has any of the three options below. */
   fitted = false;
   class: string | undefined = undefined;
   priority = 0;
   gaveUp: Message | undefined = undefined;
-  /** Number of the arrival, if the order matters. */
+  /** The job's position in the order of arrival. Set only if the resource needs that order. */
   order = 0;
   arrivedAt: Instant = 0;
   /** Its total work. */
@@ -67,7 +70,7 @@ export class Job {
   served: Duration = 0;
   /** Its pending event: the end of its service or its queue timeout. */
   event = NONE;
-  /** For servers with an event for each job: when it is complete, in work time. */
+  /** The work time at which the job completes. Used by servers that schedule an event for each job. */
   ends: Duration = 0;
   /** Whether all servers were busy when it arrived. */
   delayed = false;
@@ -128,7 +131,7 @@ export class Jobs {
     this.free = job;
   }
 
-  /** The job of a ticket, if it is still there. */
+  /** Returns the job that a ticket identifies, or `undefined` if that job has left. */
   find(ticket: Ticket): Job | undefined {
     const slot = (ticket - 1) & (MAX_JOBS - 1);
     const job = this.all[slot];

@@ -1,4 +1,4 @@
-/** A queue with overload control, around an ordinary one: adaptive LIFO, CoDel, shedding by priority. */
+/** Wraps an ordinary job queue to add overload control: adaptive LIFO, CoDel, and shedding by priority. */
 import type { Kernel } from '../../../kernel/kernel.js';
 import type { Overload } from '../../../model/model.js';
 import { Codel } from './codel.js';
@@ -78,7 +78,10 @@ export class ControlledQueue implements JobQueue {
   }
 }
 
-/** A handler gets its `gaveUp`. A process is resumed through the function that it waits for. */
+/**
+ * Notifies the owner of a shed job. A handler receives the job's `gaveUp` message, and a process is resumed through its
+ * callback.
+ */
 function shed(job: Job): void {
   const resume = job.done ?? job.started;
   const notice: Done | undefined = typeof resume === 'function' ? () => resume('shed') : job.gaveUp;

@@ -9,8 +9,8 @@ export interface StationPort {
   readonly kernel: Kernel;
   readonly spans?: Observer | undefined;
   /**
-   * Handler number of the station's events. With a job, the node and its incarnation: calls the station's `comesUp`,
-   * unless the node has crashed. Without a job, and with the node and the station's number: calls its `timerUp`.
+   * The number of the handler for the resource's events. An event with a job, a node and its incarnation calls
+   * `comesUp`, unless the node has crashed. An event with only a node and the resource's number calls `timerUp`.
    */
   readonly event: number;
   /** Delivers a job's completion now. */

@@ -15,14 +15,17 @@ export interface JobQueue {
   next(): Job | undefined;
   /** Removes a waiting job. */
   leave(job: Job): void;
-  /** The queue is full: sheds a job in favour of one with this priority, if it can. */
+  /** Called when the queue is full. Sheds a waiting job, if possible, to admit a job with this priority. */
   makeRoom?(priority: number | undefined): boolean;
   clear(): void;
   /** All waiting jobs. */
   jobs(): readonly Job[];
 }
 
-/** `draw` is called when a job is first chosen at random. */
+/**
+ * Creates the queue for a discipline. `draw` creates the random stream, and is called when a job is first chosen at
+ * random.
+ */
 export function createJobQueue(discipline: Discipline, draw: () => Stream): JobQueue {
   switch (discipline) {
     case 'fifo':

@@ -4,7 +4,7 @@ import type { Job } from './job.js';
 export interface Servers {
   /** Starts or continues a job, with `job.left` work remaining. */
   begin(job: Job): void;
-  /** A job in service that a more urgent one may interrupt. */
+  /** Returns a job in service that this more urgent job may preempt, if there is one. */
   weaker(job: Job): Job | undefined;
   /** Interrupts a job; sets `job.left` to the remaining work. */
   stop(job: Job): void;
@@ -16,7 +16,7 @@ export interface Servers {
   catchUp(job: Job): void;
   /** The node resumes after a pause. */
   thaw(): void;
-  /** The speed of the node has changed; `present`: all jobs, in service or not. */
+  /** Called when the speed of the node has changed. `present` lists all jobs, whether or not they are in service. */
   changeSpeed(present: readonly Job[]): void;
   /** The node crashed. */
   clear(): void;

@@ -24,7 +24,7 @@ const REBASE_AT = 4_294_967_296;
 
 export class SharedServers implements Servers {
   private attained = 0;
-  /** The node's work time of the last update. */
+  /** The node's work time at the last update. */
   private at: Duration = 0;
   /** Work per ns for each job in service. */
   private rate = 0;
@@ -99,7 +99,7 @@ export class SharedServers implements Servers {
     return this.departures.jobs();
   }
 
-  /** There are no events for single jobs. */
+  /** Never called, because these servers schedule no events for individual jobs. */
   comesUp(): boolean {
     invariant(false, 'a job in shared service has no completion event');
   }

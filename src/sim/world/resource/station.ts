@@ -1,8 +1,8 @@
 /**
  * One resource of one node: admits, serves and counts customers.
  *
- * The queue orders waiting jobs, the servers do the work, and counters and watch record the numbers. It accesses the
- * world only through its port.
+ * The queue orders waiting jobs, the servers do the work, and the counters and the `StationWatch` record statistics.
+ * The resource accesses the world only through its port.
  */
 
 import { invariant } from '../../../kernel/invariant.js';
@@ -210,7 +210,7 @@ export class Station implements NodeResource, JobOwner {
     if (started !== undefined && job.started === undefined) job.started = started;
   }
 
-  /** The queue has room. */
+  /** Admits a job when the queue has room. */
   private admit(job: Job, queueTimeout: Duration | undefined): void {
     if (this.inService < this.slots) {
       this.begin(job);
@@ -251,7 +251,7 @@ export class Station implements NodeResource, JobOwner {
     }
   }
 
-  /** A retrying job leaves permanently. Returns the message for it, if the reason is a full queue. */
+  /** Removes a retrying job for good. If it leaves because the queue is full, returns its refusal message. */
   private leaveOrbit(job: Job, why: string | undefined): Message | undefined {
     const { refused } = this.orbit.leave(job);
     this.depart(job, why);
@@ -342,7 +342,7 @@ export class Station implements NodeResource, JobOwner {
     this.change(-1, 0);
   }
 
-  /** `why`: the reason for leaving without complete service; `undefined` if served. */
+  /** Removes a job. `why` is the reason if the job leaves before its service is complete. */
   private depart(job: Job, why: string | undefined): void {
     this.counters.left(job, why === undefined);
     this.watch.left(job, why);
@@ -360,7 +360,7 @@ export class Station implements NodeResource, JobOwner {
   private change(waiting: number, serving: number): void {
     const present = waiting + serving;
     this.present += present;
-    // If more jobs can be in service than there are servers, the additional ones occupy none.
+    // With more jobs in service than servers, the additional jobs do not count as busy servers.
     const idle = this.slots > this.count && Math.max(this.inService, this.inService - serving) > this.count;
     const busy = idle ? 0 : serving;
     this.watch.shift(waiting, busy, present);

@@ -1,5 +1,5 @@
 /**
- * Observes the stations of one group: every change of their numbers, and every customer who leaves.
+ * Observes the resources of one group. It is notified whenever a count changes and whenever a job leaves.
  *
  * Implemented in `src/analysis/results`.
  */
@@ -42,7 +42,7 @@ export interface Visit {
   readonly served: Duration;
 }
 
-/** Provides the current instant, because passing a number with each call would allocate. */
+/** Provides the current time. Passing the time as an argument of each call would allocate memory. */
 export interface Now {
   readonly now: Instant;
 }
@@ -68,7 +68,10 @@ export const NO_WATCH: StationWatch = {
   left() {},
 };
 
-/** For a queue that a model keeps itself, as an unlimited resource named `queue`: its jobs count as waiting. */
+/**
+ * Wraps an observer so that all jobs count as waiting. Used for a queue that a model manages itself and reports as an
+ * unlimited resource named `queue`.
+ */
 export const asWaiting = (watch: StationWatch): StationWatch => ({
   get window() {
     return watch.window;

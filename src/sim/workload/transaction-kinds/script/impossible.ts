@@ -2,10 +2,10 @@
 import { expectedOf, type Line, rowsIn } from '../script.js';
 import { matches } from './sql.js';
 
-/** A row with more possible values is not checked. */
+/** A row is not checked if it has more possible values than this. */
 const VALUES_MAX = 10_000;
 
-/** The first such line and its mistake, if there is one. */
+/** Describes the first line that contains such a mistake, or returns `undefined` if there is none. */
 export function findImpossible(lines: readonly Line[]): string | undefined {
   const initial = new Set<number>();
   let isSetup = true;

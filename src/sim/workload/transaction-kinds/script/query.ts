@@ -25,8 +25,9 @@ const valueIn = (version: string | undefined): number | undefined =>
 const exists = (row: Json): boolean => valueIn(versionsOf(row).at(-1)) !== undefined;
 
 /**
- * Yields each micro-operation and gets its result; adds to `steps`; returns the effect. `ids`: all rows that can exist.
- * As in PostgreSQL, a write finds its rows, then locks each and checks the condition again. It locks no missing row.
+ * Runs a query and returns its effect. Yields each micro-operation, receives its result, and appends it to `steps`.
+ * `ids` lists all rows that can exist. As in PostgreSQL, a write finds its rows, then locks each row and checks the
+ * condition again. Rows that do not exist are not locked.
  */
 export function* runQuery(
   query: Query,
@@ -84,8 +85,9 @@ export function* runQuery(
 }
 
 /**
- * Whether the checkers see the step. A row that did not match counts only if the previous or a later version does:
- * other writes do not change the predicate's result (Adya 1999). `last`: the row at the end.
+ * Whether the step is passed to the checkers. A row that did not match the predicate counts only if its previous
+ * version or a later version matches, because other writes do not change the result (Adya 1999). `last` is the final
+ * state of the row.
  */
 export function isDependency({ op: [f, id, row], where }: Step, last: Json | undefined): boolean {
   if (f !== 'scan' || where === undefined) return true;

@@ -38,7 +38,7 @@ export type Statement =
   | { readonly verb: 'commit' }
   | { readonly verb: 'rollback' };
 
-/** For each first word: its pattern, after {@link normal}, and an example. */
+/** For each leading SQL keyword, an example and the pattern that the statement must match after {@link normal}. */
 const FORMS: Readonly<Record<string, readonly [RegExp, string]>> = {
   begin: [/^begin( transaction)?$/, 'begin'],
   commit: [/^commit$/, 'commit'],
@@ -59,7 +59,7 @@ const FORMS: Readonly<Record<string, readonly [RegExp, string]>> = {
   delete: [/^delete from \w+( where (?<where>.+))?$/, 'delete from test where value = 20'],
 };
 
-/** In lower case, with spaces only between words, and without the final semicolon. */
+/** Normalises a statement to lower case, with spaces only between words and without the final semicolon. */
 const normal = (sql: string): string =>
   sql
     .trim()
@@ -70,7 +70,7 @@ const normal = (sql: string): string =>
 
 const numbersIn = (text: string): number[] => text.match(/-?\d+/g)!.map(Number);
 
-/** `offset`: where the statement starts in its script. */
+/** Parses a statement. `offset` is the position at which the statement starts in its script. */
 export function parseStatement(sql: string, offset: number): Read<Statement> {
   const text = normal(sql);
   const wrong = (expected: string, hint?: string) => fail({ offset }, expected, sql.trim(), hint);
