@@ -94,7 +94,8 @@ function composed(tokens: readonly CST.Token[], text: string): readonly Document
   const options = {
     lineCounter: new LineCounter(),
     prettyErrors: false,
-    // The library's check is quadratic; ours is linear and reports the position of the first duplicate.
+    // Turn off the library's check for duplicate keys, which is quadratic. Our own check is linear and reports the
+    // position of the first duplicate.
     uniqueKeys: false,
     resolveKnownTags: false,
     logLevel: 'silent',

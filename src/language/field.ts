@@ -2,8 +2,9 @@
  * Converts declared arguments to schemas (zod) for the keys of scenario files. The parser and the JSON Schema both take
  * type, default, examples and documentation from them.
  *
- * A schema's error message is the `expected` of the problem; problems inside expressions are the `params` of a custom
- * issue. Examples are in `samples`, because zod's `examples` describe the parsed value.
+ * A schema's error message becomes the `expected` field of the reported problem. A problem inside an expression is
+ * passed in the `params` of a custom zod issue. Examples are stored in `samples`, because zod's `examples` describe the
+ * parsed value.
  */
 import * as z from 'zod';
 import { type ArgumentSpec, countRange, type ValueOf } from './argument-spec.js';
@@ -75,7 +76,7 @@ function keywordsOf(spec: ArgumentSpec): object {
   return { pattern: `${unlimited ? '^\\s*unlimited\\s*$|' : ''}${quantityPattern(is as ReadKind)}` };
 }
 
-/** A list, or a single item. */
+/** Builds a schema that accepts either a list or a single item. */
 export const list = <T>(item: Schema<T>, doc: string) =>
   z.array(item, { error: 'a list' }).min(1, { error: 'at least one' }).meta({ description: doc }).optional();
 

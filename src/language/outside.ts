@@ -48,7 +48,7 @@ export const isOwnKeyword = (data: unknown): data is OwnKeyword =>
   'name' in data &&
   KEYWORD_KINDS.some((kind) => kind === data.keyword);
 
-/** The data with its keywords replaced; the same object if there are none. */
+/** Returns the data with its user-defined keywords replaced, or the same object if it contains none. */
 function replaced<T>(data: T, other: (keyword: OwnKeyword) => object): T {
   if (typeof data !== 'object' || data === null) return data;
   if (Array.isArray(data)) {

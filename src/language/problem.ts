@@ -3,11 +3,11 @@ import type { QuantityProblem } from './quantity.js';
 
 export interface Problem {
   readonly file: string;
-  /** For a value from the command line: the setting as written; `column` is then a position in that text. */
+  /** For a value from the command line, the setting as the user wrote it. `column` is then a position in that text. */
   readonly setting?: string;
-  /** From 1. */
+  /** The line number, counted from 1. */
   readonly line: number;
-  /** From 1, in UTF-16 code units as editors count. */
+  /** The column, counted from 1 in UTF-16 code units, as editors count it. */
   readonly column: number;
   /** Path such as `clients.app.operations.read` or `faults[0].at`; empty for the whole file. */
   readonly path: string;

@@ -24,7 +24,10 @@ export type QuantityResult =
 
 /** A unit: the number written is multiplied by a power of ten and a factor. */
 interface Unit {
-  /** Applied to the digits, so that 99.9% is exactly 0.999. */
+  /**
+   * A decimal exponent. It is applied to the number's text rather than by multiplication, so that 99.9% is exactly
+   * 0.999.
+   */
   readonly ten?: number;
   readonly times?: number;
   readonly over?: number;
@@ -190,7 +193,7 @@ export function parseQuantity(
   return { ok: true, value: value === 0 ? 0 : value };
 }
 
-/** The kind in a sentence: `a duration`. */
+/** Names the kind of quantity for use in a sentence, such as `a duration`. */
 const nameOf = (kind: ReadKind): string => (kind === 'ratio' ? 'a share' : `a ${kind}`);
 
 function shown(written: string): string {

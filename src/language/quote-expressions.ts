@@ -36,8 +36,8 @@ const LONGEST_WRAPPED = 300;
 const PLAIN_ARGUMENTS = /^[\w\s.,%/=()µ+-]*$/;
 
 /**
- * Ranges of the outermost `(…)` after words. Quotes inside a value have no meaning to YAML, so `wait 'uniform(1ms,
- * 2ms)'` must be protected too.
+ * Returns the ranges of the outermost `(…)` that follow a word. Calls inside quotes are included, because YAML ignores
+ * quotes in the middle of a value such as `wait 'uniform(1ms, 2ms)'`.
  */
 function callsIn(text: string): readonly (readonly [from: number, to: number])[] {
   let open: number[] = [];
@@ -69,7 +69,7 @@ function goesOn(text: string, from: number | undefined, end: number): boolean {
   return PLAIN_ARGUMENTS.test(text.slice(from, end));
 }
 
-/** The end of the quoted text that begins at `at`, on the same line; `at` itself if it is not a quote. */
+/** Returns the end of the quoted text that begins at `at` and ends on the same line, or `at` if no quote begins there. */
 function endOfQuoted(text: string, at: number): number {
   const quote = text[at];
   if (at > 0 && !/[\s,:[{(=]/.test(text[at - 1] ?? '')) return at;

@@ -10,7 +10,7 @@ import { didYouMean, oneOf } from './suggest.js';
 interface Place {
   /** The argument's name. Messages include it, because one expression may contain several numbers. */
   readonly name?: string;
-  /** The kind of an `amount`; a duration if absent. */
+  /** The kind of quantity that an `amount` argument has. The default is a duration. */
   readonly amount?: ReadKind | undefined;
 }
 

@@ -23,7 +23,7 @@ export interface PathProblem extends FoundProblem {
   readonly path: string;
 }
 
-/** Problems are appended to `found`. */
+/** Creates a parse context that appends the problems it reports to `found`. */
 export function createParseContext(outside: Outside, found: PathProblem[]): ParseContext {
   const reportAt = (offset: number, path: string, problem: QuantityProblem): void => {
     const { expected, received, hint } = problem;
@@ -98,7 +98,10 @@ export function readFields<F extends Fields>(
   return { values: values as Values<F>, node: (key) => byKey.get(key)?.value };
 }
 
-/** The entries of a map; reports a problem if it is not one. `null` is an empty map. */
+/**
+ * Returns the entries of a mapping, and reports a problem if the node is not a mapping. `null` counts as an empty
+ * mapping.
+ */
 export function entriesOf(
   context: ParseContext,
   node: Node,
@@ -110,7 +113,7 @@ export function entriesOf(
   return [];
 }
 
-/** The items of a list; reports a problem if it is not one. `null` is an empty list. */
+/** Returns the items of a list, and reports a problem if the node is not a list. `null` counts as an empty list. */
 export function itemsOf(
   context: ParseContext,
   node: Node | undefined,

@@ -27,7 +27,7 @@ export function readVariant<T extends { readonly kind: string }>(
   what: string,
 ): Read<T> {
   return andThen(parseExpression(text), (expression) => {
-    // A bare keyword is a call without arguments.
+    // A keyword without parentheses is treated as a call without arguments.
     const call: Expression =
       expression.kind === 'word'
         ? { kind: 'call', name: expression.text, args: [], offset: expression.offset }
@@ -54,7 +54,10 @@ function readData(call: Call, keyword: Variant): Read<object> {
   return andThen(readValue(list, spec, { name }), (counts) => ok({ kind, [name]: counts }));
 }
 
-/** Prints a variant, omitting default arguments. Arguments after the second, or after an omitted one, are named. */
+/**
+ * Prints a variant, omitting default arguments. An argument is printed with its name if it follows the second argument
+ * or an omitted argument.
+ */
 export function printVariant(data: { readonly kind: string }, variants: readonly Variant[]): string {
   const keyword = variants.find(({ name }) => name === data.kind)!;
   const parts: string[] = [];
@@ -83,7 +86,7 @@ function neededArguments(data: object, keyword: Variant): ReadonlySet<string> {
   return needed;
 }
 
-/** An absent argument has its default. */
+/** Whether an argument has its default value. An absent argument counts as having its default. */
 function isDefault(value: Json | undefined, spec: ArgumentSpec): boolean {
   if (value === undefined) return true;
   const read = readDefault(spec);

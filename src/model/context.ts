@@ -62,7 +62,7 @@ export interface Disk<M extends Message> {
 
 /** Options of `ctx.measure`. */
 export interface MeasureOptions {
-  /** For a measure that is plotted against the time since an event: that time. */
+  /** The time since an event, for a measure that is plotted against that time. */
   readonly after?: Duration;
   /** The theoretical mean, which results show next to the measured mean. The last recorded value is used. */
   readonly theory?: number | undefined;

@@ -53,7 +53,7 @@ export const enqueues = defineTrait<true>('enqueues');
 
 /** Family-specific data in a request or a reply. `ctx.forward`, `ctx.relay` and `ctx.respond` pass it on. */
 export interface Meta {
-  /** If this request replays an earlier one: the earlier `operationSeed`, which is kept under every call policy. */
+  /** If this request replays an earlier request, the `operationSeed` of that request. No call policy removes it. */
   readonly operationSeed?: number;
   readonly [slot: string]: unknown;
 }

@@ -55,7 +55,10 @@ export interface Request extends Message, RequestSpec {
   readonly parent?: number | undefined;
   /** Depth of nested calls; 0 for a client's request. */
   readonly depth?: number | undefined;
-  /** Time until the deadline when it was sent, by the sender's clock; `undefined` without a deadline. */
+  /**
+   * The time that remained until the deadline when the request was sent, by the sender's clock. It is `undefined` if
+   * there is no deadline.
+   */
   readonly left?: Duration | undefined;
   /** The deadline, by the receiver's clock. */
   readonly until?: Instant | undefined;
@@ -85,7 +88,7 @@ export interface Reply extends Message {
   readonly failure?: Failure | undefined;
   readonly meta?: Meta | undefined;
   readonly to?: NodeId | undefined;
-  /** With a redirect: an update for the client's `router`. */
+  /** In a redirect, routing information that updates the client's `router`. */
   readonly news?: Json | undefined;
   /** Tokens that the session sends along with its next requests. */
   readonly tokens?: Readonly<Record<string, Json>> | undefined;

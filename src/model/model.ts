@@ -94,7 +94,7 @@ export type Queue<P extends ParamsSpec = ParamsSpec> =
       /** The parameter that lists operations, most urgent first. */
       readonly priorities?: keyof P & string;
       readonly next?: keyof P & string;
-      /** Parameters for retries when the queue is full: how often, and after how long. */
+      /** The parameters that set the number of retries when the queue is full, and the delay before each retry. */
       readonly retries?: keyof P & string;
       readonly retryAfter?: keyof P & string;
       /** The parameter that determines whether the caller receives a response. */
@@ -125,7 +125,10 @@ export type Spread =
   /** Sends copies to `of` random nodes, or to all if there are fewer, and waits for every response. */
   | { readonly kind: 'last'; readonly of: number };
 
-/** A node group named by a parameter of the kind `nodes`. `isOwn` is true if the parameter names its own group. */
+/**
+ * A node group named by a parameter of the kind `nodes`. `isOwn` is true if this is the group that the parameter
+ * belongs to.
+ */
 export interface NamedGroup {
   readonly name: string;
   /** The number of nodes, or `undefined` if the count in the scenario file is invalid. */
@@ -257,7 +260,7 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   >;
   /** The router that clients start with; without it, clients cannot use `balance: by-key`. */
   readonly router?: (group: Pick<Context<T>, 'params' | 'members' | 'name'>) => Router;
-  /** The assumptions under which its guarantees hold; hunts respect them. */
+  /** Returns the assumptions under which the model's guarantees hold. Hunts generate no faults that violate them. */
   readonly assumes?: (params: SettingsOf<P>) => Assumptions;
   /** Administrative requests that a hunt may send. */
   readonly admin?: readonly AdminRequest[];

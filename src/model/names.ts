@@ -22,13 +22,13 @@ export interface ModelTypes {
   readonly state: unknown;
   /** The messages that the model handles, including timers and sync completions. The default is `Request`. */
   readonly messages?: Message;
-  /** Messages that it sends to other models and does not handle. */
+  /** The messages that the model sends to other models but does not handle itself. */
   readonly sends?: Message;
   readonly measures?: string;
   readonly resources?: string;
-  /** Names of its `sometimes` conditions. */
+  /** The names of the model's `sometimes` conditions. */
   readonly conditions?: string;
-  /** Names of its invariants. */
+  /** The names of the model's invariants. */
   readonly rules?: string;
 }
 

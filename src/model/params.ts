@@ -9,7 +9,10 @@ import type { CallResult, NodeId, RequestSpec } from './message.js';
 import type { Callee } from './policy.js';
 import type { Process } from './process.js';
 
-/** The definition of one parameter. The field `none` is set by {@link orNone}. */
+/**
+ * The definition of one parameter. The field `none` is set by {@link orNone}, and is the value that turns the feature
+ * off.
+ */
 export type ParamSpec = KindSpec & { readonly none?: number };
 
 type KindSpec =
@@ -64,7 +67,10 @@ export type ParamCondition = readonly (string | boolean)[] | { readonly above: n
 /** Conditions by parameter, which must all hold. */
 export type ParamConditions<P> = { readonly [K in keyof P]?: ParamCondition };
 
-/** Maps a parameter to the conditions under which it has an effect. In a list of alternatives, one must hold. */
+/**
+ * Maps a parameter to the conditions under which it has an effect. If a list of alternatives is given, at least one
+ * alternative must hold.
+ */
 export type AppliesWhen<P> = { readonly [K in keyof P]?: ParamConditions<P> | readonly ParamConditions<P>[] };
 
 /** A problem that `checkParams` finds. `problem` is what was expected of `param`. */

@@ -38,8 +38,9 @@ export interface Policy {
 }
 
 /**
- * Which unsuccessful attempts are retried. `any` retries all of them. `failed` retries only attempts that certainly had
- * no effect. `safe` retries those, and also all reads. A `no` is a normal response and is never retried.
+ * Which unsuccessful attempts are retried. `any` retries every unsuccessful attempt. `failed` retries only attempts
+ * that certainly had no effect. `safe` is like `failed`, but also retries all reads. A `no` is a normal response and is
+ * never retried.
  */
 export type RetryRule = 'any' | 'safe' | 'failed' | RetryOn;
 
@@ -134,7 +135,7 @@ export type Hedge =
   | { readonly kind: 'none' }
   /** `onFailure`: a retryable failure starts the next request immediately, and any other failure ends the call. */
   | { readonly kind: 'after'; readonly delay: Duration; readonly most: number; readonly onFailure?: boolean }
-  /** The delay is a percentile of the `last` most recent latencies. Hedging starts once that many are known. */
+  /** The delay is a percentile of the `last` most recent latencies. Hedging starts once `last` latencies are known. */
   | { readonly kind: 'percentile'; readonly quantile: number; readonly last: number; readonly most: number };
 
 /**

@@ -33,7 +33,7 @@ export type Wait =
       readonly options: WorkOptions | undefined;
     }
   | { readonly kind: 'acquire'; readonly resource: string; readonly options: WorkOptions | undefined }
-  /** Several concurrent processes: all of them, or until `need` return `ok`. */
+  /** Runs several processes concurrently, and waits for all of them or until `need` of them return `ok`. */
   | {
       readonly kind: 'together';
       readonly work: readonly Process<CallResult>[];

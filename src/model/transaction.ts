@@ -20,7 +20,10 @@ export type Access = readonly [
   value: Json,
 ];
 
-/** Announces an `r-for-update` after a scan: with `update` if the row exists, and with `insert` if it does not. */
+/**
+ * Announces that an `r-for-update` will follow a scan. With `update` it follows if the row exists, and with `insert` if
+ * the row does not exist.
+ */
 export type ScanPurpose = 'update' | 'insert';
 
 /** A bound on the sum of the values that the transaction last saw for these keys. If violated, respond with `ctx.no`. */

@@ -16,7 +16,7 @@ export type Choice =
   | { readonly ok: true; readonly settings: readonly Entry[] }
   | { readonly ok: false; readonly problem: FoundProblem };
 
-/** The settings of an alternative; `undefined` if the file has no alternatives under this key. */
+/** Returns the settings of a named alternative, or `undefined` if the file has no alternatives under this key. */
 export function chosenAlternative(root: Node, word: string, name: Node): Choice | undefined {
   const alternatives = entryOf(entryOf(root, 'sweep'), word);
   if (alternatives?.kind !== 'map') return undefined;
@@ -34,7 +34,7 @@ export function chosenAlternative(root: Node, word: string, name: Node): Choice 
 export const settingsOf = (alternative: Node): readonly Entry[] =>
   alternative.kind === 'map' ? alternative.entries : [];
 
-/** Whether the node can be an alternative. An empty one leaves the file unchanged. */
+/** Whether the YAML node can be an alternative. An empty alternative leaves the file unchanged. */
 export const isAlternative = (node: Node): boolean => node.kind === 'map' || isNull(node);
 
 const entryOf = (node: Node | undefined, key: string): Node | undefined =>

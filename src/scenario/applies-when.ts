@@ -11,7 +11,7 @@ export interface UnusedParam {
   readonly causes: readonly string[];
 }
 
-/** `settings` must be complete. */
+/** Returns the parameters that have no effect. `settings` must contain a value for every parameter. */
 export function unusedParams(
   { appliesWhen = {} }: AnyModel,
   settings: Readonly<Record<string, ParamSetting>>,

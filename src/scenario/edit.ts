@@ -26,7 +26,7 @@ export function upgraded(text: string, renames: readonly Rename[], models: Model
 function dataOf(node: Node): unknown {
   if (node.kind === 'list') return node.items.map(dataOf);
   if (node.kind === 'scalar') return node.value;
-  // The seeds 007 and 7 differ.
+  // Keep the seed as it was written, because the seeds 007 and 7 are different.
   return Object.fromEntries(
     node.entries.map(({ key, value }) => [
       key,

@@ -187,7 +187,7 @@ function sweepWith(families: readonly Family[]): z.ZodType {
   return sweepResult.extend({ points: list(points.description!, point) }).describe(sweepResult.description!);
 }
 
-/** Several results contain a system, which is published once. */
+/** Converts a result type to its published schema. The `system` object, which several results contain, is defined only once. */
 function published(definition: z.ZodType): Schema {
   const { $schema: _, ...schema } = z.toJSONSchema(definition, {
     override({ jsonSchema: { properties } }) {
@@ -283,7 +283,7 @@ function operations(): Schema {
   };
 }
 
-/** The valid parameters depend on the model. */
+/** Builds the schema of a node group, whose valid parameters depend on its model. */
 function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
   const model: Schema = {
     description:

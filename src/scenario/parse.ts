@@ -46,9 +46,9 @@ export interface ParseOptions {
   readonly families: readonly Family[];
   /** Deprecated names that are still accepted. */
   readonly renames?: readonly Rename[];
-  /** Valid names for `report:`; any if omitted. */
+  /** The chart names that are valid under `report:`. If omitted, any name is valid. */
   readonly charts?: readonly string[];
-  /** Applied to the document before it is read. The file's own `sweep` is then ignored. */
+  /** Settings to apply to the document before it is read. If there are any, the file's own `sweep` is ignored. */
   readonly settings?: readonly Setting[];
   /** Paths that the caller has changed in the text. Settings that lose their effect as a result are not errors. */
   readonly varied?: readonly string[] | undefined;
@@ -108,7 +108,7 @@ export function parseScenario(
   return { ok: true, scenario, sweep, hunt, warnings: warningsOf(text, placed, file, context.used) };
 }
 
-/** Also collects the former names that the values of `sweep` and `hunt.vary` use. */
+/** A parse context that also collects the deprecated names used in the values of `sweep` and `hunt.vary`. */
 type FileContext = ScenarioContext & { readonly used: FormerName[] };
 
 const currentPathIn = (root: Node, path: string, { renames = [], models }: ParseOptions): string =>
@@ -229,7 +229,7 @@ function readSeed(context: ScenarioContext, node: Node | undefined): string {
   if (node.kind === 'scalar' && typeof node.value === 'string' && node.text !== '') return node.text;
   if (node.kind === 'scalar' && typeof node.value === 'number' && /^[+-]?\d+$/.test(node.text))
     return node.text;
-  // Values of other types were reported already.
+  // Fall back to the default seed. A value of the wrong type has already been reported.
   if (node.kind !== 'scalar' || typeof node.value === 'boolean') return '1';
   const hint = typeof node.value === 'number' ? `put quotes around it: "${node.text}"` : undefined;
   const expected = 'a string or an integer';

@@ -9,7 +9,10 @@ import type { NodeGroup } from './scenario.js';
 /** The size of a group; `undefined` if unknown. */
 export type CountOf = (group: string) => number | undefined;
 
-/** Scripts and transaction restarts repeat operations even if the policy has no retries. */
+/**
+ * Describes how clients use their policy. Scripts and transaction restarts repeat operations even if the policy has no
+ * retries.
+ */
 export const usageByClients = (
   {
     target = '',
@@ -23,7 +26,10 @@ export const usageByClients = (
   timeout: CLIENT_DEFAULTS.timeout,
 });
 
-/** A parameter may list several groups that form one callee. A custom model may set `attempts` in its code. */
+/**
+ * Describes how nodes use their policy. Several groups in one parameter form a single callee, and a custom model may
+ * set `attempts` in its code.
+ */
 export function usageByNodes(
   { model, params }: Pick<NodeGroup, 'model' | 'params'>,
   callee: string,

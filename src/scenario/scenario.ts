@@ -30,7 +30,7 @@ import type { Varied } from './vary.js';
 export interface Scenario {
   /** Paths of the user's modules, each of which exports a family or a keyword. */
   readonly plugins: readonly string[];
-  /** The families that it was parsed with: the built-in ones, then those of `plugins`. */
+  /** The families that the scenario was parsed with: first the built-in families, then the families from `plugins`. */
   readonly families: readonly Family[];
   readonly name: string;
   readonly question: string;
@@ -48,7 +48,7 @@ export interface Scenario {
   readonly expect: readonly Expectation[];
   /** Expectations that are evaluated and reported, but not required. */
   readonly observe: readonly Expectation[];
-  /** Names of the charts to draw; all applicable ones if empty. */
+  /** The names of the charts to draw. If the list is empty, all applicable charts are drawn. */
   readonly report: readonly string[];
   /** Maximum number of events; a run that exceeds it is inconclusive. */
   readonly maxEvents: number;
@@ -57,7 +57,7 @@ export interface Scenario {
 /** The parts of a family, as `defineFamily` returns them. Worker threads refer to a family by its name. */
 export interface Family extends OwnKeyword {
   readonly models: readonly AnyModel[];
-  /** Its distributions, arrival processes, key choices, steps, faults and expectations. */
+  /** The family's distributions, arrival processes, key distributions, steps, faults and expectations. */
   readonly keywords: readonly OwnKeyword[];
   readonly observers: readonly FamilyObserver[];
   readonly predictions: readonly Predictor[];
@@ -93,7 +93,7 @@ export interface DatasetRun {
 
 /** Plain data that a family derives from runs for its charts. Define either `collect` and `merge`, or `detail`. */
 export interface Dataset<Data = unknown, OfRun = unknown> {
-  /** Its key in the data of a report and in the points of a sweep. */
+  /** The dataset's key in the data of a report and in the points of a sweep. */
   readonly name: string;
   /** The recordings that the dataset reads. They are made if `report` names one of its charts or an expectation needs them. */
   readonly needs?: readonly Recording[];
@@ -103,7 +103,7 @@ export interface Dataset<Data = unknown, OfRun = unknown> {
   merge?(runs: readonly OfRun[], scenario: Scenario, metrics: Metrics): Data | undefined;
   /** Describes only the run that the report shows. Sweeps have no such run. */
   detail?(run: DatasetRun): Data | undefined;
-  /** A table for the report and the terminal. `seed`: the run that is shown. */
+  /** Builds a table for the report and the terminal. `seed` identifies the run that the report shows. */
   table?(data: Data, seed: string): DataTable;
   /** Files for the result folder, by relative path, about the run that is shown. A long text may come in parts. */
   files?(run: DatasetRun): Iterable<readonly [path: string, content: string | Iterable<string>]>;
@@ -124,9 +124,12 @@ export type Predictor = (
 /** How the end of the warm-up is determined: stated, or by pilot runs. */
 export type WarmUpBy =
   | { readonly kind: 'time' }
-  /** After this many operations of all clients, or jobs at all resources if there are no clients. */
+  /** The warm-up ends after `count` client operations in total. Without clients, jobs at all resources are counted. */
   | { readonly kind: 'operations'; readonly count: number; readonly found: WarmUpFound }
-  /** Where MSER-5 truncates the latencies, or the response times at resources if there are no clients. */
+  /**
+   * The warm-up ends at the MSER-5 truncation point of the latencies. Without clients, response times at resources are
+   * used.
+   */
   | { readonly kind: 'mser-5'; readonly found: WarmUpFound };
 
 /** Result of the pilot runs; `late`: the warm-up ends in the second half of the run or not at all. */
@@ -141,7 +144,7 @@ export type ParamSetting =
   | boolean
   | string
   | { readonly distribution: Distribution }
-  /** A delay per operation; `other` is for all that are not named. */
+  /** A delay for each operation. `other` applies to all operations that are not named. */
   | {
       readonly delays: readonly { readonly operation: string; readonly distribution: Distribution }[];
       readonly other: Distribution;
@@ -149,11 +152,11 @@ export type ParamSetting =
   | { readonly nodes: readonly string[] }
   | { readonly routes: readonly { readonly group: string; readonly share: number }[] }
   | { readonly names: readonly string[] }
-  /** By operation. */
+  /** The steps for each operation. */
   | { readonly steps: readonly OperationSteps[] }
   | { readonly list: readonly string[] }
   | { readonly counts: readonly number[] }
-  /** In ns, ascending. */
+  /** A list of durations in ns, in ascending order. */
   | { readonly durations: readonly number[] };
 
 export interface NodeGroup {
@@ -206,14 +209,15 @@ export interface Hunting {
   readonly network: boolean;
   /** Whether to randomise the number of clients, their arrivals, operations, keys, retries and balancing. */
   readonly workload: boolean;
-  /** Paths of varied values, in the notation of settings; for a range, both ends. */
+  /** The paths whose values are varied, with the values in the notation of `--set`. A range is stored as its two ends. */
   readonly vary: readonly {
     readonly path: string;
     readonly values: readonly string[];
     readonly range?: Varied;
   }[];
   /**
-   * The liveness bound. After the phase with faults, a majority is healed, and an operation must then succeed this often.
+   * The liveness bound. After the phase with faults, a majority of the nodes is healed, and from then on an operation
+   * must succeed at least once in each period of this length.
    */
   readonly progress: Duration | undefined;
   /** Conditions that some seed must reach, such as `db: a snapshot is installed during partition`. */

@@ -18,7 +18,7 @@ export interface Setting {
   readonly path: string;
   /** In the notation of scenario files. */
   readonly value: string;
-  /** What the user wrote before the path; default `--set `. */
+  /** The text that the user wrote before the path. The default is `--set `. */
   readonly before?: string;
   /** Whether to take the value as a string without parsing it. Messages then show `before` and the value, but no path. */
   readonly literal?: boolean;
@@ -68,7 +68,7 @@ export function applySettings(root: Node, settings: readonly Setting[], length: 
   return { root: changed, problems, placed };
 }
 
-/** Parses the value as a document with its offset; or returns the problems. */
+/** Parses a setting's value as a YAML document that starts at `offset`. Returns the problems if it is invalid. */
 function readValue({ path, value }: Setting, offset: number): Node | SettingProblem[] {
   if (value.trim() === '')
     return [{ path, offset, expected: 'a value', received: 'nothing', hint: undefined }];
@@ -137,7 +137,10 @@ interface Step {
   readonly offset: number;
 }
 
-/** The document with another value at a path, or with the settings of an alternative; or the problems. */
+/**
+ * Returns the document with a new value at a path, or with the settings of a named alternative applied. Returns the
+ * problems if that fails.
+ */
 export function put(root: Node, path: string, value: Node, offset: number): Node | SettingProblem[] {
   const choice = chosenAlternative(root, path, value);
   if (choice === undefined) return putValue(root, path, value, offset);
@@ -231,7 +234,7 @@ function putItem(
 ): Node | SettingProblem[] {
   const { length } = node.items;
   const index = /^\d{1,6}$/.test(step.key) ? Number(step.key) : Number.NaN;
-  // The index after the last one appends an item.
+  // An index equal to the list's length appends an item.
   const fits = index < length || (index === length && rest.length === 0);
   if (!fits) {
     const known = length === 0 ? 'nothing, as the list is empty' : `an item: ${range(length)}`;

@@ -18,7 +18,7 @@ export interface ModuleFile {
 export interface ModelFiles {
   /** Each module exports exactly one model, and is listed with the path that the scenario uses. */
   readonly own: readonly ModuleFile[];
-  /** Each exports a family or a keyword. */
+  /** The plugin modules, each of which exports a family or a keyword. */
   readonly plugins: readonly ModuleFile[];
 }
 

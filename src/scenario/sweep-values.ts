@@ -22,13 +22,15 @@ const KINDS: readonly QuantityKind[] = ['duration', 'rate', 'ratio', 'size', 'ba
 
 /** A number with an optional unit. */
 export const NUMBER = String.raw`([+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?)([A-Za-z\u00b5\u03bc%]*(?:\/[A-Za-z]+)?)`;
-/** The same at the start of a range, where the dots of `1..16` must not become part of the number. */
+/**
+ * A number with an optional unit at the start of a range, where the dots of `1..16` must not become part of the number.
+ */
 export const FROM = String.raw`([+-]?(?:\d+(?:\.\d+)?|\.\d+)(?:e[+-]?\d+)?)([A-Za-z\u00b5\u03bc%]*(?:\/[A-Za-z]+)?)`;
 const RANGE = new RegExp(String.raw`${FROM}\s*\.\.\s*${NUMBER}(?:\s*:\s*([^\s,()[\]{}]+)(\s*log\b)?)?`);
 const HALF_A_RANGE = /(?<=\d[A-Za-zµμ%/]*)\.\.(?![./\w])|(?<![./\w)])\.\.(?=\d)/;
 const STEPS = /^(\d{1,9})(log)?$/;
 
-/** Parses the values; at least one. */
+/** Parses the values of a sweep. There must be at least one value. */
 export function parseValues(text: string): Read<readonly string[]> {
   const values: string[] = [];
   for (const { text: part, offset } of partsOf(text)) {
@@ -108,7 +110,7 @@ export function endsOf(match: RegExpExecArray): readonly [string, string, string
   return [String(expandSuffix(from + fromUnit)), '', String(expandSuffix(to + toUnit)), ''];
 }
 
-/** The number of `unit` in one `other`; `undefined` if they measure different quantities. */
+/** Returns how many `unit` make up one `other`, or `undefined` if the two units measure different quantities. */
 export function ratioOf(other: string, unit: string): number | undefined {
   if (other === unit) return 1;
   for (const kind of KINDS) {

@@ -48,7 +48,7 @@ export function sweptNumbers(values: readonly string[]): SweptNumbers {
   return inOneUnit(found.map((numbers) => numbers[position]!)) ?? words;
 }
 
-/** The numbers in one unit, if all are of one kind; zeros need no unit. */
+/** Converts the numbers to one unit, provided that they are all the same kind of quantity. Zeros need no unit. */
 function inOneUnit(texts: readonly string[]): SweptNumbers | undefined {
   const plain = texts.map((text) => Number(expandSuffix(text)));
   if (plain.every((number) => Number.isFinite(number))) {

@@ -176,7 +176,10 @@ function renameKeys(pass: Pass, node: Node, path: string, known: readonly KeyRen
   return { ...node, entries: [...byName.values()].map(({ entry }) => entry) };
 }
 
-/** Replaces a name in every text below the node. `before` and `after` are patterns that consume no characters. */
+/**
+ * Replaces a name in every string below the node. `before` and `after` are lookbehind and lookahead patterns that
+ * consume no characters.
+ */
 function replace(
   pass: Pass,
   node: Node,

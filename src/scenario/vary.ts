@@ -3,9 +3,9 @@
  *
  *     nodes.server.params.servers                       whole numbers, from 1
  *     nodes.server.params.servers=1..20
- *     clients.users.arrivals                            the rate in poisson(800/s), around it
- *     clients.users.arrivals=100/s..2000/s              the same from 100/s to 2000/s
- *     nodes.db.params.delay=uniform(1ms, 2ms..20ms)     the second one of two
+ *     clients.users.arrivals                            the rate in poisson(800/s), around its current value
+ *     clients.users.arrivals=100/s..2000/s              that rate, from 100/s to 2000/s
+ *     nodes.db.params.delay=uniform(1ms, 2ms..20ms)     the second of two numbers
  */
 import { fail, ok } from '../language/expression.js';
 import { expandSuffix } from '../language/large-number.js';
@@ -20,7 +20,7 @@ export interface Varied {
   readonly to: number;
   /** Whether only whole numbers are allowed. */
   readonly whole: boolean;
-  /** Whether the range is a default, because the user gave none. */
+  /** Whether the range is the default range, because the user did not specify a range. */
   readonly open: boolean;
   /** The text around the number, including its unit. */
   readonly before: string;
@@ -99,7 +99,7 @@ export const scaled = (value: string, kind: QuantityKind, factor: number): strin
     unit !== '' && parseQuantity(kind, text).ok ? `${written(factor * Number(digits))}${unit}` : text,
   );
 
-/** The text around the only number in a value. */
+/** Returns the text before and after the number in a value that contains exactly one number. */
 function placeIn(value = ''): readonly [before: string, after: string] | undefined {
   const [one, second] = numbersIn(value);
   return one === undefined || second !== undefined

@@ -47,7 +47,7 @@ const closed: Keyword = {
   example: 'closed(think=10ms)',
 };
 
-/** In the order of the documentation. */
+/** The arrival processes, in the order in which the documentation lists them. */
 export const ARRIVALS: readonly Keyword[] = [...SINGLE, closed, ...OTHERS];
 
 export function parseArrivals(text: string, context: Outside): Read<Arrivals> {
@@ -98,7 +98,7 @@ export function printArrivals(arrivals: Arrivals): string {
   return keyword.print(data);
 }
 
-/** The instants of open-loop arrivals. The first call takes the instant at which the clients start. */
+/** Returns a generator of open-loop arrival times. Its first call takes the time at which the clients start. */
 export function openLoop(arrivals: Exclude<Arrivals, Closed>, draw: Stream): NextArrival {
   if (arrivals.kind === 'batches') return inBatches(openLoop(arrivals.of, draw), arrivals.size, draw);
   const single = SINGLE.find(({ name }) => name === arrivals.kind);

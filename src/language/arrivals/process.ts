@@ -7,7 +7,7 @@ import type { Keyword } from '../keyword.js';
 import type { Outside } from '../outside.js';
 import type { Read } from '../problem.js';
 
-/** The arrival after one at `previous`, or `undefined` if there is none. */
+/** Returns the time of the next arrival after the arrival at `previous`, or `undefined` if there are no more arrivals. */
 export type NextArrival = (previous: Instant) => Instant | undefined;
 
 interface Process<A extends { readonly kind: string }> extends Keyword {

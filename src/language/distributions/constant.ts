@@ -12,7 +12,7 @@ const keyword = plainKeyword<Constant>({
   law: ({ value }) => constantLaw(value),
 });
 
-/** Prints as the value alone, without a name. */
+/** The constant distribution. It is printed as its value alone, without a keyword. */
 export const constant = {
   ...keyword,
   print: ({ value }: Constant, text: (value: number) => string) => text(value),

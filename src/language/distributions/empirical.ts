@@ -52,7 +52,7 @@ function empiricalLaw(samples: readonly number[]): Law {
   };
 }
 
-/** The last index whose value is at most x; values[0] <= x. */
+/** Returns the last index whose value is at most x. Requires values[0] <= x. */
 function lastAtMost(values: Float64Array, x: number): number {
   let low = 0;
   let high = values.length - 1;

@@ -10,7 +10,7 @@ import { plainKeyword } from './keyword.js';
 import type { Law } from './law.js';
 import type { Erlang } from './types.js';
 
-/** With more phases the distribution is practically a constant. */
+/** The maximum number of phases. With more phases, the distribution is practically a constant. */
 const PHASES_MAX = 1000;
 
 export const erlang = plainKeyword<Erlang>({

@@ -12,7 +12,9 @@ export const exponential = plainKeyword<Exponential>({
   law: ({ mean }) => exponentialLaw(mean),
 });
 
-/** A uniform u is a multiple of 2^-53, so 1 - u is exact and needs no log1p. */
+/**
+ * Compiles an exponential distribution. A uniform u is a multiple of 2^-53, so 1 - u is exact and log1p is not needed.
+ */
 export function exponentialLaw(mean: number): Law {
   return {
     quantile: (u) => 0 - mean * log(1 - u),

@@ -1,5 +1,5 @@
 /**
- * Distributions as data, and what is computed from them. One file per distribution.
+ * Represents distributions as data, and computes their quantiles and moments. Each distribution has its own file.
  *
  * Every sample, even of a constant, is computed by inversion, X = F^-1(U), from exactly one uniform random number. Two
  * variants that use the same stream therefore stay synchronised, and a larger U never produces a smaller sample. Common
@@ -33,7 +33,7 @@ export type { AnyKeyword, Distribution } from './types.js';
 /** Converts a distribution in nanoseconds (as in files) to seconds (as in `theory/`). */
 export const inSeconds = (d: Distribution): Distribution => dividedBy(d, 1e9);
 
-/** In the order of the documentation. `shifted` is not listed, because it is written as a sum. */
+/** The distributions, in the order of the documentation. `shifted` is not listed, because it is written as a sum. */
 export const DISTRIBUTIONS: readonly AnyKeyword[] = [
   constant,
   uniform,
@@ -67,7 +67,7 @@ export const variance = (d: Distribution): number => lawOf(d).variance;
 /** Mean; `Infinity` where it does not exist. */
 export const mean = (d: Distribution): number => lawOf(d).mean;
 
-/** `uniform(150ms, 300ms)`; a constant prints as its value alone. */
+/** Prints a distribution, such as `uniform(150ms, 300ms)`. A constant is printed as its value alone. */
 export function printDistribution(d: Distribution, of: 'duration' | 'ratio' = 'duration'): string {
   const [keyword, data] = keywordOf(ALL, d);
   return keyword.print(

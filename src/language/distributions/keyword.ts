@@ -12,7 +12,7 @@ interface Plain<D extends { readonly kind: string }> {
   readonly name: D['kind'];
   readonly about: string;
   readonly example: string;
-  /** In their positional order. */
+  /** The distribution's arguments, in positional order. */
   readonly arguments: Readonly<Record<Exclude<keyof D, 'kind'>, ArgumentSpec>>;
   /** Whether to print `name=value`. */
   readonly named?: true;

@@ -1,6 +1,9 @@
 /** A compiled distribution. */
 export interface Law {
-  /** For u in [0, 1) the least x with P(X <= x) >= u; at u = 0 the infimum. Never decreasing in u. */
+  /**
+   * For u in [0, 1), returns the least x with P(X <= x) >= u, or the infimum if u = 0. The result never decreases as u
+   * grows.
+   */
   quantile(u: number): number;
   /** Replaces each u in the array by its quantile. Define it if a batch is faster than separate calls. */
   quantiles?(batch: number[]): void;

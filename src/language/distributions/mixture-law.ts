@@ -3,7 +3,7 @@ import { invariant } from '../../kernel/invariant.js';
 import { invertNumerically } from './inversion.js';
 import type { Law } from './law.js';
 
-/** Weights are relative; their sum is positive. */
+/** Compiles a mixture. The weights are relative, and their sum must be positive. */
 export function mixtureLaw(branches: readonly { readonly weight: number; readonly of: Law }[]): Law {
   const live = branches.filter((branch) => branch.weight > 0);
   invariant(live.length > 0, 'a mixture has a branch of positive weight');

@@ -1,5 +1,6 @@
 /**
- * The data of distributions, and the interface that defines one. They refer to each other because distributions nest.
+ * The data types of distributions, and the interface that defines a distribution. They refer to each other because
+ * distributions can be nested.
  *
  * Values are numbers >= 0 without a unit: durations in ns, ratios, or seconds in `theory/`.
  */

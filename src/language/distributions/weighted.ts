@@ -8,7 +8,7 @@ import { notation } from '../quantity-format.js';
 export const WEIGHT_TOLERANCE = 1e-9;
 const BRANCHES_MAX = 64;
 
-/** Reads weighted arguments; an error if the weights do not sum to 100 %. */
+/** Reads weighted arguments, and returns an error if the weights do not sum to 100 %. */
 export function readWeighted<T>(
   call: Call,
   example: string,

@@ -15,7 +15,10 @@ export interface TraceKeys {
   readonly count: number;
   /** The key numbers, separated by commas. A string is cheap to copy and to compare. */
   readonly sequence: string;
-  /** The name of each number, as a JSON list; absent if the numbers are final. See {@link numberedTogether}. */
+  /**
+   * A JSON list with the key name for each number. It is absent once the numbers are final. See {@link
+   * numberedTogether}.
+   */
   readonly names?: string;
 }
 
@@ -23,7 +26,7 @@ export interface Excerpt {
   readonly path: string;
   /** How many requests to read at most. */
   readonly requests: number;
-  /** The column of the keys, from 1; 0 to detect it. */
+  /** The column that contains the keys, counted from 1. With 0, the column is detected automatically. */
   readonly column: number;
 }
 

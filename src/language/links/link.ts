@@ -45,7 +45,7 @@ export const linkFields = (outside: Outside) => ({
 
 type Loose<F extends Readonly<Record<string, z.ZodType>>> = { readonly [K in keyof F]: z.ZodOptional<F[K]> };
 
-/** The same fields, all optional. */
+/** The fields of a link, with every field optional. */
 export const optionalLinkFields = (outside: Outside): Loose<ReturnType<typeof linkFields>> =>
   Object.fromEntries(
     Object.entries(linkFields(outside)).map(([key, field]) => [key, field.optional()]),

@@ -14,7 +14,7 @@ import { type Expression, fail, ok, parseExpression, show } from '../expression.
 import type { Keyword } from '../keyword.js';
 import type { Read } from '../problem.js';
 
-/** Resolved at the time of use, so that `leader(db)` is the leader at that time. */
+/** A selector is resolved each time it is used, so `leader(db)` matches whichever node is the leader at that time. */
 export type Selector =
   | { readonly kind: 'all' }
   | { readonly kind: 'group'; readonly group: string }

@@ -7,7 +7,10 @@ import { Ranking } from './ranking.js';
 /** The latency assumed for a server that has outstanding requests but has never responded. */
 const UNKNOWN_LATENCY: Duration = 1000 * SECOND;
 
-/** Least connections, as in HAProxy. Idle servers come first, whatever their weight. Ties go to the longest waiting. */
+/**
+ * Least connections, as in HAProxy. Idle servers come first, whatever their weight. In a tie, the server that has
+ * waited longest wins.
+ */
 export function leastConnections<S extends Candidate>(servers: readonly S[]): Picker<S> {
   const ranking = new Ranking(servers.length);
   const rank = ({ index, load, weight }: S): void => {

@@ -15,7 +15,9 @@ export interface Candidate {
 
 /** A balancing algorithm. The caller updates the servers' weights and loads, and reports each change to the picker. */
 export interface Picker<S extends Candidate> {
-  /** One of the allowed servers, or `undefined`. A server with weight 0 is never allowed. */
+  /**
+   * Picks one of the allowed servers, or returns `undefined` if there is none. A server with weight 0 is never picked.
+   */
   pick(allowed: (server: S) => boolean): S | undefined;
   weightChanged?(server: S, before: number): void;
   loadChanged?(server: S): void;

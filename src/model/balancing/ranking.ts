@@ -14,13 +14,13 @@ interface Bucket {
 export const NO_SERVER = -1;
 
 export class Ranking {
-  /** In ascending order of keys; no bucket is empty. */
+  /** The buckets in ascending order of their keys. No bucket is empty. */
   private readonly buckets: Bucket[] = [];
   private readonly bucketOf: (Bucket | undefined)[];
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
 
-  /** For servers with the indices 0 to `size` - 1. */
+  /** Creates a ranking for servers with the indices 0 to `size` - 1. */
   constructor(size: number) {
     this.bucketOf = new Array(size).fill(undefined);
     this.next = new Int32Array(size);

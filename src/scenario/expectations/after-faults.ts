@@ -1,4 +1,7 @@
-/** Expectations about clients after the last fault: operations succeed again, and as fast as without faults. */
+/**
+ * Expectations about clients after the last fault has ended: their operations succeed again, and are as fast as without
+ * faults.
+ */
 import { evaluateProgress } from '../../analysis/check/progress.js';
 import { evaluateRecovery } from '../../analysis/check/recovery.js';
 import type { Duration } from '../../kernel/time.js';

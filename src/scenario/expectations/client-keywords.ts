@@ -17,7 +17,7 @@ export function withoutHistory({ name, target }: Group, groups: Groups): Misuse 
   );
 }
 
-/** For expectations that other clients cannot violate: requires only the group's own history. */
+/** Requires a history of this client group only. Used for expectations that other client groups cannot violate. */
 export const withoutOwnHistory = ({ name, history }: Group): Misuse | undefined =>
   history === false
     ? {

@@ -1,7 +1,7 @@
 /** Comparison of values with a bound. */
 export interface Compared {
   readonly comparison: '<' | '<=' | '>' | '>=';
-  /** In the value's unit: ns, ratio, count or per second. */
+  /** The bound, in the unit of the value: ns, a ratio, a count or a rate per second. */
   readonly bound: number;
 }
 

@@ -37,7 +37,7 @@ import { staleness } from './staleness.js';
 // biome-ignore lint/suspicious/noExplicitAny: each keyword has a different data type.
 export type AnyExpectation = ExpectationKeyword<any>;
 
-/** In the order of the documentation. */
+/** The built-in expectations, in the order in which the documentation lists them. */
 const BUILT_IN = [
   linearizable,
   invariant,
@@ -149,7 +149,8 @@ export function evaluate(expectation: Expectation, evidence: Evidence): Evaluati
 }
 
 /**
- * Whether the expectation is a bound on a metric. Bounds are evaluated on all runs together, others on each run.
+ * Whether the expectation is a bound on a metric. Bounds are evaluated on all runs together, and other expectations on
+ * each run separately.
  */
 export const isMetric = (expectation: Expectation): expectation is Bound | Measured =>
   expectation.kind === 'bound' || expectation.kind === 'measured';

@@ -8,7 +8,7 @@ import type { Evidence, ExpectationData, ExpectationKeyword } from './keyword.js
 export interface Invariant extends ExpectationData {
   readonly kind: 'invariant';
   readonly group: string;
-  /** Name of one rule; all rules if `undefined`. */
+  /** The name of the rule to check. If `undefined`, all rules are checked. */
   readonly rule: string | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** Expectations about the isolation of transactions: one for each level, `shows` and `never-shows`. */
+/**
+ * Expectations about the isolation of transactions: an expectation for each isolation level, plus `shows` and
+ * `never-shows`.
+ */
 
 import { evaluation } from '../../analysis/check/evaluation.js';
 import { evaluateAbsence, evaluateLevel } from '../../analysis/check/isolation.js';

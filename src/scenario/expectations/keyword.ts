@@ -27,7 +27,7 @@ export interface Evidence {
     ConvergenceEvidence['record'] &
     RecoveryEvidence['record'];
   readonly disturbance?: RecoveryEvidence['disturbance'];
-  /** Empty in hunts, which do not evaluate performance. */
+  /** The metrics of the run. They are empty in hunts, which do not evaluate performance. */
   readonly metrics: Metrics;
   readonly linearizable: LinearizabilityCheck;
 }

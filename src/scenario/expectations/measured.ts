@@ -46,7 +46,7 @@ export interface Measured extends Compared {
 
 const FORMATS = { duration: formatDuration, ratio: formatRatio, count: formatNumber };
 
-/** Values of the measure. */
+/** Returns the recorded values of the measure that the bound refers to. */
 export const metricsIn = ({ group, measure }: Measured, measures: readonly MeasureRecord[]): Sample =>
   pooled(measures.filter((each) => each.group === group && each.key === measure));
 

@@ -30,7 +30,7 @@ interface MetricKeyword extends Keyword {
   readonly name: Metric['kind'];
   /** The name to show in lists of metrics, such as `p99` for all percentiles. */
   readonly shown?: string;
-  /** `undefined` for a plain number. */
+  /** The unit of the metric, or `undefined` for a plain number. */
   readonly unit: QuantityKind | undefined;
   readonly of: 'clients' | 'stations' | 'both';
 }

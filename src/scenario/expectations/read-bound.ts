@@ -5,7 +5,7 @@
  *     METRIC(GROUP), METRIC(GROUP.wait), METRIC(GROUP.RESOURCE.wait.CLASS)      of the resources of a node group
  *     METRIC(GROUP.MEASURE)                                                     of a model's own measures
  *
- * {@link resolveBound} decides between them, because that depends on the scenario's groups.
+ * {@link resolveBound} decides which form applies, because that depends on the scenario's groups.
  */
 
 import type { Share } from '../../analysis/metrics/metrics.js';
@@ -58,7 +58,7 @@ export function readBound(metric: Metric, { of, part, rest, text }: Subject): Re
   });
 }
 
-/** A model's measure need not be a time: `mean(db.stale) < 1%`, `max(db.rpo) < 3`. */
+/** Parses a bound on a model's measure, whose value need not be a duration: `mean(db.stale) < 1%`, `max(db.rpo) < 3`. */
 function measuredOf(
   limit: Expression,
   metric: Metric,
@@ -88,7 +88,7 @@ function readDuring(rest: Cursor): Read<Share> {
 /** The groups that a bound may refer to. */
 export interface Known {
   readonly groups: Groups;
-  /** Names of the resources of each node group without errors. */
+  /** The resource names of each node group that was parsed without errors. */
   readonly resources: ReadonlyMap<string, readonly string[]>;
 }
 
@@ -137,8 +137,8 @@ const measuresOf = ({ model }: Group): Readonly<Partial<Record<string, MeasureSp
   model?.measures ?? {};
 
 /**
- * Resolves a bound on a model's measure; `undefined` if it is not one. Its number is parsed here, because the unit is
- * known only now.
+ * Resolves a bound on a model's measure, or returns `undefined` if the bound refers to something else. The bound's
+ * number is parsed here, because its unit is not known earlier.
  */
 function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | undefined {
   const all = measuresOf(group);

@@ -45,7 +45,10 @@ const expectation = (
   },
 });
 
-/** Unless `isExact`, a statement may block, and may show more rows than the comment lists. */
+/**
+ * Whether a statement's result differs from its comment. Unless `isExact` is set, the statement may block and may
+ * return more rows than the comment lists.
+ */
 function differs({ input, output }: Operation, isExact: boolean): boolean {
   const [expected, actual] = [expectedOf(String(input)), effectOf(String(output))];
   if (output !== SKIPPED && expected.fails !== actual.fails) return true;

@@ -4,7 +4,10 @@ import type { Interval } from '../../analysis/stats/interval.js';
 export const SHARES: Interval = { low: 0, high: 1 };
 export const NOT_NEGATIVE: Interval = { low: 0, high: Infinity };
 
-/** ` ± 3.1 ms`, or `, between 0 % and 9.75 %` where ± would reach beyond the `possible` values. Empty if all runs agree. */
+/**
+ * Formats a confidence interval as ` ± 3.1 ms`, or as `, between 0 % and 9.75 %` if the ± form would exceed the
+ * `possible` values. Returns an empty string if all runs agree.
+ */
 export function spreadText(
   value: number,
   interval: Interval | undefined,

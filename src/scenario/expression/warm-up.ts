@@ -7,7 +7,7 @@ import { didYouMean } from '../../language/suggest.js';
 import type { WarmUpBy } from '../scenario.js';
 
 export interface WarmUp {
-  /** 0 if pilot runs determine it. */
+  /** The end of the warm-up, or 0 if pilot runs determine it. */
   readonly at: Instant;
   readonly by: WarmUpBy;
 }

@@ -41,7 +41,7 @@ export function readCalls(
       context.reportAt(keyOffset, at, {
         expected: `a node group: ${oneOf(known)}`,
         received: quoted(key),
-        // Does not suggest the group itself.
+        // Suggest a similar group name, but not the name of the calling group itself.
         hint: didYouMean(
           key,
           known.filter((name) => name !== own.name),

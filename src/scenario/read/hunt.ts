@@ -48,7 +48,7 @@ const MOST_VARIANTS = 1000;
 export interface HuntSurroundings {
   readonly scenario: Scenario;
   readonly models: ReadonlyMap<string, AnyModel>;
-  /** Checks the file with a varied value; `undefined` if settings may replace it. */
+  /** Checks that the file is valid with a varied value. It is `undefined` if settings may replace the varied values. */
   readonly check: Check | undefined;
   /** One scenario for each varied value. `sometimes` may also name conditions that only these variants declare. */
   readonly variants: readonly Scenario[];
@@ -146,7 +146,7 @@ function readTargets(read: Reading, targets: readonly string[] | undefined): Hun
   return targets && known.filter((name) => targets.includes(name));
 }
 
-/** Required conditions, named as in results. */
+/** Reads the conditions that the hunt must reach, and returns them under the names used in results. */
 function readSometimes(read: Reading, texts: readonly string[]): readonly string[] {
   return texts.map((text, item) => {
     const [, group = '', rest = ''] = /^([^:]*):(.*)$/s.exec(text) ?? [];
@@ -165,7 +165,7 @@ function readSometimes(read: Reading, texts: readonly string[]): readonly string
 function checkCondition(read: Reading, name: string, text: string, item: number): void {
   const declared = declaredBy(read, name);
   const kinds = faultsWith(faultsOf(read.scenario.families)).map(nameOf);
-  // It may be declared with other parameter values.
+  // Skip the check if there are settings, because the model may declare the condition for other parameter values.
   if (declared.includes(text) || read.check === undefined) return;
   const [, condition = text, kind] = /^(.*) during (\S+)$/.exec(text) ?? [];
   const wrong = (expected: string, hint: string | undefined): void =>

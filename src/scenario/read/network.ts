@@ -68,7 +68,10 @@ function readRule(
   return link === undefined ? undefined : { ...link, from, to, both };
 }
 
-/** A link with its keys in a fixed order; `undefined` if one is missing, which was reported. */
+/**
+ * Builds a link with its keys in a fixed order. Returns `undefined` if a key is missing, which has already been
+ * reported.
+ */
 function asLink(values: { readonly [K in keyof Link]?: Link[K] | undefined }): Link | undefined {
   const { latency, loss, duplicate, corrupt, checksum, order, bandwidth } = values;
   if (latency === undefined || loss === undefined || duplicate === undefined || corrupt === undefined)

@@ -161,7 +161,7 @@ function addGroup(
   else groups.set(name, { name, ...group });
 }
 
-/** The node groups without problems. */
+/** Reads the node groups, and returns the groups that have no errors. */
 export function readNodes(context: ScenarioContext, sketch: Sketch): readonly NodeGroup[] {
   const nodes = sketch.nodes.flatMap(({ entry, section, path }) => {
     const at = entry.keyOffset;
@@ -217,7 +217,10 @@ function readPart<F extends AllFields['clock'] | AllFields['disk']>(
   return readFields(context, node, join(path, key), fields, node.offset);
 }
 
-/** The client groups without problems. By default they are active until the end of the run. */
+/**
+ * Reads the client groups, and returns the groups that have no errors. By default, clients are active until the end of
+ * the run.
+ */
 export function readClients(
   context: ScenarioContext,
   sketch: Sketch,
@@ -262,7 +265,7 @@ export function readClients(
   return clients.map((group) => ({ ...group, keys: traces[traced.indexOf(group)] ?? group.keys }));
 }
 
-/** Checks that the target accepts all operations, if it lists them. */
+/** If the target group lists its operations, checks that it accepts every operation that the clients send. */
 function checkOperations(
   context: ScenarioContext,
   { node }: ClientSection,
@@ -326,7 +329,7 @@ const REQUIRED = [
   'history',
 ] as const;
 
-/** Whether nothing is missing; missing values were reported. */
+/** Whether the client group has all required values. Missing values have already been reported. */
 function isComplete(draft: Draft): draft is ClientGroup {
   return REQUIRED.every((key) => draft[key] !== undefined);
 }

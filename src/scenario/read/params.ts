@@ -42,7 +42,10 @@ type Settings = Readonly<Record<string, ParamSetting>>;
 
 type ValueSpec = Exclude<ParamSpec, SectionSpec>;
 
-/** Reads `params`; `undefined` after an error. `own` is the name and `at` the position of the group. */
+/**
+ * Reads `params`, or returns `undefined` after an error. `own` is the group's name, and `at` is its position in the
+ * file.
+ */
 export function readParams(
   context: ScenarioContext,
   node: Node | undefined,
@@ -82,7 +85,7 @@ export function readParams(
     known: { isQueue: enqueues.of(group.model) === true, operations: group.operations, model: group.model },
   }));
   const pathsOf = (causes: readonly string[]) => [...causes, 'like'].map((name) => join(path, name));
-  // A parameter that gets its default counts as varied, because others may depend on it.
+  // A parameter that is reset to its default counts as varied, because other parameters may depend on it.
   const reset: string[] = [];
   const after = () => ({ ...context, varied: [...context.varied, ...reset] });
   const isExcused = ({ param, causes }: ParamProblem) =>

@@ -16,7 +16,7 @@ export const NOT_WITH_SCRIPT = [
   'history',
 ] as const;
 
-/** The fields of this group: with a script, `arrivals` are not required. */
+/** Returns the fields of this client group. `arrivals` is not required if the group has a script. */
 export function withScript<F extends AllFields['client']>(node: Node, fields: F): F {
   if (node.kind !== 'map' || !node.entries.some(({ key }) => key === 'script')) return fields;
   return { ...fields, arrivals: fields.arrivals.prefault('trace([0s])') };

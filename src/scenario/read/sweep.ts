@@ -33,7 +33,7 @@ export interface SweptPath {
   readonly values: readonly string[];
 }
 
-/** Problems of the file with this value; empty if it is valid. */
+/** Returns the problems that the file has with this value, or an empty list if the file is valid. */
 export type Check = (
   path: string,
   value: Node,

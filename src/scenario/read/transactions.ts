@@ -22,7 +22,7 @@ import { readOperations } from './operations.js';
 const EXPECTED = 'transactions by name, such as { pay: transfer, total: audit }';
 
 export interface Workload {
-  /** `undefined` after an error. */
+  /** The operations with their shares, or `undefined` after an error. */
   readonly operations: ClientGroup['operations'] | undefined;
   readonly transactions: TransactionKinds | undefined;
 }

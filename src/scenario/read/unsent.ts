@@ -13,7 +13,7 @@ import { sentAs } from './transactions.js';
 type Parts = Pick<Scenario, 'nodes' | 'clients' | 'faults'>;
 type Models = ReadonlyMap<string, AnyModel>;
 
-/** Outboxes and sources send these, although the file does not name them. */
+/** Operations that outbox and source models send even though the scenario file does not name them. */
 const IMPLIED = ['publish', 'request'];
 
 /** Returns no operations if the scenario has a custom model, because that model may send anything. */

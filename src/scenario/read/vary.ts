@@ -16,7 +16,7 @@ import { type Check, readSweep } from './sweep.js';
 const RANGE = /\d[A-Za-zµμ%/]*\s*\.\.\s*[\d.]/;
 const STEPS = /\.\.[^,()]*:/;
 
-/** @param textAt the value at a path of the file */
+/** @param textAt Returns the text of the value at a path of the file. */
 export function readVary(
   context: ScenarioContext,
   section: Node | undefined,
@@ -25,7 +25,7 @@ export function readVary(
 ): Hunting['vary'] {
   if (section?.kind !== 'map') return readSweep(context, section, check, 'hunt.vary');
   const ranges = new Map<string, Varied>();
-  // Checks both ends of a range as values.
+  // Replace each range with its two ends, so that both ends are checked like listed values.
   const entries = section.entries.flatMap((entry): readonly Entry[] => {
     const { key, value } = entry;
     if (value.kind !== 'scalar' || !RANGE.test(value.text) || STEPS.test(value.text)) return [entry];
