@@ -9,7 +9,7 @@
 #       --slo "p99(users) < 100ms" --runs 10
 name: The cache that a normal day needs
 question: How many entries must the cache hold, so that the database survives the evening peak?
-duration: 24s
+duration: 28s # four more hours of night, so that the backlog of the evening can drain
 warmUp: 0s
 runs: 2
 nodes:

@@ -6,7 +6,7 @@
 # with seed 6225.
 name: A delayed primary must give way
 question: Do mirrors with pause-minority keep the primary of the later term?
-duration: 6400ms
+duration: 10s
 seed: "6225"
 runs: 1
 nodes:
