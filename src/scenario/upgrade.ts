@@ -31,7 +31,7 @@ interface Pass {
 }
 
 type Of<K extends Rename['kind']> = Extract<Rename, { kind: K }>;
-type KeyRename = Pick<Of<'param'>, 'from' | 'to' | 'convert'>;
+type KeyRename = Pick<Rename, 'from' | 'to'>;
 
 export function upgrade(
   root: Node,
@@ -40,6 +40,7 @@ export function upgrade(
 ): Upgraded {
   const pass: Pass = { renames, used: [], problems: [] };
   const modelOf = (group: string) => models.get(textIn(root, `nodes.${group}.model`) ?? '');
+  const isCustom = (group: string) => textIn(root, `nodes.${group}.model`)?.startsWith('.') === true;
   const groups = entriesIn(entriesIn(root).find(({ key }) => key === 'nodes')?.value).map(({ key }) => key);
   const upgraded = mapValues(renameKeys(pass, root, '', ofKind(renames, 'key')), (value, key) => {
     if (key === 'nodes' || key === 'clients')
@@ -48,7 +49,10 @@ export function upgrade(
       );
     if (key === 'faults') return upgradeFaults(pass, value);
     if (key === 'hunt')
-      return mapValues(value, (each, name) => (name === 'kinds' ? upgradeFaultNames(pass, each) : each));
+      return mapValues(value, (each, name) => {
+        if (name === 'sometimes') return upgradeConditions(pass, each, isCustom);
+        return name === 'kinds' ? upgradeFaultNames(pass, each) : each;
+      });
     if (key !== 'expect' && key !== 'observe') return value;
     let list = value;
     for (const rename of ofKind(renames, 'expectation')) list = replace(pass, list, rename, '(?<![\\w.-])');
@@ -134,6 +138,20 @@ function upgradeFaults(pass: Pass, faults: Node): Node {
 const upgradeFaultNames = (pass: Pass, names: Node): Node =>
   ofKind(pass.renames, 'fault').reduce((node, rename) => replace(pass, node, rename, '^', '$'), names);
 
+/** Conditions are written as `group: text`. Custom models, which are named by a path, keep their own texts. */
+function upgradeConditions(pass: Pass, list: Node, isCustom: (group: string) => boolean): Node {
+  if (list.kind !== 'list') return list;
+  const items = list.items.map((item) =>
+    item.kind === 'scalar' && !isCustom(item.text.split(':')[0]!)
+      ? ofKind(pass.renames, 'condition').reduce<Node>(
+          (node, rename) => replace(pass, node, rename, '(?<=^|: )', '$'),
+          item,
+        )
+      : item,
+  );
+  return { ...list, items };
+}
+
 /** If a key appears under both names, the latest setting wins. If the file itself has both, that is reported. */
 function renameKeys(pass: Pass, node: Node, path: string, known: readonly KeyRename[]): Node {
   if (node.kind !== 'map' || known.length === 0) return node;
@@ -141,10 +159,9 @@ function renameKeys(pass: Pass, node: Node, path: string, known: readonly KeyRen
   for (const written of node.entries) {
     const rename = known.find(({ from }) => from === written.key);
     if (rename !== undefined) pass.used.push({ offset: written.keyOffset, from: rename.from, to: rename.to });
-    const entry = rename === undefined ? written : renamedEntry(written, rename, node);
+    const entry = rename === undefined ? written : { ...written, key: rename.to };
     const other = byName.get(entry.key);
-    const areCombined = rename?.convert !== undefined && other?.rename?.convert !== undefined;
-    if (other !== undefined && !areCombined && entry.setAt === undefined && other.entry.setAt === undefined) {
+    if (other !== undefined && entry.setAt === undefined && other.entry.setAt === undefined) {
       const { from, to } = (rename ?? other.rename)!;
       pass.problems.push({
         offset: entry.keyOffset,
@@ -157,13 +174,6 @@ function renameKeys(pass: Pass, node: Node, path: string, known: readonly KeyRen
     if ((entry.setAt ?? -1) >= (other?.entry.setAt ?? -1)) byName.set(entry.key, { entry, rename });
   }
   return { ...node, entries: [...byName.values()].map(({ entry }) => entry) };
-}
-
-function renamedEntry(entry: Entry, { to, convert }: KeyRename, siblings: Node): Entry {
-  if (convert === undefined) return { ...entry, key: to };
-  const text = convert((param) => textIn(siblings, param));
-  const value: Node = { kind: 'scalar', value: text, text, offset: entry.value.offset, exact: false };
-  return { ...entry, key: to, value };
 }
 
 /** Replaces a name in every text below the node. `before` and `after` are patterns that consume no characters. */

@@ -17,7 +17,9 @@ export const products: readonly Product[] = [
   params:
     like: redis@7.0
     capacity: 100000
-    ttl: 5min`,
+    ttl: 5min
+    # Name the group behind the cache here. Without it, the caller must fill the cache with call cache.fill.
+    # upstream: db`,
   },
   {
     names: ['valkey', 'elasticache'],
@@ -29,7 +31,9 @@ export const products: readonly Product[] = [
   params:
     like: redis@7.0
     capacity: 100000
-    ttl: 5min`,
+    ttl: 5min
+    # Name the group behind the cache here. Without it, the caller must fill the cache with call cache.fill.
+    # upstream: db`,
   },
   {
     names: ['memcached'],
@@ -41,7 +45,9 @@ export const products: readonly Product[] = [
   params:
     like: memcached@1.6
     capacity: 100000
-    ttl: 5min`,
+    ttl: 5min
+    # Name the group behind the cache here. Without it, the caller must fill the cache with call cache.fill.
+    # upstream: db`,
   },
   {
     names: ['varnish'],
@@ -92,7 +98,7 @@ ${ORIGIN}`,
     model: 'caching/http-proxy',
     about: 'A CDN with edge caches and an origin shield.',
     approximation:
-      'No CDN was measured, so there is no like preset. Copy the TTLs and the rules for stale responses from your configuration.',
+      'No CDN was measured, so the parameter "like" has no preset for it. Copy the TTLs and the rules for stale responses from your configuration.',
     snippet: `edge:
   model: caching/http-proxy
   count: 4

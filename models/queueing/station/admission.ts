@@ -3,7 +3,7 @@ import type { Request, ServeOptions, WorkOptions } from '../../../src/model/inde
 import { overloadOf } from '../../kit/overload.js';
 import type { Ctx, State, StationMessage } from './types.js';
 
-/** Finds which features the parameters enable. One sample shows whether `queueTimeout` is unlimited, which is constant. */
+/** Finds which features the parameters enable. An unlimited `queueTimeout` always yields `Infinity`, so one sample detects it. */
 export function featuresOf({ params }: Ctx): Omit<State, 'options'> {
   const { balking, retries, queueTimeout, priorities, service, discipline, reply, next } = params;
   const byUrgency = discipline === 'priority' || discipline === 'preemptive';
@@ -23,7 +23,7 @@ export function serve({ silent }: State, request: Request, ctx: Ctx): void {
 /** Admits a request, with retries if the queue is full. */
 export function arrive(state: State, request: Request, ctx: Ctx): void {
   if (balks(ctx)) {
-    turnAway(request, ctx);
+    recordRejection(request, ctx);
     return;
   }
   const { params } = ctx;
@@ -36,8 +36,8 @@ export function arrive(state: State, request: Request, ctx: Ctx): void {
   if (ticket === undefined && reply) ctx.fail(request, 'queue full');
 }
 
-function turnAway(request: Request, ctx: Ctx): void {
-  ctx.turnAway('servers', 'balked');
+function recordRejection(request: Request, ctx: Ctx): void {
+  ctx.recordRejection('servers', 'balked');
   if (ctx.params.reply) ctx.fail(request, 'balked');
 }
 
@@ -58,7 +58,7 @@ function optionsOf(state: State, request: Request, ctx: Ctx): ServeOptions<Stati
   const queueTimeout = Math.min(ctx.params.queueTimeout(), ctx.timeLeft(request));
   const work = workOf(state, request, ctx);
   if (queueTimeout < Infinity)
-    return { ...work, patience: queueTimeout, gaveUp: { kind: 'gave-up', request } };
+    return { ...work, queueTimeout, gaveUp: { kind: 'gave-up', request } };
   return state.controlled ? { ...work, gaveUp: { kind: 'gave-up', request } } : work;
 }
 

@@ -10,7 +10,7 @@ import { circumstances } from './circumstances.js';
 import { describeDoubleWrite } from './double-write.js';
 import { explainStaleRead, findStaleRead, type Owned } from './stale-read.js';
 
-/** Where a failure appears: the operations that have no valid order, or an instant and a node. */
+/** The location of a failure: either the operations that cannot be ordered consistently, or an instant and a node. */
 export interface Place {
   readonly window: readonly OperationRef[];
   readonly at: Instant | undefined;
@@ -18,7 +18,7 @@ export interface Place {
 }
 
 export interface FailureContext {
-  /** Sentences; empty if there is no context. */
+  /** Sentences that describe the context, or an empty string if there is none. */
   readonly context: string;
   readonly isStale: boolean;
 }
@@ -30,7 +30,7 @@ export function contextOf(record: RunRecord, { window, at, node }: Place): Failu
   const twice = describeDoubleWrite(record, operations);
   // A value that was written a second time is not stale.
   const stale = twice === '' ? findStaleRead(record, operations) : undefined;
-  const subject = (stale?.read ?? lastAnswered(operations))?.operation;
+  const subject = (stale?.read ?? lastResponded(operations))?.operation;
   const moment = subject?.completedAt ?? at;
   const around = moment === undefined ? '' : circumstances(record, moment, subject?.node ?? node);
   const explanation = stale === undefined ? twice : explainStaleRead(stale);
@@ -45,7 +45,7 @@ export const operationOf = ({ clients }: Pick<RunRecord, 'clients'>, client: str
   clients.find(({ name }) => name === client)!.operations[id]!;
 
 /** The last successful operation of the window, because it is most likely the inconsistent one. */
-function lastAnswered(operations: readonly Owned[]): Owned | undefined {
+function lastResponded(operations: readonly Owned[]): Owned | undefined {
   return operations
     .filter(({ operation }) => operation.outcome === 'ok' && operation.node !== undefined)
     .toSorted((a, b) => b.operation.end - a.operation.end)[0];

@@ -1,5 +1,6 @@
 /**
- * Series that nodes tracked, as intervals for charts: of all nodes, or of the most relevant.
+ * Converts the series that nodes tracked into intervals for charts. With many nodes, only the most relevant are
+ * included.
  *
  * Long series are thinned out.
  */
@@ -34,20 +35,20 @@ export function seriesRows(record: Record): Series {
   return { series: rows, nodesTracked: nodes.length };
 }
 
-/** All nodes, or if there are too many: first those that violated a rule, led or were hit by a fault. */
+/** Selects all nodes if they fit. Otherwise prefers nodes that violated a rule, were leader or were hit by a fault. */
 function mostInformative(
   nodes: readonly string[],
   { series, faults, violations }: Record,
 ): readonly string[] {
   if (nodes.length <= NODES_MAX) return nodes;
   const tracked = new Set(nodes);
-  const telling = [
+  const relevant = [
     ...violations.map(({ node }) => node),
     ...series.filter(({ value }) => IN_CHARGE.includes(String(value))).map(({ node }) => node),
     // Takes a few nodes of each fault, so that one fault with thousands of nodes does not displace the others.
     ...faults.flatMap((fault) => fault.nodes.slice(0, HIT_MAX)),
   ].filter((node) => tracked.has(node));
-  return [...new Set([...telling, ...nodes])].slice(0, NODES_MAX);
+  return [...new Set([...relevant, ...nodes])].slice(0, NODES_MAX);
 }
 
 /** Maximum number of nodes per fault that get priority. */

@@ -21,7 +21,7 @@ export interface StaleRead {
   readonly overwrittenBy: Owned;
   /** The first operation that showed the overwriting write: the write itself, or a read of its value. */
   readonly reportedBy: Owned;
-  /** Time from then until the read began. */
+  /** The time from the completion of `reportedBy` until the read began. */
   readonly staleBy: Duration;
 }
 
@@ -51,10 +51,10 @@ export function explainStaleRead({ read, overwrittenBy, reportedBy, staleBy }: S
   const over = JSON.stringify(writtenBy(overwrittenBy.operation) ?? null);
   const by = `${reportedBy.client}#${reportedBy.operation.process}`;
   const evidence = reportedBy === overwrittenBy ? `completed a write of ${over}` : `read ${over}`;
-  const answered = operation.node === undefined ? '' : ` The response came from ${operation.node}.`;
+  const servedBy = operation.node === undefined ? '' : ` The response came from ${operation.node}.`;
   return (
     `${read.client}#${operation.process} read ${what}${key}. The read began at ${formatInstant(operation.invokedAt)}, ` +
-    `${formatDuration(staleBy)} after ${by} had ${evidence}.${answered}`
+    `${formatDuration(staleBy)} after ${by} had ${evidence}.${servedBy}`
   );
 }
 

@@ -37,14 +37,16 @@ export function controlsOf(first: Scenario, models: Models, signature: string): 
 
 const waitsOf = ({ expect }: Scenario): readonly Duration[] =>
   expect.flatMap((expectation) => {
-    const [word, spec] = keywordAndDataOf(expectation) ?? [];
-    return word?.waitsFor?.(spec) ?? [];
+    const [keyword, spec] = keywordAndDataOf(expectation) ?? [];
+    return keyword?.waitsFor?.(spec) ?? [];
   });
 
 const DURATION = 2 * SECOND;
 const THINK: Duration = 20 * MILLISECOND;
 
-/** The scenario with one sequential client per group, and a network without loss. */
+/**
+ * Removes concurrency and message loss: each client group gets one sequential client, and the network loses nothing.
+ */
 const calmed = (scenario: Scenario): Scenario => ({
   ...scenario,
   duration: DURATION + Math.max(0, ...waitsOf(scenario)),

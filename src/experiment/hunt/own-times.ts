@@ -23,7 +23,10 @@ export interface OwnTime {
 
 type RequestTiming = Pick<Scenario, 'nodes' | 'clients'>;
 
-/** Longest first; equal ones in the order of the file. Service times are excluded, because they depend on the load. */
+/**
+ * Lists the time parameters, longest first. Equal times keep the order of the file. Service times are excluded, because
+ * they depend on the load.
+ */
 export function ownTimes(system: RequestTiming, models: ReadonlyMap<string, AnyModel>): readonly OwnTime[] {
   const ofModels = system.nodes.flatMap(({ name, model, params }) =>
     Object.entries((models.get(model)?.params ?? {}) as ParamsSpec).flatMap(([key, { kind }]) =>
@@ -38,7 +41,7 @@ export function ownTimes(system: RequestTiming, models: ReadonlyMap<string, AnyM
     .toSorted((a, b) => b.length - a.length);
 }
 
-/** Each length once, with the name that comes first. */
+/** Keeps one time parameter for each distinct length, under the name that comes first. */
 export const distinctTimes = (
   scenario: RequestTiming,
   models: ReadonlyMap<string, AnyModel>,
@@ -54,21 +57,21 @@ const timesOfCalls = ({ nodes, clients }: RequestTiming): readonly OwnTime[] =>
     ),
     ...clients.map((group) => [group.name, group] as const),
   ].flatMap(([name, policy]) =>
-    timesOf(policy).map(({ keyword: word, length }) => ({ name: `${name}.${word}`, length })),
+    timesOf(policy).map(({ keyword, length }) => ({ name: `${name}.${keyword}`, length })),
   );
 
 /** The group's call policies by callee, with the default policy where the file states none. */
 function policiesOf({ params, calls }: NodeGroup): NodeGroup['calls'] {
-  const asked = Object.values(params).flatMap((each) =>
+  const requested = Object.values(params).flatMap((each) =>
     typeof each === 'object' && 'steps' in each ? groupsNamed(each) : [],
   );
   const { timeout } = POLICY_DEFAULTS;
-  return { ...calls, ...Object.fromEntries(asked.map((name) => [name, { timeout, ...calls[name] }])) };
+  return { ...calls, ...Object.fromEntries(requested.map((name) => [name, { timeout, ...calls[name] }])) };
 }
 
 const TIMES: ReadonlySet<string> = new Set(['duration', 'durations', 'delay']);
 
-/** For a random time, its p99. */
+/** A random time is represented by this quantile of its distribution. */
 const RARELY = 0.99;
 
 function longestOf(setting: ParamSetting): Duration {

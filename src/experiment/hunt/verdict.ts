@@ -35,14 +35,14 @@ export function huntResult(added: Added): HuntResult {
   };
 }
 
-/** Worst reasons first. */
+/** Computes the verdict and its reasons, with the worst reasons first. */
 function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
   const { failures, regressions, required } = parts;
   const past = (verdict: Verdict) =>
     regressions
       .filter((each) => each.verdict === verdict)
       .map(({ file, reasons: [why] }) => `${file}: ${why ?? 'did not pass'}`);
-  const invalid = [
+  const failing = [
     ...failures.map((each) => `${each.signature}: ${seedList(each.seeds)}`),
     ...past('fail'),
     ...required.filter((each) => each.seeds === 0).map(({ condition }) => `never reached: ${condition}`),
@@ -54,10 +54,10 @@ function huntVerdict(parts: Added): Pick<HuntResult, 'verdict' | 'reasons'> {
     ...unchecked(parts),
     ...past('inconclusive'),
     // A hunt that ended at a failure need not have checked every expectation.
-    ...(invalid.length > 0 ? [] : vacuous(parts)),
+    ...(failing.length > 0 ? [] : vacuous(parts)),
   ];
-  const verdict = worst([invalid.length > 0 ? 'fail' : 'pass', unknown.length > 0 ? 'inconclusive' : 'pass']);
-  return { verdict, reasons: [...invalid, ...unknown] };
+  const verdict = worst([failing.length > 0 ? 'fail' : 'pass', unknown.length > 0 ? 'inconclusive' : 'pass']);
+  return { verdict, reasons: [...failing, ...unknown] };
 }
 
 function vacuous({ seeds, expectations }: Added): readonly string[] {
@@ -67,7 +67,7 @@ function vacuous({ seeds, expectations }: Added): readonly string[] {
     .map(({ expectation }) => `${expectation}: nothing to check`);
 }
 
-/** One line per cause. */
+/** Describes the inconclusive runs, with one line per cause. */
 const unchecked = ({ inconclusive }: Added): readonly string[] =>
   [...groupedBy(inconclusive, ({ why }) => why)].map(
     ([why, runs]) => `inconclusive: ${why} (${seedList(runs.map(({ seed }) => seed))})`,
@@ -82,8 +82,8 @@ export function digestOfCase(seed: string, digest: string): string {
 }
 
 /**
- * Number of runs in which each condition was reached; during a kind of fault, if named so: `db: a vote is lost during
- * crash`.
+ * Counts the runs in which each required condition was reached. If the condition's name includes a kind of fault, as in
+ * `db: a vote is lost during crash`, it must be reached during such a fault.
  */
 export function requiredOf(
   names: readonly string[],

@@ -30,7 +30,7 @@ export interface Limited {
   readonly interrupted: boolean;
 }
 
-/** Without an axis, the load is varied. */
+/** `axis` is the parameter to vary. If it is `undefined`, the load is varied. */
 export type LimitRequest = Omit<Sizing, 'axis'> & { readonly axis: Axis | undefined };
 
 /** Default maximum number of runs per value. */
@@ -38,7 +38,10 @@ const RUNS_MAX = 20;
 /** Below this utilisation, queues hardly add to latency. */
 const IDLE = 0.05;
 
-/** `undefined` if it was interrupted before the first value was evaluated. Throws {@link UsageError} without a load. */
+/**
+ * Finds the limit. Returns `undefined` if it was interrupted before the first value was evaluated. Throws {@link
+ * UsageError} if there is no load to vary.
+ */
 export async function runLimit(search: LimitRequest, runner: Runner): Promise<Limited | undefined> {
   const { source } = search;
   const { scenario } = await source.load(search.fixed);
@@ -98,8 +101,10 @@ function underLoad(
 ): readonly Setting[] {
   const stated = new Set(source.values(fixed).map(({ path }) => path));
   const unlimited = clients.map(({ name }) => ({ path: `clients.${name}.maxInFlight`, value: '1000000' }));
-  const words = expect.flatMap((each) => keywordAndDataOf(each)?.[0] ?? []);
-  const needsHistory = words.some(({ groups, needs }) => groups === 'clients' || needs.includes('contents'));
+  const keywords = expect.flatMap((each) => keywordAndDataOf(each)?.[0] ?? []);
+  const needsHistory = keywords.some(
+    ({ groups, needs }) => groups === 'clients' || needs.includes('contents'),
+  );
   // Keep invariants listed under `observe`, because without that entry a violation would fail the run.
   const tolerated = evaluate.filter(({ kind }) => kind === 'invariant').map(({ text }) => text);
   return [

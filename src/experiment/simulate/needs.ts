@@ -12,7 +12,7 @@ import type { Wanted } from '../../sim/world/family-observers.js';
 import { reachedFrom } from '../hunt/called-groups.js';
 
 export interface Needs {
-  /** Node groups whose order of versions is recorded, also to explain how stale a read is. */
+  /** Node groups for which the order of versions is recorded. The order also helps to explain how stale a read is. */
   readonly orders: ReadonlySet<string>;
   /** Node groups whose replicas are compared, and the shortest time in which they must converge. */
   readonly contents: ReadonlySet<string>;
@@ -65,20 +65,20 @@ function recordingsOf(
   expectations: readonly Expectation[],
   others: readonly Recording[],
 ): Wanted | undefined {
-  const claims = expectations.flatMap((expectation) => {
-    const [word, spec = {}] = keywordAndDataOf(expectation) ?? [];
-    return (word?.needs ?? []).flatMap((need) =>
+  const needed = expectations.flatMap((expectation) => {
+    const [keyword, spec = {}] = keywordAndDataOf(expectation) ?? [];
+    return (keyword?.needs ?? []).flatMap((need) =>
       typeof need === 'string' ? [] : { need, expectation: spec },
     );
   });
-  const all = [...others, ...claims.map(({ need }) => need)];
+  const all = [...others, ...needed.map(({ need }) => need)];
   if (all.length === 0) return undefined;
   const observers = families
     .flatMap((family) => family.observers)
     .filter((observer) => all.some((need) => keyOf(need) === keyOf(observer)))
     .map((observer) => ({
       observer,
-      expectations: claims.flatMap(({ need, expectation }) =>
+      expectations: needed.flatMap(({ need, expectation }) =>
         keyOf(need) === keyOf(observer) ? expectation : [],
       ),
     }));

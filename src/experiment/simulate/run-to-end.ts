@@ -18,7 +18,7 @@ const CHECKPOINTS_WITHIN = 20;
 const CHECKPOINTS_MAX = 200_000;
 const CHECKPOINTS_MIN = 10;
 
-/** Operations still in progress after this many durations count as timed out. */
+/** Operations that are still in progress after this multiple of the scenario's duration count as timed out. */
 const WAIT_MAX = 10;
 /** The corresponding limit for customers of stations whose operations have already ended. */
 const WAIT_MAX_WITH_STATIONS = 2;
@@ -55,23 +55,23 @@ export function awaitResponses(
 
 export interface Looking {
   /**
-   * Runs until that instant, which may have passed; in steps if replicas are sampled. Does nothing if the world or a
-   * watcher has ended the run.
+   * Runs until the instant `until`, which may already have passed. If replicas are sampled, the run advances in steps.
+   * Does nothing if the world or a watcher has ended the run.
    */
   runTo(until: Instant): void;
   /** Ends {@link runTo} after the current event. */
   stop(): void;
-  /** Takes a last sample, and returns all. */
+  /** Takes a last sample of the replicas, and returns all samples. */
   finish(): readonly ContentsRecord[];
 }
 
 export function createLooking(scenario: Scenario, world: World, needs: Needs): Looking {
   const { duration, maxEvents } = scenario;
-  const looks: ReturnType<typeof createCheckpoints>[] = [];
+  const checkpoints: ReturnType<typeof createCheckpoints>[] = [];
   let members = 0;
   for (const name of needs.contents) {
     const group = world.groups.get(name)!;
-    looks.push(createCheckpoints(world, group));
+    checkpoints.push(createCheckpoints(world, group));
     members += group.members.length;
   }
   const most = Math.max(CHECKPOINTS_MIN, Math.floor(CHECKPOINTS_MAX / members));
@@ -81,7 +81,7 @@ export function createLooking(scenario: Scenario, world: World, needs: Needs): L
     Math.ceil(duration / most),
   );
   const { kernel } = world;
-  let nextCheckpoint = looks.length === 0 ? Infinity : every;
+  let nextCheckpoint = checkpoints.length === 0 ? Infinity : every;
   let arrived = false;
   let over = false;
   return {
@@ -91,7 +91,7 @@ export function createLooking(scenario: Scenario, world: World, needs: Needs): L
         const done = world.run(Math.min(until, nextCheckpoint), maxEvents - kernel.events);
         over = !done && !arrived;
         if (!done || kernel.now < nextCheckpoint) continue;
-        for (const each of looks) each.look();
+        for (const each of checkpoints) each.look();
         nextCheckpoint += every;
       }
     },
@@ -100,8 +100,8 @@ export function createLooking(scenario: Scenario, world: World, needs: Needs): L
       kernel.stop();
     },
     finish() {
-      for (const each of looks) each.look();
-      return looks.map((each) => each.record(every));
+      for (const each of checkpoints) each.look();
+      return checkpoints.map((each) => each.record(every));
     },
   };
 }

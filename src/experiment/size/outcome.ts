@@ -25,7 +25,7 @@ export type SizingOutcome = Pick<
   readonly undecided: boolean;
   /** Whether the search was interrupted. */
   readonly interrupted: boolean;
-  /** All values, in the order of `steps`, and the one that is the answer. */
+  /** All values that were tried, in the order of `steps`, and the value that is the answer. */
   readonly tried: readonly Tried[];
   readonly chosen: Tried | undefined;
 };
@@ -80,7 +80,7 @@ export function outcomeOf(
   };
 }
 
-/** The bound that the next cheaper value violates; else the first. */
+/** The index of the bound that the next cheaper value violates, or of the first bound if there is no such violation. */
 function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]): number {
   const failed = tried.filter(({ evaluation: evaluated }) => evaluated.verdict === 'fail');
   const failing =
@@ -97,8 +97,8 @@ const isGrowing = ({ bounds }: SizeEvaluation): boolean =>
   bounds.some(({ beside }) => beside.missing === 'growing');
 
 /**
- * The bound to report for a growing backlog, which fails all bounds: one already violated, or the one that changes
- * most.
+ * Chooses the bound to report when a growing backlog fails all bounds: a bound that is already violated, or else the
+ * bound whose metric changes most.
  */
 function worstBound({ bounds, measured }: SizeEvaluation, tried: readonly Tried[]): number {
   const violated = measured.findIndex(
@@ -125,9 +125,10 @@ function step(
   const scaled = (value: number | null) => (value === null ? null : value / scale);
   const missed = bounds.filter((each) => each.verdict !== 'pass');
   const failed = missed.filter((each) => each.verdict === 'fail');
-  const told = [failed, missed].find(({ length }) => length > 0) ?? bounds;
+  const reported = [failed, missed].find(({ length }) => length > 0) ?? bounds;
   // If a backlog grows, report only that, because it is why all bounds fail.
-  const all = metric.beside.missing === 'growing' ? [metric.observed] : told.map(textOf(bounds.length > 1));
+  const all =
+    metric.beside.missing === 'growing' ? [metric.observed] : reported.map(textOf(bounds.length > 1));
   const runsNeeded = Math.max(0, ...missed.map((each) => each.runsNeeded ?? 0));
   const observed = [
     ...(violated === undefined ? all : [violated]),
@@ -159,8 +160,8 @@ const textOf =
     several ? `${bound.text}: ${observed}` : observed;
 
 /**
- * The confidence of a verdict: for a pass, the lowest among all bounds; for a failure, the highest among the
- * violated.
+ * The confidence of a verdict. For a pass, it is the lowest confidence among all bounds. For a failure, it is the
+ * highest confidence among the violated bounds.
  */
 function confidenceReachedOf(
   verdict: SizeEvaluation['verdict'],
@@ -201,14 +202,14 @@ function lengthNote(tried: readonly Tried[], describe: Describe): readonly strin
     undefined,
   );
   if (longest === undefined) return [];
-  const [asked, lasts] = [formatDuration(longest.asked), formatDuration(longest.duration)];
+  const [requested, lasts] = [formatDuration(longest.asked), formatDuration(longest.duration)];
   const at = describe(longest.number).text;
   if (longest.isForShares)
     return [
-      `Runs of ${asked} have too few operations for the bound, and were lengthened up to ${lasts} at ${at}`,
+      `Runs of ${requested} have too few operations for the bound, and were lengthened up to ${lasts} at ${at}`,
     ];
   return [
-    `Runs of ${asked} end before the busiest queues reach a steady state, so they were lengthened up to ${lasts} at ${at}`,
+    `Runs of ${requested} end before the busiest queues reach a steady state, so they were lengthened up to ${lasts} at ${at}`,
   ];
 }
 

@@ -21,10 +21,10 @@ export interface Search {
 }
 
 export function requiredOf({ expect }: Scenario, search: Search): Required {
-  const asked = search.slo?.map((text) => text.trim());
-  const others = expect.filter(({ text }) => !asked?.includes(text));
+  const requested = search.slo?.map((text) => text.trim());
+  const others = expect.filter(({ text }) => !requested?.includes(text));
   const kept = others.filter((each) => whyLeftOut(each, search) === undefined);
-  const slo = asked ?? kept.filter(isBounded).map(({ text }) => text);
+  const slo = requested ?? kept.filter(isBounded).map(({ text }) => text);
   return {
     slo,
     expected: kept.map(({ text }) => text).filter((text) => !slo.includes(text)),
@@ -42,7 +42,7 @@ function whyLeftOut(expectation: Expectation, { ofLoad, isAlwaysFaulty }: Search
   return ofLoad && describesLoad(expectation) ? 'it depends on the load, which the search varies' : undefined;
 }
 
-/** Bounds such as a minimum latency or a maximum availability. */
+/** Whether an expectation forbids better performance, as a minimum latency or a maximum availability does. */
 function limitsImprovement(expectation: Expectation): boolean {
   if (expectation.kind !== 'bound') return false;
   const { metric, comparison } = expectation;
@@ -50,7 +50,9 @@ function limitsImprovement(expectation: Expectation): boolean {
   return (metric.kind === 'availability') === comparison.startsWith('<');
 }
 
-/** Bounds on throughput, and lower bounds on utilisation or on another rate. */
+/**
+ * Whether an expectation describes the load: any bound on throughput, or a lower bound on utilisation or another rate.
+ */
 function describesLoad(expectation: Expectation): boolean {
   const metric = boundedBy(expectation);
   if (metric === undefined) return false;

@@ -36,7 +36,7 @@ export function describeSteadiness(
       const { from, to, perSecond, why } = found;
       const seen = perSecond > 0 ? `, from ${formatNumber(from)} to ${formatNumber(to)} in the runs` : '';
       const grows = `The backlog of ${nameOf(found)} grows without bound${seen}: ${found.allBusy ? `${busy(found)}, and ` : ''}requests arrive faster than it can serve them.`;
-      // Clients need not wait for a queue that is not a station.
+      // This queue is not a station, so its backlog does not necessarily affect client latencies.
       if (found.servers === Infinity) return { kind: 'growing', text: `${grows} ${IF_BOUNDED}` };
       const times =
         why === undefined
@@ -84,7 +84,7 @@ const ratesOf = ({ offered, completed }: Backlog): string =>
 
 const capitalised = (text: string): string => text[0]!.toUpperCase() + text.slice(1);
 
-/** `all of its 96 threads are busy`. */
+/** Describes a saturated resource, for example `all of its 96 threads are busy`. */
 function busy({ resource, servers }: Pick<Queue, 'resource' | 'servers'>): string {
   const one = resource.replace(/s$/, '');
   return servers === 1 ? `its ${one} is always busy` : `all of its ${formatCount(servers)} ${one}s are busy`;

@@ -1,6 +1,6 @@
 /**
- * Plans a sweep: parses the scenario of each point before the first run, so that errors are reported at once. Of a grid
- * that does not fit into memory, it parses each value and the points that the result lists.
+ * Plans a sweep. The scenario of each point is parsed before the first run, so that errors are reported immediately. If
+ * the grid does not fit into memory, only each single value and the points that the result lists are parsed.
  */
 
 import { formatCount } from '../../analysis/format.js';
@@ -18,7 +18,7 @@ import { listedPoints, placeOf, sizeOf } from './grid.js';
 const FOLLOWED_MAX = 12;
 
 export interface SweepRequest extends SeedOptions {
-  /** Swept parameters from the command line; those of the file if there are none. */
+  /** The swept parameters from the command line. If there are none, the file's swept parameters are used. */
   readonly set?: readonly string[];
   /** Whether a report is wanted, which shows the first run of each point as a system. */
   readonly report?: boolean;
@@ -50,11 +50,11 @@ export interface PlannedPoint extends Pick<SweepPoint, 'at'> {
 /** Maximum number of points in a grid. */
 const POINTS_MAX = 10_000_000;
 
-/** @param given `asked.set`, parsed */
+/** @param given `request.set`, parsed */
 export async function planSweep(
   source: ScenarioFile,
   given: readonly SweptPath[],
-  asked: SweepRequest,
+  request: SweepRequest,
 ): Promise<SweepPlan> {
   const { file } = source;
   const { scenario, sweep } = await source.load();
@@ -80,9 +80,9 @@ export async function planSweep(
   const parsed = new Map<number, PlannedPoint>();
   for (const index of listedPoints(swept)) parsed.set(index, await parse(index));
   const point = async (index: number) => parsed.get(index) ?? parse(index);
-  const { untilCi, set = [] } = asked;
-  const seeds = seedsRequested(asked, scenario);
-  const followed = asked.report && size <= FOLLOWED_MAX ? seeds[0] : undefined;
+  const { untilCi, set = [] } = request;
+  const seeds = seedsRequested(request, scenario);
+  const followed = request.report && size <= FOLLOWED_MAX ? seeds[0] : undefined;
   return { file, scenario, set, swept, parameters, size, point, seeds, untilCi, followed };
 }
 

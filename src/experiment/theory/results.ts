@@ -1,4 +1,6 @@
-/** The latency that clients see of a station, including those that it forwards requests to. */
+/**
+ * Predicts the latency that clients of a station see, including the time at the stations that it forwards requests to.
+ */
 import { quantilesThrough } from '../../analysis/stats/theory.js';
 import type { Known } from './known.js';
 import type { TheoryStation } from './stations.js';
@@ -11,15 +13,18 @@ export interface TheoryResults {
   /** Mean over successful requests. */
   readonly mean: number | undefined;
   /** Quantiles over successful requests, in the order requested. */
-  readonly quantiles: (asked: readonly number[]) => readonly (number | undefined)[];
+  readonly quantiles: (quantiles: readonly number[]) => readonly (number | undefined)[];
   /** Mean number of messages between request and response; each adds the network's latency. */
   readonly messages: number;
-  /** Whether that number is the same for all requests, so that it shifts quantiles as much as the mean. */
+  /**
+   * Whether all requests need the same number of messages. If so, network latency shifts the quantiles as much as the
+   * mean.
+   */
   readonly sameWay: boolean;
 }
 
-/** `at`: theory of the stations with these quantiles. */
-export function answersOf(
+/** `at` returns the theory of the stations for the given quantiles. */
+export function theoryResultsOf(
   target: TheoryStation,
   stations: readonly TheoryStation[],
   known: Known,
@@ -42,9 +47,9 @@ export function ofOne(
   return {
     refused,
     mean: known.get('sojourn', name),
-    quantiles(asked) {
-      const there = at(asked);
-      return asked.map((quantile) => there.get('sojourn', name, quantile));
+    quantiles(quantiles) {
+      const there = at(quantiles);
+      return quantiles.map((quantile) => there.get('sojourn', name, quantile));
     },
     messages,
     sameWay: true,
@@ -81,7 +86,7 @@ function ofSeveral(
   return {
     refused: 0,
     mean,
-    quantiles: (asked) => asked.map((q) => (through === undefined ? undefined : through(q) * 1000)),
+    quantiles: (quantiles) => quantiles.map((q) => (through === undefined ? undefined : through(q) * 1000)),
     messages: all + 1,
     sameWay: ways?.length === 1,
   };

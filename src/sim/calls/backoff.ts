@@ -83,7 +83,7 @@ export const BACKOFFS: readonly Variant[] = [
 /** The successive pauses of one operation. */
 export class Pauses {
   private count = 0;
-  /** The last pause; for smooth jitter, the last point of the curve. */
+  /** The previous pause. For smooth jitter, the previous point on the exponential curve; a pause is the difference of two points. */
   private last = 0;
 
   /** `random.uniform` draws from [0, 1); it is called only if there is jitter. */
@@ -131,7 +131,7 @@ export class Pauses {
   }
 }
 
-/** An upper limit on the first `count` pauses, in ns. */
+/** Returns an upper bound on the length of any of the first `count` pauses, in ns. */
 export function longestPause(backoff: Exclude<Backoff, { kind: 'none' }>, count: number): Duration {
   if (!('cap' in backoff)) return backoff.base * (backoff.kind === 'linear' ? count : 1);
   if (backoff.kind !== 'exponential') return backoff.cap;

@@ -5,7 +5,7 @@ import type { StepsByOperation } from '../../model/context.js';
 import type { CallResult, NodeId, Request } from '../../model/message.js';
 import type { Caller, Draw } from '../../model/params.js';
 import type { Process } from '../../model/process.js';
-import { answerOf, newExecution } from './execution.js';
+import { newExecution, responseOf } from './execution.js';
 import { keywordOf } from './keywords.js';
 import type { Execution, OnNode, RunStep, Step } from './step.js';
 
@@ -23,7 +23,7 @@ export interface OperationSteps {
   readonly steps: readonly Step[];
 }
 
-/** Steps for all operations that are not named. */
+/** The key whose steps handle every operation that has no steps of its own. */
 export const OTHER = 'other';
 
 /** Compiles the steps of one node. */
@@ -37,7 +37,10 @@ export function compileSteps(operations: readonly OperationSteps[], port: StepsP
   return Object.assign(run, { operations: [...all.keys()] });
 }
 
-/** Not a closure: the generators of each closure have a separate hidden class, which makes resuming them slow. */
+/**
+ * This generator is defined at the top level. Generators of different closures have different V8 hidden classes, which
+ * makes resuming them slow.
+ */
 function* runOperation(
   go: RunStep | undefined,
   request: Request,
@@ -47,13 +50,16 @@ function* runOperation(
   if (go === undefined) return { ok: false, status: 'failed', error: `no operation ${request.f}` };
   const execution = newExecution(request, ctx, caller);
   yield* go(execution);
-  return answerOf(execution);
+  return responseOf(execution);
 }
 
 /** The result when the deadline has passed: no further step begins. */
 const LATE: CallResult = { ok: false, status: 'failed', error: 'deadline exceeded' };
 
-/** `seen`: number of steps of each keyword in the operation so far, to name their random streams. */
+/**
+ * Compiles a sequence of steps. `seen` counts the operation's earlier steps by keyword, and is used to name random
+ * streams.
+ */
 function inOrder(
   steps: readonly Step[],
   operation: string,

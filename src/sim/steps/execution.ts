@@ -22,8 +22,7 @@ export const newExecution = (
 });
 
 /**
- * Records the result of a call or branch, for the next `if`. Writes often return nothing, which keeps the earlier
- * value.
+ * Records the result of a call or branch for the next `if`. If a write returns no value, the earlier value is kept.
  */
 export function recordResult(execution: Execution, result: CallResult, reads: boolean): void {
   execution.last = result;
@@ -42,7 +41,7 @@ export function outcomeOf({ answer, open, last, value, degraded }: Execution): C
 }
 
 /** The response to the request. A failure becomes `unknown` if an earlier call may have changed something. */
-export function answerOf(execution: Execution): CallResult {
+export function responseOf(execution: Execution): CallResult {
   const outcome = outcomeOf(execution);
   if (outcome.ok || outcome.status !== 'failed' || !execution.changed) return outcome;
   return { ok: false, status: 'unknown', error: unknownOutcome(outcome.error), code: outcome.code };

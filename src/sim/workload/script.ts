@@ -35,16 +35,16 @@ type Work<Result = void> = Generator<RequestSpec, Result, Response>;
 interface Connection {
   readonly session: number;
   sequence: number;
-  /** The first is in progress. */
+  /** The connection's pending work. The first item is in progress. */
   readonly queue: Work[];
   isBlocked: boolean;
-  /** Its transaction: the store's id, and its number in the history. */
+  /** The connection's open transaction, with its id in the store and its number in the history. */
   open: { readonly id: Json; readonly recorded: number; hasEnded: boolean } | undefined;
 }
 
 export class ScriptedClients implements Clients {
   private readonly connections = new Map<string, Connection>();
-  /** By the number of the transaction in the history. */
+  /** The steps of each transaction, keyed by the transaction's number in the history. */
   private readonly steps = new Map<number, Step[]>();
   private readonly names = new Map<number, string>();
   private readonly lines: readonly Line[];
@@ -53,7 +53,7 @@ export class ScriptedClients implements Clients {
   private readonly silence: number;
   private started = 0;
   private completed = 0;
-  /** Shared by all connections, so that snapshots follow the order of the script. */
+  /** The session tokens. All connections share them, so that snapshots follow the order of the script. */
   private tokens: Tokens | undefined;
 
   constructor(
@@ -109,7 +109,7 @@ export class ScriptedClients implements Clients {
     return { ...record, operations };
   }
 
-  /** Starts the next line if all connections are idle, or have been silent. */
+  /** Starts the next line of the script if all connections are idle, or if no response has arrived for a while. */
   private goOn(isSilent: boolean): void {
     const { kernel } = this.world;
     const line = this.lines[this.started];
@@ -144,7 +144,7 @@ export class ScriptedClients implements Clients {
     if (next !== undefined) {
       const request = { ...next.value, key: this.ids[0] };
       const sequence = ++connection.sequence;
-      const question = {
+      const operation = {
         request,
         session,
         sequence,
@@ -155,7 +155,7 @@ export class ScriptedClients implements Clients {
         depth: 0,
         until: Infinity,
       };
-      this.world.callers.calls.ask(this.edge, question, (reply) => this.resume(connection, reply));
+      this.world.callers.calls.ask(this.edge, operation, (reply) => this.resume(connection, reply));
     }
     this.goOn(false);
   }
@@ -222,12 +222,12 @@ export class ScriptedClients implements Clients {
   /** Records the end of a transaction, and returns the effect of its last statement. */
   private end(
     open: NonNullable<Connection['open']>,
-    told: Reported,
+    reported: Reported,
     error: string | undefined,
     code?: ErrorCode,
   ): string {
     open.hasEnded = true;
-    this.recorder.complete(open.recorded, told, null, this.world.kernel.now, undefined, error, code);
+    this.recorder.complete(open.recorded, reported, null, this.world.kernel.now, undefined, error, code);
     return error === undefined ? 'done' : `ERROR: ${error}`;
   }
 }

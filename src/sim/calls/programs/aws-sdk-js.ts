@@ -1,4 +1,4 @@
-/** The AWS SDK for JavaScript v3, since and before its retries changed in November 2026. */
+/** The AWS SDK for JavaScript v3, in two versions: before and after its retry behaviour changed in November 2026. */
 import { MILLISECOND, SECOND } from '../../../kernel/time.js';
 import { BARE, HTTP_LEAVES_OUT, type Program } from './program.js';
 
@@ -8,7 +8,7 @@ const budget = { kind: 'tokens', tokens: 500, refund: 1, throttled: 5 } as const
 const options = {
   'maxAttempts: 5': 'attempts: 5',
   'retryMode: adaptive': 'pace: cubic',
-  'requestTimeout: 100, throwOnRequestTimeout: true (without it, only a warning)': 'timeout: 100ms',
+  'requestTimeout: 100, throwOnRequestTimeout: true (otherwise the SDK only logs a warning)': 'timeout: 100ms',
   'abortSignal after 2 s': 'deadline: 2s',
   'maxSockets: 200': 'limit: pool(200)',
   'an operation with a client token': 'idempotencyKeys: true',
