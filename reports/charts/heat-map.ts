@@ -182,7 +182,7 @@ function compact(value: number): string {
 }
 
 /**
- * Marks saturated cells with a dot in the corner, away from the number. The dot is grey, because black could be
+ * Marks saturated cells with a dot in the corner, away from the number. The dot is not black, as black could be
  * mistaken for a colour of the scale.
  */
 function dotsOf(busy: readonly Tile[], encoding: Spec, { width, height }: Size): Spec[] {

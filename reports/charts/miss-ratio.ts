@@ -59,7 +59,7 @@ export const missRatioCharts = METRICS.map(
   }),
 );
 
-/** Describes the curve of the practical policy that has the fewest misses over all cache sizes. */
+/** Describes the curve of the policy with the fewest misses over all sizes. Belady's counts only if it is alone. */
 export function findingOf(result: CacheResult, { value, high, low, of }: Metric): string {
   const sum = (curve: readonly CacheRow[], column: Metric['value' | 'low' | 'high']) =>
     curve.reduce((total, row) => total + (row[column] ?? row[value]!), 0);

@@ -1,4 +1,4 @@
-/** Functions of the public API that know the built-in families unless they are given others. */
+/** Wraps functions of the public API so that they use the built-in model families by default. */
 import { builtinFamilies as families } from '../../models/index.js';
 import * as reports from '../../reports/pages/index.js';
 import * as sweeps from '../../reports/pages/sweep-page.js';

@@ -1,9 +1,10 @@
 /**
  * Packs the compiled modules, and the packages that they use, into `dist/bundle`.
  *
- * The code is in CommonJS chunks, which `files/code-cache.ts` loads. Each entry is a short ES module in front of its chunk.
- * All entries share their chunks: a model that imports `foretell/model` gets the same modules as the command that runs it. A
- * file that has not changed is left alone, so that a command that runs meanwhile finds it.
+ * The code is in CommonJS chunks, which `files/code-cache.ts` loads. Each entry point is a short ES module that loads
+ * its chunk. All entry points share the chunks, so a model that imports `foretell/model` gets the same modules as the
+ * command that runs it. Unchanged files are not rewritten, so that a command that runs during the build can still find
+ * them.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -13,13 +14,15 @@ import { licencesOf } from './licences.js';
 
 const FOLDER = 'dist/bundle';
 
-/** Not packed: native code, files that are found by their path, and packages of the user's. */
+/**
+ * Packages left out of the bundle: native code, files that are located by path, and packages that the user installs.
+ */
 const APART = ['@resvg/resvg-js', 'bullmq', 'dejavu-fonts-ttf', 'esbuild', 'fast-check', 'ioredis', 'vitest'];
 
-/** Families that publish what the models of users need in order to take part. */
+/** The families that publish an API, which users' models import in order to work with the family. */
 const FAMILY_APIS = readdirSync('models').filter((name) => existsSync(`models/${name}/api.ts`));
 
-/** The licences of all packages in the bundle go along. */
+/** Adds the licences of all bundled packages to the output. */
 const licences = {
   name: 'licences',
   generateBundle(_, files) {
@@ -73,7 +76,7 @@ const bundle = await rolldown({
   external: APART.map((name) => new RegExp(`^${name}(/|$)`)),
   resolve: {
     alias: {
-      // Charts need no canvas, and the build for Node awaits one at its top level.
+      // Use the browser build: charts need no canvas, and the Node build awaits one at its top level.
       'vega-canvas': resolve('node_modules/vega-canvas/build/vega-canvas.browser.js'),
       // The default build is UMD, whose calls of `require` a bundler cannot follow.
       'jsonc-parser': resolve('node_modules/jsonc-parser/lib/esm/main.js'),
@@ -88,7 +91,7 @@ const { output } = await bundle.generate({
   strict: true,
   entryFileNames: '[name]-[hash].cjs',
   chunkFileNames: '[name]-[hash].cjs',
-  // ASCII needs no decoding. Names and lines stay, for stack traces.
+  // The output is ASCII, which needs no decoding. Names and line breaks are kept for stack traces.
   comments: false,
   minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
 });

@@ -8,11 +8,11 @@ import type { Rename } from '../scenario/rename.js';
 const PARTICIPANTS = ['transactions/ledger', 'transactions/stock', 'transactions/task'];
 const CACHES = ['caching/cache', 'caching/service'];
 
-/** Parameters of these models: the current name by former name. */
+/** Declares renamed parameters of these models. `names` maps each former name to the current name. */
 const params = (models: string | readonly string[], names: Readonly<Record<string, string>>): Rename[] =>
   Object.entries(names).map(([from, to]) => ({ kind: 'param', models: [models].flat(), from, to }));
 
-/** Values of a parameter, which is given by its current name. */
+/** Declares renamed values of a parameter. `param` is the parameter's current name. */
 const values = (model: string, param: string, names: Readonly<Record<string, string>>): Rename[] =>
   Object.entries(names).map(([from, to]) => ({ kind: 'value', models: [model], param, from, to }));
 

@@ -11,7 +11,7 @@ import { mistakeOf } from './user-errors.js';
 /** The outcome for one file. */
 export interface FileOutcome {
   readonly verdict: Verdict;
-  /** For CI reports. */
+  /** The result in the form that CI reports use. */
   readonly suite: Suite;
 }
 

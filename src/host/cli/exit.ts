@@ -3,7 +3,7 @@ import type { Verdict } from '../../analysis/verdict.js';
 
 export const EXIT = { pass: 0, fail: 1, inconclusive: 2, usage: 64, bug: 70, interrupted: 130 } as const;
 
-/** Printed without a stack trace, with exit code 64. */
+/** A `UsageError` is printed without a stack trace, and ends the command with exit code 64. */
 export { UsageError } from '../../kernel/thrown.js';
 
 /** The exit code for several verdicts. */

@@ -22,7 +22,9 @@ const hashOf = (data: unknown): string =>
 export const journalFolder = (out: string, args: readonly string[]): string =>
   join(out, `.journal-${hashOf(args)}`);
 
-/** @param context what determines outcomes besides point and seed: the build, and the options of runs */
+/**
+ * @param context the inputs that determine outcomes apart from the point and the seed: the build and the run options
+ */
 export function withJournal(fleet: Executor, folder: string, context: unknown): Executor {
   const hashes = new WeakMap<Point, Promise<string>>();
   const hashPoint = async ({ scenario, followed, modelFiles }: Point) =>
@@ -41,7 +43,7 @@ export function withJournal(fleet: Executor, folder: string, context: unknown): 
   return Object.assign(Object.create(fleet), { run });
 }
 
-/** `undefined` if the file is missing, or is incomplete. */
+/** Reads a saved outcome. Returns `undefined` if the file is missing or incomplete. */
 function read(path: string, seed: string): Outcome | undefined {
   try {
     return unpackOutcomes(readFileSync(path, 'utf8'), [seed]).outcomes[0];

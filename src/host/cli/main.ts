@@ -32,10 +32,10 @@ for (const stream of [process.stdout, process.stderr]) {
   });
 }
 
-// For example from a timer that a user's model has set.
+// Reports errors thrown outside the command's own code, for example by a timer that a user's model has set.
 process.once('uncaughtException', (error) => process.exit(failed(error)));
 
-/** The entry of the bundle awaits it. */
+/** Resolves when the command has finished. The bundle's entry point awaits this promise. */
 export const finished = program
   .parseAsync(withCurrentOptions(program, process.argv.slice(2)), { from: 'user' })
   .catch((error) => {

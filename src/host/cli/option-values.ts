@@ -69,7 +69,7 @@ export function expandCount(text: string): string {
   const [, digits, suffix] = /^(\d+(?:\.\d+)?)([kM])$/.exec(text) ?? [];
   return digits === undefined ? text : String(Number(`${digits}e${suffix === 'k' ? 3 : 6}`));
 }
-/** `takes`: start of the error message. */
+/** Parses a number. `takes` is the start of the error message. */
 export function readNumber(
   takes: string,
   text: string,

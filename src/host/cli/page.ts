@@ -24,7 +24,7 @@ interface PageOptions extends SeedOptions {
   readonly open?: boolean;
 }
 
-/** The page with this file, if any, and the templates. */
+/** Builds the page, embedding the templates and the scenario file `packed` if it is given. */
 export async function pageWith(packed?: PackedFile): Promise<string> {
   const { replies } = await import('../page/engine/replies.js');
   const templates = Object.entries(TEMPLATES).map(([name, { title, text }]) => ({
@@ -44,8 +44,8 @@ export async function pageWith(packed?: PackedFile): Promise<string> {
 }
 
 /**
- * The page with this file and its data files. Errors in the file are shown on the page. Throws {@link UsageError} if
- * there are errors and the command line overrides values, or if the file uses custom models or plugins.
+ * Builds the page for a scenario file and its data files. Errors in the file are shown on the page. Throws {@link
+ * UsageError} if there are errors and the command line overrides values, or if the file uses custom models or plugins.
  */
 export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOptions): Promise<string> {
   const settings = [

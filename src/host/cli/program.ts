@@ -19,7 +19,7 @@ import {
 
 /** Maximum number of threads; more would only use memory. */
 const JOBS_MAX = 256;
-/** The same maximum as in scenario files. */
+/** Maximum number of runs. Scenario files have the same limit. */
 const RUNS_MAX = 1_000_000;
 const SEEDS_MAX = 1_000_000_000;
 

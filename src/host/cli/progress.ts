@@ -37,7 +37,7 @@ export function progressLine(path: string): { show(text: (ms: number) => string)
   };
 }
 
-/** `120 of 500 runs, 2 workers, 40.0/s, 10 s left` */
+/** Formats the progress line, for example `120 of 500 runs, 2 workers, 40.0/s, 10 s left`. */
 export function progressText(
   { runs, atMost = false, limitMs = Infinity }: Shown,
   done: number,

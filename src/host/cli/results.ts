@@ -18,7 +18,7 @@ import { type Content, pointTo, writeFile } from '../files/read-write.js';
 /** Contents of files, by path in the folder. */
 export type Contents = Map<string, Content>;
 
-/** Keys of the result's `files`, and the paths that they name if written. */
+/** The keys of the result's `files` field, each with the path of the file that it refers to once written. */
 const named = (contents: Contents): readonly (readonly [key: string, path: string])[] => [
   ['report', 'report.html'],
   ['page', 'page.html'],
@@ -27,7 +27,7 @@ const named = (contents: Contents): readonly (readonly [key: string, path: strin
   ['informational', 'informational.csv'],
   ['history', 'history.jsonl'],
   ['edn', 'history.edn'],
-  // Tables of families.
+  // The tables that model families contribute.
   ...[...contents.keys()].flatMap((path) =>
     /^[^/]+\.csv$/.test(path) ? [[path.slice(0, -4), path] as const] : [],
   ),
@@ -39,7 +39,7 @@ const named = (contents: Contents): readonly (readonly [key: string, path: strin
 /** The folder for a scenario's results: `out/raft` for `scenarios/raft.yaml`. */
 export const homeOf = (out: string, file: string): string => join(out, nameOf(file));
 
-/** `raft` for `scenarios/raft.yaml`. */
+/** The name of a scenario file without folder and extension: `raft` for `scenarios/raft.yaml`. */
 export const nameOf = (file: string): string => basename(file).replace(/\.ya?ml$/, '');
 
 /** Output options of a command. */
@@ -141,7 +141,7 @@ export async function contentsOf(
   return withReport(contents, options, ({ renderReport }) => renderReport(data, chosen));
 }
 
-/** A name that depends only on these parts: 12 hex digits. */
+/** Hashes the parts to a name of 12 hex digits. */
 export const hashOf = (parts: readonly unknown[]): string =>
   createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 12);
 

@@ -13,7 +13,7 @@ import { EXIT } from './exit.js';
 import { createProgress, WIPE } from './progress.js';
 
 export interface RunnerOptions extends RunOptions {
-  /** Number of concurrent runs; default one per core, or 1 if there are too few runs to start threads. */
+  /** The number of concurrent runs. The default is one per core, or 1 if there are too few runs to justify threads. */
   readonly jobs?: number;
   /** Address of a queue with workers that execute the runs. */
   readonly on?: string;
@@ -38,7 +38,7 @@ export async function withRunner<T>(
 ): Promise<T> {
   const options: RunOptions = { queue, shuffleTies };
   const here = createInProcess(options);
-  /** Other threads or machines. */
+  /** The executor for other threads or machines, if one was started. */
   let others: Executor | undefined;
   let journal: string | undefined;
   let stopped = false;

@@ -94,7 +94,7 @@ function read(file: number, offset: number, length: number): Buffer {
   return bytes.subarray(0, readSync(file, bytes, 0, length, offset));
 }
 
-/** `undefined` if the line is no point of this grid. */
+/** Parses a saved point. Returns `undefined` if the line is not a point of this grid. */
 function pointIn(line: Buffer, parameters: readonly SweepParameter[]): SweepPoint | undefined {
   try {
     const point = JSON.parse(line.toString()) as SweepPoint;

@@ -12,7 +12,8 @@ export function mistakeOf(error: unknown, file = 'FILE'): string | undefined {
   if (error instanceof UsageError) return error.message;
   if (error instanceof ModelMistake)
     return `${file}: ${error.message} ${REPEATABLE}\nhint: foretell determinism ${quoted(file)} shows more of both runs`;
-  // Errors of a model during a run are part of its outcome; this one was thrown before or after a run.
+  // An error that a model throws during a run is part of the run's outcome, so this error was thrown before or after a
+  // run.
   const isOurs = error instanceof InvariantViolation || placeInModel(error)?.isUsers !== true;
   return isOurs ? undefined : `${file}: your code threw ${describeThrown((error as Error).cause ?? error)}`;
 }

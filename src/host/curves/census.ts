@@ -1,8 +1,9 @@
 /**
  * Counts the distinct keys of a trace, their sizes and their requests, in bounded memory.
  *
- * When there are too many keys, half of them are dropped by their hash and the others count double (P. Gibbons,
- * "Distinct sampling for highly-accurate answers to distinct values queries", VLDB 2001). Their number is then off by about 0.1 %.
+ * When there are too many keys, half of them are dropped according to their hash, and the remaining keys count double
+ * (P. Gibbons, "Distinct sampling for highly-accurate answers to distinct values queries", VLDB 2001). The estimated
+ * number of keys is then off by about 0.1 %.
  */
 import type { KeyClass } from '../../analysis/stats/theory.js';
 import { KeyMap, lotOf } from '../traces/key-map.js';

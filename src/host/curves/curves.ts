@@ -11,7 +11,7 @@ import { type Plan, Point } from './point.js';
 
 export interface CurveOptions extends Plan {
   readonly policies: readonly PolicyName[];
-  /** In ascending order; bytes or entries, depending on the settings. */
+  /** The cache sizes in ascending order, in bytes or in entries depending on the settings. */
   readonly sizes: readonly number[];
   /** The number of requests at the start that fill the caches, but are not counted. */
   readonly warmUp: number;
@@ -22,7 +22,7 @@ export class Curves {
   /** The number of counted reads, and the sum of their sizes. */
   requests = 0;
   bytes = 0;
-  /** Writes and deletes in the trace. */
+  /** The number of writes and deletes in the trace. */
   changes = 0;
   readonly requested: CurveOptions;
   private readonly points: readonly Point[];
@@ -48,7 +48,7 @@ export class Curves {
     this.lru = shared.length > 0 ? new LruLog(shared, requested.settings.bytes === true) : undefined;
   }
 
-  /** Times are in ns from 0. */
+  /** Replays a batch of requests. Their times are in ns, starting from 0. */
   add(batch: Requests): void {
     const { lots, requested } = this;
     const countFrom = requested.warmUp - this.census.requests;
@@ -111,7 +111,7 @@ export class Curves {
 const isPlain = ({ operations, settings: { ttl, admitAfter, admitShare, admitSize } }: Plan): boolean =>
   !(operations || ttl || admitAfter || admitShare || admitSize);
 
-/** The size of the entry that a random byte belongs to, on average. */
+/** The byte-weighted mean entry size: the expected size of the entry that contains a randomly chosen byte. */
 function typicalSize({ sizes, length }: Requests): number {
   const some = sizes.subarray(0, length);
   return some.reduce((sum, size) => sum + size * size, 0) / some.reduce((sum, size) => sum + size, 0) || 1;

@@ -1,9 +1,10 @@
 /**
  * Simulates LRU caches of many sizes together, with the same misses as separate caches and several times as fast.
  *
- * All sizes order their entries alike, so they share a log of requests and one lookup of the key. Each cache notes at a
- * key's latest position how large its entry is, and evicts by moving its tail along the log. Stack distances would not be
- * exact where an entry is larger than a cache, or a key changes its size.
+ * LRU caches of all sizes order their entries in the same way, so they share one log of requests and one lookup per
+ * key. Each cache stores the size of an entry at the key's latest position in the log, and evicts by advancing its tail
+ * along the log. Stack distances are not used, because they are inexact when an entry is larger than a cache or a key
+ * changes its size.
  */
 import { hashOf } from '../traces/key-map.js';
 import { BATCH, type Requests } from '../traces/requests.js';
@@ -13,7 +14,9 @@ type Sizes = Uint8Array | Uint16Array | Uint32Array | Float64Array;
 
 interface Cache {
   readonly point: Point;
-  /** By position: the size of the entry, or 0. Entries before `tail` are evicted. */
+  /**
+   * For each position in the log, the size of the entry that this cache holds, or 0. Entries before `tail` are evicted.
+   */
   held: Sizes;
   tail: number;
   used: number;
@@ -21,7 +24,7 @@ interface Cache {
 
 export class LruLog {
   private readonly caches: readonly Cache[];
-  /** Sizes of 1, if the caches count entries. */
+  /** An array of ones, used as the request sizes if the caches count entries instead of bytes. */
   private readonly ones: Float64Array | undefined;
   /** The key at each position of the log. Positions run from 1 to `end - 1`. */
   private keys = new Float64Array(0);
@@ -31,13 +34,13 @@ export class LruLog {
   private largest = 1;
   private readonly previous = new Int32Array(BATCH);
 
-  /** Counts the misses in `points`. */
+  /** The misses of each cache are counted in the corresponding element of `points`. */
   constructor(points: readonly Point[], bytes: boolean) {
     this.caches = points.map((point) => ({ point, held: new Uint8Array(0), tail: 1, used: 0 }));
     this.ones = bytes ? undefined : new Float64Array(BATCH).fill(1);
   }
 
-  /** Sizes are above 0. Misses before the index `countFrom` do not count. */
+  /** Replays a batch, whose request sizes must be above 0. Misses before the index `countFrom` are not counted. */
   replay(batch: Requests, countFrom: number): void {
     const sizes = this.ones ?? batch.sizes;
     const before = arrayFor(this.largest);

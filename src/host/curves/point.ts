@@ -27,7 +27,7 @@ export interface Plan {
   readonly seed: string;
   /** The share of the keys to simulate. */
   readonly sample: number;
-  /** Whether writes store and deletes remove; otherwise each request is a read. */
+  /** If true, writes store entries and deletes remove them. Otherwise every request is treated as a read. */
   readonly operations: boolean;
 }
 
@@ -66,7 +66,8 @@ export class Point {
     { settings, seed, sample, operations }: Plan,
   ) {
     const small = Math.ceil(Math.max((size * sample) / PARTS, ENTRIES_MIN * entrySize));
-    // Pages, overheads and background work of real programs do not shrink with the cache.
+    // Policies that model real programs are not scaled down, because their pages, overheads and background work do not
+    // shrink with the cache.
     const [parts, capacity] = small * PARTS < size && needsOf(policy) !== 'time' ? [PARTS, small] : [1, size];
     this.policy = policy;
     this.size = size;

@@ -4,7 +4,7 @@ import { type RunOptions, runJob } from '../../experiment/run-one.js';
 import type { Executor, Job } from '../../experiment/runs.js';
 
 export interface InProcess extends Executor {
-  /** The current run, to name it if the process ends. */
+  /** The job that is running, so that it can be named if the process exits. */
   readonly running: Job | undefined;
 }
 

@@ -74,7 +74,7 @@ function createThread(worker: Worker): Thread {
   let ready: Point | undefined;
   let settle = (_: WorkerReply | Died) => {};
   worker.on('message', (reply: WorkerReply) => settle(reply));
-  // Both are followed by an exit event.
+  // Both of these errors are followed by an `exit` event.
   worker.on('error', (error: unknown) => {
     why = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
   });

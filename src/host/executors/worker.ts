@@ -12,11 +12,11 @@ import { loadModels } from '../files/model-files.js';
 
 export interface RunRequest {
   readonly seed: string;
-  /** `undefined` if it has not changed. */
+  /** The scenario to run, or `undefined` if it is the same as in the previous request. */
   readonly point: Omit<Point, 'models'> | undefined;
 }
 
-/** `threw` is a bug in Foretell, because errors of models are part of a run's outcome. */
+/** A reply of kind `threw` indicates a bug in Foretell, because errors of models are part of a run's outcome. */
 export type WorkerReply = ReturnType<typeof runJob> | { readonly kind: 'threw'; readonly error: unknown };
 
 invariant(parentPort !== null, 'this module is the start of a worker thread');

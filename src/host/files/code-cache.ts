@@ -8,7 +8,7 @@ import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
 const require = createRequire(import.meta.url);
-// An import of `node:fs` would load its streams and promises too.
+// `node:fs` is loaded with `require`, because importing it would also load its streams and promises.
 const fs: typeof import('node:fs') = require('node:fs');
 const { Script }: typeof import('node:vm') = require('node:vm');
 
@@ -24,10 +24,10 @@ let folder: string | undefined;
 let isComplete = true;
 
 /**
- * Reads the cache from now on. If a chunk is missing in it, all loaded chunks are saved at exit, with the functions that
- * have run so far.
+ * Enables the code cache. If the cache lacks a chunk, all loaded chunks are saved at exit, including the compiled code
+ * of the functions that have run by then.
  *
- * @param name of the entry; commands and threads run different functions
+ * @param name the name of the entry point; commands and threads have separate caches, as they run different functions
  */
 export function useCache(name: string): void {
   if (folder !== undefined) return;
@@ -44,7 +44,7 @@ export function useCache(name: string): void {
  */
 export function evaluate(chunk: string, packages: Readonly<Record<string, unknown>> = {}): unknown {
   const filename = `${BUNDLE}${chunk}`;
-  // V8 only checks that the source has the same length.
+  // The key includes the modification time, because V8 itself checks only that the source has the same length.
   const key = `${chunk}-${fs.statSync(filename).mtimeMs}`;
   const source = `(function (exports, require, importModule, moduleUrl) {${fs.readFileSync(filename, 'utf8')}\n})`;
   const script = new Script(source, { filename, ...cached(key) });
@@ -53,7 +53,7 @@ export function evaluate(chunk: string, packages: Readonly<Record<string, unknow
   const exports = {};
   loaded.set(`./${chunk}`, exports); // chunks may require each other
   const needed = (name: string) => packages[name] ?? load(name);
-  // In a script from the cache, `import()` throws.
+  // `import()` throws inside a script that came from the cache, so an import function is passed in.
   script.runInThisContext()(exports, needed, (name: string) => import(name), import.meta.url);
   return { ...exports }; // plain properties are faster than getters
 }
@@ -81,6 +81,6 @@ function save(to: string): void {
       fs.renameSync(draft, `${to}/${key}`);
     }
   } catch {
-    // The folder is read-only, or the disk is full.
+    // Ignore the error: the folder is read-only, or the disk is full.
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Decompresses gzip and zstd as streams. Node 20 has no zstd, and its gzip streams are asynchronous, so that the parser
- * of scenarios could not use them.
+ * Decompresses gzip and zstd as synchronous streams. Node's own modules are not used: Node 20 has no zstd, and its gzip
+ * streams are asynchronous, so the scenario parser could not use them.
  */
 import {
   Z_BUF_ERROR,
@@ -17,7 +17,10 @@ import { BrokenTrace } from '../traces/requests.js';
 
 type Chunks = Iterable<Uint8Array>;
 
-/** Each yields all that it can decompress, and then throws {@link BrokenTrace} if the data is damaged or truncated. */
+/**
+ * Each decompressor yields all the data that it can, and then throws {@link BrokenTrace} if the input is damaged or
+ * truncated.
+ */
 export type Decompressors = Readonly<Record<'gzip' | 'zstd', (chunks: Chunks) => Chunks>>;
 
 export async function loadDecompressors(): Promise<Decompressors> {

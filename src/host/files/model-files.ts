@@ -70,7 +70,7 @@ export function modelIn(module: object): AnyModel | string {
   if (found.length !== 1 || model === undefined)
     return `exports ${found.length} models; expected exactly one, made by defineModel({ … })`;
   const params = Object.entries(model.params as Partial<Record<string, Partial<ParamSpec>>>);
-  // `duration('50ms')` returns a measure.
+  // Detect a common mistake: `duration('50ms')` returns a measure, not a parameter definition.
   const measure = params.find(([, spec]) => spec?.default === undefined);
   return measure === undefined
     ? model
@@ -84,7 +84,7 @@ export function notLoaded(error: unknown): string {
   return `cannot be loaded: ${error.message}${placeOf(error)}${meantBy(error)}`;
 }
 
-/** `own.js:12:3` */
+/** Matches a source position such as `own.js:12:3`. */
 const PLACE = /[^/\\\s(]+\.[cm]?[jt]s:\d+(?::\d+)?/;
 
 /** The position of an error in the user's module. For syntax errors Node reports it only with `node --check`. */

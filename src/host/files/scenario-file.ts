@@ -151,7 +151,7 @@ function pluginsOf(file: string, text: string): readonly ModuleFile[] {
   );
 }
 
-/** The families of the plugins are the last ones of the list. */
+/** Checks the families that the plugins provide. They are the last entries of `families`. */
 function checkPlugins(families: readonly Family[], plugins: readonly ModuleFile[]): void {
   for (const [i, { path }] of plugins.entries()) {
     const at = families.length - plugins.length + i;

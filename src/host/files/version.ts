@@ -1,7 +1,7 @@
 /** Data from this package's package.json. */
 import { existsSync, readFileSync } from 'node:fs';
 
-/** Relative to the bundle, the sources and the compiled modules. */
+/** The possible paths of package.json, relative to the bundle, to the sources and to the compiled modules. */
 const PLACES = ['../../package.json', '../../../package.json', '../../../../package.json'];
 
 export const version = (): string => manifest().version;

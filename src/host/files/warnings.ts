@@ -5,7 +5,7 @@ const printed = new Set<string>();
 
 export function printWarning(warning: Warning): void {
   const line = formatWarning(warning);
-  // A sweep repeats the file's own paths as settings, once for each value.
+  // Identify a warning by its old and new names, because a sweep repeats the file's paths as settings for each value.
   const name = `${warning.from} ${warning.to}`;
   if (printed.has(warning.setting === undefined ? line : name)) return;
   printed.add(line).add(name);

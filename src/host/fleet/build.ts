@@ -4,10 +4,10 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { invariant } from '../../kernel/invariant.js';
 
-/** Relative to the bundle, the sources and the compiled modules. */
+/** The possible paths of the bundle, relative to the bundle itself, to the sources and to the compiled modules. */
 const PLACES = ['.', '../../../dist/bundle', '../../../bundle'];
 
-/** 12 hex digits, from the contents of all files of the bundle. */
+/** A digest of 12 hex digits over the contents of all files of the bundle. */
 export function buildDigest(): string {
   const folders = PLACES.map((place) => fileURLToPath(new URL(place, import.meta.url)));
   const bundle = folders.find(

@@ -7,12 +7,12 @@ import { buildDigest } from './build.js';
 
 export interface Fleet {
   readonly bull: typeof import('bullmq');
-  /** Reconnects indefinitely. Redis commands wait until the connection is back. */
+  /** The Redis connection. It reconnects indefinitely, and commands wait until it is back. */
   readonly connection: Redis;
   /** The address without its password, for messages. */
   readonly address: string;
   readonly build: string;
-  /** Name of the queue. It contains the build, so that different builds never work together. */
+  /** The name of the queue. It contains the build's digest, so that different builds never share a queue. */
   readonly name: string;
 }
 

@@ -21,7 +21,7 @@ import type { ModelFiles } from '../../scenario/source.js';
 import { typeScriptNames } from '../files/typescript-hooks.js';
 
 export interface Modules {
-  /** `path` as in the scenario; `file` is its key in `texts`. */
+  /** The user's models. `path` is the path as written in the scenario, and `file` is the module's key in `texts`. */
   readonly own: readonly { readonly path: string; readonly file: string }[];
   readonly plugins: readonly { readonly path: string; readonly file: string }[];
   /** The source of each file, by its path relative to the common parent folder, with `/` as the separator. */
@@ -78,7 +78,7 @@ export function createModuleFolder(): string {
   return folder;
 }
 
-/** Writes the modules below that folder, once for each content, and returns where they are. */
+/** Writes the modules below `folder`, unless the same content is already there, and returns their locations. */
 export function unpackModules({ own, plugins, texts }: Modules, folder: string): ModelFiles {
   const hash = createHash('sha256').update(JSON.stringify(texts)).digest('hex');
   const place = join(folder, 'sent', hash);

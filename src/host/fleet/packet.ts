@@ -20,7 +20,7 @@ export interface SentPoint extends Pick<Point, 'name' | 'scenario' | 'cases' | '
 export interface Chunk {
   readonly options: RunOptions;
   readonly points: readonly SentPoint[];
-  /** `point`: index in `points`. */
+  /** The runs of the chunk. `point` is an index into `points`. */
   readonly runs: readonly { readonly point: number; readonly seed: string }[];
 }
 
@@ -85,7 +85,10 @@ const outcome = z.discriminatedUnion('kind', [
 
 const outcomes = z.strictObject({ outcomes: z.array(outcome), took: z.number().min(0) });
 
-/** After `v8.serialize`, typed arrays would come back as views, and one histogram would keep its whole packet in memory. */
+/**
+ * Serialises and compresses data. Plain `v8.serialize` is avoided, because typed arrays would be restored as views, and
+ * a single histogram would then keep its whole packet in memory.
+ */
 function pack(data: unknown): string {
   const writer = new Serializer();
   writer.writeHeader();

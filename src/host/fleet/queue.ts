@@ -4,14 +4,14 @@ import { setTimeout } from 'node:timers/promises';
 import { UsageError } from '../../kernel/thrown.js';
 import { connect, type Fleet, type SeenWorker, workersAt } from './connect.js';
 
-/** `stalled`: two workers died while they had the chunk. */
+/** The reply to a chunk. `stalled` means that two workers died while they were processing it. */
 export type Reply =
   | { readonly kind: 'done'; readonly result: unknown }
   | { readonly kind: 'stalled' }
   | { readonly kind: 'failed'; readonly why: string };
 
 export interface ChunkQueue {
-  /** The workers of this build; none while Redis is unreachable. */
+  /** The connected workers that have this build. The list is empty while Redis is unreachable. */
   readonly workers: readonly SeenWorker[];
   execute(data: string): Promise<Reply>;
   /** Removes all chunks; they get no reply. A worker that has started a chunk completes it, and the result is discarded. */
@@ -23,7 +23,7 @@ export interface ChunkQueue {
 const TIMEOUT_MS = 5000;
 /** How often the sender counts the workers, and looks for results that it missed, ms. */
 const POLL_EVERY_MS = 1000;
-/** Events contain whole results, so Redis must not keep the default of 10,000. */
+/** Maximum number of events that Redis keeps. Events contain whole results, so the default of 10,000 is too high. */
 const EVENTS_MAX = 500;
 /** Results of a sender that has died are removed after this many seconds. */
 const KEPT = { age: 600 };
@@ -35,7 +35,7 @@ export async function openQueue(url: string, printLine: (line: string) => void):
   let seen = await firstWorkers(fleet);
   const queue = new bull.Queue(name, { connection, streams: { events: { maxLen: EVENTS_MAX } } });
   const events = new bull.QueueEvents(name, { connection });
-  // Both reconnect.
+  // Errors are ignored, because both connections reconnect automatically.
   queue.on('error', () => {});
   events.on('error', () => {});
   await events.waitUntilReady();
@@ -52,7 +52,7 @@ export async function openQueue(url: string, printLine: (line: string) => void):
   const remove = (id: string): void => {
     if (chunks.delete(id)) queue.remove(id).catch(() => {});
   };
-  /** Also called for the chunks of other senders. */
+  /** Handles the end of a chunk. It is also called for the chunks of other senders. */
   const ended = (id: string, result: unknown, why?: string): void => {
     chunks.get(id)?.reply(replyOf(result, why));
     remove(id);
@@ -60,7 +60,7 @@ export async function openQueue(url: string, printLine: (line: string) => void):
   events.on('completed', ({ jobId, returnvalue }) => ended(jobId, returnvalue));
   events.on('failed', ({ jobId, failedReason }) => ended(jobId, undefined, failedReason));
 
-  /** A Redis that restarts may have lost events, and its last chunks. */
+  /** Checks the state of a chunk directly, because a restart of Redis may have lost events and the latest chunks. */
   const check = async (id: string, data: string) => {
     const state = await queue.getJobState(id);
     if (!chunks.has(id)) return;
@@ -99,7 +99,7 @@ export async function openQueue(url: string, printLine: (line: string) => void):
     },
     async end() {
       closing.abort();
-      // Without Redis, these may never end.
+      // These calls may never complete if Redis is unreachable.
       const closed = Promise.allSettled([events.close(), connection.ping().then(() => queue.close())]);
       await Promise.race([closed, setTimeout(POLL_EVERY_MS, undefined, { ref: false })]);
       connection.disconnect();

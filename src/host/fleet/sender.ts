@@ -1,8 +1,9 @@
 /**
- * Executes runs on other machines: in chunks of half a second, through a queue.
+ * Executes runs on other machines. Runs are sent through a queue, in chunks that take about half a second each.
  *
- * A chunk whose workers died twice is sent again seed by seed. A seed whose workers died twice is sent once more while
- * nothing else runs, because a run in another thread may have killed them. If they die again, the seed is lost.
+ * If two workers die on a chunk, its seeds are sent again one by one. If two workers die on a single seed, it is sent
+ * once more while nothing else runs, because a run in another thread may have killed them. If the workers die again,
+ * the run is reported as lost.
  */
 import type { Point, RunOptions } from '../../experiment/run-one.js';
 import type { Executor, Job, Outcome } from '../../experiment/runs.js';
@@ -14,9 +15,12 @@ import type { ChunkQueue } from './queue.js';
 
 /** Target duration of a chunk, ms. The queue adds about 2 ms per chunk. */
 const CHUNK_MS = 500;
-/** Chunks per thread that are in the queue, so that no thread waits for the sender. */
+/** The number of chunks to keep in the queue per worker thread, so that no thread waits for the sender. */
 const AHEAD = 3;
-/** Limit for the outcomes of all runs in progress, bytes. Twice as many may wait in memory for a late one (`runAll`). */
+/**
+ * Size limit in bytes for the outcomes of all runs in progress. Twice as many outcomes may wait in memory for a late
+ * run (see `runAll`).
+ */
 const UNDER_WAY_BYTES = 36 * 2 ** 20;
 /** Limit for the outcomes of a chunk, bytes. */
 const CHUNK_BYTES = UNDER_WAY_BYTES / 3;
@@ -59,7 +63,7 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
       void send(alone);
     }
     if (suspects.length > 0 || sent.has(alone)) return;
-    // A short chunk waits for more runs while all threads have work.
+    // While all threads have work, an incomplete chunk is held back until more runs fill it.
     while (pending.length >= (sent.size < threads() ? 1 : size())) void send(pending.splice(0, size()));
   };
 

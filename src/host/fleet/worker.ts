@@ -9,14 +9,17 @@ import { packOutcomes, type SentPoint, unpackChunk } from './packet.js';
 
 /** Default of {@link WorkerOptions.lock}. */
 export const LOCK_MS = 30_000;
-/** After this time the worker returns the rest of a chunk to the sender, which has underestimated the run time. */
+/**
+ * If a chunk takes longer than this, the sender has underestimated the run time, and the worker returns the remaining
+ * runs.
+ */
 const CHUNK_MS_MAX = 2000;
 
 export interface WorkerOptions {
   readonly redis: string;
   /** Number of threads. */
   readonly jobs: number;
-  /** Milliseconds without a heartbeat until another worker takes over. */
+  /** If the worker sends no heartbeat for this many milliseconds, another worker takes over its chunks. */
   readonly lock: number;
 }
 
@@ -28,7 +31,7 @@ export interface FleetWorker {
 }
 
 /**
- * Waits for Redis as long as it takes.
+ * Starts a worker. It waits without a time limit for Redis to become reachable.
  *
  * @param done called after each chunk with its number of runs
  * @param printLine prints a line about the connection
@@ -82,7 +85,7 @@ export async function startWorker(
   return {
     queue: name,
     async end() {
-      // Without Redis, closing never ends.
+      // Also stop waiting if the connection is lost, because closing the worker never completes without Redis.
       await Promise.race([worker.close(), new Promise((lost) => connection.once('close', lost))]);
       connection.disconnect();
       await Promise.all([...pools.values()].map((pool) => pool.end()));

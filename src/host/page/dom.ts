@@ -29,7 +29,7 @@ export function button(content: Child, action: () => void, attributes: Attribute
   return element;
 }
 
-/** Replaces the children of an element. The focus stays at the same place among them. */
+/** Replaces the children of an element. If a child had the focus, the new child at the same position gets it. */
 export function refill(parent: Element, children: readonly Child[]): void {
   const controls = () => [...parent.querySelectorAll<HTMLElement>('button, input, summary, [tabindex]')];
   const focused = controls().indexOf(document.activeElement as HTMLElement);
@@ -44,6 +44,6 @@ export function notify(text: string): void {
   );
 }
 
-/** The address from which a worker with this source starts. */
+/** Creates a URL from which a web worker with this source code can be started. */
 export const workerAddress = (source: string): string =>
   URL.createObjectURL(new Blob([source], { type: 'text/javascript' }));

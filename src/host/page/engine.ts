@@ -8,7 +8,10 @@ import { byId, workerAddress } from './dom.js';
 import type { Reply } from './messages.js';
 import { createWorker } from './worker.js';
 
-/** A worker that has run before is faster than a new one, so it gets this long to end its work. */
+/**
+ * How long to wait for a busy worker before replacing it. Waiting pays off, because a warm worker is faster than a new
+ * one.
+ */
 const TIMEOUT_MS = { glimpse: 3000, runs: 400 };
 
 export function createEngine(receive: (reply: Reply) => void) {

@@ -1,4 +1,6 @@
-/** A scenario's text in the fragment of a link: deflated, in base64url. Browsers send no fragment to a server. */
+/**
+ * Encodes a scenario's text in a URL fragment, deflated and in base64url. Browsers never send a fragment to a server.
+ */
 
 export const PREFIX = '#design=';
 const BYTES_MAX = 64 * 1024;

@@ -35,7 +35,7 @@ const system = createSystem((fault) => {
       : 'No fault was added, because the scenario is not valid YAML.',
   );
 });
-/** Workers and editor wait for the rest of the file, and for the first results to be painted. */
+/** The workers and the editor start only after the whole page has loaded and the first results have been painted. */
 const loaded = new Promise((resolve) =>
   addEventListener('load', () => requestAnimationFrame(() => setTimeout(resolve))),
 );

@@ -23,9 +23,9 @@ export interface Sent {
 
 export interface Request extends PackedFile {
   readonly task: 'glimpse' | 'runs';
-  /** A large design from a link is not run. */
+  /** Whether the scenario came from a link. A large scenario from a link is not run automatically. */
   readonly fromLink: boolean;
-  /** The paths that sliders have changed. They may leave other settings without effect. */
+  /** The paths that sliders have changed. These changes may leave other settings without effect. */
   readonly varied?: readonly string[];
 }
 
@@ -37,7 +37,10 @@ export type Reply =
 
 export interface Metrics {
   readonly kind: 'figures';
-  /** `glimpse`: the start of one run. `partial`, `complete`: some or all of the file's runs. `refined`: more or longer runs. */
+  /**
+   * How far the runs have progressed. `glimpse` is a preview from the start of one run. `partial` and `complete` cover
+   * some or all of the file's runs. `refined` covers more or longer runs.
+   */
   readonly stage: 'glimpse' | 'partial' | 'complete' | 'refined';
   readonly report: ReportData;
   readonly layout: Layout;

@@ -5,7 +5,7 @@ import { compile } from 'vega-lite';
 import { rendererOf } from '../../../reports/pages/svg.js';
 import type { Painted, Picture } from './messages.js';
 
-/** Missing in Vega's types. Vega itself finds no canvas in a worker, and would guess the widths of texts. */
+/** Vega's text measurement API, which its types omit. Vega finds no canvas in a worker, and would guess text widths. */
 interface Texts {
   readonly font: (item: object) => string;
   readonly textMetrics: { width: (item: object, text: unknown) => number };

@@ -5,7 +5,10 @@ import type { Reply, Request, Sent } from './messages.js';
 export function createWorker(spawn: () => Worker, timeoutMs: number, receive: (reply: Reply) => void) {
   let newest: Sent | undefined;
   let requests = 0;
-  /** The request that the worker has yet to read. Newer ones wait here, so that they do not pile up there. */
+  /**
+   * The request that the worker has not read yet. Newer requests wait in the page, so that they do not pile up in the
+   * worker.
+   */
   let unread: number | undefined;
   let timer: number | undefined;
   let worker: Worker | undefined;

@@ -16,7 +16,10 @@ export interface Pass<T> {
 
 export interface Drawing<T> {
   readonly draw: (choose: Choose) => T;
-  /** All simplifications by one step, in new passes, with the largest first in each; repeating them terminates. */
+  /**
+   * Creates fresh passes that yield all one-step simplifications of a value, each pass starting with its largest step.
+   * Applying them repeatedly always terminates.
+   */
   readonly passes: (value: T) => readonly Pass<T>[];
   /** Whether a value written by hand could have been generated. */
   readonly belongs: (value: unknown) => boolean;
@@ -74,7 +77,7 @@ interface Place {
 export const hasKeys = (value: unknown, ...keys: readonly string[]): boolean =>
   typeof value === 'object' && value !== null && keys.every((key) => key in value);
 
-/** The value, with a readable form for fast-check and template strings; copies of it are plain data. */
+/** Gives a value a readable form for fast-check and for template strings. Copies of the value are plain data. */
 function described<T extends object>(value: T, text: (value: T) => string, printedBy: symbol): T {
   const print = { value: () => text(value), enumerable: false };
   const copy = (Array.isArray(value) ? [...value] : { ...value }) as T;

@@ -9,15 +9,15 @@ export interface DeterminismOptions {
   /** Default: the scenario's own seed. */
   readonly seed?: string | number;
   /**
-   * What to compare the run with: a repetition, another event queue, or frozen messages and records, which makes models
-   * throw if they change what they have sent. Default all.
+   * The variants to compare the run with: a plain repetition, a run with another event queue, or a run with frozen
+   * messages and records, in which a model throws if it changes what it has sent. By default, all three are used.
    */
   readonly against?: readonly Against[];
 }
 
 /**
- * Repeats a run with one seed and throws if the results differ, with the first event that does. The model then depends
- * on something other than its seed, such as `Math.random` or a module variable.
+ * Repeats a run with the same seed. If the results differ, throws an error that names the first differing event. The
+ * model then depends on something other than its seed, such as `Math.random` or a module variable.
  *
  *     test('the model is deterministic', () => checkDeterminism(loaded));
  */

@@ -96,8 +96,8 @@ export function evaluateRuns(runs: readonly Run[], expectation: Expectation): Ev
 }
 
 /**
- * Repeats the run with what the expectation needs, such as the order of versions or a channel. Recording that
- * does not change the run.
+ * Repeats the run and records the extra data that the expectation needs, such as the order of versions or a channel.
+ * The recording does not change the run.
  */
 function withNeeds(expectation: Expectation, run: Run): Run {
   const { scenario, models, record } = run;

@@ -13,7 +13,7 @@ export interface Finding {
   /** Number of the failing case, from 1. */
   readonly ordinal: number;
   readonly runs: number;
-  /** Options that reproduce it directly. */
+  /** The options that reproduce the failing case directly. */
   readonly at: string;
 }
 

@@ -140,7 +140,7 @@ function faultLine({ text, nodes, affected, unit }: FaultRecord): string {
   return `fault: ${text} (hit ${named}${unit.startsWith('nodes') ? '' : `, ${counted}`})`;
 }
 
-/** The command that reproduces it; not wrapped, so that it can be copied. */
+/** The command that reproduces the failure. It is not wrapped, so that it can be copied. */
 function again({ expectation, runs, run }: EvaluatedExpectation): readonly string[] {
   const { file, settings = [], record } = run;
   // Metrics are computed over all runs, so all of them must be repeated.

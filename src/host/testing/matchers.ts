@@ -1,7 +1,7 @@
 /**
  * Matchers for `expect.extend(matchers)`, for one run or several.
  *
- * If there was nothing to check, a matcher fails, also with `.not`.
+ * If there was nothing to check, a matcher fails even when it is negated with `.not`.
  */
 
 import { type EvaluatedExpectation, evaluateRuns, expectationOf, textsOf } from './evaluate.js';
@@ -26,7 +26,7 @@ interface Outcome {
 export interface ConvergeOptions {
   /** Time after the last fault, such as `2s`. */
   readonly within: string;
-  /** A node group; default all whose models report their contents. */
+  /** The node group to check. By default, every group whose model reports its contents is checked. */
   readonly of?: string;
 }
 
@@ -77,7 +77,7 @@ const heldAgainst = (
   undecided: EvaluatedExpectation | undefined,
 ): string => (undecided === undefined ? all.map(explainHolds).join('\n\n') : explain(undecided));
 
-/** Throws if anything else was passed. */
+/** Returns the runs that were passed to `expect`. Throws if the value is not a run or a list of runs. */
 function runsIn(received: unknown): readonly Run[] {
   const list: readonly unknown[] = Array.isArray(received) ? received : [received];
   if (list.length > 0 && list.every(isRun)) return list;

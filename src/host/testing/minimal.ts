@@ -27,7 +27,7 @@ export interface Shrunk {
 }
 
 export interface Written {
-  /** The command that reproduces it, if the file can refer to the models. */
+  /** The command that reproduces the failure, if the scenario file can refer to the models by path. */
   readonly replay: string | undefined;
   readonly path: string;
   readonly before: CaseSize;

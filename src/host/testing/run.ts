@@ -49,7 +49,7 @@ function runAll(what: Runnable, parts: Parts, seeds: readonly string[]): readonl
   const { models, file, settings } = what;
   const own = Object.keys(parts).length === 0;
   const scenario = withWarmUp({ ...what.scenario, ...parts }, models, seeds);
-  // With replaced parts, no command can reproduce it from the file.
+  // If parts of the scenario were replaced, the file is omitted, because no command could reproduce the run from it.
   const origin = own && file !== undefined ? { file, settings: settings ?? [] } : {};
   return seeds.map((seed) => ({
     ...origin,

@@ -5,7 +5,7 @@ import type { ConvergeOptions } from './matchers.js';
 declare module 'vitest' {
   // biome-ignore lint/suspicious/noExplicitAny: an interface is merged only with the same type parameters
   interface Matchers<T = any> {
-    /** All operations are linearizable; of all client groups, or of one. */
+    /** Checks that all operations are linearizable, for every client group or only for the given group. */
     toBeLinearizable(client?: string): T;
     /** An expectation such as `p99(app) < 50ms`, checked over all given runs. */
     toMeet(expectation: string): T;
@@ -15,7 +15,7 @@ declare module 'vitest' {
 
   // biome-ignore lint/suspicious/noExplicitAny: see above
   interface Assertion<T = any> {
-    /** An expectation: `read-your-writes`, `invariant(db)`, `linearizable(app)`; or a predicate. */
+    /** Checks a predicate, or an expectation such as `read-your-writes`, `invariant(db)` or `linearizable(app)`. */
     toSatisfy: {
       (expectation: string): void;
       (predicate: (value: T) => boolean, message?: string): void;

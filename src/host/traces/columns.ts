@@ -1,7 +1,7 @@
 /** Detects the meaning of a text trace's columns from its first lines. */
 import { BrokenTrace, type Format } from './requests.js';
 
-/** Names in headers, in lower case and without separators. An earlier name wins. */
+/** The header names for each role, in lower case and without separators. If several match, the earlier name is used. */
 const NAMES = {
   time: ['time', 'timestamp', 'ts', 'clocktime', 'optime', 'realtime'],
   key: ['key', 'anonymizedkey', 'cachekey', 'objid', 'objectid', 'object', 'obj', 'lbn', 'url', 'path', 'id'],
@@ -15,7 +15,7 @@ const NAMES = {
 export type Role = keyof typeof NAMES;
 export const ROLES = Object.keys(NAMES) as readonly Role[];
 
-/** Numbers of columns, from 1. Only a size may have several, which are added up. */
+/** The column numbers for each role, counted from 1. Only the size may have several columns, which are added up. */
 export type Columns = Readonly<Partial<Record<Role, readonly number[]>>>;
 
 /** The properties of a trace that the user specifies; the rest is detected. */
@@ -27,7 +27,7 @@ export interface Stated {
 export interface Layout {
   readonly format: Format;
   readonly columns: Columns;
-  /** Empty if a line is one key. */
+  /** The field separator, or an empty string if each line consists of just a key. */
   readonly separator: string;
   /** Fields in each line. */
   readonly fields: number;
@@ -39,7 +39,10 @@ export interface Layout {
 const TWITTER: Columns = { time: [1], key: [2], size: [3, 4], operation: [6], ttl: [7] };
 const TWITTER_FIELDS = 7;
 
-/** `head`: the start of the text. Throws {@link BrokenTrace} with `hint` if the column of the key is unknown. */
+/**
+ * Detects the layout from `head`, the start of the text. Throws {@link BrokenTrace} with `hint` if the key's column
+ * cannot be determined.
+ */
 export function layoutOf(head: string, stated: Stated, hint: string): Layout {
   if (stated.format === 'keys')
     return { format: 'keys', columns: { key: [1] }, separator: '', fields: 1, skip: 0 };
@@ -92,13 +95,16 @@ function named(fields: readonly string[]): Columns | undefined {
   return columns.key === undefined ? undefined : columns;
 }
 
-/** Without a header: a key alone, or the first columns of time, key, size, operation. */
+/**
+ * Assigns columns when there is no header. A single column is the key; otherwise the order is time, key, size,
+ * operation.
+ */
 function inOrder({ length }: readonly string[]): Columns {
   if (length === 1) return { key: [1] };
   return length > 4 ? {} : Object.fromEntries(ROLES.slice(0, length).map((role, i) => [role, [i + 1]]));
 }
 
-/** `time=1,key=2,size=3+4` */
+/** Formats columns as in `time=1,key=2,size=3+4`. */
 export const columnsText = (columns: Columns): string =>
   Object.entries(columns)
     .map(([role, numbers]) => `${role}=${numbers.join('+')}`)

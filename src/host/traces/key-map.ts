@@ -1,9 +1,12 @@
-/** A map from safe integers to a few numbers each, in one typed array. A `Map` holds 2^24 keys at most, on the heap. */
+/**
+ * A map from safe integers to a few numbers each, stored in one typed array. A built-in `Map` is unsuitable, because it
+ * lives on the heap and holds at most 2^24 keys.
+ */
 
 /** Open addressing with linear probing. A place is the index of a key in `cells`; its numbers follow it. */
 export class KeyMap {
   size = 0;
-  /** `NaN` where nothing was written. The array is replaced when the map grows. */
+  /** The keys and their numbers. Unused cells are `NaN`. The array is replaced when the map grows. */
   cells: Float64Array;
   private mask = 1023;
   private readonly stride: number;
@@ -54,8 +57,8 @@ export function mix(word: number): number {
   return b ^ (b >>> 16);
 }
 
-/** 32 bits from a safe integer. */
+/** Hashes a safe integer to 32 bits. */
 export const hashOf = (key: number, salt: number): number => mix(mix(key) + mix((key / 2 ** 32) ^ salt));
 
-/** A number in [0, 1) that depends on the key and on `salt`, an integer other than 0. For samples of keys. */
+/** Hashes a key to a number in [0, 1), for sampling keys. `salt` must be an integer other than 0. */
 export const lotOf = (key: number, salt: number): number => (hashOf(key, salt) >>> 0) / 2 ** 32;

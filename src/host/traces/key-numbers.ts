@@ -1,12 +1,12 @@
 /**
  * Turns the keys of a trace into safe integers, which the caches use as keys.
  *
- * A whole number below 2^53 stays as it is. Any other key becomes a negative hash of 53 bits. A table keeps 32 more bits
- * of each such key, and gives the next free number to a key whose hash is taken.
+ * A whole number below 2^53 is used unchanged. Any other key becomes a negative hash of 53 bits. To detect collisions,
+ * a table stores 32 more hash bits for each such key. A key whose hash is already taken gets the next free number.
  */
 import { KeyMap, mix } from './key-map.js';
 
-/** Keys in the table, which then takes 128 MiB. Later keys are known by their hash alone. */
+/** Maximum number of keys in the table, which then takes 128 MiB. Later keys are identified by their hash alone. */
 export const CHECKED_MAX = 6_000_000;
 
 const HIGH_BITS = 2 ** 21 - 1;
@@ -20,21 +20,24 @@ export class KeyNumbers {
   /** @param texts receives the bytes of each key that becomes a hash */
   constructor(private readonly texts?: Map<number, Uint8Array>) {}
 
-  /** A 64-bit id, by its unsigned halves. The hash and `high` together determine `low`, so no two ids are merged. */
+  /**
+   * Converts a 64-bit id, given as two unsigned halves. The hash and `high` together determine `low`, so distinct ids
+   * stay distinct.
+   */
   ofId(low: number, high: number): number {
     if (high <= HIGH_BITS) return high * 2 ** 32 + low;
     const first = mix(low ^ mix(high));
     return this.ofHash(first, mix(first + high), high);
   }
 
-  /** A key that is text. `007` and `7` are different keys. */
+  /** Converts a key that is text. `007` and `7` are different keys. */
   ofText(bytes: Uint8Array, from: number, to: number): number {
     const whole = bytes[from] === ZERO && to > from + 1 ? NaN : digitsOf(bytes, from, to);
     if (whole <= Number.MAX_SAFE_INTEGER) return whole;
     let a = 0;
     let b = to - from;
     let c = 0;
-    // Each round permutes 96 bits. The last one takes no bytes.
+    // Each round permutes the 96 bits of state. The last round only mixes, and reads no input bytes.
     for (let at = from; at < to + 4; at += 4) {
       let word = 0;
       for (let i = at; i < at + 4 && i < to; i++) word = (word << 8) | bytes[i]!;

@@ -4,17 +4,17 @@ export const BATCH = 2 ** 16;
 
 export const [READ, WRITE, DELETE] = [0, 1, 2] as const;
 
-/** A reader fills the same batch again and again. Columns that a trace lacks keep their first values. */
+/** A batch of requests. A reader reuses the same batch, and columns that the trace lacks keep their initial values. */
 export class Requests {
   length = 0;
-  /** Safe integers; see `KeyNumbers`. */
+  /** The keys as safe integers; see `KeyNumbers`. */
   readonly keys = new Float64Array(BATCH);
-  /** In bytes. */
+  /** The sizes, in bytes. */
   readonly sizes = new Float64Array(BATCH).fill(1);
-  /** In the trace's own unit. */
+  /** The timestamps, in the trace's own unit. */
   readonly times = new Float64Array(BATCH);
   readonly operations = new Uint8Array(BATCH);
-  /** In seconds; 0 if there is none. */
+  /** The time to live in seconds, or 0 if the request has none. */
   readonly ttls = new Float64Array(BATCH);
   /** The position of the key's next read, or `Infinity`. Readers do not fill it. */
   readonly next = new Float64Array(BATCH);

@@ -6,7 +6,10 @@ import { asciiOf, BrokenTrace, DELETE, type Format, READ, type Requests, WRITE }
 
 const [TAB, NEWLINE, RETURN, SPACE, QUOTE, HASH, DOT] = [9, 10, 13, 32, 34, 35, 46];
 
-/** Commands of memcached, Redis and HTTP, and SCSI's WRITE(10). Any other operation is a read. */
+/**
+ * The operations that count as writes: commands of memcached, Redis and HTTP, and SCSI's WRITE(10). Unrecognised
+ * operations are reads.
+ */
 const WRITES =
   /^(w|write|set(ex|nx)?|put|post|patch|add|insert|update|replace|cas|append|prepend|incr|decr|2a)$/i;
 const DELETES = /^(d|del|delete|remove|unlink|purge)$/i;
@@ -26,7 +29,7 @@ export class TextParser implements Parser {
   private readonly operations = new Map<number, number>();
   /** Requests that the current line has produced so far. */
   private repeated = 0;
-  /** The field that was selected last. */
+  /** The byte range of the most recently selected field. */
   private from = 0;
   private to = 0;
 
@@ -43,7 +46,7 @@ export class TextParser implements Parser {
     const { bounds, separator, layout } = this;
     let fields = 1;
     let quoted = false;
-    /** Where a quote opens a field, or continues it after another quote. */
+    /** The position at which a quote would open a field, or would continue the field after another quote. */
     let opens = start;
     while (bytes[opens] === SPACE) opens++;
     let end = opens;

@@ -6,11 +6,11 @@ import type { Parser } from './parser.js';
 import { asciiOf, BATCH, BrokenTrace, type Format, Requests } from './requests.js';
 import { TextParser } from './text.js';
 
-/** The longest line, and how much is read to detect the format. */
+/** The maximum length of a line in bytes, which is also how much is read to detect the format. */
 const LINE_MAX = 2 ** 16;
 const NEWLINE = 10;
 
-/** Requests that can be read once. The other fields are known from the first batch on. */
+/** A stream of requests that can be read only once. The other fields are set once the first batch has been read. */
 export interface Trace extends Iterable<Requests> {
   readonly format: Format | 'generated';
   readonly columns: Columns;
@@ -111,7 +111,7 @@ function fill(parser: Parser, bytes: Uint8Array, batch: Requests): Uint8Array {
   return bytes.subarray(at);
 }
 
-/** The items, and then the error that ended them, if any. */
+/** Yields the items, followed by the error that ended the iteration, if there was one. */
 function* withError<T>(items: Iterable<T>): Generator<T | BrokenTrace> {
   try {
     yield* items;

@@ -27,7 +27,10 @@ export class Future {
     unlinkSync(path); // the space is freed however the process ends
   }
 
-  /** With `operations`, an entry is of no use if a write or delete comes before its next read. */
+  /**
+   * Appends a batch. If `operations` is true, a cached entry counts as useless when a write or delete precedes its next
+   * read.
+   */
   add(batch: Requests, operations: boolean): void {
     for (let i = 0; i < batch.length; i++) {
       this.pairs[2 * i] = batch.keys[i]!;

@@ -12,7 +12,7 @@ import { readSizes, SIZES, type Sizes } from './sizes.js';
 
 const NAMES: readonly PolicyName[] = POLICIES.map(({ name }) => name);
 const PROGRAMS = ['redis', 'memcached'];
-/** The versions that were measured, as scenarios name them. */
+/** The product versions that were measured, written as in scenario files. */
 const VERSIONS = ['redis@7.0', 'memcached@1.6'];
 const USUAL = 'lru,fifo,arc,w-tinylfu,sieve,s3-fifo';
 
@@ -150,7 +150,9 @@ const quantity = (flags: string, about: string, kind: QuantityKind, example: str
 const readProgram = (text: string): string =>
   known('program', text, [...PROGRAMS, ...VERSIONS]).split('@')[0]!;
 
-/** Also takes the spellings of libCacheSim (`S3FIFO`, `TwoQ`) and of Redis (`allkeys-lru`). */
+/**
+ * Parses policy names. The spellings of libCacheSim (`S3FIFO`, `TwoQ`) and of Redis (`allkeys-lru`) are also accepted.
+ */
 function readPolicies(text: string, like: string | undefined): PolicyName[] {
   const plain = (name: string) =>
     name

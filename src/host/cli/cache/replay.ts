@@ -14,7 +14,7 @@ import type { CacheOptions } from './options.js';
 import { capacitiesOf } from './sizes.js';
 import { Pass, type Source } from './source.js';
 
-/** Number of keys that one round of `Future.link` handles; they take 128 MiB. */
+/** The number of keys that one round of `Future.link` handles. That many keys take 128 MiB. */
 const KEYS_PER_ROUND = 6_000_000;
 /** The replay stops when it uses this share of the memory. */
 const MEMORY_SHARE = 0.9;
@@ -61,7 +61,7 @@ export async function replay(source: Source, options: CacheOptions): Promise<Rep
   }
 }
 
-/** `replaying, 1,310,720 requests, 655,360/s, 13 %, 13 s left` */
+/** Formats the progress line, for example `replaying, 1,310,720 requests, 655,360/s, 13 %, 13 s left`. */
 const progressText = (stage: string, share: number, requests: number | undefined, seconds: number): string =>
   [
     stage,
@@ -94,7 +94,10 @@ function* passes(
   return ended(pass.broken === undefined ? null : { reason: 'broken', ...pass.broken });
 }
 
-/** A first pass, which prepares `future`. Returns the working set: in bytes if requests have sizes, else in keys. */
+/**
+ * Makes a first pass over the trace to prepare `future`. Returns the size of the working set, in bytes if requests have
+ * sizes and otherwise in keys.
+ */
 function* survey(
   source: Source,
   options: CacheOptions,

@@ -34,7 +34,7 @@ function readSize(text: string): readonly [Sizes['unit'], number] {
   );
 }
 
-/** Whole sizes in ascending order, each once. */
+/** Converts the sizes to whole capacities, sorted in ascending order and without duplicates. */
 export function capacitiesOf({ unit, values }: Sizes, workingSet: number): number[] {
   const whole =
     unit === 'share' ? values.map((share) => Math.max(1, Math.floor(share * workingSet))) : values;

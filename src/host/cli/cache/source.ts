@@ -73,7 +73,10 @@ const generated = (keys: Keys, seed: string): Trace => ({
   },
 });
 
-/** Windows counts ticks of 100 ns from 1601, and .NET from the year 1. As ns, these times would be before 1991. */
+/**
+ * Whether a timestamp is in ticks of 100 ns, which Windows counts from 1601 and .NET from the year 1. Read as Unix time
+ * in ns, such a timestamp would be before 1991.
+ */
 const isInTicks = (time: number): boolean =>
   (time >= 1.16e17 && time < 1.5e17) || (time >= 6.2e17 && time < 6.6e17);
 
@@ -87,9 +90,9 @@ function unitOf(time: number): keyof typeof NS {
 export class Pass implements Iterable<Requests> {
   readonly trace: Trace;
   requests = 0;
-  /** Requests of size 0, which are left out as in libCacheSim. */
+  /** The number of requests of size 0. They are skipped, as in libCacheSim. */
   empty = 0;
-  /** Requests whose timestamp is earlier than that of the previous request. */
+  /** The number of requests whose timestamp is earlier than that of the previous request. */
   backwards = 0;
   /** The time of the last request. */
   elapsed = 0;

@@ -1,7 +1,8 @@
 /**
  * Determines what `foretell check` should check, and which options apply to it.
  *
- * An option that applies to nothing is an error; one that applies to only some checks is noted in the results of the others.
+ * An option that applies to none of the checks is an error. If an option applies to only some checks, the results of
+ * the other checks mention that it was ignored.
  */
 import { isOfTransactions } from '../../../analysis/check/transactions/from-text.js';
 import { TRANSACTION_MODELS, type TransactionModel } from '../../../analysis/check/transactions.js';
@@ -47,7 +48,7 @@ export const checksOf = (history: HistoryText, checks: Checks & TransactionFlags
   ...checks.checkers.map((each): CheckSpec => ({ ...each, kind: 'checker', name: checkerOf(each.name) })),
 ];
 
-/** One check per guarantee; by default linearizability, or the anomalies of transactions. */
+/** Creates one check per guarantee. The default is linearizability or, for transactions, the search for anomalies. */
 function checksOfObject(
   history: HistoryText,
   { object: model = '', guarantees, consistencyModels, anomalies, assume, expect }: Checks & TransactionFlags,

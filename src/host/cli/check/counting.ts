@@ -73,7 +73,7 @@ function lagOf(bound = ''): number {
   throw new UsageError(`lag needs an upper bound, as in --expect "lag < 5s"${bound && `, not ${bound}`}`);
 }
 
-/** Shows counts, and latencies by quantile; lists are only in the JSON output. */
+/** Formats a count, or latencies by quantile. Lists are omitted here and appear only in the JSON output. */
 function metricText([name, value]: [string, CountingMap[string]]): string[] {
   if (typeof value === 'number') return [`${name} ${value}`];
   if (!name.endsWith('-latencies')) return [];

@@ -1,4 +1,4 @@
-/** Formats a result of `foretell check`: verdict, reason, operations, counts and notes. 80 columns. */
+/** Formats a result of `foretell check` in 80 columns: verdict, reason, operations, counts and notes. */
 
 import { verdictLabel, wrap } from '../../../../reports/pages/terminal-text.js';
 import { showJson } from '../../../analysis/check/objects/value.js';
@@ -19,7 +19,7 @@ interface CheckText {
   /** What was checked, and as which kind of object. */
   readonly title: string;
   readonly reason: string | undefined;
-  /** Lines. */
+  /** The lines of text to show. */
   readonly shown: readonly string[];
   readonly counts: readonly string[];
   /** Notes on suspicious, omitted or assumed events. */
@@ -39,7 +39,7 @@ export const resultText = ({ verdict, title, reason, shown, counts, notes }: Che
     '',
   ].join('\n');
 
-/** The checked history; throws if it was rejected. */
+/** Returns the checked history, or throws if the checker rejected the history. */
 export function accepted<C extends { readonly kind: 'checked' }>(
   file: string,
   checked: C | { readonly kind: 'rejected'; readonly problems: readonly HistoryProblem[] },
@@ -81,12 +81,12 @@ function operationText({ id, process: who, f, key, input, output, outcome, start
   const on = key === undefined ? '' : ` ${JSON.stringify(key)}`;
   const until = Number.isFinite(end) ? `${end}` : 'open';
   if (start < 0) return `  ${who}: ${f}${on} ${shown}`;
-  // Without an invocation, it may have begun at any time since the process's previous event.
+  // An operation without an invocation event may have begun at any time since its process's previous event.
   const since = Number.isInteger(start) ? `${start}` : `after ${Math.floor(start)}`;
   return `  #${id} process ${who}: ${f}${on} ${shown} ${outcome} (events ${since} to ${until})`;
 }
 
-/** Input and output of an operation; only the output if it contains the input, as in transactions. */
+/** Formats an operation's input and output. The input is omitted if the output contains it, as in transactions. */
 function valueText(input: Json, output: Json): string {
   const [sent, returned] = [JSON.stringify(input), JSON.stringify(output)];
   if (output === null) return sent;

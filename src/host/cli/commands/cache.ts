@@ -11,7 +11,7 @@ import { sourceOf } from '../cache/source.js';
 import { EXIT, UsageError } from '../exit.js';
 import { hashOf, keepAndPrint, slug, withReport } from '../results.js';
 
-/** `args`: all arguments after `foretell cache`. Returns the exit code. */
+/** Runs the command and returns the exit code. `args` holds all arguments after `foretell cache`. */
 export async function cache(args: readonly string[]): Promise<number> {
   const options = readOptions(args);
   const source = await sourceOf(options);

@@ -48,7 +48,8 @@ export function check(file: string, given: CheckOptions): number {
 }
 
 /**
- * Parses JSON, or else a plain word, so that `--initial x` needs no nested quotes; `unknown` means an unknown state.
+ * Parses the initial state as JSON, or else as a plain word, so that `--initial x` needs no nested quotes. The word
+ * `unknown` means that the initial state is unknown.
  */
 function parseInitial(text: string): First {
   if (text === 'unknown') return { initialUnknown: true };

@@ -76,7 +76,10 @@ export async function compare(a: string, b: string | undefined, options: Compare
     : EXIT.interrupted;
 }
 
-/** The shortest distinct names: the settings, the scenarios' names, or the files' names. */
+/**
+ * Names the two designs by their settings if they share a file. Otherwise uses the scenario names or, if those are
+ * equal, the file names.
+ */
 function namesOf(
   files: Both<string>,
   loaded: Both<LoadedScenario>,

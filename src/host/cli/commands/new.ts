@@ -42,7 +42,10 @@ runs: 3
 
 const specsOf = (model: AnyModel) => Object.entries(model.params as Readonly<Record<string, ParamSpec>>);
 
-/** Parameters with defaults, one line each. Leaves out those that have an effect only with other settings. */
+/**
+ * Lists the parameters with their defaults, one per line. Parameters that have an effect only with other settings are
+ * omitted.
+ */
 const paramLines = (model: AnyModel): readonly string[] =>
   specsOf(model)
     .filter(([param, spec]) => spec.default !== '' && model.appliesWhen?.[param] === undefined)

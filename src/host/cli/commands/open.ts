@@ -1,4 +1,4 @@
-/** `foretell open`: writes the page that edits and runs a scenario, and opens it. */
+/** `foretell open`: writes a web page for editing and running a scenario, and opens it in the browser. */
 import { join } from 'node:path';
 import { writeFile } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';

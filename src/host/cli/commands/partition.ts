@@ -24,7 +24,9 @@ import { listing, partitionText } from '../partition/text.js';
 /** Maximum number of keys listed in the text. */
 const NAMED_MAX = 20;
 
-/** `args`: all arguments after `foretell partition`. Without any, lists the algorithms. */
+/**
+ * Runs the command. `args` holds all arguments after `foretell partition`. Without arguments, it lists the algorithms.
+ */
 export function partition(args: readonly string[]): void {
   const [subcommand, ...rest] = args;
   if (subcommand === undefined || subcommand === '--help' || subcommand === '-h') {
@@ -71,7 +73,7 @@ function checkWeights({ name, weighted }: Algorithm, members: readonly Member[])
   );
 }
 
-/** Checks that the changes are possible in their order. */
+/** Checks that the membership changes can be applied in the given order. */
 function checkChanges(
   algorithm: Algorithm,
   start: Layout,

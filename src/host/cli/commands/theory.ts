@@ -9,7 +9,7 @@ import { findTheory } from '../theory/catalogue.js';
 import { readOptions } from '../theory/options.js';
 import { listing, theoryText } from '../theory/text.js';
 
-/** `args`: all arguments after `foretell theory`. Without any, lists the theories. */
+/** Runs the command. `args` holds all arguments after `foretell theory`. Without arguments, it lists the theories. */
 export function theory(args: readonly string[]): void {
   const [subcommand, ...rest] = args;
   if (subcommand === undefined || subcommand === '--help' || subcommand === '-h') {
@@ -39,7 +39,10 @@ function asJson({ name, exact, limit, source, assumes, warnings, predictions }: 
   };
 }
 
-/** A prediction as a row of results, without runs; with an interval only if it was fitted. */
+/**
+ * Converts a prediction to a result row with no runs. The row has an interval only if the prediction was fitted to
+ * data.
+ */
 const asRow = ({ metric, of, quantile, value, unit, interval }: Prediction, name: string): Row => ({
   metric,
   of: of ?? name,

@@ -10,10 +10,10 @@ import { hashOf } from '../results.js';
 
 const EVERY_MS = 1000;
 
-/** @param parts everything besides the build that determines the outcomes and their order */
+/** @param parts all inputs, other than the build, that determine the outcomes and their order */
 export function openCheckpoints(home: string, resume: boolean, parts: readonly unknown[]): Checkpoints {
   let known: string | undefined;
-  // Hunts of less than a second save nothing, and need no digest of the build.
+  // The path is computed lazily, because a hunt shorter than a second saves nothing and needs no digest of the build.
   const path = () => (known ??= join(home, `.checkpoint-${hashOf([buildDigest(), ...parts])}.json`));
   let due = performance.now() + EVERY_MS;
   return {

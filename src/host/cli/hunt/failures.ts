@@ -19,7 +19,9 @@ export interface FailureOptions extends OutputOptions {
   readonly shrinkFor: number;
 }
 
-/** Shrinks each failure. `contents`: receives the files and reports, which are written to `folder`. */
+/**
+ * Shrinks each failure. The resulting files and reports are added to `contents`, which is later written to `folder`.
+ */
 export async function reportFailures(
   hunted: Hunted,
   folder: string,

@@ -25,8 +25,8 @@ interface Texts {
 }
 
 /**
- * A whole number is a count, for the keys 0, 1, 2, …; a file has one key per line, without empty lines; anything else
- * is a list with commas. A trailing comma makes a single word a list.
+ * Parses `--keys`. A whole number is a count, and stands for the keys 0, 1, 2, … A file must have one key per line and
+ * no empty lines. Anything else is a comma-separated list; a trailing comma makes a single word a list.
  */
 export function readKeys(text: string, settings: Settings): Keys {
   const texts = textsOf(expandCount(text), settings.raw);

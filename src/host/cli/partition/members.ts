@@ -1,7 +1,8 @@
 /**
  * Parses `--nodes`, `--zones` and changes of members.
  *
- * `3` means three nodes, numbered from 0; `a,b=2,c@eu` three named ones, one with weight 2 and one in a zone.
+ * `3` means three nodes, numbered from 0. `a,b=2,c@eu` means three named nodes, where `b` has weight 2 and `c` is in
+ * the zone `eu`.
  */
 
 import { type Change, type Member, member } from '../../../../models/kit/partitioners/index.js';
@@ -66,7 +67,7 @@ export function checkChange(members: readonly Member[], change: Change): void {
 }
 
 function hintAt(id: string, ids: readonly string[]): string {
-  // Does not suggest numbers, because any two are similar.
+  // No correction is suggested for a numeric id, because any two numbers look similar.
   const meant = /^\d+$/.test(id) ? undefined : nearest(id, ids);
   if (meant !== undefined) return `did you mean ${meant}?`;
   return ids.length <= 5
@@ -80,7 +81,7 @@ function readWeight(option: string, text: string): number {
   throw new UsageError(`${option}: a weight must be above 0 and at most ${WEIGHT_MAX}, not "${text}"`);
 }
 
-/** Parses a count or names of zones, and assigns nodes without a zone to them in turn. */
+/** Parses a count or a list of zones, and distributes the nodes that have no zone over these zones in turn. */
 function inZones(members: readonly Member[], text: string): readonly Member[] {
   const count = /^\d+$/.test(text) ? Number(text) : 0;
   const zones =

@@ -79,7 +79,8 @@ export function readOptions(algorithm: Algorithm, args: readonly string[]): Opti
 }
 
 /**
- * Adds the settings of all algorithms, so that a misplaced one gets a helpful error. The help lists only those that apply.
+ * Registers the options of all algorithms, so that an option of another algorithm gets a helpful error. The help lists
+ * only the options of this algorithm.
  */
 function addSettings(command: Command, { reads, defaults }: Algorithm): void {
   const usual = { ...DEFAULTS, ...defaults, capacity: 'twice the nodes, at least 64' };

@@ -51,7 +51,7 @@ export const SETTINGS = {
   },
 } as const satisfies Partial<Record<keyof Settings, Setting>>;
 
-/** Hash functions to choose from; ketama's is fixed. */
+/** The hash functions that the user can choose. Ketama's hash is excluded, because only ketama uses it. */
 export const HASH_NAMES: readonly string[] = Object.keys(HASHES).filter((name) => name !== 'ketama');
 
 export type SettingName = keyof typeof SETTINGS;
@@ -63,7 +63,7 @@ const DEALT_MAX = 1_000_000_000;
 /** Limit for the probes of all keys together. At the limit, the lookups take a few minutes. */
 const PROBES_MAX = 20_000_000_000;
 
-/** `texts`: values of the options, by setting. */
+/** Parses the algorithm's settings. `texts` holds the option values by setting name. */
 export function readSettings(
   algorithm: Algorithm,
   texts: Readonly<Partial<Record<SettingName | 'hash', string>>>,

@@ -12,7 +12,7 @@ import type {
   Spread,
 } from '../../../analysis/results/command-results.js';
 
-/** Maximum length of lists of keys and nodes; `--json` has all. */
+/** Maximum number of keys or nodes in a list. The output of `--json` is complete. */
 const LISTED_MAX = 20;
 const FLOWS_MAX = 10;
 

@@ -3,12 +3,12 @@ import type { Steady } from '../../../analysis/stats/theory.js';
 import type { ArgumentSpecs, ValuesOf } from '../../../language/argument-spec.js';
 
 interface Described {
-  /** `M/M/c`, or a word. */
+  /** The theory's name, either in Kendall's notation (`M/M/c`) or as a word. */
   readonly name: string;
   readonly aliases?: readonly string[];
   /**
-   * Variants of the name in Kendall's notation. A group that captures digits is the argument of that name (`M/M/3`:
-   * servers), one that captures a letter selects a variant.
+   * A pattern for variants of the name in Kendall's notation. A capture group that matches digits supplies the argument
+   * with the group's name (`M/M/3` supplies the servers). A group that matches a letter selects a variant.
    */
   readonly kendall?: RegExp;
   readonly about: string;
@@ -26,7 +26,9 @@ export interface Definition extends Described {
   readonly compute: (values: Readonly<Record<string, unknown>>, quantiles: readonly number[]) => Steady;
 }
 
-/** Checks that `compute` accepts the arguments' types, and then hides them. */
+/**
+ * Defines a theory. The compiler checks that `compute` accepts the arguments' types, and the result hides those types.
+ */
 export function define<const A extends ArgumentSpecs>(spec: Spec<A>): Definition {
   return { ...spec, compute: (values, quantiles) => spec.compute(values as ValuesOf<A>, quantiles) };
 }

@@ -50,7 +50,10 @@ export function readOptions(word: string, found: Found, args: readonly string[])
   return { values, quantiles: quantiles ?? [], json: given.json === true };
 }
 
-/** The last value counts, unless the option repeats. Throws a UsageError without the option's name. */
+/**
+ * Parses an option. The last value is used, unless the option is repeatable. A thrown `UsageError` does not name the
+ * option.
+ */
 function readOption(texts: readonly string[], argument: ArgumentSpec): unknown {
   if (texts.length === 0) return undefined;
   const one = (text: string) => {

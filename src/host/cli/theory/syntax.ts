@@ -16,7 +16,7 @@ import { readText } from '../../files/read-write.js';
 
 /** Maximum size of a file with measurements. */
 const MAX_DATA_BYTES = 50 * 2 ** 20;
-/** Maximum of counts that have no limit of their own. */
+/** The upper limit for counts that have no limit of their own. */
 export const COUNT_MAX = 10_000_000;
 
 /** The place of a problem that concerns the whole value. */

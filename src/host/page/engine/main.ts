@@ -1,4 +1,4 @@
-/** The worker that runs scenarios. Between two runs it looks for a newer request. */
+/** The worker that runs scenarios. Between runs, it checks whether a newer request has arrived. */
 import './jitless.js';
 import type { Reply, Sent } from '../messages.js';
 import { replies } from './replies.js';

@@ -30,7 +30,7 @@ export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: R
   return { kind: 'figures', stage, report, layout, blocks, charts };
 }
 
-/** Without the data of charts and steps, because a glimpse is stored in the page. */
+/** Removes the data of charts and steps from a report, to keep the preview that is embedded in the page small. */
 const brief = ({ result: { system: _, ...result }, detail, ...rest }: ReportData): ReportData => ({
   ...rest,
   result,

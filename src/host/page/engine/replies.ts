@@ -2,7 +2,8 @@
  * Produces the replies to a request: the parse errors, and then either a short preview (the glimpse) or the file's runs,
  * followed by more or longer runs.
  *
- * What runs does not depend on wall-clock time. Complete and refined results equal those of the command that they show.
+ * Which runs are executed does not depend on wall-clock time. Complete and refined results equal the results of the
+ * command line that the page shows with them.
  */
 
 import { builtinFamilies } from '../../../../models/index.js';
@@ -27,15 +28,20 @@ type PendingRequest = Request & { readonly version: string };
 
 const MODELS = modelsOf(builtinFamilies);
 const GLIMPSE_EVENTS = 5000;
-/** Refining ends after this many runs, unless the file specifies more. */
+/** The page adds runs to refine a result until it has this many, unless the file specifies more. */
 const RUNS_MAX = 128;
 /** Runs that are too short are made at most this many times as long in one step. */
 const LONGER_MAX = 8;
-/** Limits for work that starts automatically: scenarios from links, and extended runs. Events are estimated from the glimpse. */
+/**
+ * Limits for work that starts automatically, which means scenarios from links and extended runs. The number of events
+ * is estimated from the preview.
+ */
 const NODES_MAX = 2000;
 const EVENTS_MAX = 5_000_000;
 
-/** `undefined` after a run without a reply, so that the caller can stop. */
+/**
+ * The replies to a request. A run that produces no reply yields `undefined`, so that the caller can stop after any run.
+ */
 type Replies = Generator<Reply | undefined, void, void>;
 
 export function* replies(request: PendingRequest): Replies {
@@ -57,7 +63,7 @@ export function* replies(request: PendingRequest): Replies {
   yield metricsOf('glimpse', start, experiment.conclude(false, false).report);
 }
 
-/** The scenario up to the time of its first events, without expectations. */
+/** Shortens the scenario to its first events and removes its expectations, for the preview. */
 function startOf(scenario: Scenario): Scenario {
   const plain: Scenario = { ...scenario, warmUp: 0, warmUpBy: { kind: 'time' }, expect: [], observe: [] };
   const { endedAt } = simulate({ ...plain, maxEvents: GLIMPSE_EVENTS }, MODELS, { seed: plain.seed }).record;
@@ -66,7 +72,7 @@ function startOf(scenario: Scenario): Scenario {
 }
 
 /**
- * Replies after 1, 2, 4, … runs, and after those of the file.
+ * Executes runs, and replies after 1, 2, 4, … runs and after the number of runs that the file specifies.
  *
  * @param longest the duration up to which runs may be made longer, ns
  * @param settings defined once the file's own runs are complete

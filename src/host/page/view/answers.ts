@@ -70,7 +70,7 @@ interface Section {
   readonly blocks: Block[];
 }
 
-/** The blocks before the first heading, and those under each. */
+/** Splits blocks into sections: first the blocks before any heading, then one section per heading. */
 function sectionsOf(blocks: readonly Block[]): readonly Section[] {
   const sections: Section[] = [{ id: '', text: '', blocks: [] }];
   for (const block of blocks) {

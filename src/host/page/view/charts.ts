@@ -5,7 +5,7 @@ import { inflated } from '../link.js';
 import type { Painted, Picture } from '../messages.js';
 import { pngOf, save, svgAddress } from '../save.js';
 
-/** Returns the function that shows other charts. The old ones stay, greyed, until they are drawn again. */
+/** Returns a function that replaces the charts. The old charts stay visible in grey until the new ones are drawn. */
 export function createCharts(): (charts: readonly Picture[]) => void {
   const parent = byId('charts');
   let worker: Worker | undefined;

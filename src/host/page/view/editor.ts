@@ -12,7 +12,7 @@ import type { Problem } from '../../../language/problem.js';
 import { button, byId, refill } from '../dom.js';
 import { complete, explain } from './hints.js';
 
-/** @param typed gets the text after each change that did not come from `show` */
+/** @param typed called with the text after each change that did not come from `show` */
 export function createEditor(typed: (text: string) => void) {
   const view = new EditorView({
     parent: byId('editor'),
@@ -56,7 +56,8 @@ export function createEditor(typed: (text: string) => void) {
     },
     mark(problems: readonly Problem[]): void {
       const diagnostics = problems.map(diagnosticOf);
-      // The list below takes room from the editor, and could hide the line that is being typed.
+      // Scroll to the cursor, because the list of problems shrinks the editor and could hide the line that is being
+      // typed.
       const scrollIntoView = view.hasFocus && problems.length > 0;
       view.dispatch(setDiagnostics(view.state, diagnostics), { scrollIntoView });
       refill(
@@ -67,7 +68,7 @@ export function createEditor(typed: (text: string) => void) {
   };
 }
 
-/** The part that differs, so that the cursor and the scroll position stay. */
+/** Finds the part of the text that changed. Replacing only that part preserves the cursor and the scroll position. */
 function difference(old: string, text: string) {
   const shorter = Math.min(old.length, text.length);
   let [from, tail] = [0, 0];

@@ -1,4 +1,6 @@
-/** The faults that can be put on the graph: by dragging, or by pressing a fault and then its target. */
+/**
+ * The faults that the user can add to the graph, either by dragging them or by pressing a fault and then its target.
+ */
 import { button, byId, notify } from '../dom.js';
 
 interface Offer {

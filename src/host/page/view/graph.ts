@@ -3,7 +3,7 @@ import { arrowhead } from '../../../../reports/charts/system/graph.js';
 import { type Box, type Layout, LINE_HEIGHT, type Point } from '../../../../reports/charts/system/layout.js';
 import { byId, refill, svg } from '../dom.js';
 
-/** A wider graph scrolls, so that its texts stay readable. */
+/** The smallest scale of the graph. A graph that is still too wide scrolls, so that its texts stay readable. */
 const SCALE_MIN = 0.7;
 
 export function showGraph({ width, height, nodes, edges }: Layout): void {

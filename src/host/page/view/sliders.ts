@@ -1,4 +1,4 @@
-/** A slider for every number that describes the system or its load, the load first. */
+/** Shows a slider for every number that describes the system or its load. The sliders for the load come first. */
 import { GUESSED, labelOf, NUMBERS_MAX, placeOf, withMix } from '../../../experiment/sensitivity/guesses.js';
 import { withValue } from '../../../scenario/edit.js';
 import { type Setting, valuesIn } from '../../../scenario/settings.js';
@@ -66,7 +66,7 @@ function slidersOf({ path, value }: Setting): readonly Slider[] {
   });
 }
 
-/** Round numbers around the slider's own, ascending. Counts stay whole. */
+/** The slider's positions: round numbers around its current value, in ascending order. Counts stay whole numbers. */
 function stopsOf({ number, unit }: Slider): readonly number[] {
   const size = Math.abs(number) || 1;
   const decade = Math.floor(Math.log10(size));

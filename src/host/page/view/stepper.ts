@@ -74,7 +74,7 @@ export function createStepper(stepped: (step: Step) => void) {
   };
 }
 
-/** `db/1: role leader, term 2; db/2: …` */
+/** Describes the nodes' states at a time, for example `db/1: role leader, term 2; db/2: …`. */
 function statesAt({ series }: RunDetail, time_s: number): string {
   const now = series.filter(({ from_s, to_s }) => from_s <= time_s && time_s < to_s);
   return [...groupedBy(now, ({ node }) => node)]

@@ -7,7 +7,7 @@ import { highlight, showGraph } from './graph.js';
 import { createStepper } from './stepper.js';
 import { createTimeline } from './timeline.js';
 
-/** @param add gets a fault in the notation of scenario files */
+/** @param add called with each new fault, in the notation of scenario files */
 export function createSystem(add: (fault: string) => void) {
   const timeline = createTimeline();
   const stepper = createStepper(({ time_s, at }) => {

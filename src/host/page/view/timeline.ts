@@ -11,7 +11,7 @@ export function createTimeline() {
   };
   input.oninput = () => pointAt(now());
   return {
-    /** In seconds. */
+    /** The selected time, in seconds. */
     now,
     pointAt,
     show(report: ReportData): void {

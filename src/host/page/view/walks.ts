@@ -8,7 +8,7 @@ import type { OperationTrace } from '../../../analysis/results/system.js';
 
 export interface Walk {
   readonly title: string;
-  /** In order of time; at least one. */
+  /** The steps in order of time. There is at least one. */
   readonly steps: readonly Step[];
 }
 
