@@ -13,7 +13,7 @@ import { services } from './services/family.js';
 import { traffic } from './traffic/family.js';
 import { transactions } from './transactions/family.js';
 
-/** In the order of the documentation. `foretell new` uses the first model by default. */
+/** The families, in the order in which the documentation lists them. `foretell new` uses the first model by default. */
 export const builtinFamilies: readonly Family[] = [
   consensus,
   replication,

@@ -29,11 +29,11 @@ export type HttpHeaders = { readonly [Name in (typeof TIMES)[number]]?: number }
   readonly [Name in (typeof FLAGS)[number]]?: true;
 };
 
-/** The head of a response. It passes through `ctx.forward`, `ctx.relay` and `ctx.respond`. */
+/** The status and headers of a response. `ctx.forward`, `ctx.relay` and `ctx.respond` preserve them. */
 export interface HttpHead {
   readonly status: number;
   readonly headers: HttpHeaders;
-  /** When the origin sent it, by its wall clock. */
+  /** The time at which the origin sent the response, by the origin's wall clock. */
   readonly date: Instant;
 }
 
@@ -45,7 +45,7 @@ export interface InjectedResponse {
   readonly headers: readonly string[];
   /** Closes the connection instead of responding. */
   readonly close: boolean;
-  /** The origin's own service time if `undefined`. */
+  /** The service time during the fault. If `undefined`, the origin keeps its normal service time. */
   readonly service: Duration | undefined;
 }
 
@@ -53,7 +53,7 @@ export const injectedResponse = defineFaultEffect<InjectedResponse>('caching/res
 
 export const takesSeconds = (name: string): boolean => TIMES.some((time) => time === name);
 
-/** Converts valid words such as `max-age=60` and `private`. */
+/** Converts validated header tokens, such as `max-age=60` and `private`, to a headers object. */
 export const headersOf = (tokens: readonly string[]): HttpHeaders =>
   Object.fromEntries(
     tokens
@@ -67,7 +67,7 @@ export interface CacheHit {
   readonly value: Json;
   /** Time since the value was stored. */
   readonly age: Duration;
-  /** Time that its fetch took; `null` if a write stored it. */
+  /** The duration of the fetch that obtained the value, or `null` if a write stored the value. */
   readonly took: Duration | null;
 }
 

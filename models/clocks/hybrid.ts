@@ -2,8 +2,8 @@
  * Hybrid logical clocks: timestamps close to physical time that respect causality.
  *
  * Sandeep Kulkarni et al., "Logical Physical Clocks and Consistent Snapshots in Globally Distributed Databases",
- * OPODIS 2014, figure 5. `time` is the largest physical time seen, `count` orders timestamps with the same time. Pure
- * functions; the physical clock is an argument, and may stand still or go back.
+ * OPODIS 2014, figure 5. `time` is the largest physical time seen, and `count` orders timestamps with the same time.
+ * The functions are pure. They take the physical time as an argument, and that time may stand still or go back.
  */
 import type { Instant } from '../../src/model/index.js';
 
@@ -27,5 +27,5 @@ export function stampReceipt(last: HybridStamp, seen: HybridStamp, physical: Ins
   return { time, count: Math.max(0, ...counts) };
 }
 
-/** Negative if `a` is earlier. */
+/** Compares two timestamps. The result is negative if `a` is earlier. */
 export const compareHybrid = (a: HybridStamp, b: HybridStamp): number => a.time - b.time || a.count - b.count;

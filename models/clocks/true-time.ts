@@ -18,7 +18,10 @@ export const trueTime = (wall: Instant, uncertainty: Duration): TrueTime => ({
   latest: wall + uncertainty,
 });
 
-/** The timestamp of a transaction that commits now, greater than all earlier ones of its node (§4.1.2, start). */
+/**
+ * Returns the timestamp of a transaction that commits now. It exceeds all earlier timestamps of the node (§4.1.2,
+ * start).
+ */
 export const commitStamp = (now: TrueTime, lastStamp: Instant): Instant =>
   Math.max(now.latest, lastStamp + 1);
 

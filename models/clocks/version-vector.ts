@@ -22,7 +22,7 @@ export const pastOf = (versions: readonly Versioned[]): Vector =>
 export const successor = (seen: readonly Versioned[], node: number, count: number): Vector =>
   withCount(pastOf(seen), node, count);
 
-/** The versions that no other one includes, each once, in their original order. */
+/** Returns the versions that no other version includes, without duplicates and in their original order. */
 export function maximal<V extends Versioned>(versions: readonly V[]): readonly V[] {
   return versions.filter((version, i) =>
     versions.every((other, j) => i === j || !descends(other, version) || (descends(version, other) && i < j)),

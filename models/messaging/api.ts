@@ -40,7 +40,7 @@ export const broker = <Params, State>(declared: Broker<Params, State>): TraitVal
 export interface Delivery {
   /** The `operationSeed` of the request that published the message. It becomes the `operationSeed` of this request. */
   readonly id: number;
-  /** The broker's warning that a consumer may have seen the message before. */
+  /** Whether a consumer may have received the message before, according to the broker. */
   readonly redelivered: boolean;
 }
 
@@ -53,9 +53,9 @@ export const delivering = (message: Delivery): Meta => ({ operationSeed: message
 export interface Dropped {
   /** The id of the message. */
   readonly id: number;
-  /** Completes "dropped it:", as in `its TTL expired`. */
+  /** The reason, as a phrase that can follow "dropped it:", such as `its TTL expired`. */
   readonly why: string;
-  /** Index of the subscription; all if omitted. */
+  /** The index of the subscription that dropped the message. If omitted, all subscriptions dropped it. */
   readonly subscription?: number | undefined;
 }
 

@@ -33,7 +33,7 @@ const params = {
 interface State {
   /** All versions up to this one are applied. */
   upTo: number;
-  /** Applied versions beyond a gap. */
+  /** The applied versions that are above a missing version. */
   readonly ahead: Set<number>;
   /** Reads, with the version that each waits for. */
   readonly waiting: Map<Request, number>;
@@ -143,7 +143,10 @@ function advance(state: State, version: number): void {
   while (state.ahead.delete(state.upTo + 1)) state.upTo++;
 }
 
-/** A message that a service has published itself has no version, so the last one to arrive wins. */
+/**
+ * Extracts the change from a message. A message that a service published directly has no version, so the last message
+ * to arrive wins.
+ */
 const changeIn = (value: Json): Change =>
   typeof value === 'object' && value !== null && 'version' in value
     ? (value as Change)

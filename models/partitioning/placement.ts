@@ -97,7 +97,7 @@ function report(layout: Layout, { keys, balance, busiest, moves, probes }: Place
   if (probes !== undefined) ctx.measure('probes', probes, { theory: probesExpected(layout) });
 }
 
-/** A layout of randomly named members, because names determine their positions. */
+/** Creates a layout whose members have random names, because the names determine the members' positions. */
 function draw(ctx: Ctx): Layout {
   const { partitioner, hash, members, virtualNodes, probes, tableSize, maxImbalance } = ctx.params;
   const run = textOf(ctx.random());

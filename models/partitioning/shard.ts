@@ -17,7 +17,7 @@ import {
 import { shared } from '../kit/params.js';
 import { createMemory, load, type Memory, recall } from './shard/memory.js';
 
-/** Version and value. */
+/** The stored entry of a key, which consists of a version and a value. */
 export type Cell = readonly [number, Json];
 
 /** Deletes a cell without sending a response. */

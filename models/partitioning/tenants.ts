@@ -1,5 +1,5 @@
 /**
- * A router that isolates tenants: each may use some workers (a cell or a shuffle shard) or all, and tries them in turn.
+ * A router that isolates tenants. It gives each tenant a cell, a shuffle shard or all workers, and tries these in turn.
  *
  * The key of a request is its tenant. A poisonous tenant, whose requests never end or crash workers, also takes down
  * tenants that have no other workers. The assignment is random in each run, so that the share of affected tenants can

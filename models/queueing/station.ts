@@ -1,11 +1,11 @@
 /**
  * A station: requests wait for one of `c` servers, are served, and then complete or move to the next station.
  *
- * Supports service disciplines, queue limits, priorities, balking, reneging, retrials and contention. Without those,
+ * Supports service disciplines, queue limits, priorities, balking, reneging, retrials and contention. Without these features,
  * each request allocates only its completion message.
  *
  * Use `queueing/source` for requests that need no response. A finite population is a client group with `arrivals:
- * closed(think=…)` and one client per member; a closed network is the same with `next`.
+ * closed(think=…)` and one client per member; add `next` to model a closed network.
  */
 import type { Model, NodeId, Route } from '../../src/model/index.js';
 import { checkOverload, overloadOf } from '../kit/overload.js';
@@ -89,7 +89,7 @@ const usl =
   (n: number): number =>
     1 / (1 + sigma * (n - 1) + kappa * n * (n - 1));
 
-/** The next node of a request, if any. One random number selects both the group and the member. */
+/** Returns the next node that a request visits, if any. One random number selects both the group and the member. */
 function nextOf(routes: readonly Route[], ctx: Ctx): NodeId | undefined {
   if (routes.length === 0) return undefined;
   let draw = ctx.random();

@@ -16,8 +16,8 @@ export interface Quorums<P extends ParamsSpec = ParamsSpec, Measure = string> {
   readonly response: keyof P & string;
   readonly probes: keyof P & string;
   /**
-   * The measures that theory predicts: reads that saw a write, by the time since; reads that missed it; reads of one of
-   * the last k versions.
+   * The names of the three measures that theory predicts: the share of reads that saw a write, by time since the write;
+   * the share of reads that missed it; and the share of reads that returned one of the last k versions.
    */
   readonly sees: Measure;
   readonly misses: Measure;

@@ -78,7 +78,7 @@ export const chain: Model<Chain> = {
 
 function onTick(state: State, ctx: Ctx): void {
   ctx.setTimer({ kind: 'tick' }, ctx.params.heartbeat);
-  // The head reports for the whole chain: the entries that the tail has not confirmed.
+  // The head reports the backlog of the whole chain, which consists of the entries that the tail has not confirmed.
   const position = { id: 0, end: state.log.length, confirmed: state.committed };
   reportReplication(state.streams, isHead(state) ? [position] : [], ctx);
   if (state.isMaster) dropSilent(state, ctx);

@@ -8,7 +8,7 @@ interface Numbered {
 }
 
 export interface DurableLog<Entry> extends GroupCommit {
-  /** The entry with index `i` is at `i - 1`. */
+  /** The entries. The entry with log index `i` is stored at array position `i - 1`. */
   readonly log: Entry[];
   /** The last durable entry, and the last one that the sync in progress covers. */
   durableIndex: number;

@@ -9,7 +9,7 @@ interface Numbered {
   readonly epoch: number;
 }
 
-/** Checks the entries up to `length`, from the last one back to the first that was checked before. */
+/** Checks the entries up to `length`. It goes backwards, and stops at the first entry that was checked before. */
 type CheckLog<Entry, Found> = (
   log: readonly Entry[],
   length: number,
@@ -17,7 +17,7 @@ type CheckLog<Entry, Found> = (
   check: (holds: boolean, explanation: () => string) => Found | undefined,
 ) => Found | undefined;
 
-/** `command`: returns the content of an entry, by which entries are compared. */
+/** Creates the log matching check. `command` returns the content by which entries are compared. */
 export function checkSamePast<Entry extends Numbered, Found>(
   command: (entry: Entry) => unknown,
 ): CheckLog<Entry, Found> {

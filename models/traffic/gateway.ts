@@ -23,7 +23,7 @@ import { type Rule, shareOf, timeFor } from './gateway/rule.js';
 interface State {
   readonly rule: Rule;
   readonly limiter: Limiter;
-  /** `undefined` without a limit. */
+  /** The meter of the rate limit, or `undefined` if there is no limit. */
   readonly meter: Meter | undefined;
   readonly toServer: Partial<Policy>;
   readonly toStore: Partial<Policy>;
@@ -107,7 +107,10 @@ function keyOf({ key = null, from, f }: Request, ctx: Ctx): Key {
   }
 }
 
-/** Without a shared store, each node has its own limit for each key. */
+/**
+ * Returns the key under which the meter counts a request. Without a shared store, each node has a separate limit for
+ * each key.
+ */
 function meterKeyOf(request: Request, ctx: Ctx): Key {
   if (ctx.params.limiterStore.length > 0) return keyOf(request, ctx);
   return ctx.params.limitPer === 'all' ? ctx.self : `${ctx.self} ${keyOf(request, ctx)}`;
@@ -136,7 +139,7 @@ function* callStore(state: State, request: Request, ctx: Ctx): Process {
   }
 }
 
-/** Returns a process only if the request must wait. */
+/** Carries out the rate limiter's decision. Returns a process only if the request must wait. */
 function obey(state: State, request: Request, decision: Decision, ctx: Ctx): Process | undefined {
   if (decision.allowed) state.meter!.completed(1, meterKeyOf(request, ctx));
   else state.meter!.rejected();

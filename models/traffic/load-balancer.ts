@@ -42,7 +42,8 @@ export const loadBalancer: Model<LoadBalancer> = {
   appliesWhen,
   checkParams,
   measures,
-  // `queue` measures the requests that wait for a server, and `requests` measures all. `queue(lb)` refers to the first.
+  // The resource `queue` measures the requests that wait for a server, and is what `queue(lb)` refers to. The resource
+  // `requests` measures all requests.
   resources: (given) => ({
     ...(given.maxConnections < Infinity && { queue: OWN_QUEUE }),
     ...(hasLimits(given) && { requests: { servers: given.maxRequests, queueLimit: Infinity } }),

@@ -4,16 +4,19 @@
  */
 import { defineChannel, defineTrait, type Json } from '../../src/model/index.js';
 
-/** Report an event when it is durable, and before another node can learn of it. Repeating one does no harm. */
+/**
+ * An event of a saga. Report it after it has become durable, and before another node can learn of it. Reporting an
+ * event twice does no harm.
+ */
 export type SagaEvent =
-  /** `groups`: the names of the node groups that take part. */
+  /** The saga has begun. `groups` names the node groups that take part. */
   | { readonly kind: 'began'; readonly saga: string; readonly groups: readonly string[] }
-  /** `key` and `amount`: the item and the price, as the client ordered them. */
+  /** The saga has completed. `key` and `amount` are the item and the price that the client ordered. */
   | { readonly kind: 'completed'; readonly saga: string; readonly key: Json; readonly amount: number }
   | { readonly kind: 'compensated'; readonly saga: string }
   /**
-   * The net effect of the saga at this group so far, in money or units. `limit`: the most that a key has to give.
-   * `once`: the effect of one execution of the step.
+   * Reports the saga's net effect at this group so far, in money or units. `limit` is the total amount available for a
+   * key. `once` is the effect of executing the step once.
    */
   | {
       readonly kind: 'took';

@@ -74,7 +74,10 @@ function read(state: State, request: Request, ctx: Ctx): void {
   else ctx.ok(request, taken);
 }
 
-/** In a choreography, the step and the event that follows from it are one record: a transactional outbox. */
+/**
+ * Executes a saga's action. In a choreography, the step and its resulting event are stored in one record, as in a
+ * transactional outbox.
+ */
 function execute(state: State, request: Request, ctx: Ctx, saga: Saga): void {
   const decision = decide(state, ctx, saga, state.unit ?? saga.amount);
   if (typeof decision === 'string') {

@@ -12,7 +12,10 @@ import { CONDITIONS, type Coordinator, type Entry, params } from './saga/types.j
 const isUndecided = ({ saga: { version, action, hasEnded } }: Entry): boolean =>
   !hasEnded && (version > 0 || action === 'none');
 
-/** An orchestrator can call any service. In a choreography, each step must send the next event. */
+/**
+ * Whether a group can be a step of the saga. An orchestrator can call any service, but in a choreography each step must
+ * be able to send the next event.
+ */
 function isParticipant({ model, operations }: NamedGroup, style: string): boolean {
   if (model === undefined || takesEvents.of(model)) return true;
   return style === 'orchestrated'

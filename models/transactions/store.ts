@@ -132,8 +132,9 @@ function onTick(leader: Leader, _tick: Sent<'tick'>, ctx: Ctx): void {
   leader.isTicking = false;
   for (const transaction of leader.transactions.values()) watchTransaction(leader, transaction, ctx);
   for (const branch of leader.branches.values()) watchBranch(leader, branch, ctx);
-  // V8 links a map's discarded tables to their successors. Once one is in the old generation, every later entry
-  // survives until a full collection. Copies break the chain (`bench/store.ts`).
+  // Copy the maps to help the garbage collector. V8 links a map's discarded hash tables to their successors, so once
+  // one table is in the old generation, every later entry survives until a full collection. A copy breaks that chain
+  // (see `bench/store.ts`).
   leader.transactions = new Map(leader.transactions);
   leader.bySession = new Map(leader.bySession);
   leader.branches = new Map(leader.branches);
@@ -142,7 +143,7 @@ function onTick(leader: Leader, _tick: Sent<'tick'>, ctx: Ctx): void {
   leader.data.commits = leader.data.commits.map((each) => new Map(each));
 }
 
-/** Only leaders send and handle the messages of transactions. */
+/** Wraps a handler so that it runs only on a leader. Only leaders send and handle the messages of transactions. */
 function leading<M extends Sent>(
   handle: (leader: Leader, message: Received<M>, ctx: Ctx) => void,
 ): Handler<Store, M> {

@@ -1,4 +1,4 @@
-/** Cache-aside: the operations of a server without a store, whose callers fetch and fill. */
+/** Implements cache-aside: the cache server has no store, so its callers fetch values and fill the cache. */
 import type { CallResult, Process, Request } from '../../../src/model/index.js';
 import { lookUp, measureRead } from './read.js';
 import { fillAll, takeLeases } from './replicas.js';
@@ -15,8 +15,9 @@ const CACHED_NULL: CallResult = {
 };
 
 /**
- * The token that a miss returns and that the fill sends back. A session keeps its largest token, which belongs to the
- * first miss of its latest operation. The leases of that miss are older than any fetch of the operation.
+ * The token that a miss returns and that the following fill sends back. A session keeps only its largest token, which
+ * comes from the first miss of its latest operation. The leases in that token therefore predate every fetch of the
+ * operation.
  */
 type Miss = readonly [
   sequence: number,

@@ -5,7 +5,8 @@ import { type Change, type Ctx, type Item, ok, type State } from './state.js';
 export const NO_LEASE = 0;
 
 /**
- * Misses share a lease until a fill or a change ends it. Leases are random, so old ones are rejected after a restart.
+ * Returns the lease for a key. Misses share one lease until a fill or a write ends it. Lease numbers are random, so
+ * that a lease from before a restart is rejected.
  */
 export function leaseOf({ leases }: State, name: Json, ctx: Ctx): number {
   if (!ctx.params.leases) return NO_LEASE;

@@ -1,4 +1,4 @@
-/** Reads: hits, fetches, and the protections against stampedes. */
+/** Implements cache reads, including fetches on a miss and the protections against stampedes. */
 
 import {
   type CallResult,
@@ -53,7 +53,10 @@ export function* readThrough(
   return result;
 }
 
-/** With single flight, joins the fetch in progress, unless leases show that it began before an invalidation. */
+/**
+ * Runs a fetch. With single flight, joins the fetch in progress instead, unless the leases show that the fetch began
+ * before an invalidation.
+ */
 export const shared = (state: State, name: Json, work: () => Process<Item>, ctx: Ctx): Process<Item> =>
   ctx.params.stampede === 'single-flight' ? ctx.share(`${name} ${leaseOf(state, name, ctx)}`, work) : work();
 

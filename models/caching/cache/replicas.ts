@@ -14,7 +14,7 @@ import { type Change, type Ctx, type Item, ok, type State } from './state.js';
 /** A miss stops waiting for a replica that has not responded within this time. */
 const BRIEFLY = { timeout: 50 * MILLISECOND };
 
-/** An entry, and its remaining time to live; `null` if that is unlimited. */
+/** A cache entry with its remaining time to live, which is `null` if the entry never expires. */
 type Shared = Item & { readonly left: number | null };
 
 /** Responds to a request from another node of the cache. Returns false for all other requests. */
@@ -38,7 +38,7 @@ function sharedEntry({ entries }: State, name: Json, ctx: Ctx): Shared | null {
   };
 }
 
-/** Returns the responses of these nodes in order. `own` is used as the response of this node. */
+/** Sends a request to the given nodes, and returns their responses in order. `own` is this node's response. */
 function* sendToAll(
   nodes: readonly NodeId[],
   request: RequestSpec,
@@ -52,8 +52,8 @@ function* sendToAll(
 }
 
 /**
- * Applies a change on all nodes that hold the key. Returns false if any may have missed it. A crashed node restarts
- * without the entry.
+ * Applies a change on all nodes that hold the key. Returns false if a node may have missed the change. A crashed node
+ * cannot miss it, because it restarts without the entry.
  */
 export function* changeAll(state: State, key: Json, change: Change, ctx: Ctx): Process<boolean> {
   applyChange(state, change, ctx);

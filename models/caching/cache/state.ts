@@ -25,13 +25,13 @@ interface Unflushed {
   writes: number;
 }
 
-/** Which nodes have a key. */
+/** Determines which nodes cache a key. */
 export interface Placement {
   /** The nodes that may cache the key, and so must be notified of writes to it. */
   holders(key: Json): readonly NodeId[];
   /** The nodes that receive the values that this node fetches, including this node. */
   replicas(key: Json): readonly NodeId[];
-  /** Time after its start during which a node tries the replicas before the store. */
+  /** How long after starting a node tries its replicas before it fetches from the store. */
   readonly warmFor: Duration;
 }
 
@@ -43,7 +43,7 @@ export interface State {
   /** When each lock and each hold-off ends. */
   readonly locks: Map<Json, Duration>;
   readonly holdOffs: Map<Json, Duration>;
-  /** Only with `writePolicy: behind`. */
+  /** The writes that the store has not confirmed yet. Defined only with `writePolicy: behind`. */
   readonly unflushed: Map<Json, Unflushed> | undefined;
   /** Keys whose flush is due and not confirmed yet. */
   readonly overdue: Set<Json>;
@@ -93,7 +93,7 @@ export const nameOf = (key: Json = null, version = 0): Json =>
 export const isRead = ({ f }: RequestSpec, { params: { cachedOperations: reads } }: Ctx): boolean =>
   reads.length > 0 ? reads.includes(f) : READS.includes(f) || f === 'request';
 
-/** Whether the operation sets its key to its value, unlike `cas` or `append`. */
+/** Whether the operation simply overwrites the key with the request's value, unlike `cas` or `append`. */
 export const isSet = ({ f }: RequestSpec, { params: { setOperations: sets } }: Ctx): boolean =>
   f === 'write' || f === 'put' || f === 'set' || sets.includes(f);
 

@@ -1,4 +1,4 @@
-/** Writes around, through and behind the cache, and the invalidation that follows them. */
+/** Implements write-around, write-through and write-behind, and the invalidation that follows a write. */
 
 import {
   type CallResult,
@@ -54,7 +54,7 @@ function* transact(state: State, request: RequestSpec, ctx: Ctx): Process<CallRe
   return outcome;
 }
 
-/** Sends the last write of a key to the store. A key has one flush at a time. */
+/** Sends the last write of a key to the store. At most one flush per key is in progress at a time. */
 export function* flush(state: State, name: Json, ctx: Ctx): Process {
   const unflushed = state.unflushed!;
   const { request, writes } = unflushed.get(name)!;
@@ -80,8 +80,8 @@ function* writeToStore(state: State, request: RequestSpec, ctx: Ctx): Process<Ca
   const result = yield* ctx.call(store, request);
   if (!result.ok && result.status !== 'unknown') return result;
   const caches = writes !== 'around' && result.ok && !result.degraded;
-  // Responses to concurrent writes may arrive in a different order than the store applied them. Only a read shows
-  // which was last.
+  // Read the value back where needed. Responses to concurrent writes may arrive in a different order than the store
+  // applied the writes, so only a read shows which write was last.
   const readsBack = caches && (leases || invalidation === 'versioned-keys' || !isSet(request, ctx));
   const change = caches && !readsBack ? { name: nameOf(key), value } : { name: nameOf(key) };
   if (invalidation !== 'ttl') {

@@ -8,7 +8,10 @@ import { isError, type Response, responseOf, withStatus } from './response.js';
 import { find, replace } from './store.js';
 import type { Copy, Ctx, Fetch, Read, State } from './types.js';
 
-/** A finished fetch. `copy`: its response if cacheable. `substitute`: the old copy that is served instead of an error. */
+/**
+ * A finished fetch. `copy` is its response, if that is cacheable. `substitute` is the stale copy that is served instead
+ * of an error.
+ */
 interface Fetched extends Fetch {
   readonly response: Response;
   readonly copy: Copy | undefined;
@@ -47,7 +50,7 @@ function* ask({ programDefaults }: State, request: Request, ctx: Ctx): Process<R
   }
 }
 
-/** RFC 5861 §4. */
+/** Returns the stale copy that may be served instead of an error, if there is one (RFC 5861 §4). */
 function substituteFor(state: State, { url }: Read, { http, broken }: Response, ctx: Ctx): Copy | undefined {
   const old = http.status >= 500 ? find(state, url, ctx) : undefined;
   if (old?.response === undefined) return undefined;
@@ -108,7 +111,7 @@ function nextFor(
   if (like === TRAFFICSERVER || isPersonal(headers)) return 'fetches alone';
   if (like === 'none') {
     if (copy === undefined) return isError(response) ? 'shares' : 'fetches alone';
-    // The response may have expired on its way, before this read arrived.
+    // The read shares the response unless the response had already expired when the read arrived.
     return read.arrivedAt <= Math.max(beganAt, copy.graceUntil) ? 'shares' : 'may wait';
   }
   // If the response is not fresh, Squid revalidates it once for all waiting reads.

@@ -76,7 +76,10 @@ function lifetimeOf({ programDefaults }: State, status: number, headers: HttpHea
   return seconds(unchanged && unchanged * programDefaults.heuristic, defaultTtl);
 }
 
-/** A header overrides the parameter. Squid uses the shorter of the two; nginx uses the longer, but never for a 5xx. */
+/**
+ * Computes how long a copy may be served stale. A header overrides the corresponding parameter. However, Squid uses the
+ * shorter of the two times, and nginx uses the longer time, except for a 5xx.
+ */
 function staleTimesOf(headers: HttpHeaders, { params }: Ctx) {
   const { like, staleWhileRevalidate, staleIfError, staleIfDown } = params;
   const { 'stale-while-revalidate': whileRevalidate, 'stale-if-error': ifError } = headers;

@@ -31,7 +31,7 @@ const urlsOf = ({ cached }: State, key: Json | undefined) => cached.map((f) => u
 function forget(state: State, urls: readonly string[], ctx: Ctx): void {
   for (const url of urls) {
     state.store.delete(url);
-    // A fetch in progress may return the old content. Varnish stores it anyway.
+    // Discard the fetches in progress, because they may return the old content. Varnish stores that content anyway.
     if (ctx.params.like === 'none') state.flights.delete(url);
   }
 }

@@ -20,7 +20,8 @@ export function lookUp(state: State, read: Read, ctx: Ctx, waiter?: Waiter): boo
     return false;
   }
   read.waited = true;
-  // An uncacheable marker lets all reads pass. The nginx lock applies only to URLs that are not in the cache.
+  // If the URL is marked as uncacheable, no read waits for another. The nginx lock applies only to URLs that are not in
+  // the cache.
   const passes =
     found !== undefined && (found.response === undefined || (like === NGINX && !found.response.broken));
   const collapses = isLocked && collapse && read.mayWait && !passes;

@@ -9,9 +9,9 @@ export const TRAFFICSERVER = 'trafficserver@9.2';
 export const PROGRAMS = ['none', VARNISH, NGINX, SQUID, TRAFFICSERVER] as const;
 
 export interface ProgramDefaults {
-  /** Headers without effect. */
+  /** The headers that the proxy ignores. */
   readonly ignores: readonly string[];
-  /** The only statuses that are ever stored; `undefined`: any. */
+  /** The only statuses that the proxy ever stores, or `undefined` if it can store any status. */
   readonly statuses: readonly number[] | undefined;
   /** Statuses that get `defaultTtl`. */
   readonly byDefault: readonly number[];

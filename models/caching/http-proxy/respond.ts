@@ -18,8 +18,8 @@ export function answer(read: Read, response: Response, isStale: boolean, ctx: Ct
 }
 
 /**
- * Sets the header `age` (RFC 9111 §5.1), which real programs round down. A proxy that ignores the header forwards it
- * unchanged.
+ * Responds with a stored copy, and sets the header `age` (RFC 9111 §5.1). Real proxies round the age down. A proxy that
+ * ignores the header forwards it unchanged.
  */
 export function respondWithCopy(state: State, read: Read, copy: Copy, ctx: Ctx): void {
   const response = copy.response!;

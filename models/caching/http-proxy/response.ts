@@ -11,7 +11,10 @@ export const isNotFound = (status: number): boolean => status === 404 || status 
 /** Whether the response indicates a problem with the origin rather than with the URL. */
 export const isError = ({ http }: Response): boolean => http.status >= 500 || http.status === 429;
 
-/** Not found is the negative response `no`. Other statuses from 400 upwards are failures. */
+/**
+ * Builds a response from an HTTP status. "Not found" becomes the negative response `no`, and all other statuses from
+ * 400 upwards become failures.
+ */
 export function withStatus(http: HttpHead, value: Json): Response {
   const { status } = http;
   const error = `HTTP ${status}`;

@@ -8,7 +8,10 @@ const COPIES_MAX = 1000;
 
 export const urlOf = (f: string, key: Json = null): string => `${f} ${JSON.stringify(key)}`;
 
-/** Returns the newest fresh copy or marker, or else the newest expired one. This counts as a use for eviction. */
+/**
+ * Returns the newest fresh copy or uncacheable marker, or else the newest expired entry. The eviction policy counts the
+ * lookup as a use.
+ */
 export function find({ store }: State, url: string, ctx: Ctx): Copy | undefined {
   const entry = store.get(url)?.value;
   if (entry === undefined) return undefined;

@@ -7,15 +7,18 @@ import type { Response } from './response.js';
 
 /** A stored response. */
 export interface Copy {
-  /** `undefined` for a marker that the URL is uncacheable (Varnish: hit-for-miss). */
+  /** The response, or `undefined` if this entry marks the URL as uncacheable (hit-for-miss in Varnish). */
   readonly response: Response | undefined;
   readonly storedAt: Duration;
-  /** How long its fetch took. */
+  /** The duration of the fetch that obtained the response. */
   readonly took: Duration;
-  /** When its age was 0. */
+  /** The time at which the response's age was 0. */
   readonly bornAt: Duration;
   readonly freshUntil: Duration;
-  /** The times until which the copy is served during a refresh, instead of a 5xx, and instead of a failed fetch. */
+  /**
+   * The next three fields say until when the copy may be served stale: during a refresh, after a 5xx, and after a
+   * failed fetch.
+   */
   readonly graceUntil: Duration;
   readonly ifErrorUntil: Duration;
   readonly ifDownUntil: Duration;
@@ -37,9 +40,12 @@ export interface Fetch {
   readonly read: Read;
   readonly flight: Flight;
   readonly beganAt: Duration;
-  /** `background`: the client already has its response. `bypass`: the fetch neither reads nor changes the cache. */
+  /**
+   * In `background` mode, the client already has its response. In `bypass` mode, the fetch neither reads nor changes
+   * the cache.
+   */
   readonly mode: 'foreground' | 'background' | 'bypass';
-  /** The expired copy or the marker that its client found. */
+  /** The expired copy or uncacheable marker that the lookup found before this fetch. */
   readonly found: Copy | undefined;
 }
 
@@ -62,11 +68,14 @@ export interface Flight {
 export interface State {
   readonly programDefaults: ProgramDefaults;
   readonly cached: readonly string[];
-  /** By URL. The newest copy is the last; only Varnish keeps several. */
+  /** The stored copies of each URL, with the newest copy last. Only Varnish keeps several copies. */
   readonly store: Cache<{ copies: Copy[]; usedAt: Duration }>;
-  /** Keyed by URL. An invalidation removes the flight, so that its responses are not stored. */
+  /**
+   * The fetches in progress for each URL. An invalidation removes the URL's entry, so that the responses are not
+   * stored.
+   */
   readonly flights: Map<string, Flight>;
-  /** By id, for messages. */
+  /** The fetches by id, so that messages can refer to them. */
   readonly fetches: Map<number, Fetch>;
   readonly waiters: Map<number, Waiter>;
   nextId: number;

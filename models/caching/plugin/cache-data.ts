@@ -25,8 +25,8 @@ import { type CacheOverTime, cacheOverTime as definition } from './cache-definit
 interface CacheRun {
   readonly measures: RunRecord['measures'];
   /**
-   * By node group, the peak number of requests at its busiest resource. Merging windows first would flatten random
-   * peaks.
+   * For each node group, the peak number of requests at its busiest resource. Peaks are taken per run, because merging
+   * the time windows first would flatten random peaks.
    */
   readonly peaks: ReadonlyMap<string, number>;
 }
@@ -38,7 +38,7 @@ export const cacheData = defineDataset<CacheOverTime, CacheRun>({
   definition,
 });
 
-/** `undefined` for a run without measures over time. */
+/** Extracts the cache data of one run. Returns `undefined` if the run has no measures over time. */
 function cacheRun(all: RunRecord['measures'], metrics: Metrics): CacheRun | undefined {
   const measures = all.filter(({ windows }) => windows !== undefined);
   if (measures.length === 0) return undefined;
@@ -50,7 +50,8 @@ function cacheRun(all: RunRecord['measures'], metrics: Metrics): CacheRun | unde
 }
 
 /**
- * Uses the first node group that measures `hit` over time, and the busiest clients. `undefined` if either is missing.
+ * Builds the time series from the first node group that measures `hit` over time and from the busiest client group.
+ * Returns `undefined` if either group is missing.
  */
 function cacheOverTime(
   scenario: Scenario,

@@ -1,4 +1,4 @@
-/** A cache over time: its hit ratio, the load on its store, and what clients saw; one column for each variant. */
+/** Charts a cache's hit ratio, the load on its store and the clients' results over time, with one column per variant. */
 
 import type { Remarks } from '../../../reports/charts/toolkit.js';
 import {
@@ -83,7 +83,7 @@ export function cachesOf(result: SweepResult): readonly Variant[] {
   });
 }
 
-/** The windows after the warm-up; the last one if there is none. */
+/** Returns the time windows after the warm-up, or the last window if the warm-up covers all windows. */
 export const measuredOf = ({ windows, warmUp_s }: Variant): readonly Window[] =>
   windows.filter(({ time_s }, i) => time_s >= warmUp_s || i === windows.length - 1);
 

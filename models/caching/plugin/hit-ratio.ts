@@ -1,4 +1,4 @@
-/** The hit ratio of a cache over a swept number: a curve for each policy, and a panel for each other variant. */
+/** Charts a cache's hit ratio against a swept number, with one curve per eviction policy and one panel per variant. */
 
 import {
   axisOf,

@@ -15,7 +15,7 @@ export const staleReads: Explainer = {
   versionSource(record) {
     const stores = record.orders.filter(({ reports }) => reports.length > 0);
     const hits = hitsOf(record);
-    // Caches have the versions of their store, unless they acknowledge writes themselves.
+    // A cache shares the version order of its store, unless the cache acknowledges writes itself.
     const isCached = stores.length === 1 && hits.length > 0 && hits.every(({ f }) => f !== 'write');
     return isCached ? stores[0]!.group : undefined;
   },

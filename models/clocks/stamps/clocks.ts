@@ -18,8 +18,8 @@ export interface Reading {
 
 /**
  * `clock-condition`: an event that happened before another has the smaller timestamp (Lamport 1978). `concurrency`:
- * concurrent events have concurrent timestamps (Mattern 1989). `near-clocks`: a timestamp's time is the latest that any
- * clock showed in the event's causal past (Kulkarni et al. 2014, theorem 2). `external-consistency`: a write that began
+ * concurrent events have concurrent timestamps (Mattern 1989). `near-clocks`: a timestamp's time is the highest reading of any
+ * clock in the event's causal past (Kulkarni et al. 2014, theorem 2). `external-consistency`: a write that began
  * after another was acknowledged has the larger timestamp (Corbett et al. 2012, §4.1.2).
  */
 export const RULES = ['clock-condition', 'concurrency', 'near-clocks', 'external-consistency'] as const;
@@ -82,7 +82,7 @@ const vector: Clock<Vector> = {
 
 const now = (reading: Reading) => trueTime(reading.wall, reading.uncertainty);
 
-/** Ignores the timestamps of messages, because the sender waited until they were in the past. */
+/** The TrueTime clock. It ignores the timestamps of messages, because the sender waited until they were in the past. */
 const trueTimeClock: Clock<number> = {
   keeps: ['clock-condition', 'external-consistency'],
   start: 0,

@@ -25,7 +25,7 @@ const isBefore = (clock: Clock<Stamp>, a: Happened, b: Happened): boolean =>
   clock.isBefore(a.event.stamp, b.event.stamp);
 
 export const TESTS: Readonly<Record<Rule, TestsOf>> = {
-  // The direct predecessors are enough, because the order is transitive.
+  // Compare only with the direct predecessors. This is enough because the order is transitive.
   'clock-condition': (clock, it) =>
     it.after.map((other) => ({
       holds: isBefore(clock, other, it),

@@ -10,16 +10,16 @@ export interface Happened {
   readonly event: Event;
   /** Virtual time of the event. */
   readonly at: Instant;
-  /** The previous event of its node, and for a receipt the write that the message is about. */
+  /** The direct predecessors: the node's previous event and, for a received message, the write that it announces. */
   readonly after: readonly Happened[];
   /** For each member, the number of its events that happened before this event, including this event itself. */
   readonly past: readonly number[];
-  /** The latest wall clock reading among these events. */
+  /** The highest wall clock reading among this event and the events that happened before it. */
   readonly clockMax: Instant;
 }
 
 export interface Truth {
-  /** Adds the event; `undefined` if it is known already. */
+  /** Adds the event and returns its record. Returns `undefined` if the event was already added. */
   take(event: Event, at: Instant): Happened | undefined;
   find(id: EventId): Happened | undefined;
   isBefore(a: Happened, b: Happened): boolean;

@@ -1,4 +1,4 @@
-/** State and messages of the nodes; JSON-shaped. */
+/** The state and messages of the nodes. All types are plain JSON. */
 import {
   type Context,
   count,
@@ -23,14 +23,14 @@ export interface Event extends EventId {
   readonly stamp: Stamp;
   /** The node's wall clock. */
   readonly wall: Instant;
-  /** For a receipt: the write that the message is about. Absent for a write. */
+  /** If the event is the receipt of a message, the write that the message announces. Absent if the event is a write. */
   readonly cause?: EventId;
 }
 
 export interface State {
   readonly clock: ClockName;
   readonly uncertainty: Duration;
-  /** The node's latest event; on disk. */
+  /** The node's latest event, which is stored on disk. */
   last: Event | undefined;
   /** Number of the last write that was acknowledged. */
   answered: number;

@@ -9,7 +9,7 @@ import type { Ctx, Row, State } from './types.js';
 /** The resource `outbox`. Its utilisation is the share of the time in which the relay would have full batches. */
 const OUTBOX = { name: 'outbox', capacity: 1 };
 
-/** `added`: the number of new messages. */
+/** Reports the length of the outbox to its meter. `added` is the number of new messages. */
 export function reportOutbox({ outbox }: State, added: number, ctx: Ctx): void {
   if (ctx.params.outbox === 'none') return;
   const meter = ctx.meter(OUTBOX);

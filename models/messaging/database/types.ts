@@ -55,7 +55,7 @@ export interface Row {
 export interface State {
   readonly machine: Machine;
   readonly inbox: Set<number>;
-  /** Messages that are not confirmed yet, by version. */
+  /** The messages that the broker has not confirmed yet, ordered by version. */
   readonly outbox: Row[];
   /** Writes that wait for the disk. */
   readonly pending: Fifo<{ readonly write: Write; readonly request: Request }>;

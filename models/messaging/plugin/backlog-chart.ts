@@ -24,9 +24,9 @@ import { type BacklogRow, backlogData } from './backlog-data.js';
 
 /** A backlog counts as drained at this share of its peak, because some messages are always in progress. */
 const GONE = 0.02;
-/** A smaller peak is ordinary queueing. */
+/** The smallest peak that counts as a backlog. A smaller peak is ordinary queueing. */
 const PEAK_MIN = 50;
-/** A bound is drawn up to this multiple of the longest lag. */
+/** The chart shows a bound on the lag only if the bound is at most this multiple of the longest lag. */
 const BOUND_NEAR = 4;
 
 const PANELS = [
@@ -65,7 +65,7 @@ function spec(data: ReportData): Spec {
       theory: row.theory === undefined ? null : tidy(row.theory[metric]),
     }));
     const top = highest(metricsIn(values, metric));
-    // A bound far above the lag would flatten the curve.
+    // Omit bounds that are far above the lag, because they would flatten the curve.
     const limits = bounds
       .filter(({ lag_s }) => metric === 'lag_s' && lag_s <= BOUND_NEAR * top)
       .map(({ text, lag_s }) => ({ text, lag_s }));

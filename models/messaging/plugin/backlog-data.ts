@@ -11,7 +11,7 @@ import { deliveries } from './observer.js';
 
 /** The unacknowledged messages of a subscription at one time, and the age of the oldest. */
 export interface BacklogRow {
-  /** `orders → billing`. */
+  /** The name of the subscription, such as `orders → billing`. */
   readonly of: string;
   readonly time_s: number;
   readonly messages: number;
@@ -20,7 +20,7 @@ export interface BacklogRow {
 }
 
 const SAMPLES = 300;
-/** A topic may have thousands of subscriptions. */
+/** The maximum number of subscriptions in the chart. A topic may have thousands. */
 const FLOWS_MAX = 20;
 
 export const backlogData = defineDataset({ name: 'backlog', needs: [deliveries], detail: backlogRows });
@@ -29,7 +29,7 @@ function backlogRows({ scenario, record }: DatasetRun): readonly BacklogRow[] {
   const { faults, endedAt } = record;
   const end = Math.min(endedAt, scenario.duration);
   const even = Array.from({ length: SAMPLES + 1 }, (_, i) => Math.round((i * end) / SAMPLES));
-  // A backlog peaks when a fault ends.
+  // Also sample at the end of each fault, because that is when a backlog peaks.
   const ends = faults.slice(0, SAMPLES).map(({ to }) => Math.min(to, end));
   const times = [...new Set([...even, ...ends])].sort((a, b) => a - b);
   const shown = resultOf(record, deliveries)

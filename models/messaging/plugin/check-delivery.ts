@@ -68,7 +68,7 @@ export function evaluateDelivery(
   const unconfirmed = isLoss ? sumOf(flows, neverConfirmed) : 0;
   if (unconfirmed > 0) descriptions.push(`${formatCount(unconfirmed)} more never confirmed`);
   const observed = [formatCount(checked, 'message'), ...descriptions].join(', ');
-  // Of several runs, the one with the most unacknowledged messages is shown.
+  // `value` decides which of several runs is shown: the run with the most unacknowledged messages.
   return evaluation('pass', observed, checked, { value: sumOf(asides, ([count]) => count) });
 }
 
@@ -79,7 +79,7 @@ const ASIDES = [
   ['held', 'more still held'],
 ] as const;
 
-/** The subscriptions of a broker, or else those that the group consumes. */
+/** Returns the group's subscriptions if it is a broker, and otherwise the subscriptions that the group consumes. */
 export function flowsAbout({ group, source }: DeliveryCheckOptions, record: DeliveryRecord): readonly Flow[] {
   const all = resultOf(record, deliveries).filter((each) => each.source === source);
   const own = all.filter(({ broker }) => broker === group);
@@ -99,11 +99,16 @@ const countOf = (flows: readonly Flow[], fate: Fate): number =>
     ({ messages }) => messages.filter((each) => firstOk(each.publishes) && fateOf(each) === fate).length,
   );
 
-/** Publishes that failed or timed out, and left no trace. The broker has promised nothing for them. */
+/**
+ * Counts the publishes that failed or timed out and never appeared again. The broker does not guarantee their delivery.
+ */
 const neverConfirmed = ({ messages }: Flow): number =>
   messages.filter((each) => !firstOk(each.publishes) && fateOf(each) === 'missing').length;
 
-/** Missing messages may be on the disk of a node that is down. */
+/**
+ * Returns an inconclusive verdict if messages are missing while a node is down, because they may be on that node's
+ * disk.
+ */
 function undecided(flows: readonly Flow[], checked: number): Evaluation | undefined {
   const flow = flows.find((each) => each.down !== undefined && countOf([each], 'missing') > 0);
   if (flow === undefined) return undefined;
@@ -150,7 +155,7 @@ export const settingOf = ({ faults }: DeliveryRecord): Setting => ({
   },
 });
 
-/** Finds the earliest fault in that period. Faults on the given nodes are preferred, and crashes most of all. */
+/** Finds the earliest fault between `from` and `to`. It prefers faults on the given nodes, especially crashes. */
 function culprit(faults: readonly FaultRecord[], ...[from, to, nodes]: Parameters<Setting['fault']>) {
   const hits = (fault: FaultRecord) => nodes.some((node) => fault.nodes.includes(node));
   const during = faults

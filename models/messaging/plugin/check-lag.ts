@@ -79,7 +79,10 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
   });
 }
 
-/** Confirmed messages that left no trace. They are lost by the end, unless a node that is down may hold them. */
+/**
+ * Returns the confirmed messages that have disappeared. They count as lost at the end of the run, unless a node that is
+ * down may hold them.
+ */
 const missingOf = ({ messages, down }: Flow, endedAt: Instant): readonly Wait[] =>
   messages.flatMap((message) => {
     const from = firstOk(message.publishes)?.sent.at;
@@ -87,7 +90,10 @@ const missingOf = ({ messages, down }: Flow, endedAt: Instant): readonly Wait[] 
     return isMissing ? { message, from, to: down === undefined ? endedAt : Infinity } : [];
   });
 
-/** `successful`: the longest lag of an acknowledged message, if there is one. */
+/**
+ * Reports the messages that will never be acknowledged. `successful` is the longest lag of an acknowledged message, if
+ * there is one.
+ */
 function neverAcknowledged(
   unfinished: readonly Wait[],
   successful: Duration | undefined,

@@ -71,7 +71,9 @@ const COLUMNS = [
   'answered_s',
 ] as const;
 
-/** `undefined` unless the scenario requests the chart, because the log is long. */
+/**
+ * Returns the log of deliveries. The log is long, so the result is `undefined` unless the scenario requests the chart.
+ */
 const logOf = ({ scenario, record }: DatasetRun) =>
   scenario.report.includes('deliveries')
     ? deliveryLog(resultOf(record, deliveries), scenario.duration)

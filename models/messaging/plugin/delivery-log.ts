@@ -8,12 +8,15 @@ import { groupedBy } from '../../../src/plugin.js';
 export interface DeliveryEvent {
   readonly time_s: number;
   readonly queue: string;
-  /** The groups of the subscription. */
+  /** The consumer groups of the subscription. */
   readonly consumers: string;
-  /** From 1, in the order of publishing in the whole run. Messages that one operation caused have the same number. */
+  /**
+   * The message's number, counted from 1 in order of publishing over the whole run. Messages that one operation caused
+   * have the same number.
+   */
   readonly message: number;
   readonly key: string;
-  /** `left`: still in the queue at the end. */
+  /** The kind of event. `left` means that the message was still in the queue at the end of the run. */
   readonly event: 'confirmed' | 'unconfirmed' | 'delivered' | 'dead letter' | 'dropped' | 'left';
   /** The consumer of a delivery. */
   readonly node: string | undefined;
@@ -28,14 +31,19 @@ export interface DeliveryOrder {
   /** A consumer, all consumers of a subscription, or a kind of event. */
   readonly of: string;
   readonly count: number;
-  /** Such as `11..40 1*..10* 41`; a star marks the flag redelivered. */
+  /**
+   * The message numbers in order, such as `11..40 1*..10* 41`. A star marks a delivery that was flagged as redelivered.
+   */
   readonly order: string;
 }
 
 /** Maximum number of ranges shown in one `order`. */
 const RANGES_MAX = 60;
 
-/** Sorted by time. A delivery has the time of sending, and counts only if it arrived. Ends at `end`, in ns. */
+/**
+ * Returns the events up to the time `end` (in ns), sorted by time. A delivery is listed at the time when it was sent,
+ * and only if it arrived.
+ */
 export function deliveryLog(flows: readonly Flow[], end: number): readonly DeliveryEvent[] {
   const own = flows.filter(({ source }) => source === undefined);
   const first = ({ publishes, deliveries }: MessageHistory) =>

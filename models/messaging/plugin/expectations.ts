@@ -62,7 +62,7 @@ const expectation = (
     ),
   evaluate: (options, { record }) => evaluateDelivery(name, options, record),
   summary: 'one run',
-  // Messages that a fault has delayed arrive after its end, hence the margin.
+  // Add a margin of 25 %, because messages that a fault has delayed arrive after the fault has ended.
   calmAtEnd: ({ within }) => within && 1.25 * within,
 });
 

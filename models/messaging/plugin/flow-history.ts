@@ -7,7 +7,10 @@ import type { RunRecord } from '../../../src/plugin.js';
 
 type Fields = Pick<HistoryEvent, 'type' | 'value' | 'extra'>;
 
-/** Messages are numbered from 1. Each operation has its own process, because the operations of a node overlap. */
+/**
+ * Builds the history events, with messages numbered from 1. Each operation gets a separate Jepsen process, because the
+ * operations of one node overlap.
+ */
 export function flowEvents(
   { broker, messages, down }: Flow,
   { faults, endedAt }: Pick<RunRecord, 'faults' | 'endedAt'>,
@@ -34,7 +37,7 @@ export function flowEvents(
     }
     for (const { from, to, sent, answered = sent, status, receipts, redelivered, effects } of deliveries)
       for (let copy = 0; copy < receipts; copy++) {
-        // A copy that the network made is neither a decision of the broker nor new work for a store.
+        // A duplicate created by the network does not count as a redelivery by the broker, or as new work for a store.
         const extra = {
           node: from,
           redelivered: redelivered || copy > 0,

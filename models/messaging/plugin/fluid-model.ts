@@ -10,7 +10,7 @@ import { SECOND } from '../../../src/model/index.js';
 import type { ClientGroup, Distribution, FaultRecord, NodeGroup, Scenario } from '../../../src/plugin.js';
 import { mean, sumOf } from '../../../src/plugin.js';
 
-/** A period with constant rates, per ns. */
+/** A period in which the rates are constant. Rates are in messages per ns. */
 interface Phase {
   readonly from: Instant;
   readonly to: Instant;
@@ -18,7 +18,7 @@ interface Phase {
   readonly capacity: number;
 }
 
-/** With these settings, only the consumers and their prefetch limit a queue. */
+/** The settings of a plain queue, whose throughput is limited only by its consumers and their prefetch. */
 const PLAIN = {
   ack: 'manual',
   ordering: 'none',
@@ -43,8 +43,9 @@ function isPlain({ model, params }: NodeGroup): boolean {
 }
 
 /**
- * Applies to a plain queue that clients publish to at steady rates, whose consumers only compute and wait, and whose
- * only faults are crashes and pauses of consumers. `undefined` otherwise, and if no backlog builds up.
+ * Computes the fluid model. It applies if clients publish to a plain queue at steady rates, consumers only compute and
+ * wait, and faults only crash or pause consumers. Returns `undefined` if the model does not apply or no backlog builds
+ * up.
  */
 export function fluidOf(
   scenario: Scenario,
@@ -89,13 +90,16 @@ export function fluidOf(
 const isIn = (groups: readonly { readonly name: string }[], node: string): boolean =>
   groups.some(({ name }) => node.startsWith(`${name}/`));
 
-/** Messages per ns; `NaN` unless the rate is steady. */
+/** Returns the publish rate in messages per ns, or `NaN` if the rate is not steady. */
 const rateOf = ({ arrivals, maxOperations }: ClientGroup): number =>
   (arrivals.kind === 'poisson' || arrivals.kind === 'constant') && maxOperations === Infinity
     ? arrivals.rate / SECOND
     : NaN;
 
-/** Messages per ns of one node, limited by its cores, its threads or the prefetch; `NaN` if unknown. */
+/**
+ * Returns how many messages one node can process per ns, as limited by its cores, its threads or the prefetch. Returns
+ * `NaN` if the capacity is unknown.
+ */
 function capacityOf({ model, params }: NodeGroup, broker: NodeGroup, { network }: Scenario): number {
   const { operations, threads, cores } = params;
   if (model !== 'service' || typeof operations !== 'object' || !('steps' in operations)) return NaN;
@@ -116,7 +120,7 @@ function stateAt(phases: readonly Phase[], at: Instant) {
     (sum, each) => Math.max(0, sum + (each.inflow - each.capacity) * lengthOf(each)),
     0,
   );
-  // First in, first out: the lag is the time in which the backlog was published.
+  // The queue is FIFO, so the lag equals the time that it took to publish the backlog.
   let [left, lag] = [messages, 0];
   for (const phase of past.toReversed()) {
     if (left < ROUNDING) break;

@@ -1,4 +1,4 @@
-/** `if redelivered`, `if first delivery`: steps of a consumer that depend on the broker's flag. */
+/** The consumer steps `if redelivered` and `if first delivery`, which test the broker's redelivery flag. */
 
 import type { Step, StepKeyword } from '../../../src/plugin.js';
 import { nothing, stepsIn } from '../../../src/plugin.js';

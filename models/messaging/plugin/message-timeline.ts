@@ -8,7 +8,7 @@ interface Step extends Moment {
   readonly text: string;
 }
 
-/** Steps that are kept at each end of a long list. */
+/** The number of steps that are shown at each end of a long list. */
 const KEPT = 10;
 
 export function stepsOf(

@@ -29,7 +29,10 @@ class Deliveries implements Observation<readonly Flow[]> {
   /** Requests without a response, by id. */
   private readonly open = new Map<number, Seen>();
   private position = 0;
-  /** A request that has not arrived after this long without faults is lost. Grows with the delays seen. */
+  /**
+   * A request counts as lost if it has not arrived after this much time without faults. The limit grows with the
+   * observed delays.
+   */
   private transitMax = SECOND;
 
   /** The groups that expectations name after `from`. */
@@ -79,8 +82,8 @@ class Deliveries implements Observation<readonly Flow[]> {
     // A request that is forwarded unchanged remains one transfer.
     if (this.open.has(id)) return;
     const parent = request.parent === undefined ? undefined : this.open.get(request.parent);
-    // Without idempotency keys, each attempt has a different operation seed, although the producer intends one
-    // message.
+    // Use the id of the producer's operation. Without idempotency keys, each attempt has a different operation seed,
+    // although the producer intends to send one message.
     const meant = delivery?.id ?? this.run.operationSeedOf(sender.id, id) ?? operationSeed;
     const isInternal = sender.group === receiver.group;
     const isDelivery =
@@ -126,7 +129,8 @@ class Deliveries implements Observation<readonly Flow[]> {
     const seen = this.open.get(id);
     if (seen === undefined) return;
     const { transfer, effect } = seen;
-    // A reset can overtake the request, and a duplicated request receives two responses.
+    // Keep the request open if more may follow: a reset can overtake the request, and a duplicated request receives two
+    // responses.
     if (twice !== true && status !== 'unknown') this.open.delete(id);
     if (transfer.status === 'ok') return;
     transfer.answered = this.now();

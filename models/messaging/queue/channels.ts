@@ -23,7 +23,7 @@ export function consumerCrashed(
     if (consumer === node && channel.incarnation < crashes) unanswered.delete(tag);
 }
 
-/** The leader brings the queue's consumers in line with its connections. */
+/** On the leader, updates the queue's set of consumers to match the current connections. */
 export function updateChannels(state: State, ctx: Ctx): void {
   const { queue, changed } = state;
   const outdated = [...changed].filter(
@@ -62,7 +62,10 @@ export function watchConsumers({ consumers, changed }: State, ctx: Ctx): void {
   ctx.setTimer({ kind: 'watch-consumers' }, Math.ceil(heartbeatTimeout / BEATS));
 }
 
-/** A consumer renews a delivery only while it runs and can be reached, which a ping shows. */
+/**
+ * Handles the renewal timer of a delivery. It pings the consumer, because only a running and reachable consumer can
+ * renew a delivery.
+ */
 export function onRenew({ unanswered, epoch }: State, { id }: Of<'renew'>, ctx: Ctx): void {
   const receipt = unanswered.get(id - epoch);
   if (receipt === undefined) return;

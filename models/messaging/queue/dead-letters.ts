@@ -16,8 +16,8 @@ export function onDeadLetterReply(state: State, { id, status, from, to }: Of<'re
 }
 
 /**
- * Handles the dead letters that were already unconfirmed at the previous call. Later ones go to the target's next
- * node.
+ * Handles the dead letters that have been unconfirmed since the previous call of this function. Later dead letters are
+ * sent to the next node of the target queue.
  */
 export function resendDeadLetters(state: State, ctx: Ctx): void {
   const { deadLetters, retryDeadLetters } = ctx.params;

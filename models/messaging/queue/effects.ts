@@ -11,7 +11,9 @@ import type { Ctx, Entry, Publish, State } from './types.js';
 
 export const FULL = 'the queue is full';
 
-/** Changes the replica. Nothing leaves the node before {@link perform}. */
+/**
+ * Applies an entry to this node's replica, and returns its effects. No message is sent until {@link perform} is called.
+ */
 export function applyEntry(state: State, { command, at }: Entry, ctx: Ctx): readonly Effect[] {
   const effects = apply(state.queue, command, at);
   if (command.kind === 'tick') state.tickAt = Infinity;
@@ -36,7 +38,7 @@ export function deliverAll(state: State, effects: readonly Effect[], ctx: Ctx): 
   }
 }
 
-/** Carries out all other effects, if this node proposed the entry. */
+/** Carries out all effects other than deliveries, if this node proposed the entry. */
 export function perform(state: State, entry: Entry, effects: readonly Effect[], ctx: Ctx): void {
   if (entry.epoch !== state.epoch) return;
   if (entry === state.storing.first) state.storing.shift();
@@ -77,12 +79,15 @@ function deliver(state: State, delivery: Deliver, ctx: Ctx): void {
 export function sendDeadLetter({ queue, epoch, deadTarget }: State, number: number, ctx: Ctx): void {
   const message = queue.dead.get(number)?.message;
   if (message === undefined) return;
-  // A rank among this queue's `priorities` means nothing to the next queue.
+  // Reset the priority, because a rank among this queue's `priorities` has no meaning in the next queue.
   const sent = ctx.params.priorities.length > 0 ? { ...message, priority: 0 } : message;
   ctx.send(deadTarget!, requestOf(sent, epoch + number, false, message.diedIn, ctx.self));
 }
 
-/** Each delivery has its own session, so a store behind the consumer treats a redelivery as new work. */
+/**
+ * Builds the request for a delivery. Each delivery has a separate session, so a store behind the consumer treats a
+ * redelivery as new work.
+ */
 const requestOf = (
   message: StoredMessage,
   id: number,

@@ -7,7 +7,10 @@ import { applyEntry, deliverAll, perform } from './effects.js';
 import { restore, type Snapshot, save } from './machine/snapshot.js';
 import type { Ctx, Entry, State } from './types.js';
 
-/** A snapshot and the entries after it are in one of two logs, so that one write switches both. */
+/**
+ * The record on disk. A snapshot and its later entries are kept in one of two alternating logs, so that a single write
+ * replaces both the snapshot and the entries.
+ */
 interface Stored {
   readonly term: number;
   readonly index: number;
@@ -43,7 +46,7 @@ export function append(state: State, entry: Entry, ctx: Ctx): void {
   journal.unsafe.push({ index, entry, effects });
 }
 
-/** A long queue is copied less often, so that the cost for each entry stays constant. */
+/** Whether a snapshot is due. A long queue is copied less often, so that the cost per entry stays constant. */
 function isSnapshotDue({ journal, queue }: State, { params }: Ctx): boolean {
   const entries = journal.index - journal.snapshotIndex;
   return (
@@ -69,7 +72,7 @@ export function flushJournal(state: State, ctx: Ctx): void {
   let safe = confirm === 'memory' ? journal.index : journal.durable;
   if (confirm === 'mirrors' && journal.mirrors.size > 0)
     for (const { durable } of journal.mirrors.values()) safe = Math.min(safe, durable);
-  // Peers may be alive and follow another primary.
+  // A node in a minority must pause, because its peers may be alive and follow another primary.
   const isAlone = partitions === 'pause-minority' && 1 + journal.mirrors.size <= ctx.members.length / 2;
   if (confirm === 'mirrors' && isAlone) safe = -1;
   while (journal.unsafe.length > 0 && journal.unsafe.first!.index <= safe) {

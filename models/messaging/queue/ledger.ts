@@ -1,4 +1,7 @@
-/** Accounts for every message: within one replica for the audit, and across crashes and replicas to find lost ones. */
+/**
+ * Accounts for every message. Counts within one replica serve the conservation audit, and tracking across crashes and
+ * replicas finds lost messages.
+ */
 import type { Balance } from '../../../src/model/index.js';
 import type { Effect, StoredMessage } from './machine/commands.js';
 import type { Queue } from './machine/state.js';
@@ -29,9 +32,12 @@ interface Progress {
   wasDelivered: boolean;
 }
 
-/** The messages that some replica has stored and none has removed on purpose. Replicas and disks share the message objects. */
+/**
+ * Tracks the messages that a replica has stored and that no replica has removed on purpose. Replicas and disks share
+ * the message objects.
+ */
 export class Ledger {
-  /** By subscription. */
+  /** The tracked messages of each subscription. */
   private open: readonly Map<StoredMessage, Progress>[] = [];
 
   /** Records the effects of one event on a node. */

@@ -1,4 +1,4 @@
-/** What a queue measures. Times follow the clocks of its nodes. */
+/** The measures of a queue. Times are read from the clocks of the queue's nodes. */
 import {
   count,
   duration,
@@ -55,8 +55,8 @@ export function measureLength(to: Recorder, queue: Queue): void {
 }
 
 /**
- * Messages that are left at the end count with their age, or else a stalled queue would look fast. Lost messages
- * count as never finished.
+ * Records the measures of unfinished messages. A message that remains at the end of the run counts with its age,
+ * because a stalled queue would otherwise look fast. A lost message counts as never finished.
  */
 export function monitor(group: Watched<Broker>): Monitor<Broker> {
   const ledger = new Ledger();

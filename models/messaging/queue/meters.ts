@@ -16,7 +16,7 @@ interface Slots {
   readonly capacity: number;
 }
 
-/** A queue without consumers only stores messages, so it has no meters. */
+/** Creates the meters. A queue without consumers only stores messages, so it gets no meters. */
 export function openMeters(
   { params, seats, subscriptions }: Setup,
   meterOf: (spec: MeterSpec) => Meter,

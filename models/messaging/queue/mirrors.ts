@@ -16,7 +16,8 @@ export function reviewPrimary(state: State, ctx: Ctx): void {
   const live = [...state.peers]
     .filter(([, link]) => isAlive(link))
     .map(([node, { status }]) => ({ node, status }));
-  // With pause-minority a later term was begun by a majority, so a primary of an earlier one lacks confirmed messages.
+  // With pause-minority, only a majority can begin a term. A primary of an earlier term therefore lacks confirmed
+  // messages.
   const termMin =
     ctx.params.partitions === 'pause-minority'
       ? Math.max(term, ...live.map(({ status }) => status?.term ?? 0))

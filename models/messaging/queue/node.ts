@@ -65,7 +65,8 @@ export function start(ctx: Ctx): State {
   };
   for (const node of new Set([...state.peers.keys(), ...setup.seats.keys(), ...params.deadLetters]))
     if (node !== self) ctx.connect(node);
-  // A soft limit depends on the time between proposing and applying, which the journal does not have.
+  // Use Raft even for one node if there is a soft limit. That limit depends on the delay between proposing and applying
+  // an entry, and the journal has no such delay.
   if (params.replication === 'raft' && (members.length > 1 || params.softLimit)) {
     state.log = openLog(state, ctx);
     // A new queue is led by the node where it was declared.
@@ -110,7 +111,10 @@ export function onResend(state: State, ctx: Ctx): void {
   ctx.setTimer({ kind: 'resend' }, RESEND_EVERY);
 }
 
-/** Ids of the messages that the leaders hold, or all nodes if none leads. Split mirrors have several leaders. */
+/**
+ * Yields the ids of the messages that the leaders hold. If there is no leader, all nodes are used. A partitioned
+ * mirrored queue can have several leaders.
+ */
 export function* held(nodes: readonly NodeView<State>[], subscription: number): Iterable<number> {
   const states = nodes.flatMap(({ state }) => state ?? []);
   const leaders = states.filter(({ role }) => role === 'leader');

@@ -1,4 +1,4 @@
-/** Real brokers as values of ordinary parameters, from measurements and manuals. */
+/** The parameter values that model real brokers, taken from measurements and manuals. */
 import type { Params } from './params.js';
 
 type Defaults = Partial<Record<keyof Params, string | number | boolean>>;

@@ -4,7 +4,10 @@ import { append } from './journal.js';
 import type { Command } from './machine/commands.js';
 import type { Ctx, Entry, State } from './types.js';
 
-/** Call this only on the leader. The request receives its response when the command is safely stored. */
+/**
+ * Appends a command to the log. Only the leader may call this function. The request receives its response when the
+ * command is safely stored.
+ */
 export function propose(state: State, command: Command, ctx: Ctx, request?: Request): void {
   const entry: Entry = { command, at: ctx.wallClock(), epoch: state.epoch, request };
   if (command.kind === 'publish') state.storing.push(entry);
@@ -12,7 +15,7 @@ export function propose(state: State, command: Command, ctx: Ctx, request?: Requ
   else state.log.propose(entry);
 }
 
-/** Any node may call this. The command may be lost if the leader changes. */
+/** Submits a command to the leader from any node. The command may be lost if the leader changes. */
 export function submit(state: State, command: Command, ctx: Ctx): void {
   if (state.role === 'leader') propose(state, command, ctx);
   else if (state.leader !== undefined) ctx.send(state.leader, { kind: 'submit', command });

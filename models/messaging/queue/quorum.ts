@@ -11,7 +11,10 @@ import type { Ctx, Entry, State } from './types.js';
 
 type Log = ReplicatedLog<Entry, Snapshot>;
 
-/** NATS 2.9.10 kept exactly one of its own messages after five of nine partitions, and more after the others. */
+/**
+ * The probability of keeping exactly one unconfirmed message. A former leader of NATS 2.9.10 kept exactly one after
+ * five of nine measured partitions, and more after the other four.
+ */
 const KEEPS_ONE = 5 / 9;
 
 export const openLog = (state: State, ctx: Ctx): Log =>
@@ -67,7 +70,10 @@ function replaced(state: State, entry: Entry, ctx: Ctx): Entry {
   return { ...entry, command: { ...entry.command, body: command.message } };
 }
 
-/** With `deaf-publishers`, a node that notices the partition permanently ignores publishers with a pending publish. */
+/**
+ * Implements the defect `deaf-publishers`: a node that notices a partition permanently ignores the publishers that have
+ * a pending publish.
+ */
 export function deafen({ orphans, deaf }: State, { params }: Ctx): void {
   if (params.defect === 'deaf-publishers' && params.partitions === 'ignore')
     for (const { request } of orphans) deaf.add(request!.from);

@@ -49,7 +49,7 @@ function messageOf(
     value,
     priority: priorities.length > 0 ? named : priority,
     delay: delay(f),
-    // As in RabbitMQ, a dead letter has lost its own TTL.
+    // As in RabbitMQ, the per-message TTL no longer applies to a dead letter.
     ttl: Math.min(ttl, (diedIn === undefined && messageTtl(f)) || Infinity),
     publishedAt: ctx.wallClock(),
     diedIn,

@@ -2,8 +2,8 @@
 import type { Ctx, State } from './types.js';
 
 /**
- * Closes the node's channels, and notifies its peers. The ids of its requests are the epoch plus a tag, so epochs are drawn
- * far from each other, and from the ids and sessions of calls.
+ * Starts a new epoch, which closes the node's channels, and notifies the node's peers. A request id is the epoch plus a
+ * tag. Epochs are therefore random numbers that lie far from each other, and far from the ids and sessions of calls.
  */
 export function newEpoch(state: State, ctx: Ctx): void {
   state.epoch = 2 ** 51 + Math.floor(ctx.random() * 2 ** 50);
@@ -39,7 +39,7 @@ export function lead(state: State, term: number, ctx: Ctx): void {
     ctx.sometimes('a node takes over stored messages');
 }
 
-/** Publishes that are being stored receive no response, because they may still take effect. */
+/** Gives up leadership. Publishes that are being stored receive no response, because they may still take effect. */
 export function resign(state: State, ctx: Ctx): void {
   state.role = 'follower';
   state.storing.clear();

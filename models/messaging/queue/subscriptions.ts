@@ -15,7 +15,9 @@ function groupsOf(nodes: readonly NodeId[], name: Name): NodeId[][] {
   return groups;
 }
 
-/** The consumers of each subscription. A queue without any has one subscription, which keeps its messages. */
+/**
+ * Returns the consumers of each subscription. A queue without consumers has one subscription, which keeps its messages.
+ */
 export function subscriptionsOf(
   { consumers, subscribers, copyPer }: Params,
   name: Name,

@@ -13,5 +13,8 @@ export const sometimes = (p: SettingsOf<typeof params>) =>
 
 export type Condition = Exclude<ReturnType<typeof sometimes>[number], false>;
 
-/** Windows and timeouts are measured by wall clocks, because they outlast restarts and leaders. */
+/**
+ * The queue's assumptions. Wall clocks must not jump, because the queue uses them for deduplication windows and
+ * timeouts, which outlast restarts and leader changes.
+ */
 export const assumes = (): Assumptions => ({ never: ['message-altered', 'record-lost', 'clock-jump'] });

@@ -59,15 +59,15 @@ export interface Link {
 export interface Journal extends GroupCommit {
   /** Name of the log on disk. */
   log: 'even' | 'odd';
-  /** Number of entries that were applied, and of those in the snapshot. */
+  /** The number of applied entries. `snapshotIndex` is the number of entries in the snapshot. */
   index: number;
   snapshotIndex: number;
-  /** Entries that are durable; -1 while none is known to be. */
+  /** The number of durable entries, or -1 while no entry is known to be durable. */
   durable: number;
   /** The node's epoch and `index` when the sync in progress began. */
   syncingEpoch: number;
   syncingIndex: number;
-  /** For each mirror of this primary: its epoch, and the entries that are durable there. */
+  /** For each mirror of this primary, the mirror's epoch and its number of durable entries. */
   readonly mirrors: Map<NodeId, { readonly epoch: number; durable: number }>;
   /** Effects that wait until their entry is safe. */
   readonly unsafe: Fifo<{
@@ -80,12 +80,12 @@ export interface Journal extends GroupCommit {
 export interface State {
   queue: Queue;
   readonly meters: QueueMeters | undefined;
-  /** Unique in the run. A new epoch closes all channels and requests of this node. */
+  /** The node's epoch, which is unique in the run. A new epoch closes all channels and requests of this node. */
   epoch: number;
   role: 'leader' | 'follower';
   term: number;
   leader: NodeId | undefined;
-  /** With Raft; otherwise the journal is used. */
+  /** The Raft log. It is `undefined` if the queue uses the journal instead. */
   log: ReplicatedLog<Entry, Snapshot> | undefined;
   readonly journal: Journal;
   readonly peers: Map<NodeId, Link>;
@@ -106,7 +106,10 @@ export interface State {
   readonly storing: Fifo<Entry>;
   /** When the timer `tick` fires; -Infinity while its command is in flight. */
   tickAt: Instant;
-  /** The node that gets dead letters, and the number up to which they are overdue at the next `resend`. */
+  /**
+   * The node that receives dead letters. `deadOverdue` is the highest number of a dead letter that is overdue at the
+   * next `resend`.
+   */
   deadTarget: NodeId | undefined;
   deadOverdue: number;
 
@@ -129,7 +132,7 @@ export type QueueMessage =
   | Status
   /** From a follower to the leader. */
   | { readonly kind: 'submit'; readonly command: Command }
-  /** Between a primary and a mirror, in that epoch of the mirror. */
+  /** Messages between a primary and a mirror. `epoch` is the mirror's epoch. */
   | {
       readonly kind: 'copy';
       readonly epoch: number;

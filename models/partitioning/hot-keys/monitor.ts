@@ -1,6 +1,6 @@
 /**
- * Measures the load of the shards behind a router, and checks that no read misses an acknowledged write, except with
- * caches, shared reads and asynchronous copies.
+ * Measures the load of the shards behind a router, and checks that no read misses an acknowledged write. The check does
+ * not apply to caches, coalesced reads and asynchronous copies.
  */
 import type { Monitor, Watched } from '../../../src/model/index.js';
 import { type HotKeys, RULES, type State } from './state.js';

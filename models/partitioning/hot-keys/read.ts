@@ -1,4 +1,4 @@
-/** Reads: from the owner, all parts, one copy, a concurrent read of the same key, or a cache. */
+/** Serves a read from the key's owner, from all its parts, from one copy, from a concurrent read, or from a cache. */
 import type { Process, Request } from '../../../src/model/index.js';
 import { dropOthers } from './cool.js';
 import { ask, copyTo, type Found, store, versionOf } from './request.js';
@@ -80,7 +80,10 @@ function* askHot(
   return found;
 }
 
-/** Reads any copy, or only a clean one. An empty copy is filled from the owner. */
+/**
+ * Reads one copy of a hot key. If so configured, it does so only while all copies are equal. An empty copy is filled
+ * from the owner.
+ */
 function* fromCopy(state: State, key: string, heat: Heat, ctx: Ctx): Process<Found> {
   if (ctx.params.cleanReads && !isClean(state, key)) return yield* fromOwner(state, key, ctx);
   const places = placesOf(state, key, heat, ctx);

@@ -7,7 +7,7 @@ import type { Ctx, Place, State } from './state.js';
 const POLICY = { timeout: 5 * SECOND };
 
 type Failure = Extract<CallResult, { readonly ok: false }>;
-/** The cell (`undefined` if there is none), or an error. */
+/** The result of a read: the stored version and value (`undefined` if there is none), or an error. */
 export type Found = { readonly cell: Cell | undefined } | Failure;
 
 export function* ask(
@@ -36,7 +36,7 @@ function newest(each: readonly Found[]): Found {
   return { cell: best };
 }
 
-/** The version found; 0 if there is no cell. */
+/** Returns the version that a read found, or 0 if it found no value. */
 export const versionOf = (found: Found): number => ('error' in found ? 0 : (found.cell?.[0] ?? 0));
 
 /** A process that returns an error, or `undefined`. */

@@ -3,7 +3,7 @@
 /** Acknowledged writes of one key, by ascending version. */
 export type Acknowledged = { readonly version: number; readonly at: number }[];
 
-/** Maximum number of writes kept; a read that misses more counts as missing the oldest one kept. */
+/** The maximum number of writes that are kept. A read that misses more writes counts as missing the oldest write kept. */
 const ACKNOWLEDGED_MAX = 500;
 
 export function noteWrite(all: Map<string, Acknowledged>, key: string, version: number, at: number): void {
@@ -16,8 +16,8 @@ export function noteWrite(all: Map<string, Acknowledged>, key: string, version: 
 }
 
 /**
- * The time of acknowledgement of the first write missed by a read that began at `since` and returned `version`;
- * `undefined` if none.
+ * Returns the acknowledgement time of the first write that a read missed, or `undefined` if it missed no write. The
+ * read began at `since` and returned `version`.
  */
 export function firstMissed(known: Acknowledged, version: number, since: number): number | undefined {
   let first: number | undefined;

@@ -22,7 +22,7 @@ import type { Cell, Drop } from '../shard.js';
 import type { params } from './params.js';
 import type { Acknowledged } from './staleness.js';
 
-/** Timer: the end of a window. */
+/** The timer that marks the end of a counting window. */
 interface Fade extends Message {
   readonly kind: 'fade';
 }
@@ -66,11 +66,11 @@ export interface State {
   readonly cache: Map<string, Kept>;
   /** Number of writes in progress, by key. */
   readonly writing: Map<string, number>;
-  /** The newest write with an unknown outcome, by key, unless a newer one has succeeded. */
+  /** For each key, the version of its newest write with an unknown outcome, unless a newer write has succeeded. */
   readonly doubtful: Map<string, number>;
   /** The last version assigned. */
   version: number;
-  /** Number of hot periods so far, of all keys. */
+  /** The number of times so far that any key has become hot. */
   periods: number;
   requests: number;
   /** Number of requests sent to each shard. */
@@ -85,13 +85,13 @@ export interface State {
 /** State of a hot key. */
 export interface Heat {
   /**
-   * Number of this hot period. Part of the names under which parts and copies are stored, so that those of earlier
-   * periods are never used.
+   * The number of this hot period. It is part of the names under which parts and copies are stored, so that data from
+   * earlier periods is never used.
    */
   readonly period: number;
-  /** When its share last exceeded `hotAbove`. */
+  /** The last time at which the key's share of requests exceeded `hotAbove`. */
   hotAt: number;
-  /** Whether it is no longer hot and its parts are being merged, so that writes go only to the owner. */
+  /** Whether the key is no longer hot and its parts are being merged. During the merge, writes go only to the owner. */
   cooling: boolean;
   /** Number of writes to its parts in progress. */
   writes: number;
@@ -101,7 +101,8 @@ export interface Heat {
 }
 
 /**
- * Where a key is stored: at the owner under the key itself, elsewhere under the key and the number of the hot period.
+ * A shard and the name under which it stores a key. The owner uses the key itself. Other shards use the key and the
+ * number of the hot period.
  */
 export interface Place {
   readonly to: NodeId;

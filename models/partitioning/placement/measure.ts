@@ -49,7 +49,10 @@ const COUNTED_MAX = 500;
 /** Name of the member that joins, different from all others. */
 const NEWCOMER = 'newcomer';
 
-/** `place`: index of the member that leaves or doubles its weight. `cached`: number of keys served by a cache. */
+/**
+ * Measures a layout. `place` is the index of the member that leaves or doubles its weight, and `cached` is the number
+ * of keys that a cache serves.
+ */
 export function measure(
   layout: Layout,
   keys: Keys,
@@ -103,7 +106,7 @@ function movesOf(layout: Layout, owners: Int32Array, keys: Keys, place: number) 
   return { moves, lost };
 }
 
-/** The change; `undefined` if the algorithm does not support weights. */
+/** Returns the membership change of the given kind, or `undefined` if it needs weights and the algorithm has none. */
 function changeOf(kind: ChangeKind, { algorithm, members }: Layout, place: number): Change | undefined {
   const { removesLast, weighted } = algorithmOf(algorithm);
   if (kind === 'join') return { kind: 'add', member: member(NEWCOMER) };

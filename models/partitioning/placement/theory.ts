@@ -26,7 +26,7 @@ export function standardErrorExpected(
   return Math.sqrt(placing + (n - 1 - placing) / keys);
 }
 
-/** Algorithms with fair shares on average that move only the keys they must. */
+/** The algorithms that give each member a fair share on average, and that move only the keys that must move. */
 const CONSISTENT: readonly string[] = [...UNIFORM, ...OF_POINTS, 'multi-probe'].filter(
   (name) => name !== 'modulo',
 );

@@ -40,9 +40,9 @@ interface Part extends Message {
 /** A request in progress. */
 export interface Open {
   readonly request: Request;
-  /** When it arrived. */
+  /** The time at which the request arrived. */
   readonly since: number;
-  /** When its current parts were sent. */
+  /** The time at which the current subrequests were sent. */
   readonly from: number;
   /** Number of parts that have no response yet. */
   left: number;

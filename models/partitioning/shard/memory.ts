@@ -1,12 +1,12 @@
 /**
  * An LRU cache of keys in a shard, and its hit rate.
  *
- * Holds only keys; the cells are in the shard. A read is looked up on arrival, and its key is cached once it has been
+ * The cache holds only keys, not values. A read is looked up on arrival, and its key is cached once it has been
  * served. R. Mattson et al., "Evaluation Techniques for Storage Hierarchies", IBM Systems Journal 9(2), 1970.
  */
 export interface Memory {
   readonly capacity: number;
-  /** Most recently used last. */
+  /** The cached keys, with the most recently used key last. */
   readonly keys: Set<string>;
 }
 

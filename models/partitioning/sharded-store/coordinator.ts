@@ -40,7 +40,10 @@ export function onChangeMembership(state: State, request: Request, ctx: Ctx): vo
   else decide(state, lead, retargeted(lead.durable, wanted, config.gone, ctx), ctx);
 }
 
-/** The configuration after the members or the failed nodes change. A failed member gets slots once it returns. */
+/**
+ * Computes the configuration after the set of members or of failed nodes has changed. A failed member is assigned slots
+ * once it returns.
+ */
 function retargeted(
   { config, layout: before }: Durable,
   wanted: readonly string[],

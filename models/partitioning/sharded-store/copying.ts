@@ -39,7 +39,7 @@ export function goOn(state: State, ctx: Ctx): void {
   }
 }
 
-/** Whether the copy is still needed. It can be abandoned until the last chunk is sent. */
+/** Whether the copy is still needed. A copy can be abandoned only before its last chunk is sent. */
 function isWanted({ slots, config }: State, { slot, view, to }: Copy): boolean {
   const tenure = slots.get(slot)?.tenure;
   return tenure?.view.number === view && (tenure.peers.has(to) || config.targets[slot]!.includes(to));
@@ -50,7 +50,8 @@ function begin(state: State, ctx: Ctx): Copy | undefined {
   const { slots, config } = state;
   let next: { readonly slot: number; readonly to: number; readonly holders: number } | undefined;
   for (const [slot, { tenure, applied }] of slots) {
-    // Operations of the previous owner may be committed without this node knowing it, and the copy must contain them.
+    // Skip the slot until the previous owner's operations are applied. They may have been committed without this node's
+    // knowledge, and the copy must contain them.
     if (tenure === undefined || applied < tenure.inherited) continue;
     const to = config.targets[slot]!.find((id) => id !== state.id && !tenure.peers.has(id));
     if (to === undefined) continue;

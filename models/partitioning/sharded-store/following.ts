@@ -1,8 +1,8 @@
 /**
- * Holders other than the owner append its log entries and acknowledge how much of it is durable.
- *
- * A node that has taken part in a view ignores owners of earlier ones, so a replaced owner cannot commit (PacificA:
- * replicas ignore messages of other configurations; Vertical Paxos: a new configuration seals the old one).
+ * Implements the holders other than the owner. They append the owner's log entries, and acknowledge the durable length
+ * of their log. A node that has taken part in a view ignores the owners of earlier views, so a replaced owner cannot
+ * commit. (In PacificA, replicas ignore messages of other configurations. In Vertical Paxos, a new configuration seals
+ * the old one.)
  */
 import { isSameOperation, type Operation } from '../../kit/key-value.js';
 import type { Arrived } from './messages.js';
@@ -28,7 +28,7 @@ export function onAppend(state: State, message: Arrived<'append'>, ctx: Ctx): vo
   sendWhenDurable(state, from, { kind: 'appended', slot: number, view, length, round }, slot.lastRecord, ctx);
 }
 
-/** Appends new operations. In a new view they replace entries that differ, which were never committed. */
+/** Appends new operations. In a new view, they replace conflicting entries, which cannot have been committed. */
 function take(state: State, slot: Slot, message: Arrived<'append'>, ctx: Ctx): void {
   const { slot: number, view, after, operations } = message;
   const { applied: committed, pending } = slot;

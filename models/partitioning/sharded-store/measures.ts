@@ -7,7 +7,10 @@ import type { ShardedStore } from './types.js';
 const KIB = 1024;
 
 export function measureChanges(measure: Watched<ShardedStore>['measure']) {
-  /** For each slot: its owner, the time since which it has had no owner, and since which it has been under-replicated. */
+  /**
+   * These maps hold each slot's owner, the time since which the slot has had no owner, and the time since which it has
+   * been under-replicated.
+   */
   const owners = new Map<number, NodeId>();
   const idleSince = new Map<number, Instant>();
   const shortSince = new Map<number, Instant>();
@@ -39,7 +42,7 @@ export function measureChanges(measure: Watched<ShardedStore>['measure']) {
   };
 
   return {
-    /** The coordinator has a new configuration. */
+    /** Called when the coordinator has decided on a new configuration. */
     decided(config: Config, keysOf: (slot: number) => number, now: Instant): void {
       for (const [slot, { owner, holders }] of config.views.entries()) {
         if (owners.has(slot) && owners.get(slot) !== owner) idle(slot, now);

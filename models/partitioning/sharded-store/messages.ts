@@ -43,7 +43,7 @@ export type Item =
 /** A part of a slot, sent to a new holder. */
 export interface Chunk {
   readonly slot: number;
-  /** The view in which the owner sends it. */
+  /** The view in which the owner sends the chunk. */
   readonly view: number;
   /** Number of the owner's attempt in this view. */
   readonly attempt: number;
@@ -88,9 +88,9 @@ export type Message =
   | Forward
   /** From the coordinator. */
   | { readonly kind: 'config'; readonly config: Config }
-  /** To the coordinator: a heartbeat with the known version, and proposals for the next views. */
+  /** A heartbeat to the coordinator, with the sender's configuration version and its proposals for the next views. */
   | { readonly kind: 'report'; readonly version: number; readonly proposals: readonly Proposal[] }
-  /** From the owner to another holder: its log after position `after`, and the commit position. */
+  /** The owner sends another holder its log after position `after`, together with the commit position. */
   | {
       readonly kind: 'append';
       readonly slot: number;
@@ -102,7 +102,7 @@ export type Message =
       readonly round: number;
       readonly bytes: number;
     }
-  /** Acknowledgement: length of the durable log here. Sent only if no later view is known. */
+  /** A holder acknowledges the length of its durable log. It does so only if it knows of no later view. */
   | {
       readonly kind: 'appended';
       readonly slot: number;

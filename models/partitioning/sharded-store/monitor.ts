@@ -36,7 +36,10 @@ export function monitor({ members, name, check, measure }: Watched<ShardedStore>
     return known;
   };
 
-  /** Checks an applied operation: it is newly committed, or equal to the one known at that position. */
+  /**
+   * Checks that an applied operation is either newly committed or equal to the operation already committed at its
+   * position.
+   */
   const checkApplied = (node: NodeId, { slot, position, operation, view }: Applied): Found => {
     const ledger = ledgerOf(slot);
     const { operations, machine } = ledger;

@@ -19,7 +19,7 @@ const HOPS_MAX = 4;
 /** Maximum number of requests waiting for a slot; beyond it clients must retry. */
 const WAITING_MAX = 10_000;
 
-/** A request to be routed; `view` as in `Forward`. */
+/** A request that is being routed. `view` has the same meaning as in `Forward`. */
 type Underway = Omit<Forward, 'kind'>;
 
 export function onRequest(state: State, request: Request, ctx: Ctx): void {

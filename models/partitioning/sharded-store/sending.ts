@@ -33,6 +33,6 @@ export function sendAgain(state: State, ctx: Ctx): void {
   }
 }
 
-/** The minimum over all other holders; `most` if there are none. */
+/** Returns the minimum of a value over all other holders, or `most` if there are no other holders. */
 export const leastOf = (peers: ReadonlyMap<NodeId, Peer>, most: number, of: (peer: Peer) => number): number =>
   [...peers.values()].reduce((least, peer) => Math.min(least, of(peer)), most);

@@ -18,7 +18,7 @@ export interface Slot {
   /** The state after the committed operations, and their number. */
   readonly machine: Machine;
   applied: number;
-  /** The uncommitted operations after them. */
+  /** The uncommitted operations, which follow the committed operations in the log. */
   pending: Entry[];
   /** For an incomplete copy: its attempt, and the number of chunks received. */
   arriving: { readonly attempt: number; received: number } | undefined;
@@ -43,21 +43,24 @@ export interface Tenure {
   readonly peers: Map<NodeId, Peer>;
   /** Requests that await a response, by position in the log. */
   readonly requests: Map<number, Request>;
-  /** The latest round, and the reads that wait for one. */
+  /**
+   * The number of the latest round in which the owner confirms its view. `reads` holds the reads that wait for a
+   * round.
+   */
   round: number;
   reads: { readonly request: Request; readonly round: number }[];
 }
 
 export interface Peer {
-  /** Length of its durable log. */
+  /** The length of the peer's durable log. */
   acked: number;
-  /** The latest round that it confirmed. */
+  /** The latest round that the peer has confirmed. */
   round: number;
-  /** Whether it has a complete, durable copy. */
+  /** Whether the peer has a complete, durable copy of the slot. */
   whole: boolean;
 }
 
-/** The copy that a node is sending; one at a time. After a crash it restarts from the beginning. */
+/** The state of a slot copy that this node is sending. A node sends one copy at a time, and starts over after a crash. */
 export interface Copy {
   readonly slot: number;
   readonly view: number;
@@ -78,7 +81,7 @@ export interface Copy {
 
 /** State of the coordinator. */
 export interface Lead {
-  /** On disk. */
+  /** The part of the coordinator's state that is stored on disk. */
   durable: Durable;
   readonly heardAt: Map<NodeId, Duration>;
   lookedAt: Duration;
@@ -113,13 +116,13 @@ export interface State extends GroupCommit {
   readonly waiting: Map<number, Forward[]>;
   copy: Copy | undefined;
   attempts: number;
-  /** Chunks that wait for the server. */
+  /** The received chunks that are waiting to be processed. */
   readonly unpacking: Set<string>;
   /** The earliest time for the next chunk, to limit the rate. */
   mayAt: Duration;
   lead: Lead | undefined;
   events: Event[];
-  // For charts
+  // Counters for charts.
   served: number;
   handedOn: number;
   movedBytes: number;

@@ -45,7 +45,7 @@ function takeChunk(state: State, chunk: Chunk, from: NodeId, ctx: Ctx): void {
   );
 }
 
-/** Whether it is the first chunk of a later view or attempt, or the next one of the current attempt. */
+/** Whether a chunk is the first chunk of a later view or attempt, or the next chunk of the current attempt. */
 function isNext(held: Slot | undefined, { view, attempt, number }: Chunk): boolean {
   if (held === undefined || view > held.view) return number === 1;
   const { arriving } = held;

@@ -38,7 +38,7 @@ function follow(state: State, number: number, view: View, ctx: Ctx): void {
   else if (slot.tenure !== undefined) leave(state, number, slot, ctx);
 }
 
-/** PacificA: a new primary first commits its whole prepared list. */
+/** Takes ownership of a slot in a new view. As in PacificA, a new primary first commits all its prepared operations. */
 function takeUp(state: State, number: number, slot: Slot, view: View, ctx: Ctx): void {
   const after = lengthOf(slot);
   const entries = { slot: number, view: view.number, after, operations: [], committed: slot.applied };
@@ -103,7 +103,8 @@ function nextView(
   const have = [...holders, ...whole];
   const isReached = target.every((id) => have.includes(id));
   if (isReached && !isAt(view, target)) return { number, owner: target[0]!, holders: target };
-  // A proposed node that has failed must still acknowledge in this view, but not in the next.
+  // A proposed holder that has failed blocks commits in this view, because its acknowledgement is required until the
+  // next view.
   const isStuck = newcomers.some(([id]) => gone.includes(id));
   if (isStuck) ctx.sometimes('a new replica fails and blocks commits');
   return whole.length > 0 || isStuck ? { number, owner, holders: have } : undefined;

@@ -10,13 +10,13 @@ const TEXTS = 2821109907456;
 export function rowKey(request: Request, ctx: Ctx): string {
   const { keyedBy, prefixes } = ctx.params;
   if (keyedBy === 'request') return digits(Number(request.key));
-  // Uniform like a hash, and the same in every attempt.
+  // Use a random number as the hash. It is uniformly distributed, and identical in every attempt of the request.
   const hash = ctx.draw(request, 'row key');
   if (keyedBy === 'hash') return digits(Math.floor(hash * TEXTS));
   const time = Math.floor(ctx.wallClock() / MILLISECOND);
   const timed = `${digits(time)}-${request.session}-${request.sequence}`;
   if (keyedBy === 'time') return timed;
-  // The middle of the prefix's range, so that equal ranges contain the same number of prefixes.
+  // Use the middle of the prefix's key range, so that ranges of equal size contain the same number of prefixes.
   const prefix = Math.floor(((Math.floor(hash * prefixes) + 0.5) * BASE) / prefixes);
   return `${prefix.toString(BASE)}-${timed}`;
 }

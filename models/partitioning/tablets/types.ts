@@ -43,10 +43,10 @@ interface Balance extends Message {
 }
 
 export interface Tablet {
-  /** Its first key; it ends where the next tablet begins. */
+  /** The tablet's first key. The tablet ends where the next tablet begins. */
   readonly from: string;
   readonly server: NodeId;
-  /** When its server begins to serve it, by the router's clock. */
+  /** The time at which the tablet's server begins to serve it, by the router's clock. */
   readonly servedFrom: number;
   /** Number of requests in this window. */
   requests: number;

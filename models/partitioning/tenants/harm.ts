@@ -15,7 +15,7 @@ export interface Harm {
   failed: number;
   /** Index of the worker to try next. */
   turn: number;
-  /** Whether it sent a poisonous request; such tenants are not counted as affected. */
+  /** Whether the tenant sent a request that hangs or crashes a worker. Such tenants are not counted as affected. */
   poisonous: boolean;
 }
 
@@ -40,7 +40,10 @@ export const measures = {
   affected: share('tenants that lost at least one worker'),
 };
 
-/** A tenant is cut off if most of its requests failed, and affected if any had to be retried. */
+/**
+ * Records the shares of affected tenants. A tenant is cut off if most of its requests failed, and affected if any
+ * request had to be retried.
+ */
 export function measureHarm(
   tenants: Iterable<Harm>,
   { cutOff, affected }: Odds,

@@ -41,7 +41,10 @@ function recordRejection(request: Request, ctx: Ctx): void {
   if (ctx.params.reply) ctx.fail(request, 'balked');
 }
 
-/** Whether a request balks. Always draws once, so that two variants keep the same random numbers. */
+/**
+ * Whether a request balks. It always draws one random number, so that two variants of a scenario use the same random
+ * numbers.
+ */
 function balks(ctx: Ctx): boolean {
   const { balking, balkLength, balkShare } = ctx.params;
   if (balking === 'none') return false;
@@ -52,7 +55,7 @@ function balks(ctx: Ctx): boolean {
   return draw < balkShare && present >= balkLength;
 }
 
-/** Options of the job; `undefined` if there are none. */
+/** Returns the options for serving the request, or `undefined` if it needs no options. */
 function optionsOf(state: State, request: Request, ctx: Ctx): ServeOptions<StationMessage> | undefined {
   // Requests are not served after their deadline.
   const queueTimeout = Math.min(ctx.params.queueTimeout(), ctx.timeLeft(request));
@@ -63,7 +66,8 @@ function optionsOf(state: State, request: Request, ctx: Ctx): ServeOptions<Stati
 }
 
 /**
- * Priority and class of a request. They come from its operation if operations differ; otherwise it keeps its own priority.
+ * Returns the priority and class of a request. If the station distinguishes operations, both depend on the request's
+ * operation. Otherwise, the request keeps its own priority.
  */
 function workOf(state: State, { f, priority = 0 }: Request, ctx: Ctx): WorkOptions | undefined {
   const { priorities, service } = ctx.params;

@@ -26,8 +26,8 @@ export function onForward(state: State, message: Received<Forward>, ctx: Ctx): v
 }
 
 /**
- * A joining node drops entries that the chain does not have, and has caught up when all entries of the chain are on its
- * disk.
+ * Updates a joining node. It drops the entries that the chain does not have, and has caught up once all entries of the
+ * chain are on its disk.
  */
 function catchUp(state: State, ctx: Ctx): void {
   const { matched, durableIndex, durableWrites, writes, complete, log } = state;

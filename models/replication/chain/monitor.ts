@@ -1,7 +1,7 @@
 /**
  * Invariants of chain replication, checked after every step from the nodes' states.
  *
- * - same-entry-same-past: entries on disk of one index and epoch are the same, and so are those before them;
+ * - same-entry-same-past: if two durable entries have the same index and epoch, the logs are equal up to that index;
  * - predecessor-has-more: in one configuration, each node's durable log is a prefix of its predecessor's (the paper's
  *   Update Propagation Invariant);
  * - committed-by-all: entries that the tail applies are on disk at all nodes of its configuration;
@@ -36,10 +36,13 @@ export function monitor({ members, name, check }: Watched<Chain>): Monitor<Chain
   ]);
   /** The epoch of each committed entry, by index. */
   const committed: number[] = [0];
-  /** The epoch of the master's configuration. A node that learns of an earlier one late has no lease. */
+  /** The epoch of the master's configuration. A node that receives an earlier configuration late has no lease. */
   let latest = 0;
 
-  /** Checks durable entries only: no other node has seen the rest, and a crash may lose it. */
+  /**
+   * Checks a node's durable entries. Later entries are skipped, because no other node has seen them and a crash may
+   * lose them.
+   */
   const checkLog = (node: NodeId, was: Seen, { log, durableIndex }: State): Found =>
     log[durableIndex - 1] === was.last
       ? undefined

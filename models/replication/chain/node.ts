@@ -11,10 +11,10 @@ import { acknowledge, advance, settle } from './links.js';
 import { headOf, isHead, isMember, isTail, tailOf } from './state.js';
 import type { Ctx, Renewed, State, Version, VersionQuery } from './types.js';
 
-/** Maximum numbers of waiting entries and reads; beyond them clients must retry. */
+/** The maximum number of waiting entries, and of waiting reads. Beyond this limit, clients must retry. */
 const WAITING_MAX = 10_000;
 
-/** `from`: the sender, a client or a node that forwards the request. */
+/** Handles a client's request. `from` is the client, or the node that forwarded the request. */
 export function onRequest(state: State, request: Request, from: NodeId, ctx: Ctx): void {
   if (request.f === 'read') onRead(state, request, from, ctx);
   else if (!isHead(state)) passOn(state, request, from, headOf(state.config), ctx);
@@ -58,7 +58,7 @@ function onRead(state: State, request: Request, from: NodeId, ctx: Ctx): void {
 const answer = (state: State, request: Request, ctx: Ctx): void =>
   ctx.ok(request, lookUp(state.machine, request.key ?? null));
 
-/** Whether the node has no uncommitted write of the key; then its value is the tail's. */
+/** Whether the node has no uncommitted write of the key. If so, the node has the same value as the tail. */
 function isClean({ log, committed }: State, { key = null }: Request): boolean {
   const text = JSON.stringify(key);
   for (let at = committed; at < log.length; at++)
@@ -105,7 +105,7 @@ export function onRenewed(state: State, { life, sentAt, config }: Renewed, ctx: 
 function enter(state: State, ctx: Ctx): void {
   for (const request of state.tailQueries.values()) ctx.redirect(request, tailOf(state.config));
   state.tailQueries.clear();
-  // Members already have a prefix of their predecessor's log; a joining node first has to compare.
+  // Members already have a prefix of their predecessor's log. A joining node must first compare the two logs.
   state.matched = isMember(state) ? state.log.length : 0;
   state.sent = -1;
   state.had = -1;

@@ -48,6 +48,6 @@ export const predecessorOf = ({ config, id }: State): NodeId | undefined => {
 
 export const isHead = (state: State): boolean => headOf(state.config) === state.id;
 export const isTail = (state: State): boolean => tailOf(state.config) === state.id;
-/** Whether it is in the chain and has caught up. */
+/** Whether the node is in the chain and has caught up. */
 export const isMember = ({ config, id }: State): boolean =>
   config?.chain.includes(id) === true && config.joining !== id;

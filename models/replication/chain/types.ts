@@ -18,7 +18,7 @@ export interface Config {
 
 export interface Entry {
   readonly index: number;
-  /** Epoch of the configuration whose head accepted it. */
+  /** The epoch of the configuration whose head accepted the entry. */
   readonly epoch: number;
   readonly operation: Operation;
   /** The client's request, to which the tail responds. */
@@ -33,22 +33,28 @@ export type Forward = {
   readonly entries: readonly Entry[];
   /** The sender knows that the tail has all entries up to this one. */
   readonly committed: number;
-  /** Length of the log that a joining node needs to have caught up. */
+  /** The log length at which a joining node has caught up. */
   readonly complete: number;
 };
 
-/** Acknowledgement to the predecessor: the last durable entry here, and the last committed one known. */
+/**
+ * An acknowledgement to the predecessor, with the sender's last durable entry and the last entry that it knows to be
+ * committed.
+ */
 export type Have = {
   readonly kind: 'have';
   readonly epoch: number;
   readonly index: number;
   readonly entryEpoch: number;
   readonly committed: number;
-  /** Sent by a timer: entries that are still missing must be resent. */
+  /** Whether a timer triggered this message. If so, the receiver must resend the entries that are still missing. */
   readonly tick: boolean;
 };
 
-/** To the master: `life` is the incarnation, `joined` the epoch in which the sender has caught up, or 0. */
+/**
+ * A request to the master to renew a lease. `life` is the sender's incarnation. `joined` is the epoch in which the
+ * sender has caught up, or 0.
+ */
 export type Renew = {
   readonly kind: 'renew';
   readonly life: number;
@@ -100,32 +106,38 @@ export interface State extends DurableLog<Entry> {
   readonly isMaster: boolean;
   /** Number of this incarnation, to ignore responses to earlier incarnations. */
   readonly life: number;
-  /** `undefined` until the master has sent it. */
+  /** The current configuration, or `undefined` until the master has sent one. */
   config: Config | undefined;
   leaseUntil: Duration;
   /**
-   * The tail has all entries up to this one, so they are committed, and applied here. At the tail: the last durable
-   * entry.
+   * The index of the last committed entry. The tail has all entries up to this index, and this node has applied them.
+   * At the tail itself, it is the index of the last durable entry.
    */
   committed: number;
   readonly machine: Machine;
-  /** Up to this entry the log matches its predecessor's in this configuration; at the head, all of it. */
+  /**
+   * The index up to which this log matches the predecessor's log in this configuration. At the head, the whole log
+   * matches.
+   */
   matched: number;
   /**
-   * The successor's progress: the last entry sent to it (-1 before its first message), and the last that it
-   * acknowledged.
+   * The successor's progress: the last entry sent to the successor (-1 before its first message), and the last entry
+   * that it has acknowledged.
    */
   sent: number;
   had: number;
   readonly streams: Streams;
-  /** Length of the log when this configuration began; for a joining node its predecessor's, or -1 if unknown. */
+  /**
+   * The length of the log when this configuration began. A joining node stores its predecessor's length, or -1 while
+   * that is unknown.
+   */
   complete: number;
   /** For a joining node: the epoch in which it has caught up. */
   joined: number;
   /** CRAQ: reads that wait for the tail's response. */
   readonly tailQueries: Map<number, Request>;
   asked: number;
-  // For the master
+  // The following fields are used only by the master.
   readonly heardAt: Map<NodeId, Duration>;
 }
 

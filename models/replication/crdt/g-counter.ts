@@ -1,16 +1,18 @@
 /**
  * G-counter: a counter that only grows (Shapiro et al., INRIA RR-7506, 2011, specification 6).
  *
- * One total per replica, which only that replica increases. So the larger of two totals is the newer one, and merging
+ * The counter has one total per replica, which only that replica increases. So the larger of two totals is the newer one, and merging
  * takes the maximum. Pure functions over plain data.
  */
 
-/** Total added by each replica, by index; missing ones are 0. */
+/** The total that each replica has added, by replica index. A missing entry counts as 0. */
 export type GCounter = readonly number[];
 
 export const EMPTY_G_COUNTER: GCounter = [];
 
-/** The message after an addition: only the replica's own new total. Merging it is idempotent. */
+/**
+ * Returns the delta to send after an addition, which contains only this replica's new total. Merging it is idempotent.
+ */
 export function deltaOfG(counter: GCounter, replica: number, amount: number): GCounter {
   if (amount < 0) throw new RangeError(`a G-counter cannot add ${amount}`);
   return Array.from({ length: replica + 1 }, (_, index) =>

@@ -24,7 +24,7 @@ export function isLater(a: Stamp, b: Stamp): boolean {
   return a.number > b.number;
 }
 
-/** Merges two registers; `undefined` is one that was never written. */
+/** Merges two registers. `undefined` stands for a register that was never written. */
 export function mergeLww<R extends { readonly stamp: Stamp }>(
   a: R | undefined,
   b: R | undefined,

@@ -2,7 +2,7 @@
  * OR-set: an addition wins over a concurrent removal (RR-7506, specification 15), without tombstones (Bieniusa et al.,
  * "An optimized conflict-free replicated set", INRIA RR-8083, 2012).
  *
- * Each addition has a unique dot, and a removal names the dots that it has seen. Operations need causal delivery: a
+ * Each addition has a unique id (a dot), and a removal lists the dots it has seen. Operations need causal delivery: a
  * removal that arrived before an addition it names would have no effect. Pure functions over plain data.
  */
 import type { Json } from '../../../src/model/index.js';
@@ -15,14 +15,17 @@ export interface Dot {
 
 interface Member {
   readonly element: Json;
-  /** Dots of the additions that were not removed, in order; never empty. */
+  /** The ids (dots) of the element's additions that have not been removed, in order. The list is never empty. */
   readonly dots: readonly Dot[];
 }
 
-/** Sorted by the elements' names, so that equal sets are equal as JSON. */
+/** The members of the set, sorted by element name so that equal sets have the same JSON. */
 export type OrSet = readonly Member[];
 
-/** An operation as sent to other replicas. `add` is the new dot of an addition. `seen` dots are removed. */
+/**
+ * An operation as it is sent to other replicas. `add` is the new id (dot) of an addition, and `seen` lists the dots to
+ * remove.
+ */
 export interface OrSetOperation {
   readonly element: Json;
   readonly add: Dot | null;
@@ -31,7 +34,7 @@ export interface OrSetOperation {
 
 export const EMPTY_OR_SET: OrSet = [];
 
-/** The operation that adds an element: its new dot replaces the dots seen. */
+/** Returns the operation that adds an element. The new dot replaces the element's existing dots. */
 export const additionTo = (set: OrSet, element: Json, dot: Dot): OrSetOperation => ({
   element,
   add: dot,

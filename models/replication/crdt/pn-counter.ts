@@ -12,7 +12,7 @@ export interface PNCounter {
 
 export const EMPTY_PN_COUNTER: PNCounter = { up: EMPTY_G_COUNTER, down: EMPTY_G_COUNTER };
 
-/** The message after an addition: only the replica's own new total. */
+/** Returns the delta to send after an addition, which contains only this replica's new total. */
 export const deltaOfPN = ({ up, down }: PNCounter, replica: number, amount: number): PNCounter =>
   amount < 0
     ? { up: EMPTY_G_COUNTER, down: deltaOfG(down, replica, -amount) }

@@ -19,14 +19,14 @@ interface Cell {
 /** All cells in list order, tombstones included. */
 export type Rga = readonly Cell[];
 
-/** `after`: the cell to insert after; `null` for the start of the list. */
+/** An operation on the list. `after` is the cell to insert after, or `null` for the start of the list. */
 export type RgaOperation =
   | { readonly kind: 'insert'; readonly id: Stamp; readonly after: Stamp | null; readonly element: Json }
   | { readonly kind: 'delete'; readonly id: Stamp };
 
 export const EMPTY_RGA: Rga = [];
 
-/** The operation that inserts an element at index `place`, or at the end if that is beyond it. */
+/** Returns the operation that inserts an element at index `place`, or at the end if the list is shorter. */
 export function insertionInto(list: Rga, place: number, element: Json, id: Stamp): RgaOperation {
   const visible = list.filter(({ deleted }) => !deleted);
   const after = place <= 0 ? null : (visible[Math.min(place, visible.length) - 1]?.id ?? null);

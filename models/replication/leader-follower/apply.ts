@@ -22,7 +22,10 @@ export function applyCommitted(state: State, ctx: Ctx): void {
   }
 }
 
-/** The log was truncated: removed entries are no longer acknowledged or applied, and their clients get `unknown`. */
+/**
+ * Called after the log was truncated. The removed entries no longer count as acknowledged or applied, and their clients
+ * receive the outcome `unknown`.
+ */
 export function undo(state: State, ctx: Ctx): void {
   const { length } = state.log;
   for (const [index, request] of state.pending) {

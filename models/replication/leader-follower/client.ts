@@ -13,7 +13,7 @@ import { append } from './leader.js';
 import { waitForRead } from './reads.js';
 import type { Ctx, State } from './types.js';
 
-/** Maximum number of writes waiting for acknowledgement; beyond it clients must retry. */
+/** The maximum number of writes that wait for acknowledgement. Beyond this limit, clients must retry. */
 const PENDING_MAX = 10_000;
 
 export function onRequest(state: State, request: Request, ctx: Ctx): void {
@@ -29,7 +29,10 @@ export function onRequest(state: State, request: Request, ctx: Ctx): void {
 
 type Knowledge = 'applied' | 'not yet' | 'later' | 'lost';
 
-/** Whether this node has the entry of the token. `later`: the token is of an epoch that this node does not know yet. */
+/**
+ * Whether this node has the entry that a session token names. The result is `later` if the node does not know the
+ * token's epoch yet.
+ */
 function knowledge(state: State, token: Json | undefined): Knowledge {
   if (!Array.isArray(token)) return 'applied';
   const [epoch, index] = token as readonly number[] as readonly [number, number];

@@ -11,8 +11,8 @@ import type { Ctx, State } from './types.js';
 /** Number of recent intervals kept. The paper's experiments use 1000; fewer adapt sooner. */
 const WINDOW = 100;
 /**
- * Quantiles of the normal distribution in standard deviations: exceeded with probability 10^-phi, for phi = 1, 2, …,
- * 16.
+ * Quantiles of the normal distribution, in standard deviations. The quantile for phi = 1, 2, …, 16 is exceeded with
+ * probability 10^-phi.
  */
 const DEVIATIONS = [
   1.2816, 2.3263, 3.0902, 3.719, 4.2649, 4.7534, 5.1993, 5.612, 5.9978, 6.3613, 6.706, 7.0345, 7.3488, 7.6506,
@@ -20,10 +20,13 @@ const DEVIATIONS = [
 ] as const;
 /** Minimum standard deviation as a share of the mean, because a few regular heartbeats prove little. */
 const LEAST_DEVIATION = 0.1;
-/** With fewer intervals than this, assumes the configured interval and a standard deviation of a quarter of it. */
+/**
+ * With fewer samples than this, the detector assumes the configured heartbeat interval, with a standard deviation of a
+ * quarter of that interval.
+ */
 const ENOUGH = 3;
 
-/** A message from the leader arrived; `beat`: it is one of its regular heartbeats. */
+/** Called when a message from the leader arrives. `beat` is true if the message is a regular heartbeat. */
 export function heardLeader(state: State, beat: boolean, ctx: Ctx): void {
   const now = ctx.monotonicClock();
   if (beat) {
@@ -46,7 +49,7 @@ export function watch(state: State, ctx: Ctx): void {
 export function silenceAt(threshold: number, intervals: readonly Duration[], expected: Duration): Duration {
   const deviations = DEVIATIONS[threshold - 1]!;
   if (intervals.length < ENOUGH) return Math.round(expected + (deviations * expected) / 4);
-  // Delayed heartbeats arrive together; the mean is never below the interval at which they are sent.
+  // Never let the mean fall below the sending interval, because delayed heartbeats can arrive together.
   const mean = Math.max(expected, intervals.reduce((sum, each) => sum + each, 0) / intervals.length);
   const variance = intervals.reduce((sum, each) => sum + (each - mean) * (each - mean), 0) / intervals.length;
   const deviation = Math.max(Math.sqrt(variance), LEAST_DEVIATION * mean);

@@ -13,7 +13,10 @@ import { lead, stepDown } from './leader.js';
 import { isBehind, majorityOf, positionOf, storeEpochs } from './state.js';
 import type { Claim, Ctx, Granted, Position, State } from './types.js';
 
-/** The leader is suspected. Waits for a short random time, so that not all nodes claim an epoch simultaneously. */
+/**
+ * Called when the node suspects that the leader has failed. It waits for a short random time, so that not all nodes
+ * claim an epoch simultaneously.
+ */
 export function onSuspect(state: State, ctx: Ctx): void {
   if (state.role === 'leader') return;
   ctx.setTimer({ kind: 'claiming' }, Math.round(ctx.random() * ctx.params.electionWait));
@@ -40,7 +43,7 @@ function nextEpoch({ highest, id }: State, { members }: Ctx): number {
   return (Math.floor(highest / count) + 1) * count + members.indexOf(id);
 }
 
-/** The first leader of a new group needs no grants. */
+/** Starts the first leader of a new group, which needs no grants from other nodes. */
 export function startLeading(state: State, ctx: Ctx): void {
   enterEpoch(state, ctx.members.length, ctx);
   beginToLead(state, ctx);
@@ -91,7 +94,10 @@ function choose(grants: ReadonlyMap<NodeId, Position>, ctx: Ctx): NodeId {
   return answered.reduce((best, id) => (isBehind(grants.get(best)!, grants.get(id)!) ? id : best));
 }
 
-/** With fencing, the node must have granted this epoch and not led it before, because a promotion is valid once. */
+/**
+ * Handles this node's promotion to leader. With fencing, the node must have granted the epoch and must not have led it
+ * before, because a promotion can be used only once.
+ */
 export function onPromote(state: State, epoch: number, ctx: Ctx): void {
   const isLate = state.fencing
     ? epoch !== state.epoch || state.leader !== undefined

@@ -64,7 +64,8 @@ export function enterEpoch(state: State, epoch: number, ctx: Ctx): void {
 }
 
 /**
- * The index from which the leader should resend: after the last entry, or before all entries of the epoch that differs.
+ * Returns the index from which the leader should resend. It follows this node's last entry, or is the start of the
+ * epoch in which the logs differ.
  */
 function nextWanted({ log }: State, prevIndex: number): number {
   if (prevIndex > log.length) return log.length + 1;
@@ -73,7 +74,10 @@ function nextWanted({ log }: State, prevIndex: number): number {
   return next;
 }
 
-/** Appends new entries. The first one that differs is replaced, and all after it are removed. */
+/**
+ * Appends new entries. If an existing entry conflicts with a new entry, it is replaced, and all later entries are
+ * removed.
+ */
 function takeOver(state: State, entries: readonly Entry[], ctx: Ctx): void {
   for (const entry of entries) {
     const held = epochAt(state.log, entry.index);

@@ -4,7 +4,7 @@
  *
  * - one-leader-per-epoch: no two nodes ever lead the same epoch;
  * - epochs-only-grow: with fencing, no node goes back to an epoch below one that it granted or followed;
- * - same-entry-same-past: entries of one index and epoch are the same, and so are those before them;
+ * - same-entry-same-past: if two entries have the same index and epoch, the logs are equal up to that index;
  * - enough-copies: when a write is acknowledged, the configured number of nodes has it on disk;
  * - applied-in-order: no node applies entries that it does not have or that it does not know to be acknowledged;
  * - acknowledged-is-kept: the leader of a later epoch has every write acknowledged before; checked where copies,
@@ -61,7 +61,10 @@ export function monitor({ members, name, check, measure }: Watched<LeaderFollowe
     return checkKept(ledger.promoted(state.epoch, state.log), node, state);
   };
 
-  /** `lost`: acknowledged writes that the leader of the latest epoch does not have. */
+  /**
+   * Checks that no acknowledged write was lost. `lost` lists the acknowledged writes that the leader of the latest
+   * epoch lacks.
+   */
   const checkKept = (lost: readonly Entry[], node: NodeId, { keeps, epoch }: State): Found => {
     if (lost.length > 0) failovers.lost(lost.length);
     if (!keeps) return undefined;
@@ -72,8 +75,8 @@ export function monitor({ members, name, check, measure }: Watched<LeaderFollowe
   };
 
   /**
-   * Checks entries that were added or replaced since the last check; comparing the last entry shows whether there are
-   * any.
+   * Checks the entries that were added or replaced since the last check. Comparing the last entry shows whether the log
+   * has changed.
    */
   const checkLog = (node: NodeId, was: Seen, { log }: State): Found =>
     log[log.length - 1] === was.last
@@ -116,7 +119,7 @@ export function monitor({ members, name, check, measure }: Watched<LeaderFollowe
     crashed(node, now) {
       const was = seen.get(node)!;
       failovers.crashed(node, now);
-      // The durable part of its log still counts as a copy.
+      // The durable part of the node's log still counts as a copy.
       was.commitIndex = 0;
       was.last = undefined;
     },

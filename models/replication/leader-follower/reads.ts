@@ -1,8 +1,8 @@
 /**
- * Reads at the leader. With fencing they wait until a majority confirms that there is no later epoch, and until the
- * leader has applied the first entry of its own epoch; without fencing, only for the latter.
+ * Reads at the leader. A read waits until the leader has applied the first entry of its own epoch. With fencing, the
+ * read also waits until a majority confirms that there is no later epoch.
  *
- * The check is Raft's ReadIndex (Ongaro 2014, §6.4). With `async` replication it is skipped, because writes can be lost
+ * This confirmation is Raft's ReadIndex (Ongaro 2014, §6.4). `async` replication skips it, because writes can be lost
  * anyway.
  */
 import type { Json, Request } from '../../../src/model/index.js';
@@ -11,7 +11,7 @@ import { tokenOf } from './apply.js';
 import { beginRound } from './sending.js';
 import type { Ctx, State } from './types.js';
 
-/** Maximum number of waiting reads; beyond it clients must retry. */
+/** The maximum number of waiting reads. Beyond this limit, clients must retry. */
 const READS_MAX = 10_000;
 
 export function waitForRead(state: State, request: Request, ctx: Ctx): void {

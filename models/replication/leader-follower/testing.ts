@@ -4,7 +4,10 @@ import type { params } from './params.js';
 
 type Settings = SettingsOf<typeof params>;
 
-/** It does not depend on clocks: nodes grant epochs, and the leader confirms reads with a majority. */
+/**
+ * The protocol's assumptions. It does not depend on clocks, because nodes grant epochs and the leader confirms reads
+ * with a majority.
+ */
 export const assumes = (): Assumptions => ({ never: ['message-altered', 'record-lost'] });
 
 /** The conditions that are possible with these parameters. */

@@ -16,7 +16,10 @@ import type { DurableLog } from '../durable-log.js';
 import type { params } from './params.js';
 import type { Condition } from './testing.js';
 
-/** `begin` is the first entry of each leader; once it is committed, all earlier entries are too. */
+/**
+ * A log entry. Each leader first appends a `begin` entry. Once that entry is committed, all earlier entries are
+ * committed too.
+ */
 export interface Entry {
   readonly index: number;
   readonly epoch: number;
@@ -38,7 +41,10 @@ export type Append = {
   readonly commit: number;
   /** The leader's latest heartbeat round, repeated in the reply. */
   readonly round: number;
-  /** Whether it is a regular heartbeat. Phi is computed from their intervals. */
+  /**
+   * Whether the message is a regular heartbeat. The failure detector computes phi from the intervals between
+   * heartbeats.
+   */
   readonly beat: boolean;
 };
 
@@ -75,7 +81,7 @@ export type Message =
   | Granted
   /** The receiver becomes the leader of this epoch. */
   | { readonly kind: 'promote'; readonly epoch: number }
-  /** Timers: the leader is suspected; a new epoch is requested; the grants are counted; the next heartbeat. */
+  /** Timers for suspecting the leader, requesting a new epoch, counting the grants, and sending the next heartbeat. */
   | { readonly kind: 'suspect' }
   | { readonly kind: 'claiming' }
   | { readonly kind: 'decide' }
@@ -88,13 +94,13 @@ export interface Peer {
   /** The next entry to send. */
   next: number;
   /**
-   * Searching for the last common entry, with one message at a time. Otherwise entries are sent without waiting for
-   * acknowledgements.
+   * Whether the leader is searching for the last common entry, with one message at a time. Otherwise, it sends entries
+   * without waiting for acknowledgements.
    */
   probing: boolean;
-  /** Last entry known to be on its disk. */
+  /** The last entry that is known to be on the follower's disk. */
   match: number;
-  /** Latest round that it confirmed. */
+  /** The latest heartbeat round that the follower has confirmed. */
   round: number;
   heardAt: Duration;
 }
@@ -114,7 +120,10 @@ export interface State extends DurableLog<Entry> {
   /** Whether acknowledged writes survive every failover. */
   readonly keeps: boolean;
   role: 'follower' | 'claimant' | 'leader';
-  /** With fencing: the highest epoch granted or followed. Without: the epoch of the current leader. */
+  /**
+   * With fencing, the highest epoch that this node has granted or followed. Without fencing, the epoch of the current
+   * leader.
+   */
   epoch: number;
   /** The highest known epoch, and the last epoch that this node led. Both are persisted immediately. */
   highest: number;
@@ -128,9 +137,9 @@ export interface State extends DurableLog<Entry> {
   machine: Machine;
   /** Clients' requests that wait for an entry, by its index. */
   readonly pending: Map<number, Request>;
-  // While claiming an epoch
+  // Used while the node is claiming an epoch.
   readonly grants: Map<NodeId, Position>;
-  // As leader
+  // Used while the node is the leader.
   readonly peers: Map<NodeId, Peer>;
   readonly streams: Streams;
   startIndex: number;

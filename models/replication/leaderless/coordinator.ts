@@ -68,7 +68,7 @@ function begin(state: State, slot: Slot, caller: Requester, ctx: Ctx): Operation
   return operation;
 }
 
-/** The replicas with the coordinator first, if it is one. */
+/** Returns the replicas, with the coordinator first if the coordinator is a replica. */
 const ownFirst = (owners: readonly NodeId[], self: NodeId): readonly NodeId[] =>
   owners.includes(self) ? [self, ...owners.filter((each) => each !== self)] : owners;
 
@@ -87,7 +87,7 @@ function ask(operation: Operation, phase: 'context' | 'read', ctx: Ctx): void {
   sendToNodes(operation, chosen(operation, ctx.params.r, ctx), ctx);
 }
 
-/** Creates a version that descends from those seen, and sends it to the replicas. */
+/** Creates a version that supersedes the versions in `seen`, and sends it to the replicas. */
 function write(state: State, operation: Operation, seen: Versions, ctx: Ctx): void {
   const { slot, request } = operation;
   const { w, conflicts } = ctx.params;

@@ -9,7 +9,7 @@ import { hashOf } from './ring.js';
 import type { Share } from './types.js';
 import { idOf } from './versions.js';
 
-/** Number of leaves; simulations have thousands of keys, so each leaf holds few. */
+/** The number of leaves. Simulations have only thousands of keys, so each leaf holds few keys. */
 const LEAVES = 64;
 export const ROOT = 1;
 
@@ -23,7 +23,7 @@ export const leafOf = (slot: string): number => LEAVES + (mix32(hashOf(slot) ^ 0
 export function merkleTree(share: Share): Uint32Array {
   const tree = new Uint32Array(2 * LEAVES);
   for (const [slot, versions] of share) {
-    // A sum, so that the order of the keys does not matter.
+    // Add the hashes up, so that the order of the keys does not matter.
     const leaf = leafOf(slot);
     tree[leaf] = tree[leaf]! + hashOf(`${slot} ${versions.map(idOf).join(' ')}`);
   }

@@ -1,7 +1,7 @@
 /**
  * Invariants of a leaderless store with any quorums, and measures of its staleness and repairs.
  *
- * Uses the notes of handlers instead of scanning states, to stay fast. Copies are on disk, so crashes remove none.
+ * For speed, it reads notes that the handlers leave instead of scanning states. Copies are on disk and survive crashes.
  */
 import type { Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
 import { measureAgreement } from './monitor/agreement.js';
@@ -16,7 +16,7 @@ export function monitor({ name, check, measure }: Watched<Leaderless>): Monitor<
   const issued = new Map<string, string>();
   /** Nodes that have stored a version that is not acknowledged yet. */
   const holders = new Map<string, Set<NodeId>>();
-  /** Per node and key: the tombstones it has had. */
+  /** For each node and key, the tombstones that the node has stored at any time. */
   const deletes = new Map<string, Versions>();
   const measures = measureNotes(measure);
   const agreement = measureAgreement(measure);

@@ -16,7 +16,10 @@ export function sendToNodes(operation: Operation, nodes: readonly NodeId[], ctx:
   for (const node of nodes) ctx.send(node, { kind: 'get', id, slot });
 }
 
-/** Sends the operation's versions to nodes, to store for themselves or for an owner. */
+/**
+ * Sends the operation's versions to the given nodes, which store them either as their own copy or as a hint for another
+ * replica.
+ */
 export function putNodes(
   operation: Operation,
   nodes: readonly NodeId[],

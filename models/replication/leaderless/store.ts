@@ -62,7 +62,7 @@ export function nextNumber(state: State, seen: number, ctx: Ctx): number {
   return state.time;
 }
 
-/** The versions that this node returns: its own copy merged with those it keeps for others. */
+/** Returns this node's versions of a key: its own copy, merged with the hints that it keeps for other nodes. */
 export function lookUp(state: State, slot: Slot): Versions {
   const own = state.entries.get(slot) ?? NOTHING;
   if (state.hints.size === 0) return own;
@@ -126,8 +126,8 @@ function show(state: State, name: string, { place, since }: Filed, versions: Ver
 }
 
 /**
- * Deletes a hint that its owner has acknowledged. Returns false, and keeps it, if newer versions for it are being
- * written.
+ * Deletes a hint that its owner has acknowledged. If newer versions are being written to the hint, keeps it and returns
+ * false.
  */
 export function forgetHint(state: State, name: string, hint: Hint, ctx: Ctx): boolean {
   const filed = ctx.disk.read(name) as Filed;

@@ -22,13 +22,13 @@ export type Versions = readonly Version[];
 /** The versions of several keys at a node. */
 export type Share = readonly (readonly [slot: Slot, versions: Versions])[];
 
-/** What to do when a write is durable: acknowledge it, or nothing (anti-entropy; hints). */
+/** The acknowledgement to send when a write is durable. Anti-entropy and hints need no acknowledgement. */
 export type Receipt =
   | { readonly kind: 'stored'; readonly id: number }
   | { readonly kind: 'handed'; readonly name: string; readonly serial: number }
   | { readonly kind: 'reconciled' };
 
-/** Where a node stores versions: in its own copy of a key, or in one for another node. */
+/** Where a node stores versions: in its own copy of a key, or in a hint for another node. */
 export interface Place {
   readonly slot: Slot;
   /** The node that the copy belongs to. */
@@ -40,7 +40,7 @@ export type LeaderlessMessage =
   /** Coordinator to replica: requests its versions. */
   | { readonly kind: 'get'; readonly id: number; readonly slot: Slot }
   | { readonly kind: 'found'; readonly id: number; readonly versions: Versions }
-  /** Coordinator to replica: store these versions, for yourself or for `owner`. */
+  /** The coordinator sends versions to a node, which stores them as its own copy or as a hint for `owner`. */
   | {
       readonly kind: 'put';
       readonly id: number;
@@ -48,7 +48,7 @@ export type LeaderlessMessage =
       readonly versions: Versions;
       readonly owner: NodeId;
     }
-  /** Fallback node to owner: versions that were kept for it. */
+  /** A fallback node hands the owner the versions that it kept for the owner. */
   | {
       readonly kind: 'hand';
       readonly name: string;
@@ -84,13 +84,16 @@ export type Arrived<Kind extends LeaderlessMessage['kind']> = Received<
   Extract<LeaderlessMessage, { kind: Kind }>
 >;
 
-/** `context`: reads the existing versions before a write; `repair`: stores the version read before responding. */
+/**
+ * The phase of an operation. `context` reads the existing versions before a write. `repair` stores the version that was
+ * read before responding.
+ */
 export type Phase = 'context' | 'write' | 'read' | 'repair' | 'settle';
 
 /** One operation at its coordinator. */
 export interface Operation {
   readonly id: number;
-  /** `undefined` for a probe. */
+  /** The client's request, or `undefined` if the operation is a staleness probe. */
   readonly request: Request | undefined;
   /** For a probe: the time since the write was acknowledged. */
   readonly probedAfter: Duration | undefined;
@@ -127,7 +130,7 @@ export type Note =
       readonly kind: 'kept';
       readonly place: Place;
       readonly versions: Versions;
-      /** Whether it was stored by anti-entropy. */
+      /** Whether the version was stored by anti-entropy. */
       readonly reconciles: boolean;
     }
   | { readonly kind: 'acknowledged'; readonly slot: Slot; readonly version: Version; readonly need: number }
@@ -193,7 +196,7 @@ export const measures = {
   'within-3': share('reads of one of the last 3 versions'),
   'within-5': share('reads of one of the last 5 versions'),
   'within-10': share('reads of one of the last 10 versions'),
-  /** A curve over the time since the write. */
+  /** This measure is reported as a curve over the time since the write. */
   visible: share('reads that see a write'),
   'divergent-reads': share('reads that found divergent replicas'),
   lost: share('acknowledged writes lost to an earlier write'),

@@ -18,7 +18,7 @@ export interface Version {
   /** The coordinator, and the Lamport time of the write there. */
   readonly node: NodeId;
   readonly time: number;
-  /** The writes that it includes, itself too; empty with last-write-wins. */
+  /** The writes that this version includes, including its own write. Empty with last-write-wins. */
   readonly past: Vector;
 }
 
@@ -57,7 +57,9 @@ export const mergeAll = (rule: Rule, lists: readonly (readonly Version[])[]): re
 export const sameVersions = (a: readonly Version[], b: readonly Version[]): boolean =>
   a.length === b.length && a.every(({ node, time }, i) => node === b[i]!.node && time === b[i]!.time);
 
-/** The value that clients read: the winner's, or `null` if it is deleted or there is none. */
+/**
+ * Returns the value of the winning version, which clients read. Returns `null` if the key is deleted or has no version.
+ */
 export const winningValue = ([winner]: readonly Version[]): Json => winner?.value ?? null;
 
 /** All conflicting values, the winner's first. */

@@ -74,8 +74,8 @@ function ticketOf(state: State, ctx: Ctx): Ticket {
 }
 
 /**
- * A timestamp later than all seen: the wall clock, or one more than the latest timestamp (Kulkarni et al., "Logical
- * physical clocks", OPODIS 2014, in one number).
+ * Returns a timestamp later than all timestamps seen so far: the wall clock, or else the latest timestamp plus one.
+ * This is a hybrid logical clock in a single number (Kulkarni et al., "Logical physical clocks", OPODIS 2014).
  */
 const afterAll = ({ latest }: State, wall: Instant): Instant => Math.max(wall, latest + 1);
 

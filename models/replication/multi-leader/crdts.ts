@@ -64,7 +64,7 @@ export const crdtSet: Resolution<OrSet, OrSetOperation> = {
   read: elementsOf,
 };
 
-/** `null`: there was no such element to delete. */
+/** The effect of a list operation. It is `null` if the element to delete did not exist. */
 type ListEffect = RgaOperation | null;
 
 export const crdtList: Resolution<Rga, ListEffect> = {

@@ -47,7 +47,10 @@ export function sendAgain(state: State, ctx: Ctx): void {
   ctx.setTimer({ kind: 'resend' }, ctx.params.backoff);
 }
 
-/** How many operations this member has for a downstream one, and how many of them that one has acknowledged. */
+/**
+ * Returns how many operations this member has for a downstream member, and how many of them the downstream member has
+ * acknowledged.
+ */
 function positionOf(state: State, id: number, relays: boolean): StreamPosition {
   const { acked } = state.peers.get(id)!;
   let [end, confirmed] = [0, 0];
@@ -122,7 +125,8 @@ function fillUp(state: State, to: NodeId, peer: Peer, ctx: Ctx): void {
 }
 
 /**
- * Durable operations of these origins, except `but`, that are not included in `from`, in the order of application here.
+ * Returns the durable operations that the version vector `from` does not include, in the order in which this member
+ * applied them. Only operations of the given origins other than `but` are considered.
  */
 function missing(
   state: State,

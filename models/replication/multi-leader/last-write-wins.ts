@@ -12,7 +12,7 @@ import type { Loss, Prepared, Resolution, Ticket } from './resolution.js';
 import type { Op, Params } from './types.js';
 import { includes } from './version-vector.js';
 
-/** The write with the latest timestamp so far; its effect is the value. */
+/** The write with the latest timestamp so far. Its `effect` holds the value of the key. */
 type Winner = Op | undefined;
 
 export function lastWriteWins(object: Params['object']): Resolution<Winner, Json> {

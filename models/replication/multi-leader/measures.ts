@@ -14,7 +14,7 @@ interface Fate {
   readonly key: string;
   readonly since: Instant;
   readonly reached: Set<number>;
-  /** The winning write of the key when it was written. */
+  /** The write that was the key's winner at the time of this write. */
   readonly found: Fate | undefined;
   isConflict: boolean;
 }
@@ -43,7 +43,7 @@ export function measureSpreading(members: number, measure: Watched<MultiLeader>[
     return fate;
   };
   return {
-    /** An operation was applied at a member. `byStamp`: the later timestamp wins. */
+    /** Called when a member has applied an operation. `byStamp` is true if the later timestamp wins conflicts. */
     applied(op: Op, member: number, now: Instant, byStamp: boolean): void {
       const fate = fateOf(op, member, now);
       losesByStamp ||= byStamp;
@@ -69,7 +69,7 @@ export function measureSpreading(members: number, measure: Watched<MultiLeader>[
   };
 }
 
-/** These writes and all that they depend on. */
+/** Returns the given writes and all writes that they depend on. */
 function keptBy(those: Iterable<Fate>): ReadonlySet<Fate> {
   const kept = new Set<Fate>();
   for (const write of those)

@@ -63,7 +63,7 @@ export const monitor =
   };
 
 interface ReplicaView extends Watched<MultiLeader> {
-  /** The value that a client reads there, as text. */
+  /** Returns the value that a client would read from the entry, as text. */
   readonly text: (entry: Entry, state: State) => string;
 }
 

@@ -40,7 +40,10 @@ export const entryOf = (state: State, key: Json, { empty }: Resolution<unknown, 
 
 const nameOf = (key: Json): string => JSON.stringify(key);
 
-/** The heads after an operation: it replaces those it has seen, and is dropped itself if a head has seen it. */
+/**
+ * Returns a key's heads (its operations that no other operation has seen) after a new operation. The new operation
+ * replaces the heads that it has seen, and is dropped if a head has already seen it.
+ */
 function headsWith(heads: readonly Op[], op: Op): readonly Op[] {
   const left = heads.filter((head) => !includes(op.deps, head.stamp));
   return left.some((head) => includes(head.deps, op.stamp)) ? left : [...left, op];

@@ -13,7 +13,7 @@ const EMPTY: Readonly<Record<ObjectName, Json>> = { register: null, counter: 0, 
 
 export const emptyOf = (object: ObjectName): Json => EMPTY[object];
 
-/** The whole value after an operation. `chance` draws the position of an insertion. */
+/** Returns the whole value after an operation. `chance` supplies the random number for the position of an insertion. */
 export function changed(
   object: ObjectName,
   value: Json,
@@ -54,8 +54,8 @@ export function changed(
 
 /**
  * Merges concurrent values, independent of their order. Registers and counters keep the maximum, so a counter loses
- * increments. A set becomes the union, so removed elements may reappear. A list becomes the first one, followed by
- * elements that only the others have.
+ * increments. Sets are merged by union, so removed elements may reappear. Lists are merged by taking the first list,
+ * and appending the elements that only the other lists have.
  */
 export function mergedValue(object: ObjectName, values: readonly Json[]): Json {
   if (values.length === 0) return emptyOf(object);

@@ -17,8 +17,8 @@ export interface Resolution<S, E> {
   /** Converts a client's request to an operation for all members, given the current content. */
   prepare(content: S, request: RequestSpec, ticket: Ticket): Prepared<E>;
   /**
-   * The content after an operation; `heads` are the operations of the key that no other one has seen, including this
-   * one.
+   * Returns the content after an operation. `heads` lists the key's operations that no other operation has seen,
+   * including `op`.
    */
   apply(content: S, op: Op, heads: readonly Op[]): S;
   /** The value that a client reads. */
@@ -29,7 +29,7 @@ export interface Resolution<S, E> {
 
 export interface Loss {
   readonly lost: Op;
-  /** Whether the lost write had seen the winner: possible where timestamps violate causality. */
+  /** Whether the lost write had seen the winning write. This is possible if timestamps violate causality. */
   readonly isKnowing: boolean;
 }
 

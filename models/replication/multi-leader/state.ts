@@ -43,7 +43,10 @@ export function start(resolution: Resolution<unknown, unknown>, ctx: Ctx): State
   return state;
 }
 
-/** Assumes that everything was sent before the restart; what is not acknowledged will be resent. */
+/**
+ * Creates the state for a peer. It assumes that all operations were sent before the restart; unacknowledged operations
+ * are resent later.
+ */
 const newPeer = (seen: VersionVector): Peer => ({
   acked: [],
   sent: seen,
@@ -51,7 +54,7 @@ const newPeer = (seen: VersionVector): Peer => ({
   owed: 'nothing',
 });
 
-/** Number of valid records: up to the first gap in any member's numbering. */
+/** Returns the number of usable records, which end at the first gap in any member's operation numbers. */
 function usableOf(records: readonly Op[], none: VersionVector): number {
   const seen = [...none];
   for (const [index, op] of records.entries()) {

@@ -11,7 +11,7 @@ export interface Links {
   readonly downstream: readonly number[];
   /** Members to compare with in anti-entropy, which uses links in both directions. */
   readonly neighbours: readonly number[];
-  /** Whether it forwards operations of other members. */
+  /** Whether this member forwards the operations of other members. */
   readonly relays: boolean;
 }
 

@@ -17,16 +17,16 @@ import type { params } from './params.js';
 import type { Condition } from './testing.js';
 import type { VersionVector } from './version-vector.js';
 
-/** An operation as one member accepted it and as it is replicated. Members are identified by their index. */
+/** An operation in the form in which it is replicated. Members are identified by their index. */
 export interface Op {
-  /** The member that accepted it, its number there (from 1), and its timestamp. Identifies the operation. */
+  /** Identifies the operation by the member that accepted it, its number at that member (from 1), and its timestamp. */
   readonly stamp: Stamp;
-  /** The operations that it depends on, transitively. */
+  /** The operations that this operation depends on, directly or indirectly. */
   readonly deps: VersionVector;
   readonly key: Json;
-  /** Its effect on the key; the format depends on the conflict resolution. */
+  /** The operation's effect on the key. The format depends on the method of conflict resolution. */
   readonly effect: unknown;
-  /** The client's session, the operation's number in it, and the request, to recognise retries. */
+  /** The client's session, the sequence number in that session, and the request. They are used to recognise retries. */
   readonly client: number;
   readonly sequence: number;
   readonly f: string;
@@ -36,16 +36,16 @@ export interface Op {
 /** A member's data for one key; immutable. */
 export interface Entry {
   readonly key: Json;
-  /** Operations that no other one of this key has seen. If there are several, they conflict. */
+  /** The key's operations that no other operation on the key has seen. If there are several, they conflict. */
   readonly heads: readonly Op[];
   readonly content: unknown;
 }
 
-/** A member's knowledge of another one. */
+/** What a member knows about another member. */
 export interface Peer {
-  /** Operations that it has acknowledged as durable. */
+  /** The operations that the peer has acknowledged as durable. */
   acked: VersionVector;
-  /** Operations sent to it, and those that had been sent at the last check for resending. */
+  /** The operations sent to the peer. `sentBefore` holds this value as of the last check for resending. */
   sent: VersionVector;
   sentBefore: VersionVector;
   /** The kind of acknowledgement that is due to this peer. */
@@ -69,21 +69,24 @@ export interface State extends GroupCommit {
 
   /** All operations applied here, in order, as on disk. The first `durableWrites` ones are durable. */
   readonly log: Op[];
-  /** The same operations by the member that accepted them. */
+  /** The operations of `log`, grouped by the member that accepted them. */
   readonly byOrigin: readonly Op[][];
   seen: VersionVector;
   durableSeen: VersionVector;
-  /** These operations and all that they depend on. Without causal delivery, some of those may not have arrived yet. */
+  /**
+   * The applied operations and all their dependencies. Without causal delivery, some dependencies may not have arrived
+   * yet.
+   */
   past: VersionVector;
   /** The latest timestamp seen. */
   latest: Instant;
 
   readonly entries: Map<string, Entry>;
-  /** Operations that conflicted with another one of their key. */
+  /** The operations that conflicted with another operation on the same key. */
   readonly met: Op[];
-  /** Operations received before one that they depend on. */
+  /** The operations that arrived before one of their dependencies. */
   readonly waiting: Op[];
-  /** By member index; only members that it communicates with. */
+  /** The members that this member communicates with, by member index. */
   readonly peers: Map<number, Peer>;
   readonly streams: Streams;
   readonly held: Held[];
@@ -93,13 +96,16 @@ export interface State extends GroupCommit {
 
 export type Message =
   | Request
-  /** Operations in causal order. `again`: the receiver was missing them, and more may follow. */
+  /** Operations in causal order. `again` is true if the receiver was missing them, and more may follow. */
   | { readonly kind: 'ops'; readonly ops: readonly Op[]; readonly again: boolean }
-  /** The sender's durable operations. `again`: it requests those that it lacks. */
+  /**
+   * Acknowledges the sender's durable operations. If `again` is true, the sender also requests the operations that it
+   * lacks.
+   */
   | { readonly kind: 'ack'; readonly seen: VersionVector; readonly again: boolean }
   /**
-   * Anti-entropy: the sender's durable operations; it requests those that it lacks. `answer`: this is a reply, and gets
-   * none itself.
+   * An anti-entropy message, which lists the sender's durable operations and requests the operations that it lacks.
+   * `answer` is true for a reply, which gets no further reply.
    */
   | { readonly kind: 'compare'; readonly seen: VersionVector; readonly answer: boolean }
   /** Timers. */

@@ -9,7 +9,7 @@ export type VersionVector = readonly number[];
 
 export const seenOf = (vector: VersionVector, origin: number): number => vector[origin] ?? 0;
 
-/** Whether that operation is included. */
+/** Whether the vector includes the given operation. */
 export const includes = (
   vector: VersionVector,
   { origin, number }: { readonly origin: number; readonly number: number },

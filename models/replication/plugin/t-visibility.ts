@@ -54,7 +54,10 @@ export const tVisibility: Chart<SweepResult> = {
 
 const hasTheory = (settings: readonly Setting[]): boolean => settings.some(({ seen }) => has(seen, 'theory'));
 
-/** One curve. Each setting that can miss a write has its own; all other settings share one. */
+/**
+ * One curve of the chart. Each setting that can miss a write has a separate curve, and all other settings share one
+ * curve.
+ */
 interface Curve {
   readonly name: string;
   readonly color: string;
@@ -78,7 +81,10 @@ const hasNoResponse = (setting: Setting): boolean => total(setting) === Infinity
 const cheapest = (settings: readonly Setting[]): Setting | undefined =>
   settings.toSorted((a, b) => total(a) - total(b) || 0)[0];
 
-/** `44 % of reads see a write immediately with R = 1, W = 1; all do with R = 3, W = 1, for 15 ms instead of 11.4 ms`. */
+/**
+ * Summarises the chart, as in `44 % of reads see a write immediately with R = 1, W = 1; all do with R = 3, W = 1, for
+ * 15 ms instead of 11.4 ms`.
+ */
 function finding(result: SweepResult): string {
   const settings = settingsOf(result);
   const first = cheapest(settings)!;
@@ -127,7 +133,7 @@ function seenPanel(drawn: readonly Curve[]): Spec {
     x: {
       field: 'after_ms',
       type: 'quantitative',
-      // Linear near 0 and logarithmic beyond, because most writes are visible early, and the tail is long.
+      // The scale is linear near 0 and logarithmic beyond, because most writes are visible early but the tail is long.
       scale: {
         type: 'symlog',
         constant: times.find((time) => time > 0) ?? 1,

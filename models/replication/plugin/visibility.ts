@@ -6,7 +6,7 @@ import type { Row, SweepPoint, SweepResult } from '../../../src/plugin.js';
 /** One setting of the sweep. */
 export interface Setting {
   readonly name: string;
-  /** Sorted by time since the acknowledgement. */
+  /** The share of reads that saw the write at each probe time, sorted by time since the acknowledgement. */
   readonly seen: readonly Seen[];
   readonly costs: readonly Cost[];
   /** Whether every read of every run saw its write. */
@@ -15,7 +15,7 @@ export interface Setting {
 
 export type Seen = Drawn & {
   readonly after_ms: number;
-  /** 0..1 */
+  /** A share between 0 and 1. */
   readonly share: number;
 };
 
@@ -70,7 +70,7 @@ const nameOf = ({ at }: SweepPoint, result: SweepResult): string =>
 export const soonest = ({ seen: [first] }: Setting): string =>
   first!.after_ms === 0 ? 'immediately' : `after ${quantity(first!.after_ms, 'ms')}`;
 
-/** `44 % immediately, 99 % by 50 ms`. */
+/** Describes the visibility of writes, as in `44 % immediately, 99 % by 50 ms`. */
 export function reportedOf(setting: Setting): string {
   const { seen, always } = setting;
   if (always) return 'always visible immediately';

@@ -2,7 +2,7 @@
 import type { Context, ModelTypes } from '../../../src/model/index.js';
 import type { Algorithm, Quota } from '../../kit/limiters.js';
 
-/** `name`: gateways with the same name share their counters in a store. */
+/** A rate limit. Gateways whose rules have the same `name` share their counters in a store. */
 export type Rule = Required<Quota> & { readonly algorithm: Algorithm; readonly name: string };
 
 /** Whether windows begin at multiples of the period. */
@@ -16,11 +16,14 @@ export const timeFor = (
   ctx: Pick<Context<ModelTypes>, 'wallClock' | 'monotonicClock'>,
 ): number => (isAligned(algorithm) ? ctx.wallClock() : ctx.monotonicClock());
 
-/** The share of node `place` (from 0) of `nodes`. The limits add up to the rule's rate; a burst is at least 1. */
+/**
+ * Returns the part of a rule that applies to node number `place` (from 0) out of `nodes`. The nodes' limits add up to
+ * the rule's rate, and each node's burst is at least 1.
+ */
 export function shareOf(rule: Rule, place: number, nodes: number): Rule {
   const whole = (all: number) => all && Math.max(1, Math.floor((all + place) / nodes));
   const limit = isWindow(rule.algorithm) ? whole(rule.limit) : rule.limit / nodes;
-  // A window cannot allow less than one request, so it becomes longer instead.
+  // A window cannot allow less than one request, so the window is lengthened instead.
   const isStretched = isWindow(rule.algorithm) && rule.limit < nodes;
   const period = isStretched ? Math.ceil((rule.period * nodes) / rule.limit) : rule.period;
   return { ...rule, period, limit, burst: whole(rule.burst), delay: whole(rule.delay) };

@@ -42,7 +42,7 @@ export function disconnect(state: State, client: NodeId, server: Server, ctx: Ct
 export function closeIfIdle(state: State, client: NodeId, ctx: Ctx): void {
   const binding = state.bindings.get(client)!;
   const left = binding.usedAt + ctx.params.keepAliveTimeout - ctx.monotonicClock();
-  // Rounding on a drifting clock can make the timer fire slightly early.
+  // Ignore a tiny remainder, because rounding on a drifting clock can make the timer fire slightly early.
   if (left > MICROSECOND) ctx.after(left, { kind: 'idle', client });
   else {
     unbind(state, binding, ctx);

@@ -19,7 +19,10 @@ export function startChecks({ servers }: State, ctx: Ctx): void {
   }
 }
 
-/** A new or enabled server gets requests before its first check. HAProxy takes it out if that one check fails. */
+/**
+ * Marks a new or enabled server as healthy, so that it gets requests before its first check. HAProxy takes the server
+ * out of rotation if that first check fails.
+ */
 export function presumeHealthy(server: Server, { params }: Ctx): void {
   server.passing = true;
   server.streak = params.like === HAPROXY ? params.fall - 1 : 0;

@@ -5,7 +5,10 @@ import { HAPROXY, isHash, type Params } from './params.js';
 import { isFull } from './slots.js';
 import type { Ctx, Job, Level, Server, State } from './types.js';
 
-/** A server, which may be full; `any` to wait for the next free one; `undefined` if none is available. */
+/**
+ * The chosen server, which may be full. `any` means waiting for the next free server, and `undefined` means that no
+ * server is available.
+ */
 type Choice = Server | 'any' | undefined;
 
 export function choose(state: State, job: Job, ctx: Ctx): Choice {
@@ -49,7 +52,10 @@ function untried({ servers, picker }: Level, { request, tried }: Job, ctx: Ctx):
   return server;
 }
 
-/** HAProxy avoids only the server that failed last, and only if there is another one. */
+/**
+ * Picks a server as HAProxy does. A retry avoids only the server that failed last, and only if another server is
+ * available.
+ */
 function likeHaproxy({ queue }: State, { picker }: Level, { request, tried }: Job, { params }: Ctx): Choice {
   const { balance } = params;
   // These algorithms treat a non-empty queue as proof that all servers are full, even if a backup is idle.

@@ -18,7 +18,10 @@ const hasFailed = ({ fails }: Server, { params }: Ctx): boolean => fails > 0 && 
 export const isDisabled = (server: Server, ctx: Ctx): boolean =>
   hasFailed(server, ctx) && server.fails >= ctx.params.maxFails && !isTrialDue(server, ctx);
 
-/** Begins a trial if one is due. The server stays disabled for other requests. */
+/**
+ * Called when a server is picked. If a trial request is due, this request becomes the trial, and the server stays
+ * disabled for other requests.
+ */
 export function notePick(server: Server, ctx: Ctx): void {
   if (hasFailed(server, ctx) && isTrialDue(server, ctx)) server.checkedAt = secondOf(ctx);
 }

@@ -26,8 +26,8 @@ export function observe(
 }
 
 /**
- * HAProxy marks the server down until checks pass. Otherwise, the ejection lasts longer each time the server soon
- * fails again.
+ * Ejects a server. HAProxy marks the server down until its health checks pass. In other modes, the ejection lasts
+ * longer each time that the server fails again soon after returning.
  */
 function eject(state: State, server: Server, ctx: Ctx): void {
   const { like, failTimeout, maxEjected } = ctx.params;

@@ -57,7 +57,10 @@ export function createPicker(servers: readonly Server[], ctx: Ctx): RequestPicke
 
 export const groupOf = (node: NodeId, ctx: Ctx): string => ctx.groupName(node);
 
-/** nginx's `ip_hash` reads only the /24 network of an address. Here each group of clients is one network. */
+/**
+ * Returns the text to hash for a request. nginx's `ip_hash` reads only the /24 network of an address, and each client
+ * group is modelled as one such network.
+ */
 function hashedText({ from, key }: Request, ctx: Ctx): string {
   const { like, balance, hashBy } = ctx.params;
   if (balance === 'ip-hash' && like === NGINX) return groupOf(from, ctx);

@@ -12,7 +12,7 @@ import type { Ctx, Job, Place, Queue, Server, State } from './types.js';
 
 export const createQueue = (): Queue => ({ length: 0, lines: new Map() });
 
-/** Queues a job for a server, or for any. Rejects it and returns false if there is no room. */
+/** Queues a job for a specific server or for any server. If the queue is full, rejects the job and returns false. */
 export function enqueue(state: State, job: Job, server: Server | undefined, ctx: Ctx): boolean {
   const { like, queueLimit, queueTimeout, connectTimeout } = ctx.params;
   const { queue } = server ?? state;

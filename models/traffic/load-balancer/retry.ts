@@ -23,7 +23,8 @@ export function retryOf(
   if (!params.redispatch) return { moves: false, pause };
   if (params.like !== HAPROXY)
     return tried.length < state.servers.size ? { moves: true, pause: 0 } : undefined;
-  // HAProxy leaves the server of a hash or cookie only for the last attempt, or when checks have marked it down.
+  // HAProxy moves a request away from the server chosen by a hash or cookie only for the last attempt, or when health
+  // checks have marked that server down.
   const isBound = isHash(params) || state.bindings.get(request.from)?.server === server;
   const hasOthers = state.levels[server.level]!.usable > 1;
   const moves = (hasOthers && !isBound) || tried.length === params.attempts - 1 || !server.up;

@@ -6,7 +6,7 @@ import { fillSlots, redistribute } from './queue.js';
 import { keepsClients } from './slots.js';
 import type { Ctx, Server, State } from './types.js';
 
-/** A slow start raises the weight in this many equal steps; like HAProxy, once a second. */
+/** A slow start raises the weight in this many equal steps. With `like: haproxy`, it raises the weight once a second. */
 const STEPS = 32;
 
 /** Applies a change of the server's health, administrative state or nominal weight. */
@@ -42,7 +42,10 @@ export function* rampUp(state: State, server: Server, ctx: Ctx): Process {
   }
 }
 
-/** Divides new requests among the priority levels: each takes what its health allows, and the rest spills over. */
+/**
+ * Divides new requests among the priority levels. Each level takes the share that its health allows, and the rest
+ * spills over to the next level.
+ */
 export function shareOut({ levels }: State, ctx: Ctx): void {
   let taken = 0;
   for (const level of levels) {

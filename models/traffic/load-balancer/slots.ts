@@ -3,7 +3,7 @@ import type { Ctx, Job, Server, State } from './types.js';
 
 export const isFull = ({ active, limit }: Server): boolean => active >= limit;
 
-/** Whether clients that are bound to the server still reach it. They do while it drains. */
+/** Whether clients that are bound to the server can still reach it. A draining server keeps its bound clients. */
 export const keepsClients = ({ panic }: State, { up, admin }: Server): boolean =>
   up || (panic && admin !== 'disabled');
 

@@ -16,13 +16,13 @@ import type { NamedCandidate, RequestPicker } from './pick/picker.js';
 
 export interface Server extends NamedCandidate {
   readonly id: NodeId;
-  /** Index of its priority level. */
+  /** The index of the server's priority level. */
   readonly level: number;
   /** The weight in the scenario. */
   readonly configured: number;
   /** The weight after an administrator's changes, before health and slow start apply. */
   nominal: number;
-  /** Requests in progress, and the limit on them. */
+  /** The number of requests in progress. `limit` is the limit on that number. */
   active: number;
   limit: number;
   idleConnections: number;
@@ -30,7 +30,10 @@ export interface Server extends NamedCandidate {
   attempts: number;
   readonly queue: Queue;
   admin: 'enabled' | 'draining' | 'disabled';
-  /** The verdict of active checks, and the number of checks in a row that contradict it. */
+  /**
+   * Whether the server passes its active health checks. `streak` counts the consecutive checks with the opposite
+   * result.
+   */
   passing: boolean;
   streak: number;
   fails: number;
@@ -38,12 +41,15 @@ export interface Server extends NamedCandidate {
   /** Number of ejections in quick succession, and when the last one ended. */
   ejections: number;
   returnedAt: Duration;
-  /** Like nginx: the last failure, and the last failure or trial, in whole seconds of the wall clock. */
+  /**
+   * For nginx's failure counting: the time of the last failure, and the time of the last failure or trial request. Both
+   * are in whole seconds of the wall clock.
+   */
   failedAt: number;
   checkedAt: number;
-  /** Whether it was healthy and not disabled at the last update. */
+  /** Whether the server was healthy and not disabled at the last update. */
   up: boolean;
-  /** Time spent in slow start; `undefined` outside of one. */
+  /** The time spent in slow start so far, or `undefined` if the server is not in slow start. */
   warming: Duration | undefined;
 }
 
@@ -53,22 +59,22 @@ export interface Level {
   readonly picker: RequestPicker<Server>;
   /** Number of servers in rotation. */
   usable: number;
-  /** Its share of new requests, 0..1. */
+  /** This level's share of new requests, from 0 to 1. */
   share: number;
 }
 
 /** A request in the balancer. */
 export interface Job {
   readonly request: Request;
-  /** Its ticket under `maxRequests`. */
+  /** The request's ticket for the concurrency limit `maxRequests`. */
   readonly ticket: Ticket | undefined;
-  /** The server at which it holds a slot. */
+  /** The server at which the request holds a slot. */
   server: Server | undefined;
-  /** When it took that slot, if slots are measured by server. */
+  /** The time at which the request took its slot. Set only if slots are measured per server. */
   since: Duration;
   /** The server of each failed attempt. */
   readonly tried: Server[];
-  /** The least certain result of those attempts. */
+  /** The least certain result of the failed attempts. */
   result: CallResult | undefined;
 }
 
@@ -77,7 +83,7 @@ export type Failure = NonNullable<Relayed['broken']> | 'unreachable' | 'error';
 
 export interface Queue {
   length: number;
-  /** Keyed by priority. Abandoned entries stay until they reach the head. */
+  /** One FIFO queue per priority. Abandoned entries stay until they reach the head. */
   readonly lines: Map<number, Fifo<Place>>;
 }
 
@@ -85,7 +91,7 @@ export interface Queue {
 export interface Place {
   readonly number: number;
   readonly job: Job;
-  /** The server that it waits for; `undefined` in the common queue. */
+  /** The server that the job waits for, or `undefined` if the job is in the common queue. */
   readonly server: Server | undefined;
   readonly since: Duration;
   readonly ticket: Ticket;
@@ -109,7 +115,7 @@ export interface Slots {
 }
 
 export interface State {
-  /** Only with `maxConnections`. */
+  /** The state of the resource `connection slots`. Defined only if `maxConnections` is set. */
   readonly slots: Slots | undefined;
   readonly servers: ReadonlyMap<NodeId, Server>;
   readonly levels: readonly Level[];
@@ -138,7 +144,7 @@ export interface LoadBalancer {
     | { readonly kind: 'slow-start'; readonly server: NodeId }
     | { readonly kind: 'idle'; readonly client: NodeId };
   measures: 'imbalance';
-  /** `queue` and `requests`, each only if the parameters need it. */
+  /** The resources are `queue` and `requests`. Each exists only if the parameters need it. */
   resources: string;
 }
 

@@ -1,4 +1,4 @@
-/** The local transactions of a participant. Each can be repeated, and can arrive after a later one. */
+/** The local transactions of a saga participant. Each action may be repeated, and may arrive after a later action. */
 import { DONE, isUndoable, mayBeRefused, type Result, type Saga } from '../saga/flow.js';
 import { isOpen, rowOf } from './storage.js';
 import type { Change, Ctx, State, Step } from './types.js';
@@ -30,7 +30,7 @@ export function decide(state: State, ctx: Ctx, saga: Saga, amount: number): Deci
     case 'confirm':
       return confirm(known, ctx);
     case 'undo':
-      // The step may still be on its way, and must then be refused.
+      // Record the unknown step, because its `do` may still be in transit and must then be refused.
       if (known === undefined) return { result: DONE, change: { step: fresh } };
       return known.status === 'void' ? { result: DONE } : { result: DONE, change: undo(state, ctx, known) };
     default:
@@ -67,7 +67,10 @@ function confirm(known: Step | undefined, ctx: Ctx): Decision {
   return { result: DONE, change: { step: { ...known, status: 'held' } } };
 }
 
-/** A final step cannot be undone. Restoring overwrites what other sagas did meanwhile (Garcia-Molina and Salem, §1). */
+/**
+ * Compensates a step, unless the step is final. Restoring the old value overwrites the changes that other sagas made in
+ * the meantime (Garcia-Molina and Salem, §1).
+ */
 export function undo(state: State, ctx: Ctx, step: Step): Change {
   if (step.status === 'final') return {};
   const taken =

@@ -1,4 +1,4 @@
-/** The database of a participant: rows, steps and an outbox, which one record of the log changes together. */
+/** The database of a participant. One log record changes its rows, steps and outbox atomically. */
 
 import type { Json } from '../../../src/model/index.js';
 import { emptyJournal } from '../../kit/journal.js';
@@ -32,7 +32,7 @@ export function recover(ctx: Ctx, unit: State['unit']): State {
     journal: emptyJournal(),
   };
   for (const change of ctx.disk.log(LOG)) apply(state, change as Change);
-  // A record can survive a crash although its sync was never reported.
+  // Report all effects again, because a record can survive a crash although its sync was never reported.
   for (const [id, net] of state.nets) report(state, ctx, id, net);
   for (const step of state.steps.values()) if (step.status === 'reserved') scheduleExpiry(step, ctx);
   for (const event of state.outbox.values()) ctx.after(0, { kind: 'publish', event });

@@ -67,7 +67,10 @@ export const params = {
 export interface Step {
   readonly id: string;
   readonly key: Json;
-  /** `reserved` can expire, `held` can be undone. `void`: refused, expired or undone. */
+  /**
+   * A `reserved` step can expire, and a `held` step can be undone. A `void` step was refused, has expired or was
+   * undone.
+   */
   readonly status: 'reserved' | 'held' | 'final' | 'void';
   readonly amount: number;
   /** The row's `taken` before the step. */
@@ -86,7 +89,7 @@ export interface Change {
   readonly step?: Step;
   /** The new value of the step's row. */
   readonly taken?: number;
-  /** An event enters the outbox, or leaves it. */
+  /** The event that this change adds to the outbox. `sent` removes an event from the outbox. */
   readonly event?: Saga;
   readonly sent?: Saga;
 }
@@ -102,13 +105,16 @@ export type Durable =
   | { readonly kind: 'publish'; readonly event: Saga };
 
 export interface State {
-  /** What a step takes; `undefined`: the amount of the order. */
+  /** The amount that each step takes. If `undefined`, a step takes the amount of the order. */
   readonly unit: number | undefined;
   readonly rows: Map<Json, Row>;
   readonly steps: Map<string, Step>;
   /** By saga: the sum of its changes to rows. Only expectations use it. */
   readonly nets: Map<string, number>;
-  /** By saga: the version of the last event that this node produced, and that event until it is acknowledged. */
+  /**
+   * For each saga, the version of the last event that this node produced. `outbox` holds that event until it is
+   * acknowledged.
+   */
   readonly versions: Map<string, number>;
   readonly outbox: Map<string, Saga>;
   readonly journal: Journal<Durable>;

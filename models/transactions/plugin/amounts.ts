@@ -1,4 +1,7 @@
-/** `money-conserved` and `never-oversold`: of a participant of sagas, or of a store whose clients send transactions. */
+/**
+ * The expectations `money-conserved` and `never-oversold`. They apply to a saga participant, or to a store whose
+ * clients send transactions.
+ */
 
 import type { ExpectationData, ExpectationKeyword } from '../../../src/plugin.js';
 import { ok, transactionsAt, unseenWrites, wholeGroup } from '../../../src/plugin.js';

@@ -13,8 +13,8 @@ import { evaluation, groupedBy, nothingChecked } from '../../../src/plugin.js';
 import type { SagaRecord } from './sagas.js';
 
 /**
- * Each saga ends with all its steps or with none (Garcia-Molina and Salem, 1987, §1), at most `within` after it began
- * and the last fault ended.
+ * Checks that each saga ends with the effects of all its steps or of no step (Garcia-Molina and Salem, 1987, §1). The
+ * saga must end at most `within` after its start or the end of the last fault, whichever is later.
  */
 export function evaluateEnds(
   group: string,
@@ -54,7 +54,7 @@ function partial(saga: SagaRecord, reporting: ReadonlySet<string>): string | und
     : `was completed without an effect at ${wrong}`;
 }
 
-/** A completed saga has paid exactly its amount, and a compensated one nothing. */
+/** Checks that each completed saga has paid exactly its amount, and that each compensated saga has paid nothing. */
 export function evaluatePayments(ledger: string, sagas: readonly SagaRecord[]): Evaluation {
   const ended = sagas.filter(({ groups, endedAt }) => groups.includes(ledger) && endedAt !== undefined);
   if (ended.length === 0) return nothingChecked(`no saga with ${ledger} ended`);

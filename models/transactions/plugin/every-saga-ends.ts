@@ -41,6 +41,7 @@ export const everySagaEnds: ExpectationKeyword<EverySagaEnds> = {
   summary: 'checks',
   needs: [sagaEvents],
   waitsFor: ({ within }) => within,
-  // Delayed messages arrive after their fault has ended, hence the margin. A run that is too short keeps its faults.
+  // Add a margin, because delayed messages arrive after their fault has ended. If the run is too short, no fault-free
+  // period is reserved.
   calmAtEnd: ({ within }, duration) => (duration >= 1.4 * within ? 1.2 * within : undefined),
 };

@@ -8,15 +8,15 @@ export interface SagaRecord {
   readonly id: string;
   /** The time of the saga's first event. */
   readonly beganAt: Instant;
-  /** The node group that began it. */
+  /** The node group that began the saga. */
   coordinator: string | undefined;
   groups: readonly string[];
-  /** When it was first completed or compensated. */
+  /** The time at which the saga was first completed or compensated. */
   endedAt: Instant | undefined;
   /** The orders that were reported as completed under this id. */
   readonly completed: { readonly key: Json; readonly amount: number }[];
   isCompensated: boolean;
-  /** In order of time. The last entry for a group is the saga's net effect there. */
+  /** The saga's effects in time order. The last entry for a group is the saga's net effect at that group. */
   readonly effects: {
     readonly group: string;
     readonly at: Instant;
@@ -26,7 +26,7 @@ export interface SagaRecord {
   }[];
 }
 
-/** In the order of their first events. */
+/** Returns the sagas of a run, in the order of their first events. */
 export function sagasOf(record: Pick<RunRecord, 'observed'>): readonly SagaRecord[] {
   const sagas = new Map<string, SagaRecord>();
   for (const emitted of eventsOf(record, sagaEvents)) note(sagas, emitted);

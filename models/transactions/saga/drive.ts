@@ -36,7 +36,7 @@ export function* drive(state: State, { saga }: { readonly saga: Saga }, ctx: Ctx
   if (ctx.params.style === 'orchestrated')
     return save(state, ctx, next(saga, yield* perform(state, saga, ctx)));
   yield* publish(saga, ctx);
-  // The last event may have come back before this acknowledgement.
+  // Save only if the saga has not advanced, because its last event may have arrived before this acknowledgement.
   if (state.sagas.get(saga.id)!.saga.version === saga.version) save(state, ctx, { ...saga, action: 'none' });
 }
 
@@ -55,8 +55,9 @@ function* perform(state: State, saga: Saga, ctx: Ctx): Process<Result> {
 }
 
 /**
- * An action keeps its identity across retries and crashes, so stores behind a service recognise it. Traces show it
- * below the client's request, but it does not inherit the deadline.
+ * Builds the request for a saga's next action. The request keeps its identity across retries and crashes, so that
+ * stores behind a service can deduplicate it. Traces show it below the client's request, but it does not inherit that
+ * request's deadline.
  */
 const requestFor = ({ waiting }: State, saga: Saga, ctx: Ctx): Request => ({
   kind: 'request',

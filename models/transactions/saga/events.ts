@@ -21,7 +21,7 @@ export const retryParams = {
 
 type Ctx = Pick<Context<{ params: typeof retryParams; state: unknown }>, 'call' | 'sleep' | 'params'>;
 
-/** Virtual time must advance, even on a network without latency. */
+/** Waits before a retry. The wait is at least 1 ms, so that virtual time advances even on a network without latency. */
 export const pause = (ctx: Ctx): Process => ctx.sleep(Math.max(MILLISECOND, ctx.params.randomBackoff()));
 
 export function* publish(saga: Saga, ctx: Ctx): Process {
@@ -38,8 +38,8 @@ export const sagaIn = ({ value }: Request): Saga | undefined =>
   typeof value === 'object' && value !== null && 'pivot' in value ? (value as Saga) : undefined;
 
 /**
- * A queue delivers an event to any member of each subscriber. Passes it on to the member that acts, or acknowledges it
- * if that is in another group. Returns false if this node acts.
+ * Routes an event that a queue delivered to an arbitrary member of this group. Forwards the event to the member that
+ * must act on it, or just acknowledges it if that member is in another group. Returns false if this node must act.
  */
 export function passOn(
   request: Request,

@@ -16,13 +16,16 @@ export type Saga = {
   readonly operationSeed: number;
   readonly coordinator: NodeId;
   readonly steps: readonly NodeId[];
-  /** Index of the first step that cannot be undone; the number of steps if all can. */
+  /** The index of the first step that cannot be undone, or the number of steps if every step can be undone. */
   readonly pivot: number;
-  /** The queue for its events; empty if they are sent directly. */
+  /** The nodes of the queue that carries the saga's events. Empty if events are sent directly. */
   readonly queue: readonly NodeId[];
   /** Number of this state, from 0. */
   readonly version: number;
-  /** The next action and its step. `end`: the coordinator records the outcome. `release`: a step becomes final. */
+  /**
+   * The next action, followed by the step that it applies to. With `end`, the coordinator records the outcome. With
+   * `release`, a step becomes final.
+   */
   readonly action: 'do' | 'confirm' | 'undo' | 'end' | 'release' | 'none';
   readonly step: number;
   /** Steps that wait for `confirm`, and for `release`. */
@@ -33,10 +36,13 @@ export type Saga = {
   readonly hasEnded: boolean;
 };
 
-/** `silent`: there was no response, so the step may have taken effect. */
+/** The reason why a step failed. `silent` means that there was no response, so the step may have taken effect. */
 type Failure = { readonly kind: 'refused' | 'silent'; readonly why: string };
 
-/** `held`: the participant expects a `release`. `reserved`: it also expects a `confirm`. */
+/**
+ * The result of a step. After `held`, the participant expects a `release`. After `reserved`, it also expects a
+ * `confirm`.
+ */
 export type Result = { readonly kind: 'done' | 'held' | 'reserved' } | Failure;
 
 export const DONE: Result = { kind: 'done' };

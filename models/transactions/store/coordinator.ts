@@ -87,7 +87,10 @@ function ownVeto(leader: Leader, transaction: Transaction, ctx: Ctx): string | u
   return why;
 }
 
-/** The record proves that a replica still leads, and keeps the clock ahead of the snapshot after a crash. */
+/**
+ * Whether a read-only transaction writes a log record. The record proves that a replica is still the leader, and keeps
+ * the clock ahead of the snapshot after a crash.
+ */
 const logsReads = ({ shards, shard, level }: Leader): boolean =>
   shards[shard]!.length > 1 || (shards.length > 1 && level.reads === 'snapshot');
 
@@ -188,7 +191,7 @@ function answerOf({ request }: Transaction, status: SessionResponse['status'], v
   };
 }
 
-/** The token makes the session's next snapshot include this commit. */
+/** Responds to the client. The response's session token makes the session's next snapshot include this commit. */
 export function reply(leader: Leader, request: Request, { status, value }: SessionResponse, ctx: Ctx): void {
   if (status === 'ok') ctx.ok(request, value, leader.level.reads === 'snapshot' ? leader.clock : undefined);
   else if (status === 'deadlock') ctx.abort(request, value as string, 'deadlock');

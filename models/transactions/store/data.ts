@@ -4,13 +4,13 @@ import { SESSIONS_MAX } from '../../kit/key-value.js';
 
 export interface Commit {
   readonly at: number;
-  /** As in the transaction's `Conflicts`. */
+  /** The earliest commit that overwrote a value that this transaction read; see `Conflicts`. */
   readonly overwrittenAt: number;
 }
 
 export interface Version extends Commit {
   readonly value: Json;
-  /** Counts the versions of the key. */
+  /** The sequence number of this version among the key's versions. */
   readonly number: number;
   older: Version | undefined;
 }
@@ -21,7 +21,7 @@ export interface SessionResponse {
   readonly sequence: number;
   readonly asked: Json;
   readonly status: 'ok' | 'no' | 'abort' | 'deadlock' | 'fail';
-  /** The result, or the reason. */
+  /** The result of the request, or the reason why it did not commit. */
   readonly value: Json;
 }
 
@@ -77,7 +77,7 @@ export const emptyData = (shards: number, keepsVersions: boolean): Data => ({
   clock: 0,
 });
 
-/** A copy with only the latest version of each key. */
+/** Copies the data, keeping only the latest version of each key. */
 export const copyOf = ({ keepsVersions, rows, prepared, commits, answers, clock }: Data): Data => ({
   keepsVersions,
   rows: new Map(
@@ -91,7 +91,7 @@ export const copyOf = ({ keepsVersions, rows, prepared, commits, answers, clock 
 
 export const latest = ({ rows }: Data, key: Json): Version => rows.get(key) ?? ABSENT;
 
-/** The version that a snapshot sees; `undefined` if it is gone. */
+/** Returns the version that a snapshot sees, or `undefined` if that version has been discarded. */
 export function versionAt(data: Data, key: Json, snapshot: number): Version | undefined {
   let version: Version | undefined = latest(data, key);
   while (version !== undefined && version.at > snapshot) version = version.older;

@@ -39,7 +39,10 @@ function waitingAt({ branches }: Leader, id: number, step: number): Branch | und
   return branch?.wait !== undefined && branch.statement!.step === step ? branch : undefined;
 }
 
-/** Whether `first` waits within this shard for the probe's origin. Forwards the probe to all other holders. */
+/**
+ * Whether `first` waits, within this shard, for the transaction that started the probe. Forwards the probe to all other
+ * lock holders.
+ */
 function comesBack(leader: Leader, first: Branch, probe: Probe, ctx: Ctx): boolean {
   const reached = new Set([first]);
   for (const branch of reached) {

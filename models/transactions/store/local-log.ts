@@ -6,7 +6,7 @@ import type { LogMessage, StateMachine } from '../../kit/replicated-log.js';
 import type { Data, LogRecord } from './data.js';
 import type { Ctx, Log } from './types.js';
 
-/** The state after `index` records, and the records that were not applied yet. Later ones are in a new file. */
+/** The state after `index` records, and the records that were not applied yet. Later records are in a new file. */
 interface Checkpoint {
   readonly index: number;
   readonly data: Data;
@@ -18,11 +18,11 @@ export class LocalLog implements Log {
   private readonly pending = new Fifo<LogRecord>();
   private readonly commit = noWrites();
   private file = 'log after 0';
-  /** Numbers of records. */
+  /** The following fields count log records. */
   private checkpointed = 0;
   private applied = 0;
 
-  /** `term`: how often the node has restarted. */
+  /** `term` is the number of times that the node has restarted. */
   constructor(
     private readonly ctx: Ctx,
     readonly term: number,

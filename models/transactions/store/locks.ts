@@ -15,7 +15,7 @@ export function writerOf({ locks }: Leader, key: Json): Branch | undefined {
     : undefined;
 }
 
-/** Takes the lock if that needs no wait. */
+/** Takes the lock if it is available without waiting. */
 export function tryLock(
   { locks, lockUse }: Leader,
   branch: Branch,
@@ -110,7 +110,10 @@ export function unlock(leader: Leader, branch: Branch, ctx: Ctx): void {
   }
 }
 
-/** A shared lock admits any number of readers, so only the exclusive time counts as use. */
+/**
+ * Reports how long a lock was held. Only exclusive time counts as use, because a shared lock admits any number of
+ * readers.
+ */
 function reportHeld({ lockUse }: Leader, { key, exclusiveAt }: Lock): void {
   lockUse.meter.held(
     lockUse.now() - exclusiveAt,

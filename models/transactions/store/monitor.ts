@@ -45,7 +45,7 @@ export function monitor(group: Watched<Store>): Monitor<Store> {
     );
   }
 
-  /** Snapshots rely on ascending timestamps, whatever happens to clocks and leaders. */
+  /** Checks that timestamps ascend despite clock faults and leader changes, because snapshots rely on that order. */
   function checkOrder(seen: Seen, record: LogRecord): Found {
     if (record.kind !== 'prepare' && record.kind !== 'commit') return undefined;
     const before = seen.timestamp;

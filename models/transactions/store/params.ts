@@ -52,7 +52,10 @@ type Settings = SettingsOf<typeof params>;
 
 /** How a level treats reads and writes. */
 export interface Level {
-  /** `dirty`: the latest write; `snapshot`: as of the first statement; the others: the latest commit. */
+  /**
+   * What a read sees. `dirty` sees the latest write, `snapshot` sees the state as of the first statement, and the other
+   * modes see the latest commit.
+   */
   readonly reads: 'dirty' | 'committed' | 'snapshot' | 'locked' | 'validated';
   /** Whether writes take their locks only at the commit. */
   readonly defersLocks: boolean;

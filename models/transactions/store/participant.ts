@@ -70,7 +70,7 @@ export function resolved(
   close(leader, id, ctx);
 }
 
-/** A new leader takes the locks of a prepared transaction again, before it serves any other. */
+/** On a new leader, takes the locks of a prepared transaction again, before any other transaction is served. */
 export function recover(leader: Leader, { id, at, writes, locks, marked }: Prepared, ctx: Ctx): void {
   ctx.sometimes('a participant recovers in doubt');
   const branch = open(leader, id, at, ctx);

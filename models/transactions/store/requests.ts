@@ -138,7 +138,10 @@ function dispatch(leader: Leader, transaction: Transaction, asked: Access, ctx: 
   else send(leader, shard, participant.unanswered, ctx);
 }
 
-/** A single shard knows all commits. Its snapshots leave out those that are not durable yet, so readers never wait. */
+/**
+ * Returns the timestamp of a new snapshot. A store with a single shard knows all commits, so its snapshots exclude the
+ * commits that are not durable yet, and readers never wait.
+ */
 function newSnapshot(leader: Leader, { request }: Transaction, ctx: Ctx): number {
   if (leader.shards.length === 1) return leader.data.clock;
   witness(leader, Number(ctx.token(request) ?? 0));

@@ -2,8 +2,8 @@
  * Serializable snapshot isolation (Cahill, Röhm and Fekete 2008; Ports and Grittner 2012, §3.3 and §4.1).
  *
  * Every cycle under snapshot isolation has a pivot: a reader misses the pivot's write, and the pivot misses the write of
- * a third transaction. That one commits first, and before the reader's snapshot if the reader writes nothing. Of reader
- * and pivot, the later to commit aborts. The timestamp of a transaction in doubt is unknown, so one conflict with it is
+ * a third transaction. The third commits first (before the reader's snapshot, if the reader writes nothing). Whichever of
+ * reader and pivot commits later aborts. An in-doubt transaction has an unknown timestamp, so one conflict with it is
  * enough for an abort.
  */
 import type { Json } from '../../../src/model/index.js';
@@ -66,7 +66,10 @@ export function findConflicts(
   return undefined;
 }
 
-/** The first commit of the key after the snapshot, if any, or why that is unknown. */
+/**
+ * Returns the first commit of the key after the snapshot, if there is one. If that cannot be determined, returns the
+ * reason.
+ */
 function overwriter(leader: Leader, key: Json, snapshot: number): Commit | string | undefined {
   const next = versionAfter(leader.data, key, snapshot);
   if (next !== undefined) return next.older === undefined ? TOO_OLD : next;

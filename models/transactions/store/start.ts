@@ -1,4 +1,6 @@
-/** Starts a node: connects the shard's log with its data, and with coordinator and participant while the node leads. */
+/**
+ * Starts a node. Connects the shard's log to its data and, while the node is the leader, to the two-phase commit logic.
+ */
 import { Fifo } from '../../../src/model/index.js';
 import { ReplicatedLog, type StateMachine } from '../../kit/replicated-log.js';
 import { decided } from './coordinator.js';

@@ -62,7 +62,10 @@ export function execute(leader: Leader, branch: Branch, ctx: Ctx): void {
   ctx.serve('cores', ctx.params.service(), { kind: 'worked', result, from: ctx.self });
 }
 
-/** Without early locks, a read for update writes the same value again, so that it conflicts at the commit. */
+/**
+ * Whether an operation counts as a write. If locks are taken only at commit, a read for update writes the same value
+ * again, so that it conflicts at the commit.
+ */
 export const writes = ({ level }: Leader, op: Access): boolean =>
   isWrite(op) || (level.defersLocks && op[0] === 'r-for-update');
 
@@ -83,14 +86,17 @@ function lockFor(leader: Leader, op: Access): Wait['wants'] {
 
 const purposeOf = (op: Access) => (op[0] === 'scan' ? (op[2] as ScanPurpose | null) : null);
 
-/** Whether the key's writer may commit into the snapshot (Du et al., "Clock-SI", 2013), or has committed elsewhere. */
+/**
+ * Whether a read must wait for the outcome of the key's writer. It must if the writer may commit into the snapshot (Du
+ * et al., "Clock-SI", 2013), or may have committed at another shard.
+ */
 function needsOutcome(leader: Leader, { snapshot }: Branch, key: Json): boolean {
   const writer = writerOf(leader, key);
   if (writer === undefined || leader.level.reads === 'dirty') return false;
   return leader.level.reads === 'snapshot' ? writer.at <= snapshot : isInDoubt(writer);
 }
 
-/** The value that the branch sees; `undefined` if that version is gone. */
+/** Returns the value that the branch sees, or `undefined` if that version has been discarded. */
 function read(leader: Leader, branch: Branch, key: Json, isForUpdate: boolean): Json | undefined {
   const { level, data } = leader;
   const writer = level.reads === 'dirty' ? writerOf(leader, key) : branch;
@@ -128,7 +134,7 @@ export function validate(leader: Leader, branch: Branch, readOnly: boolean, ctx:
         return CONCURRENT_UPDATE;
   if (level.isSsi) return findConflicts(leader, branch, readOnly, ctx);
   if (branch.reads === undefined) return undefined;
-  // Kung and Robinson 1981. The lock keeps the read valid until all other shards have validated.
+  // Validate the reads (Kung and Robinson 1981). A lock keeps each read valid until all other shards have validated.
   for (const [key, version] of branch.reads) {
     if (latest(data, key) === version && lockNow(leader, branch, key, false)) continue;
     ctx.sometimes('a read is out of date at the commit');

@@ -14,7 +14,10 @@ import type { LogMessage, ReplicatedLog } from '../../kit/replicated-log.js';
 import type { Commit, Data, LogRecord, Version, Writes } from './data.js';
 import type { Level, measures, params, sometimes } from './params.js';
 
-/** `id` is the transaction's. `step` counts its reads and writes, from 0. `branch`: see {@link Branch.number}. */
+/**
+ * The protocol's messages. `id` identifies the transaction, and `step` counts its reads and writes from 0. For
+ * `branch`, see {@link Branch.number}.
+ */
 type Protocol =
   /** `requestId` is only for traces. */
   | {
@@ -28,10 +31,13 @@ type Protocol =
     }
   | { kind: 'executed'; id: number; step: number; branch: number; value: Json }
   | { kind: 'prepare'; id: number; branch: number; readOnly: boolean }
-  /** `finished`: earlier commits that the participant has logged, and will not inquire about again. */
+  /**
+   * A participant's vote. `finished` lists earlier commits that the participant has logged and will not inquire about
+   * again.
+   */
   | { kind: 'prepared'; id: number; at: number; conflicts: Conflicts; finished: readonly number[] }
   | { kind: 'refused'; id: number; why: string; clock: number; isDeadlock: boolean }
-  /** An abort has no `commit`. */
+  /** The coordinator's decision. `commit` is `undefined` for an abort. */
   | { kind: 'decision'; id: number; commit: Commit | undefined }
   | { kind: 'inquire'; id: number }
   | { kind: 'undecided'; id: number }
@@ -63,9 +69,9 @@ export interface Probe {
 
 /** A transaction's read-write conflicts with committed ones; see `ssi.ts`. */
 export interface Conflicts {
-  /** The latest timestamp of a reader of what it writes; 0 if none. */
+  /** The latest timestamp of a transaction that read a key which this transaction writes, or 0 if there is none. */
   readonly readAt: number;
-  /** The earliest commit that overwrote what it read; `Infinity` if none. */
+  /** The earliest commit that overwrote a value which this transaction read, or `Infinity` if there is none. */
   readonly overwrittenAt: number;
 }
 
@@ -77,8 +83,8 @@ export interface Transaction {
   ops: readonly MicroOp[];
   done: MicroOp[];
   /**
-   * `idle`: between requests. `deciding`: the decision is not durable yet. `committing`: it is durable but not yet
-   * announced.
+   * A transaction is `idle` between requests. In `deciding`, the decision is not durable yet. In `committing`, the
+   * decision is durable but has not been announced.
    */
   phase: 'idle' | 'executing' | 'preparing' | 'deciding' | 'committing';
   step: number;
@@ -86,7 +92,7 @@ export interface Transaction {
   readOnly: boolean;
   conflicts: Conflicts;
   readonly participants: Participant[];
-  /** Monotonic time of its last progress. */
+  /** The monotonic time at which the transaction last made progress. */
   since: Duration;
 }
 
@@ -102,17 +108,20 @@ export interface Participant {
 export interface Branch {
   readonly id: number;
   /**
-   * Changes if a late duplicate message reopens the branch, so that the coordinator never continues the reopened
-   * branch.
+   * Identifies this branch. The number changes if a late duplicate message reopens the branch, so that the coordinator
+   * never continues the reopened branch.
    */
   readonly number: number;
   readonly snapshot: number;
-  /** `committing`: at the coordinator's shard, which is never in doubt. `resolving`: the decision is being logged. */
+  /**
+   * `committing` occurs only at the coordinator's shard, which is never in doubt. In `resolving`, the decision is being
+   * logged.
+   */
   phase: 'active' | 'committing' | 'preparing' | 'prepared' | 'resolving';
-  /** The earliest timestamp that it can commit with; `Infinity` while it is active. */
+  /** The earliest timestamp with which the branch can commit, or `Infinity` while the branch is active. */
   at: number;
   conflicts: Conflicts;
-  /** Only at levels that check reads at the commit. */
+  /** The versions that the branch has read. Kept only at isolation levels that check reads at the commit. */
   reads: Map<Json, Version> | undefined;
   /** The last write of each key. */
   writes: Writes;
@@ -129,7 +138,7 @@ export interface Lock {
   readonly key: Json;
   readonly holders: Branch[];
   isExclusive: boolean;
-  /** Monotonic time at which it became exclusive. */
+  /** The monotonic time at which the lock became exclusive. */
   exclusiveAt: Duration;
   readonly queue: Branch[];
   /** Branches that wait for the holder's outcome but do not need the lock. */
@@ -140,9 +149,9 @@ export interface Wait {
   readonly lock: Lock;
   readonly wants: 'shared' | 'exclusive' | 'outcome';
   readonly since: Duration;
-  /** Numbers of the probes that have passed. */
+  /** The numbers of the deadlock probes that have already passed through this wait. */
   readonly probes: Set<number>;
-  /** Since when a holder of the lock is in doubt, if one is. */
+  /** The time since which a holder of the lock has been in doubt, or `undefined` if no holder is in doubt. */
   blockedSince: Duration | undefined;
 }
 
@@ -156,7 +165,7 @@ export interface Leader {
   readonly data: Data;
   readonly log: Log;
   clock: number;
-  /** Earlier snapshots are refused: the versions and read marks that they need may be lost. */
+  /** The oldest snapshot that is accepted. The versions and read marks that older snapshots need may have been lost. */
   readonly snapshotMin: number;
   numbers: number;
   transactions: Map<number, Transaction>;
@@ -169,7 +178,7 @@ export interface Leader {
   readonly ready: Fifo<Branch>;
   /** By key: the latest timestamp of a reader, and the number of readers in doubt. */
   readonly marks: Map<Json, { readAt: number; inDoubt: number }>;
-  /** By coordinator's shard: commits to acknowledge with the next vote. */
+  /** For each coordinator shard, the commits to acknowledge with the next vote. */
   readonly finished: number[][];
   isTicking: boolean;
 }

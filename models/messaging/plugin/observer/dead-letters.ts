@@ -1,10 +1,12 @@
-/** Follows dead letters through further queues, so that a loss there, or an endless cycle, counts for the first queue. */
+/**
+ * Tracks dead letters through later queues, so that a loss or an endless cycle there is attributed to the first queue.
+ */
 
 import type { Flow, MessageHistory, Onward } from '../../../../src/analysis/toolkit.js';
 import { fateOf } from '../../../../src/analysis/toolkit.js';
 import { greatest, groupedBy } from '../../../../src/plugin.js';
 
-/** Sets `onward` in the dead letters that are neither parked nor processed. */
+/** Sets the field `onward` of each dead letter that a later queue has neither kept nor processed. */
 export function followDeadLetters<F extends Flow>(flows: readonly F[]): readonly F[] {
   const moves = new Set(flows.flatMap(({ messages }) => messages.flatMap(({ moves = [] }) => moves)));
   if (moves.size === 0) return flows;

@@ -12,7 +12,10 @@ interface Traced extends Flow {
   readonly messages: readonly (MessageHistory & Pick<Entry, 'origin'>)[];
 }
 
-/** One flow per subscription, and one more for each source. */
+/**
+ * Returns one message history (`Flow`) per subscription, and one more for each group that an expectation names after
+ * `from`.
+ */
 export function flowsOf(
   run: ObservedRun,
   entries: ReadonlyMap<Group, ReadonlyMap<number, Entry>>,
@@ -77,7 +80,10 @@ function ofBroker(
   });
 }
 
-/** Replaces the publishes of a flow by the writes of a source. Writes and messages are matched by origin. */
+/**
+ * Replaces the publishes of a flow by the writes to a source database. A write and a message match if the same client
+ * operation caused both.
+ */
 function fromSource(
   flow: Traced,
   source: string,

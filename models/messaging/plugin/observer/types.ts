@@ -4,7 +4,7 @@ import type { ObservedNode as Node } from '../../../../src/plugin.js';
 
 /** A message at one broker, or a write at one source. */
 export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
-  /** Identifies the client operation that caused it, through any number of services and brokers. */
+  /** Identifies the client operation that caused this message or write, through any number of services and brokers. */
   readonly origin: number;
   readonly publishes: Transfer[];
   /** Deliveries to the consumers of all subscriptions, and to dead-letter queues. */
@@ -32,6 +32,6 @@ export interface Seen {
 
 export interface Cause {
   readonly delivery: Seen['transfer'];
-  /** By call: the idempotency key of its first successful attempt. */
+  /** For each call, the idempotency key of its first successful attempt. */
   succeeded?: Map<string, string>;
 }

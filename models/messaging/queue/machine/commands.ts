@@ -1,4 +1,4 @@
-/** Input and output of the queue's state machine. All of it is immutable, so replicas and disks share it. */
+/** The commands and effects of the queue's state machine. They are immutable, so replicas and disks can share them. */
 import type { Duration, Instant, Json, NodeId } from '../../../../src/model/index.js';
 
 /** A published message. */
@@ -36,7 +36,7 @@ export interface Receipt {
 export type Verdict = 'ack' | 'requeue' | 'reject' | 'ignore';
 
 export type Command =
-  /** `body`: what a defective replica stores instead. */
+  /** Publishes a message. If `body` is set, a defective replica stores it in place of `message`. */
   | { readonly kind: 'publish'; readonly message: StoredMessage; readonly body?: StoredMessage }
   | { readonly kind: 'settle'; readonly receipt: Receipt; readonly verdict: Verdict }
   | { readonly kind: 'renew'; readonly receipt: Receipt }
@@ -46,7 +46,7 @@ export type Command =
   | { readonly kind: 'credit'; readonly consumer: NodeId; readonly credit: number }
   /** The dead letter with that number need not be kept any longer. */
   | { readonly kind: 'forwarded'; readonly number: number }
-  /** `recover`: deliveries may have been forgotten. `tick`: only time passes. */
+  /** `recover` signals that the queue may have forgotten some deliveries. `tick` only advances the time. */
   | { readonly kind: 'purge' | 'recover' | 'tick' };
 
 export interface Deliver extends Receipt {
@@ -54,7 +54,10 @@ export interface Deliver extends Receipt {
   readonly channel: Channel;
   readonly message: StoredMessage;
   readonly redelivered: boolean;
-  /** Based on what the queue remembers. After `recover`, even a first delivery is flagged. */
+  /**
+   * Whether this is the first delivery, as far as the queue remembers. After `recover`, even a first delivery is
+   * flagged as redelivered.
+   */
   readonly isFirst: boolean;
 }
 

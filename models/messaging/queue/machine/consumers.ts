@@ -93,7 +93,7 @@ export function renew(queue: Queue, { subscription, position, tag }: Receipt): v
   if (item !== undefined && isCurrent(queue, item, tag)) hold(queue, item);
 }
 
-/** The periodic check for timeouts that a consumer's connection causes. */
+/** Runs the periodic timeout check that belongs to a consumer's connection. */
 export function check(queue: Queue, consumer: Consumer): void {
   const { onTimeout, checkEvery, maxStalls } = queue.setup.params;
   const { now } = queue;

@@ -4,12 +4,12 @@ import { insert, remove } from './heap.js';
 import { detach, finish, kill, promoteDue } from './items.js';
 import { type Consumer, type Item, lengthOf, type Queue, type Subscription } from './state.js';
 
-/** A soft limit ends at this share of `queueLimit`. */
+/** A queue with a soft limit accepts publishes again when its length falls to this share of `queueLimit`. */
 const REOPEN = 0.8;
-/** A channel of RabbitMQ that was idle for this long restarts its checks. */
+/** A RabbitMQ channel that was idle for this long restarts its periodic timeout checks. */
 const IDLE = SECOND;
 
-/** Call it after each change of the subscription. */
+/** Delivers ready messages to consumers. Call this function after each change of the subscription. */
 export function dispatch(queue: Queue, subscription: Subscription): void {
   const { queueLimit, softLimit } = queue.setup.params;
   const { ready } = subscription;

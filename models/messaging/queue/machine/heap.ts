@@ -1,6 +1,9 @@
 /** A binary min-heap whose elements store their index, so that any of them can be removed in logarithmic time. */
 
-/** Ordered by `major`, then `minor`. An element is in at most one heap; `place` is -1 if in none. */
+/**
+ * A heap element, ordered by `major` and then by `minor`. It is in at most one heap, and `place` is -1 while it is in
+ * no heap.
+ */
 export interface Ranked {
   major: number;
   minor: number;
@@ -16,7 +19,7 @@ export function insert<T extends Ranked>(heap: T[], element: T, major: number, m
   sift(heap, element, heap.push(element) - 1);
 }
 
-/** Does nothing if the element is in no heap. */
+/** Removes an element from the heap. Does nothing if the element is in no heap. */
 export function remove<T extends Ranked>(heap: T[], element: T): void {
   if (element.place < 0) return;
   const last = heap.pop()!;

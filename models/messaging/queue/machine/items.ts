@@ -9,9 +9,9 @@ import type { Item, Queue, Subscription } from './state.js';
 const FAR = 2 ** 51;
 
 /**
- * Computes the sort key for each requeue position from an increasing counter. `front`: at the head, behind other
- * requeued messages. `first`: before all messages, whatever their priority. `last`: behind even the messages that
- * arrive later.
+ * Computes the sort key for each requeue position from an increasing counter. `front` puts a message at the head,
+ * behind other requeued messages. `first` puts it before all messages, whatever their priority. `last` puts it behind
+ * all messages, including those that arrive later.
  */
 const RANKS = {
   first: (n: number) => -n,

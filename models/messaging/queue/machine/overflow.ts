@@ -4,8 +4,9 @@ import { deadLetter, discard } from './items.js';
 import { type Item, lengthOf, type Queue, type Subscription } from './state.js';
 
 /**
- * Dispatches, and keeps the subscription within `queueLimit`. As measured on RabbitMQ 3.10: a classic queue drops before
- * it serves idle consumers; a quorum queue (`softLimit`) afterwards, and passes its dead letters on in reverse order.
+ * Dispatches messages, and drops messages to keep the subscription within `queueLimit`. The order was measured on
+ * RabbitMQ 3.10. A classic queue drops messages before it serves idle consumers. A quorum queue (`softLimit`) drops
+ * them afterwards, and forwards its dead letters in reverse order.
  */
 export function dispatchWithinLimit(queue: Queue, subscription: Subscription): void {
   if (queue.setup.params.softLimit) dispatch(queue, subscription);
@@ -26,6 +27,9 @@ export function dropHeads(queue: Queue, subscription: Subscription): void {
   dispatch(queue, subscription);
 }
 
-/** The message to drop: the next ready one, or the oldest if all messages count towards the limit or none is ready. */
+/**
+ * Returns the message to drop, which is normally the next ready message. It is the oldest message if all messages count
+ * towards the limit, or if no message is ready.
+ */
 const headOf = ({ setup }: Queue, { ready, items }: Subscription): Item =>
   setup.params.queueLimitCounts === 'ready' && ready.length > 0 ? ready[0]! : items.values().next().value!;

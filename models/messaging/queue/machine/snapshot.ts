@@ -47,8 +47,8 @@ export function restore(setup: Setup, snapshot: Snapshot): Queue {
 }
 
 /**
- * Returns the unacknowledged deliveries after that counter on the channels of an epoch, or `undefined` if any was
- * revoked.
+ * Returns the unacknowledged deliveries that were made after the given counter value on the channels of an epoch.
+ * Returns `undefined` if one of these deliveries was revoked.
  */
 export function deliveriesSince(
   queue: Queue,

@@ -24,16 +24,22 @@ export interface Item extends Ranked {
   readonly kind: 'item';
   readonly message: StoredMessage;
   readonly subscription: number;
-  /** Rises in the order of publishing. */
+  /** A number that increases in the order of publishing. */
   readonly position: number;
-  /** `blocked`: behind another of its FIFO group. `held`: by a consumer. `moving`: only within a command. */
+  /**
+   * A `blocked` item waits behind another item of its FIFO group. A `held` item is at a consumer. The status `moving`
+   * occurs only while a command is being applied.
+   */
   status: 'moving' | 'blocked' | 'delayed' | 'ready' | 'held';
   /** Place in the queue, within its priority. */
   rank: number;
   deliveries: number;
   stalls: number;
   redelivered: boolean;
-  /** The number and timeout of the last delivery, and whether a check has seen it since its last renewal. */
+  /**
+   * The next fields describe the last delivery: its number, its timeout, and whether a timeout check has seen it since
+   * it was last renewed.
+   */
   tag: number;
   deadline: Instant;
   suspect: boolean;
@@ -57,14 +63,14 @@ export interface Consumer extends Ranked {
 export interface Subscription extends Ranked {
   readonly kind: 'subscription';
   readonly index: number;
-  /** By position, in that order. */
+  /** The items, keyed and ordered by their position. */
   readonly items: Map<number, Item>;
   readonly ready: Item[];
   /** Positions of delayed items that are due and have no place in the queue yet. */
   readonly due: number[];
   /** For each FIFO group that has a message, the messages that are blocked behind it. */
   readonly groups: Map<Json, Fifo<Item>>;
-  /** In the order of connecting. */
+  /** The consumers, in the order in which they connected. */
   readonly consumers: Consumer[];
   /** Consumers that wait for a message, the next one first. */
   readonly turn: Consumer[];
@@ -74,7 +80,7 @@ export interface Subscription extends Ranked {
   returned: number;
   checkedAt: Instant;
   isOverLimit: boolean;
-  /** For the audit: messages so far, counted from the effects of commands. */
+  /** Message counts for the conservation audit, which are derived from the effects of commands. */
   accepted: number;
   acknowledged: number;
   discarded: number;
@@ -90,7 +96,7 @@ export interface Queue {
   readonly subscriptions: readonly Subscription[];
   readonly consumers: Map<NodeId, Consumer>;
   readonly timers: (Item | Consumer | Subscription)[];
-  /** When each deduplication id was stored, and those ids in that order. */
+  /** The time at which each deduplication id was stored. `seenInOrder` lists the ids in that order. */
   readonly seen: Map<Json, Instant>;
   readonly seenInOrder: Fifo<Json>;
   /** Dead letters that their target has not confirmed, by number. */

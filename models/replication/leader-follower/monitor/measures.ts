@@ -10,7 +10,10 @@ import type { Instant, NodeId, Watched } from '../../../../src/model/index.js';
 import type { LeaderFollower } from '../types.js';
 
 export function measureFailovers(measure: Watched<LeaderFollower>['measure']) {
-  /** Writes lost in the latest failover, which may still increase; `undefined` before the first. */
+  /**
+   * The number of writes lost in the latest failover, which may still increase. It is `undefined` before the first
+   * failover.
+   */
   let lost: number | undefined;
   let leader: NodeId | undefined;
   let latest = 0;

@@ -1,5 +1,6 @@
 /**
- * Measures at the end of a run whether the replicas of each key are equal, also where not every node stores every key.
+ * Measures whether the replicas of each key are equal at the end of a run. This works even if each node stores only
+ * some of the keys.
  */
 import type { NodeId, Watched } from '../../../../src/model/index.js';
 import type { Leaderless, State } from '../types.js';

@@ -13,9 +13,12 @@ interface Commit {
   readonly at: Instant;
 }
 
-/** Maximum number of recent writes kept per key; a read that misses more counts as missing this many. */
+/** The maximum number of recent writes kept per key. A read that misses more writes counts as missing this number. */
 const COMMITS_MAX = 1000;
-/** K-staleness: the probability that a read returns one of the last k versions. For k = 1 that is `stale`. */
+/**
+ * The values of k for k-staleness, the probability that a read returns one of the last k versions. The measure `stale`
+ * covers k = 1.
+ */
 const LAST = [2, 3, 5, 10] as const;
 
 export function measureNotes(measure: Watched<Leaderless>['measure']) {

@@ -62,7 +62,7 @@ export function haproxyRoundRobin<S extends Candidate>(servers: readonly S[]): P
 
   return {
     pick(allowed) {
-      // A server that is passed over loses its turn, but is fresh if a new cycle begins meanwhile.
+      // A skipped server loses its turn, but returns to the state `fresh` if a new cycle begins in the meantime.
       const cyclesBefore = cycles;
       const passed: S[] = [];
       let server = take() ?? beginCycle();

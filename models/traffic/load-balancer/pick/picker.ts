@@ -6,7 +6,7 @@ export interface RequestPicker<S extends Candidate> extends Omit<Picker<S>, 'pic
   pick(allowed: (server: S) => boolean, request: Request): S | undefined;
 }
 
-/** The name determines a server's places on a hash ring. */
+/** A server with a name, which determines the server's positions on a hash ring. */
 export interface NamedCandidate extends Candidate {
   readonly name: string;
 }

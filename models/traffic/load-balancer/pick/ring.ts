@@ -9,7 +9,7 @@ import {
 } from '../../../kit/partitioners/index.js';
 import { type NamedCandidate, type RequestPicker, totalWeight } from './picker.js';
 
-/** The first server on the ring from the key's place that has at most `boundPercent` of its fair share of the load. */
+/** Picks the first server after the key's position on the ring whose load is at most `boundPercent` of its fair share. */
 export function consistentHash<S extends NamedCandidate>(
   servers: readonly S[],
   points: number,
@@ -30,7 +30,10 @@ export function consistentHash<S extends NamedCandidate>(
   };
 }
 
-/** Draws places on the ring, so a server can be drawn twice. A later draw wins unless it is busier. */
+/**
+ * Implements HAProxy's `random`. It draws positions on the ring, so a server can be drawn twice. A later draw wins
+ * unless its server is busier.
+ */
 export function haproxyRandom<S extends NamedCandidate>(
   servers: readonly S[],
   points: number,
@@ -51,7 +54,10 @@ export function haproxyRandom<S extends NamedCandidate>(
   };
 }
 
-/** Divides the slots for the current load plus one request by weight. Each server gets a whole number, at least 1. */
+/**
+ * Divides the current load plus one request among the servers by weight. Each server gets a whole number of slots, and
+ * at least 1.
+ */
 function slotsOf(servers: readonly Candidate[], boundPercent: number): readonly number[] {
   const slots = Math.ceil((servers.reduce((sum, { load }) => sum + load, 1) * boundPercent) / 100);
   const total = totalWeight(servers);
@@ -63,7 +69,10 @@ function slotsOf(servers: readonly Candidate[], boundPercent: number): readonly 
   });
 }
 
-/** A server that is out of rotation keeps its points and is skipped, so only a weight change rebuilds the ring. */
+/**
+ * Maintains the hash ring. A server that is out of rotation keeps its points and is skipped, so only a weight change
+ * rebuilds the ring.
+ */
 function ringOf<S extends NamedCandidate>(servers: readonly S[], points: number) {
   let ring: Partitioner | undefined;
   return {

@@ -23,8 +23,8 @@ export function staticRoundRobin<S extends Candidate>(servers: readonly S[]): Re
 }
 
 /**
- * HAProxy's map-based hash: most keys move when a server leaves. `probes`: whether the next slots stand in for a server
- * that is not allowed; in HAProxy they do not.
+ * HAProxy's map-based hash, with which most keys move when a server leaves. If `probes` is true, the following slots
+ * are tried when a server is not allowed. HAProxy itself does not try them.
  */
 export function tableHash<S extends Candidate>(
   servers: readonly S[],
@@ -43,7 +43,9 @@ export function tableHash<S extends Candidate>(
   };
 }
 
-/** nginx's `hash` and `ip_hash`: a server keeps its slots while it is out, so only its own keys move. */
+/**
+ * nginx's `hash` and `ip_hash`. A server keeps its slots while it is out of rotation, so only that server's keys move.
+ */
 export function nginxHash<S extends Candidate>(
   servers: readonly S[],
   keyOf: (request: Request) => Key,
@@ -93,7 +95,10 @@ function tableOf<S extends Candidate>(servers: readonly S[]) {
   };
 }
 
-/** Like smooth weighted round robin, but scores are compared in whole multiples of the total weight. */
+/**
+ * Fills the table as smooth weighted round robin would, except that scores are compared in whole multiples of the total
+ * weight.
+ */
 function fill<S extends Candidate>(servers: readonly S[], unit: number): readonly S[] {
   const total = totalWeight(servers);
   const scores = servers.map(() => 0);
