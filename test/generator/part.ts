@@ -69,16 +69,16 @@ export const serviceOf = (work: number, next?: Next, params: object = {}) => ({
   ...(next && { calls: patient(next.group) }),
 });
 
-/** For a model with the parameters `servers` and `service`, and the resource `servers`. */
-export const stationPart = (model: string): Part => ({
+/** For a model with the parameter `service`, and a parameter and a resource that are both named `resource`. */
+export const stationPart = (model: string, resource = 'servers'): Part => ({
   name: model,
   place: 'end',
   build(site) {
     const { each, work } = sized(site);
     return {
-      nodes: { [site.name]: { model, params: { servers: each, service: time(work) } } },
+      nodes: { [site.name]: { model, params: { [resource]: each, service: time(work) } } },
       latency: work,
-      resource: { group: site.name, resource: 'servers' },
+      resource: { group: site.name, resource },
     };
   },
 });
