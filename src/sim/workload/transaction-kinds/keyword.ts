@@ -2,25 +2,31 @@
 import type { Variant } from '../../../language/variants.js';
 import type { Access, MicroOp } from '../../../model/transaction.js';
 
-/** What keys hold. Expectations about isolation need lists or registers, whose values are unique. */
+/**
+ * The type of data stored under each key. Expectations about isolation need lists or registers, whose values are
+ * unique.
+ */
 export type Data = 'lists' | 'registers' | 'numbers';
 
 /** The random choices of a client group. */
 export interface Source {
-  /** The largest number of keys of the groups with this target. */
+  /** The largest key count among the client groups that have the same target. */
   readonly keys: number;
-  /** A key, by popularity. */
+  /** Draws a key according to the popularity of the keys. */
   key(): number;
-  /** In [0, 1). */
+  /** Draws a uniform random number from [0, 1). */
   uniform(): number;
 }
 
 export interface TransactionKeyword<K> extends Variant {
-  /** `undefined` if it only reads. */
+  /** Returns the type of data that the transaction writes, or `undefined` if it only reads. */
   data(kind: K): Data | undefined;
   /** If the arguments conflict, returns the `expected` part of the error. */
   misfit?(kind: K): string | undefined;
-  /** Values of `w` and `append` are `null`; clients fill in new ones for each attempt. */
+  /**
+   * Generates the transaction's micro-operations. The values of `w` and `append` are `null`, because clients fill in
+   * new values for each attempt.
+   */
   draw(kind: K, source: Source): readonly MicroOp[];
 }
 
@@ -28,7 +34,7 @@ export interface TransactionKeyword<K> extends Variant {
 export type By = 'read-write' | 'for-update' | 'add';
 
 const OPERATIONS_MAX = 10_000;
-/** How many random draws look for an unused key before the next key in order is used. */
+/** The maximum number of random draws to find an unused key. After that, the next key in order is used. */
 const DRAWS_MAX = 8;
 
 export const some = (byDefault: number) =>
@@ -42,7 +48,7 @@ export const tooLong = (count: number): string | undefined =>
 
 export const read = (key: number, locks = false): Access => [locks ? 'r-for-update' : 'r', key, null];
 
-/** Different keys; if there are too few, the keys 0 .. count - 1. */
+/** Draws `count` distinct keys. If there are too few keys, returns the keys 0 .. count - 1. */
 export function distinctKeys(count: number, source: Source): readonly number[] {
   const keys: number[] = [];
   while (keys.length < count) {
