@@ -46,7 +46,7 @@ export function precisionNote(
   if (met) return `${after}: ${worst.what} is ${known}, within ± ${targetText}`;
   if (longer !== undefined)
     return `${after}: ${worst.what} is ${known}; more runs of this length would not help; each should last ${longer / 1e9}s`;
-  return `${after}(the maximum): ${worst.what} is ${known}, not within ± ${targetText}`;
+  return `${after} (the maximum): ${worst.what} is ${known}, not within ± ${targetText}`;
 }
 
 /** The options as text, to repeat the command. */

@@ -201,7 +201,7 @@ test('size: the answer names an expectation that has no verdict', () => {
     ...WORKERS,
   );
   expect(said).toContain('Not evaluated: p50(users) > 1s: a better design would violate');
-  expect(said).toContain('Not evaluated: recovers(users) within 1s: no fault');
+  expect(said).toContain('Not evaluated: recovers(users) within 1s: the run has no fault');
 });
 
 test('size needs a bound', () => {

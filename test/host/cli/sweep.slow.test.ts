@@ -345,9 +345,9 @@ sweep:
       '--no-report',
     );
     expect(status).toBe(0); // nobody demanded it
-    expect(stdout).toMatch(/linearizable\(app\) +violated/);
+    expect(stdout).toMatch(/linearizable\(app\) +fail /);
     expect(stdout).toContain('Observed violation: linearizable(app): a stale read');
-    expect(stdout).toContain(`Reproduce: ${replay}`);
+    expect(stdout).toContain(`Replay: ${replay}`);
   });
 
   test('a name that does not exist is refused, with the nearest one', () => {
