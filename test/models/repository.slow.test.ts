@@ -73,6 +73,8 @@ test('with the bug that its page describes, both past and new cases fail', () =>
   expect(found.stdout).toMatch(/to no fault and \d+ operations/);
   expect(found.status).toBe(1);
   const replay = /Replay: foretell (replay \S+)/.exec(found.stdout)![1]!;
-  expect(run('node', CLI, ...replay.split(' '), '--no-report').stderr).toContain('reproduced the recorded run');
+  expect(run('node', CLI, ...replay.split(' '), '--no-report').stderr).toContain(
+    'reproduced the recorded run',
+  );
   expect(run('node', VITEST, 'run').status).toBe(1);
 });

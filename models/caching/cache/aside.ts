@@ -38,7 +38,8 @@ export function* serveAside(state: State, request: Request, ctx: Ctx): Process {
     state.locks.delete(name);
     const change = isSet(request, ctx) ? { name, value } : { name };
     ctx.respond(request, yield* invalidate(state, key, change, isSet(request, ctx), ctx));
-  } else ctx.fail(request, `a cache without upstream supports read, fill, write and invalidate, but not ${f}`);
+  } else
+    ctx.fail(request, `a cache without upstream supports read, fill, write and invalidate, but not ${f}`);
 }
 
 function* read(state: State, request: Request, ctx: Ctx): Process {

@@ -9,8 +9,12 @@ export const cacheOverTime = record(
     cache: text('Node group of the cache.'),
     clients: text('The busiest client group.'),
     store: text('The node group that is called after a miss, if it has a queue.').exactOptional(),
-    storeServers: numberOrNull('Number of requests that the store can serve concurrently; null if unlimited.'),
-    storePeak: numberOrNull('Number of requests at the store in the busiest window of a run, averaged over the runs.'),
+    storeServers: numberOrNull(
+      'Number of requests that the store can serve concurrently; null if unlimited.',
+    ),
+    storePeak: numberOrNull(
+      'Number of requests at the store in the busiest window of a run, averaged over the runs.',
+    ),
     warmUp_s: number('End of the warm-up.'),
     faults: list(
       'The faults of the scenario.',
@@ -31,7 +35,9 @@ export const cacheOverTime = record(
         atStore: numberOrNull('Requests at the store, queued or in service.'),
         answered: numberOrNull('Share of the client operations that succeeded.'),
         max_ms: numberOrNull('Highest latency of a successful operation; null if over 1 % did not succeed.'),
-        p99_ms: numberOrNull('p99 latency of the client operations; null if over 1 % did not succeed or there were too few.'),
+        p99_ms: numberOrNull(
+          'p99 latency of the client operations; null if over 1 % did not succeed or there were too few.',
+        ),
       }),
     ),
   },

@@ -94,7 +94,8 @@ function remarks(variants: readonly Variant[]): Remarks {
   return [
     'Read from the top: misses go to the store, and its queue makes clients wait.',
     faults.length > 0 && `Vertical lines: ${faults.length > FAULTS_MAX ? 'faults' : faults.join('; ')}.`,
-    variants.some(({ storeServers }) => storeServers !== null) && 'Dashed: the concurrency limit of the store.',
+    variants.some(({ storeServers }) => storeServers !== null) &&
+      'Dashed: the concurrency limit of the store.',
     variants.some((each) => measuredOf(each).some(isFailing)) &&
       'Red: over 1 % of the requests failed or timed out. A fetch that times out does not fill the cache.',
   ];

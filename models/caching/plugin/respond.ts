@@ -42,7 +42,10 @@ export const respond = hitsNodes<Respond>({
       field({ is: 'flag', about: 'Closes the connection after the service time, without responding.' }),
       false,
     ),
-    service: field({ is: 'duration', about: 'The service time of a response. The default is the normal service time of the origin.' }).optional(),
+    service: field({
+      is: 'duration',
+      about: 'The service time of a response. The default is the normal service time of the origin.',
+    }).optional(),
   }),
   read: ({ status, headers = [], close, service }, nodes) => ({
     kind: 'respond',

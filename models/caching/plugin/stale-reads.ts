@@ -60,7 +60,8 @@ function causeOf({ at, age, took }: Hit, { invokedAt, completedAt }: Operation):
   const storedAt = at - age;
   const stored = formatInstant(storedAt);
   const write = `the write that was acknowledged at ${formatInstant(completedAt!)}`;
-  if (storedAt < invokedAt) return `had held this value since ${stored}, and had not invalidated it for ${write}`;
+  if (storedAt < invokedAt)
+    return `had held this value since ${stored}, and had not invalidated it for ${write}`;
   if (took === null)
     return `was set to this value at ${stored}, which ${storedAt > completedAt! ? 'undid' : 'raced with'} ${write}`;
   const began = storedAt - took;

@@ -24,7 +24,8 @@ export const stampedes: FamilyChart<SweepResult> = {
   name: 'stampedes',
   dataset: cacheData,
   title: 'Stampedes',
-  question: 'How many fetches does each design cause, how many reads wait, and how high is the load on the store?',
+  question:
+    'How many fetches does each design cause, how many reads wait, and how high is the load on the store?',
   howToRead: () => HOW_TO_READ,
   needs: 'cache metrics over time, which a sweep records if this chart is listed under report',
   applies: (result) => cachesOf(result).length > 1,

@@ -60,8 +60,7 @@ function optionsOf(state: State, request: Request, ctx: Ctx): ServeOptions<Stati
   // Requests are not served after their deadline.
   const queueTimeout = Math.min(ctx.params.queueTimeout(), ctx.timeLeft(request));
   const work = workOf(state, request, ctx);
-  if (queueTimeout < Infinity)
-    return { ...work, queueTimeout, gaveUp: { kind: 'gave-up', request } };
+  if (queueTimeout < Infinity) return { ...work, queueTimeout, gaveUp: { kind: 'gave-up', request } };
   return state.controlled ? { ...work, gaveUp: { kind: 'gave-up', request } } : work;
 }
 

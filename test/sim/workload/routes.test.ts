@@ -70,7 +70,8 @@ function ask(setting: Setting) {
 
 /** The number of requests that reached a server that did not own the key. */
 const inVain = (asked: readonly SearchInput[]): number =>
-  asked.filter(({ at, key, server }) => router(at < MOVES_AT ? 0 : 1).nodeFor({ f: '', key }) !== server).length;
+  asked.filter(({ at, key, server }) => router(at < MOVES_AT ? 0 : 1).nodeFor({ f: '', key }) !== server)
+    .length;
 
 test('requests go to the owner of the key, and one redirect updates the whole layout', () => {
   const { asked, operations } = ask({ news: true });

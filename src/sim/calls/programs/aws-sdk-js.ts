@@ -8,7 +8,8 @@ const budget = { kind: 'tokens', tokens: 500, refund: 1, throttled: 5 } as const
 const options = {
   'maxAttempts: 5': 'attempts: 5',
   'retryMode: adaptive': 'pace: cubic',
-  'requestTimeout: 100, throwOnRequestTimeout: true (otherwise the SDK only logs a warning)': 'timeout: 100ms',
+  'requestTimeout: 100, throwOnRequestTimeout: true (otherwise the SDK only logs a warning)':
+    'timeout: 100ms',
   'abortSignal after 2 s': 'deadline: 2s',
   'maxSockets: 200': 'limit: pool(200)',
   'an operation with a client token': 'idempotencyKeys: true',
