@@ -36,9 +36,13 @@ const params = {
   ),
   replicas: shared.replicas(1, 'A smaller group stores each key on all its nodes'),
   warmFor: orNone(
-    duration('none', 'Time after its start during which a node tries the other replicas first on a miss', {
-      unlimited: true,
-    }),
+    duration(
+      'none',
+      'Length of the warm-up period after a node starts. During this period, the node tries the other replicas first on a miss',
+      {
+        unlimited: true,
+      },
+    ),
     0,
   ),
   threads: shared.threads(4, 'A request that is waiting for upstream does not hold a thread'),

@@ -23,7 +23,9 @@ export const httpOrigin = defineModel({
     status: count(200, 'HTTP status of the responses', { min: 200, max: 599 }),
     service: shared.service('10ms', 'It does not include the time spent waiting for upstream'),
     ...serverParams(),
-    upstream: shared.upstream('If set, they provide the content. Their errors carry no cache headers'),
+    upstream: shared.upstream(
+      'If set, these groups provide the content. Error responses from them carry no cache headers',
+    ),
   },
   checkParams: (_, groupsOf) => [
     groupsOf('upstream').some(({ isOwn }) => isOwn) && {

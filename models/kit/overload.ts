@@ -28,7 +28,7 @@ export const overloadParams = {
   shed: choice(
     ['newest', 'by-priority'],
     'newest',
-    'Which request a full queue rejects. With by-priority, a new request displaces the waiting request of lowest priority if its own is higher',
+    'Which request a full queue rejects. With `by-priority`, a new request displaces the lowest-priority waiting request if the new request has a higher priority',
   ),
 };
 

@@ -20,7 +20,7 @@ export const serviceParams = {
   cores: shared.cores('unlimited', 'Each compute step occupies one core'),
   operations: steps(
     'compute exponential(1ms)',
-    'Steps to run for each request, or a mapping from operations to steps in which the key other matches all remaining operations',
+    'Steps to run for each request, or a mapping from operation names to steps. In a mapping, the key `other` matches all unlisted operations',
   ),
 };
 

@@ -55,7 +55,7 @@ type Ctx = Context<ReadModel>;
 export const readModel: Model<ReadModel> = {
   name: 'messaging/read-model',
   about:
-    'A read-only copy of a database that is updated by its messages (CQRS). Version tokens let users read their own writes.',
+    'A read-only copy of a database, updated by the messages that the database publishes (CQRS). Version tokens let users read their own writes.',
   source:
     'Richardson, Microservices Patterns, 2018, §7.2 and §7.3; Terry et al., Session Guarantees for Weakly Consistent Replicated Data, PDIS 1994, §4',
   leavesOut: 'replicas, joins of several databases, rebuilding the copy, the time that reads take',

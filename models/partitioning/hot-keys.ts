@@ -22,7 +22,7 @@ import { write } from './hot-keys/write.js';
 export const hotKeys: Model<HotKeys> = {
   name: 'partitioning/hot-keys',
   about:
-    'A router that detects hot keys with sketches, and splits, copies, coalesces or caches them while they are hot.',
+    'A router that detects hot keys with sketches, and mitigates them by splitting, copying, request coalescing or caching.',
   source:
     'Cormode & Muthukrishnan, Count-Min, 2005; Metwally et al., Space-Saving, 2005; Kleppmann, Designing ' +
     'Data-Intensive Applications, 2017, chapter 6, on skewed workloads; Nishtala et al., Scaling Memcache at ' +

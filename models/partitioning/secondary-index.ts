@@ -23,7 +23,7 @@ export const secondaryIndex: Model<SecondaryIndex> = {
     'Kleppmann, Designing Data-Intensive Applications, 2017, chapter 6, on partitioning and secondary indexes; ' +
     'Dean and Barroso, The Tail at Scale, CACM 56(2), 2013',
   leavesOut:
-    'Stored data: the shards (such as queueing/station) only take time to respond. Transactions that span a row and its index entry.',
+    'Transactions that span a row and its index entry. The shards (such as queueing/station) store no data and only simulate response time.',
   params,
   callees: ['named'],
   measures,

@@ -55,7 +55,7 @@ export const tenants: Model<Tenants> = {
     'MacCárthaigh, Workload Isolation Using Shuffle-Sharding, Amazon Builders’ Library, 2019; AWS ' +
     'Well-Architected, Reducing the Scope of Impact with Cell-Based Architecture, 2023',
   leavesOut:
-    'Health checks: every request tries failed workers again. Quotas. Moving tenants between workers.',
+    'Quotas, moving tenants between workers, and health checks (requests keep trying workers that have failed).',
   params,
   callees: ['named'],
   measures,

@@ -48,7 +48,7 @@ interface State {
 export const forkJoin = defineModel({
   name: 'queueing/fork-join',
   about:
-    'Sends each request to many leaves, optionally hedges slow ones, and responds when enough leaves have responded.',
+    'Sends each request to many leaf servers, optionally hedges slow requests, and responds when enough leaves have responded.',
   source:
     'Nelson and Tantawi, Approximate Analysis of Fork/Join Synchronization in Parallel Queues, IEEE TC 37(6), ' +
     '1988; Dean and Barroso, The Tail at Scale, CACM 56(2), 2013, on fan-out and hedged requests',

@@ -39,7 +39,7 @@ export const source: Model<Source> = {
   name: 'queueing/source',
   about: 'An open-loop source that sends requests singly or in batches and does not wait for responses.',
   source: 'Kleinrock, Queueing Systems, volume 1 (1975), §1.1 and §4.5 (bulk arrivals)',
-  leavesOut: 'Operation histories. Use clients to record one.',
+  leavesOut: 'The source does not record a history of operations. Use a client group if you need a history.',
   params,
   callees: ['named'],
   checkParams: ({ upstream }) => [

@@ -23,18 +23,18 @@ import { rule } from '../../kit/rule.js';
 
 export const patternParams = {
   upstream: shared.upstream(
-    'This is the store behind the cache. Without it, a cache server works as cache-aside: its callers fetch values and fill the cache',
+    'They are the backing store of the cache. If none is set, the cache server is used cache-aside: its callers fetch values and fill the cache',
   ),
   cachedOperations: cachedOperations(
     'All other operations are writes. The default is read, r, get, peek and request',
   ),
   setOperations: names(
-    'Operations that replace the value of their key, in addition to write, put and set. Write-behind applies only to these',
+    'Operations that replace the value of their key, in addition to write, put and set. Write-behind applies only to operations that replace a value',
   ),
   ...cacheParams,
   negativeTtl: negativeTtl(
     'unlimited',
-    'It applies to the responses null and no, if it is shorter than ttl. With 0s, they are not cached',
+    'A response is negative if it is `null` or `no`. If `ttl` is shorter, `ttl` applies. With 0s, negative responses are not cached',
   ),
   writePolicy: choice(
     ['around', 'through', 'behind'],
@@ -43,7 +43,7 @@ export const patternParams = {
   ),
   flushAfter: duration(
     '100ms',
-    'Time for which a write-behind stays only in memory. This is also the pause after a failed flush',
+    'Time for which write-behind keeps a write in memory before flushing it to the store. This is also the pause after a failed flush',
   ),
   invalidation: choice(
     ['sync', 'event', 'ttl', 'versioned-keys'],
@@ -53,11 +53,14 @@ export const patternParams = {
   eventDelay: delay('0s', 'Delay of each invalidation event. Random delays can reorder events'),
   eventLoss: ratio('0%', 'Share of the invalidation events that are lost'),
   versionStore: nodes('Key-value store that holds the versions for versioned-keys. The default is upstream'),
-  leases: flag(false, 'Whether a fill is rejected if its key was invalidated since the miss'),
+  leases: flag(
+    false,
+    'Whether the cache refuses to store a fetched value if its key was invalidated after the miss',
+  ),
   holdOff: orNone(
     duration(
       'none',
-      'Time after an invalidation during which the results of new fetches are not cached. Use it if the replicas of the store lag',
+      'How long the cache refrains from storing newly fetched values of a key after the key is invalidated. Use it if the replicas of the store lag',
     ),
     0,
   ),
@@ -72,7 +75,10 @@ export const patternParams = {
     min: 1,
   }),
   refreshAhead: orNone(
-    duration('none', 'Time before an entry expires during which a hit starts a background fetch'),
+    duration(
+      'none',
+      'Length of the refresh window before an entry expires. A hit in this window refreshes the entry in the background',
+    ),
     0,
   ),
 };

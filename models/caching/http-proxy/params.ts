@@ -32,7 +32,7 @@ export const params = {
   cachedOperations: cachedOperations('read and get are always cached, and all other operations pass through'),
   invalidate: flag(
     true,
-    'Whether an operation that passes through a node removes its key from the cache of that node',
+    'Whether a node removes a key from its cache when it forwards an uncached operation on that key, such as a write',
   ),
 
   defaultTtl: duration('60s', 'Time to live of a successful response without max-age', unlimited),
@@ -77,7 +77,7 @@ export const params = {
   ),
   uncacheableTtl: duration(
     '120s',
-    'Time after an uncacheable response during which requests for its key are not collapsed',
+    'How long the proxy stops collapsing requests for a key after it receives an uncacheable response for that key',
     unlimited,
   ),
 

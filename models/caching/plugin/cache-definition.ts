@@ -4,13 +4,17 @@ import type { TypeOf } from '../../../src/analysis/toolkit.js';
 import { list, number, numberOrNull, record, text } from '../../../src/analysis/toolkit.js';
 
 export const cacheOverTime = record(
-  'The first cache of the scenario over time, with its store and its clients.',
+  'Time series for the first cache in the scenario, its backing store and its clients.',
   {
     cache: text('Node group of the cache.'),
     clients: text('The busiest client group.'),
     store: text('The node group that is called after a miss, if it has a queue.').exactOptional(),
-    storeServers: numberOrNull('Number of requests that the store can serve concurrently; null if unlimited.'),
-    storePeak: numberOrNull('Number of requests at the store in the busiest window of a run, averaged over the runs.'),
+    storeServers: numberOrNull(
+      'Number of requests that the store can serve concurrently; null if unlimited.',
+    ),
+    storePeak: numberOrNull(
+      'Number of requests at the store in the busiest window of a run, averaged over the runs.',
+    ),
     warmUp_s: number('End of the warm-up.'),
     faults: list(
       'The faults of the scenario.',
@@ -31,7 +35,9 @@ export const cacheOverTime = record(
         atStore: numberOrNull('Requests at the store, queued or in service.'),
         answered: numberOrNull('Share of the client operations that succeeded.'),
         max_ms: numberOrNull('Highest latency of a successful operation; null if over 1 % did not succeed.'),
-        p99_ms: numberOrNull('p99 latency of the client operations; null if over 1 % did not succeed or there were too few.'),
+        p99_ms: numberOrNull(
+          'p99 latency of the client operations; null if over 1 % did not succeed or there were too few.',
+        ),
       }),
     ),
   },

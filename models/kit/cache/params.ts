@@ -24,7 +24,10 @@ export const cacheParams = {
   valueSize: shared.valueSize('1000B', 'It applies to values that do not specify a size'),
   ttl: shared.ttl('unlimited', undefined, { unlimited: true }),
   jitter: ratio('0%', 'Maximum share by which each time to live is shortened at random'),
-  admitAfter: count(1, 'Number of recent misses of a key before it is stored', { min: 1, max: 255 }),
+  admitAfter: count(1, 'Number of recent misses that a key needs before the cache stores it', {
+    min: 1,
+    max: 255,
+  }),
   admitShare: ratio('100%', 'Probability that a new key is stored'),
   admitSize: orNone(size('none', 'Size of the largest value that is stored'), 0),
   samples: count(5, 'Number of keys that Redis samples for each eviction', { min: 1, max: 64 }),

@@ -28,7 +28,7 @@ export const params = {
   backoff: shared.backoff('100ms', 'The relay waits this long after a publish that was not confirmed'),
   inbox: flag(
     false,
-    'Whether each write stores the ID of its message in the same transaction, so that a duplicate receives the response no',
+    'Whether each write stores the ID of its message in the same transaction, so that duplicate messages are detected. A duplicate receives the negative response `no`',
   ),
   inboxSize: count(100_000, 'Maximum number of IDs in the inbox. When it is full, the oldest ID is removed', {
     min: 1,

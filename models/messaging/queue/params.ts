@@ -42,7 +42,7 @@ export const params = {
   dispatch: choice(
     ['round-robin', 'rotation', 'random', 'single-active'],
     'round-robin',
-    'How a consumer with free capacity is selected for a message. rotation: a full consumer keeps its position until its turn comes. single-active: only the longest-connected consumer receives messages',
+    'How a consumer with free capacity is selected for a message. rotation: consumers take turns, and a consumer at its prefetch limit keeps its position until its turn comes. single-active: only the longest-connected consumer receives messages',
   ),
   prefetch: count(1, 'Maximum number of unacknowledged deliveries per consumer', fromOne),
   prefetchByGroup: counts(
@@ -56,7 +56,7 @@ export const params = {
   ),
   pull: flag(false, 'Whether consumers receive only the messages requested with the command fetch-messages'),
   measuredOperations: operationNames(
-    'Operations that the measures wait and done include. The default is all operations',
+    'Operations that are included in the measures `wait` and `done`. The default is all operations',
   ),
 
   ack: choice(
@@ -76,7 +76,7 @@ export const params = {
   ),
   backoff: shared.backoff('0s', 'A failed message is requeued after this time'),
   backoffFactor: count(1, 'Factor by which backoff grows with each delivery', { min: 1 }),
-  backoffMax: duration('1h', 'Maximum to which backoff grows'),
+  backoffMax: duration('1h', 'Upper limit on the backoff between deliveries'),
   maxDeliveries: count(
     'unlimited',
     'Maximum number of deliveries of a message, including the first, before it becomes a dead letter',
@@ -152,7 +152,7 @@ export const params = {
   deduplicateBy: choice(
     ['id', 'key', 'content'],
     'id',
-    'What identifies a duplicate publish. Retries keep their id, and content means the key and the value',
+    'What identifies a duplicate publish. id: the message ID, which stays the same across retries. key: the message key. content: the key and the value',
   ),
 
   queueLimit: shared.queueLimit('unlimited', 'It applies to each subscription'),
@@ -164,11 +164,11 @@ export const params = {
   overflow: choice(
     ['drop-head', 'drop-new', 'reject-publish', 'reject-publish-dlx', 'block'],
     'reject-publish',
-    'What happens to a publish at queueLimit. drop-head: the message at the head becomes a dead letter. drop-new: the new message becomes a dead letter. reject-publish: the publish fails. reject-publish-dlx: it fails and the message becomes a dead letter. block: it waits',
+    'What happens when a message is published to a full queue. drop-head: the message at the head becomes a dead letter. drop-new: the new message becomes a dead letter. reject-publish: the publish fails. reject-publish-dlx: it fails and the message becomes a dead letter. block: it waits',
   ),
   softLimit: flag(
     false,
-    'Whether reject-publish starts only above queueLimit, accepts publishes that are in flight, and stops at 80% of the limit',
+    'Whether `queueLimit` is a soft limit for `reject-publish`. If true, rejection starts only above the limit, publishes already in flight are accepted, and rejection stops when the queue shrinks to 80% of the limit',
   ),
   publishWindow: count(
     'unlimited',
@@ -187,11 +187,11 @@ export const params = {
   confirm: choice(
     ['memory', 'disk', 'mirrors'],
     'mirrors',
-    'Where a message must be stored before its publish is confirmed, on a single node or with mirrors. The value mirrors means the disks of all live nodes',
+    'Where a message must be stored before its publish is confirmed. It applies to single-node and mirrored brokers. The value `mirrors` means the disks of all live nodes',
   ),
   deliverEarly: flag(
     false,
-    'Whether a message can be delivered before it is stored as confirm requires, on a single node or with mirrors',
+    'Whether a message can be delivered before it reaches the storage that `confirm` requires. It applies to single-node and mirrored brokers',
   ),
   nodeTimeout: shared.nodeTimeout('10s', 'It applies to the nodes of the broker'),
   partitions: choice(
@@ -204,7 +204,7 @@ export const params = {
   electionAfterCrash: orNone(
     delay(
       'none',
-      'Election timeout after the connections of the leader close. If not set, electionTimeout applies',
+      'Election timeout that followers use after their connections to the leader close, as in a crash. If not set, electionTimeout applies',
     ),
     Infinity,
   ),
@@ -216,7 +216,7 @@ export const params = {
   defect: choice(
     ['none', 'keeps-uncommitted', 'deaf-publishers'],
     'none',
-    'Defect of a partitioned Raft leader, as measured in a real broker. keeps-uncommitted: it keeps its uncommitted messages in place of confirmed ones. deaf-publishers: it ignores its publishers',
+    'Defect of a partitioned Raft leader, as measured in a real broker. keeps-uncommitted: the old leader keeps its uncommitted messages in place of confirmed messages. deaf-publishers: the old leader ignores the publishers connected to it',
   ),
 };
 

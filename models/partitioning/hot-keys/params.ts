@@ -34,9 +34,13 @@ export const params = {
     0,
   ),
   window: shared.window('1s', 'All counts are halved after each window, so that old requests weigh less'),
-  requestsMin: count(200, 'Minimum request count, after halving, before any key is considered hot', {
-    min: 1,
-  }),
+  requestsMin: count(
+    200,
+    'Minimum total request count before any key is considered hot. The count is halved after each window',
+    {
+      min: 1,
+    },
+  ),
   sketchWidth: count(512, 'Number of columns of the Count-Min sketch', { min: 1, max: 1_000_000 }),
   sketchDepth: count(4, 'Number of rows of the Count-Min sketch', { min: 1, max: 32 }),
   topK: count(

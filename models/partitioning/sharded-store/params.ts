@@ -17,7 +17,7 @@ export const params = {
       'ketama',
     ],
     'ring',
-    'It places whole slots',
+    'In this model it assigns whole slots, not individual keys',
   ),
   virtualNodes: shared.virtualNodes(100),
   slots: count(64, 'Number of slots that keys are hashed into. A slot is owned and moved as a whole', {
@@ -26,10 +26,10 @@ export const params = {
   }),
   initialMembers: shared.initialMembers(
     0,
-    'The first node is the coordinator and is not counted. The remaining nodes are spares. 0 means all nodes',
+    'The first node is the coordinator and is not counted. Nodes that are not members are spares. 0 means all nodes',
     { max: 10_000 },
   ),
-  replicas: shared.replicas(1, 'If there are fewer members, all of them do'),
+  replicas: shared.replicas(1, 'If there are fewer members than this, every member stores every key'),
   zones: count(
     1,
     'Number of zones. Nodes are assigned to zones round-robin, and the replicas of a slot are placed in different zones if possible',

@@ -27,7 +27,7 @@ export const params = {
   ),
   balkLength: count(10, 'Number of requests in the station at which arrivals start to balk', { min: 1 }),
   balkShare: ratio('100%', 'Share of arrivals that balk once `balkLength` is reached'),
-  retries: count(0, 'Number of times that a request retries a full queue before it is rejected', {
+  retries: count(0, 'Number of times that a request tries again to join a full queue before it is rejected', {
     unlimited: true,
   }),
   randomBackoff: shared.randomBackoff('exponential(10ms)', 'It applies to the retries of a rejected request'),
@@ -37,7 +37,7 @@ export const params = {
     'Coordination cost per pair of concurrent requests (kappa in the Universal Scalability Law)',
   ),
   next: routes(
-    'Node groups that served requests go to next, each with its share. The remaining requests are complete',
+    'Node groups that receive requests after service at this station, each with the share of requests that it receives. The remaining requests complete here',
   ),
   reply: shared.reply(),
 };

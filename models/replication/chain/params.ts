@@ -5,7 +5,7 @@ export const params = {
   reads: shared.reads(
     ['tail', 'any'],
     'tail',
-    '`tail`: only the tail serves them. `any`: every node does, and queries the tail for keys with a pending write (CRAQ, §2.3)',
+    '`tail`: only the tail serves them. `any`: every node serves reads, but first queries the tail if the key has a pending write (CRAQ, §2.3)',
   ),
   heartbeat: shared.heartbeat(
     '50ms',

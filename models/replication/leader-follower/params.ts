@@ -20,7 +20,7 @@ export const params = {
   ),
   fencing: flag(
     true,
-    'Whether a new leader needs an epoch granted by a majority, and nodes reject leaders of lower epochs. Without fencing, any node that suspects the leader takes over, and nodes follow any leader',
+    'Whether leaders are fenced by epoch numbers. With fencing, a majority must grant a new leader its epoch, and nodes reject leaders with lower epochs. Without fencing, any node that suspects the leader takes over, and nodes follow any leader',
   ),
   promote: choice(
     ['most-up-to-date', 'in-order'],

@@ -26,7 +26,7 @@ export const params = {
   readResult: choice(
     ['one', 'siblings'],
     'one',
-    'What a read returns when versions conflict. `one`: the highest-numbered version, so that a key behaves as a register. `siblings`: a list of all versions, which register checkers cannot check',
+    'What a read returns when versions conflict. `one`: the highest-numbered version, so that a key behaves as a register. `siblings`: a list of all versions, in which case the history cannot be checked as a register',
   ),
   readRepair: choice(
     ['background', 'blocking', 'none'],
@@ -76,6 +76,6 @@ export const params = {
     'Time from executing a read until the replica sends its response (S in the WARS model)',
   ),
   probeAfter: durations(
-    'Times after the acknowledgement of a write at which the coordinator reads the key, to measure t-visibility. Successive writes use the times in rotation',
+    'Delays between the acknowledgement of a write and a probe read of its key by the coordinator. The probes measure how soon writes become visible (t-visibility). Successive writes cycle through the delays',
   ),
 } as const;

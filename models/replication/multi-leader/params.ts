@@ -11,7 +11,7 @@ export const params = {
   object: choice(
     ['register', 'counter', 'set', 'list-append'],
     'register',
-    'Data type of all keys. In addition to read, a register supports write; a counter add, inc and dec; a set add, remove and contains; and a list append, insert and remove',
+    'Data type of all keys. In addition to read, each type supports these operations: register (write), counter (add, inc, dec), set (add, remove, contains) and list (append, insert, remove)',
   ),
   conflicts: shared.conflicts(
     ['lww', 'merge', 'crdt'],
@@ -30,7 +30,7 @@ export const params = {
   ),
   elements: count(
     'unlimited',
-    'Number of distinct elements in sets and lists. The clients’ unique values are taken modulo this number, so that elements recur and can be removed',
+    'Number of distinct elements in sets and lists. The unique values that clients write are taken modulo this number, so that elements recur and can be removed',
     { min: 1, unlimited: true },
   ),
   backoff: shared.backoff('200ms'),

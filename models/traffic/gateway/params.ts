@@ -39,7 +39,10 @@ export const params = {
     'all',
     'Scope of the limit. A client is the node that sends the request to the gateway, and a tenant is the group of that node',
   ),
-  divide: flag(false, 'Whether limit and burst are divided among the nodes when they count locally'),
+  divide: flag(
+    false,
+    'Whether `limit` and `burst` are divided among the gateway nodes when each node counts requests locally',
+  ),
   limiterStore: nodes(
     'The traffic/limiter-store that holds the counters of all nodes. Without it, each node counts locally',
   ),

@@ -31,7 +31,7 @@ export const params = {
 
   ...upstreamParams('10s', 'Their nodes are the servers'),
   weights: counts(
-    'Weights of the servers. List one weight per group if upstream has several groups, or one per server followed by one per backup. Missing weights are 1',
+    'Weights of the servers. If `upstream` has several groups, list one weight per group. Otherwise list one weight per server, followed by one per backup server. Missing weights are 1',
   ),
   local: nodes('Node groups in the same zone as the balancer. They are preferred over the other servers'),
   backup: nodes('Node groups that are used when the other servers are unavailable'),
@@ -42,7 +42,7 @@ export const params = {
   ),
   spillBelow: ratio(
     '0%',
-    'Threshold for spilling over to the next priority level (local, upstream, backup). If a smaller share of a level is in rotation, the next level receives a proportional share of the requests',
+    'Threshold for spilling over to the next priority level (local, upstream, backup). If the share of a level’s servers in rotation falls below this threshold, the next level receives a proportional share of the requests',
   ),
 
   balance: shared.balance(
@@ -61,7 +61,7 @@ export const params = {
     ],
     'round-robin',
   ),
-  choices: shared.choices(2, 'With like: haproxy, it also applies to random', { max: 10_000 }),
+  choices: shared.choices(2, 'With `like: haproxy`, it also applies to `balance: random`', { max: 10_000 }),
   decay: duration('10s', 'Time constant of the moving average of latency that peak-ewma uses'),
   hashBy: choice(['key', 'client'], 'key', 'Input of the hash function for hash and consistent-hash'),
   loadBound: count(
@@ -105,15 +105,15 @@ export const params = {
   queueScope: choice(
     ['none', 'common', 'per-server'],
     'common',
-    'Where requests wait when maxConnections is reached. A request that is bound to a server by hash, connection or cookie waits for that server',
+    'Which queue requests wait in when `maxConnections` is reached. A request that is bound to a server by hash, connection or cookie waits for that server',
   ),
   queueLimit: shared.queueLimit(
     'unlimited',
-    'It applies to each queue, except the common queue with like: haproxy',
+    'The limit applies to each queue separately. With `like: haproxy`, the common queue has no limit',
   ),
   queueTimeout: shared.queueTimeout(
     'unlimited',
-    'With like: haproxy, connectTimeout applies if this is unlimited',
+    'If it is unlimited and `like` is haproxy, `connectTimeout` applies instead',
   ),
   priorityOffset: duration(
     'unlimited',
@@ -135,7 +135,7 @@ export const params = {
     'Which operations may be retried after they were sent to a server',
   ),
   idempotent: names(
-    'Operations that are idempotent, in addition to reads. With like: nginx, head, put and delete are included too',
+    'Operations that are idempotent, in addition to reads. With `like: nginx`, the operations head, put and delete are also idempotent',
   ),
 
   check: choice(
@@ -158,9 +158,12 @@ export const params = {
   failTimeout: duration('10s', 'Duration of an ejection'),
   maxEjected: ratio(
     '50%',
-    'Maximum share of the servers that can be ejected at one time. It does not apply with like',
+    'Maximum share of the servers that can be ejected at one time. It is ignored if `like` is set',
   ),
-  panicBelow: ratio('0%', 'Panic threshold. If a smaller share of the servers is healthy, health is ignored'),
+  panicBelow: ratio(
+    '0%',
+    'Panic threshold. If the share of healthy servers falls below this threshold, the balancer also sends requests to unhealthy servers',
+  ),
   slowStart: orNone(
     duration('none', 'Time over which the weight of a recovered server rises to its full value'),
     0,

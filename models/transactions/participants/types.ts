@@ -34,7 +34,7 @@ export const params = {
   ),
   rejectShare: ratio(
     '0%',
-    'Share of the steps that are rejected regardless of the quantity, as with a declined card',
+    'Share of the saga steps that are rejected even if enough is available, as with a declined card',
   ),
   expiresAfter: duration(
     'unlimited',

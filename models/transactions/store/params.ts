@@ -43,7 +43,7 @@ export const params = {
   ),
   backoff: shared.backoff(
     '100ms',
-    'Coordinators resend, and participants request the decision, after one to two of these intervals',
+    'After one to two times this pause, a coordinator resends its message and a participant requests the commit decision',
   ),
   ...logParams,
 } as const;

@@ -23,7 +23,7 @@ const conclusion = {
 };
 
 const operation = record('An operation of the history.', {
-  id: count('Index of its invocation among all invocations of the history, from 0.'),
+  id: count('Index of the operation’s invocation among all invocations of the history, from 0.'),
   process: z.union([z.string(), z.number()]),
   f: text('Name of the operation: read, write, cas, …'),
   key: json('Key of the operation; absent if the history has a single object.').optional(),
@@ -39,13 +39,16 @@ const operation = record('An operation of the history.', {
   ),
   end: number('Position of its completion.')
     .nullable()
-    .describe('Position of its completion; null if it has none.'),
+    .describe('Position of the completion in the history, or null if the operation never completed.'),
   invokedAt: number('Time of the invocation, in ns since the start.'),
-  intendedAt: number('Intended start, where known.').optional(),
+  intendedAt: number('Time at which the operation was scheduled to start, if known.').optional(),
   completedAt: number('Time at which the client received the response or gave up.').optional(),
   error: json('The error, as in the history.').optional(),
   node: text('The node that responded, if known.').optional(),
-  final: z.literal(true).describe('Whether it is a final read, after all other operations.').optional(),
+  final: z
+    .literal(true)
+    .describe('Whether the operation is a final read, which runs after all other operations.')
+    .optional(),
 });
 
 const failure = record('Evidence of a violation.', {
@@ -76,7 +79,7 @@ const historySummary = record('How the lines of the history were interpreted.', 
 
 const ofModel = record('The result of checking single-object operations against a model or a guarantee.', {
   history,
-  model: text('The model of the objects.'),
+  model: text('The data type against which the history was checked, such as register.'),
   guarantee: text('The guarantee that was checked; linearizability if absent.').exactOptional(),
   ...conclusion,
   checked: count('Number of operations that were checked.'),
@@ -84,9 +87,9 @@ const ofModel = record('The result of checking single-object operations against 
   partitions: list(
     'For linearizability: the result for each key.',
     record('The result for a key.', {
-      key: json('Absent where there is only one object.').optional(),
+      key: json('The key. Absent if the history has a single object.').optional(),
       verdict,
-      operations: count('Number of its operations.'),
+      operations: count('Number of operations on the key.'),
       steps: count('Number of steps of the search.'),
     }),
   ).exactOptional(),
@@ -97,7 +100,7 @@ const ofModel = record('The result of checking single-object operations against 
       stuckAt: operation
         .describe('The first operation, in completion order, that cannot be linearized.')
         .exactOptional(),
-      since: count('Position in the history from which the orders are listed.').exactOptional(),
+      since: count('Position in the history at which the orders in `longestPrefixes` start.').exactOptional(),
       longestPrefixes: list(
         'The longest valid orders of the earlier operations, one for each resulting state.',
         record('An order.', {
@@ -133,7 +136,7 @@ const byChecker = z
 
 const ofTransactions = record('Anomalies of transactions, named as in Elle.', {
   history,
-  model: text('list-append or rw-register.'),
+  model: text('The data type of the history: list-append or rw-register.'),
   'valid?': valid,
   'anomaly-types': texts(
     'Anomalies that the requested levels forbid, and reasons for an inconclusive verdict.',

@@ -5,10 +5,10 @@ import { row } from './result.js';
 
 export const theoryResult = record('Output of foretell theory.', {
   theory: text('Name of the theory.'),
-  exact: flag('False for a limit, a bound or an approximation.'),
+  exact: flag('Whether the results are exact. False for a limiting case, a bound or an approximation.'),
   limit: text('The limiting case that the theory describes, if any.').exactOptional(),
-  source: text('Its source in the literature.'),
-  assumes: text('The assumptions under which it holds.'),
+  source: text('The publication that the theory comes from.'),
+  assumes: text('The assumptions of the theory.'),
   warnings: texts('Warnings.'),
   rows: list('The predicted metrics, in the same format as simulated metrics, with runs set to 0.', row),
 });
@@ -30,19 +30,23 @@ const balance = record('Node loads as multiples of each node’s fair share.', {
 
 const node = record('A node.', {
   id,
-  weight: number('Its weight; 1 by default.'),
-  zone: text('Its zone, if it has one.').exactOptional(),
-  keys: count('Number of keys that it owns.'),
-  share: number('Share of all keys that it owns.'),
-  copies: count('Number of keys of which it has a copy.').exactOptional(),
-  space: number('Share of all possible hashes that it owns, where that is known exactly.').exactOptional(),
-  limit: count('Largest number of keys that it accepts.').exactOptional(),
+  weight: number('Weight of the node; 1 by default.'),
+  zone: text('Zone of the node, if it has one.').exactOptional(),
+  keys: count('Number of keys that the node owns.'),
+  share: number('Share of all keys that the node owns.'),
+  copies: count('Number of keys of which the node has a copy.').exactOptional(),
+  space: number('Share of all possible hashes that the node owns, if that is known exactly.').exactOptional(),
+  limit: count('Largest number of keys that the node accepts.').exactOptional(),
 });
 
 const spread = {
-  balance: balance.describe('Keys of each node relative to its fair share.'),
-  space: balance.nullable().describe('The balance of the hash space, or null if it is not known exactly.'),
-  nodes: z.array(node).nullable().describe(tooLong),
+  balance: balance.describe(
+    'Statistics of node load, where load is a node’s number of keys relative to its fair share.',
+  ),
+  space: balance
+    .nullable()
+    .describe('How evenly the hash space is divided among the nodes, or null if it is not known exactly.'),
+  nodes: z.array(node).nullable().describe(`The nodes; ${tooLong}`),
   owners: ids.nullable().describe(`Owner of each key, in the order of the keys; ${tooLong}`),
   replicas: z
     .array(ids)
@@ -80,7 +84,7 @@ const moved = record('The keys that moved as a result of all changes.', {
 
 export const partitionResult = record('Output of foretell partition.', {
   algorithm: text('Name of the algorithm.'),
-  source: text('Its source in the literature.'),
+  source: text('The publication that the algorithm comes from.'),
   settings: z
     .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
     .describe('The settings that the algorithm uses.'),
@@ -89,11 +93,14 @@ export const partitionResult = record('Output of foretell partition.', {
   notes: texts('Warnings.'),
   changes: list('The changes, in their order.', change),
   moved: moved.exactOptional(),
-  shards: record('For shuffle sharding: its shards.', {
+  shards: record('Statistics of the shards. Present only for shuffle sharding.', {
     count: text('Number of different shards.'),
     overlaps: list(
       'Probability that two tenants share this many nodes.',
-      record('An overlap.', { shared: count('Number of shared nodes.'), odds: number('Probability.') }),
+      record('An overlap.', {
+        shared: count('Number of shared nodes.'),
+        odds: number('Probability that two tenants share exactly this number of nodes.'),
+      }),
     ),
   }).exactOptional(),
   ...spread,
@@ -107,18 +114,18 @@ export const partitionResult = record('Output of foretell partition.', {
 });
 
 const modelDescription = record('A model.', {
-  name: text('Its name in scenarios.'),
+  name: text('Name of the model in scenario files.'),
   about: text('A short description.'),
-  source: text('Its source in the literature.'),
-  leavesOut: text('Parts of the source that it does not model.'),
+  source: text('The publications or measurements that the model is based on.'),
+  leavesOut: text('Aspects of the real system or paper that the model leaves out.'),
   operations: z
     .record(z.string(), z.string())
-    .describe('Its operations with their meaning; empty if it accepts any operation.'),
+    .describe('The model’s operations and their meanings; empty if the model accepts any operation.'),
   params: z
     .record(z.string(), z.looseObject({ kind: z.string(), doc: z.string() }))
-    .describe('Its parameters, each with its kind, its default and what it is for.'),
-  roles: texts('Nodes that faults can select: leader, …'),
-  rules: texts('Invariants that its monitor checks in every run.'),
+    .describe('The model’s parameters, each with its type, default and description.'),
+  roles: texts('Node roles that faults can select, such as leader.'),
+  rules: texts('Invariants that the model checks in every run.'),
   measures: z
     .record(
       z.string(),
@@ -129,12 +136,12 @@ const modelDescription = record('A model.', {
         elapsed: z.literal(true).optional(),
       }),
     )
-    .describe('Its measures, by the names that expectations use: max(db.rto) < 5s.'),
+    .describe('The model’s measures, by the names used in expectations such as max(db.rto) < 5s.'),
 });
 
 const programDescription = record('A client library that a call policy can name with like.', {
-  name: text('Its name in scenarios, with the version.'),
-  version: text('Its version.'),
+  name: text('Name of the library in scenario files, including the version.'),
+  version: text('Version of the library.'),
   about: text('A short description.'),
   source: text('What was measured, and when.'),
   leavesOut: text('Behaviour of the library that is not modelled.'),

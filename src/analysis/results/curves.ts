@@ -49,7 +49,7 @@ export const cacheResult = record('Output of foretell cache.', {
   trace: text('The file, or the expression that generates keys.'),
   version: text('Version of foretell.'),
   seed: text('The seed of generated keys, samples and random policies.'),
-  format: text('csv, twitter, oracleGeneral, keys or generated.'),
+  format: text('The trace format: csv, twitter, oracleGeneral, keys or generated.'),
   columns: textOrNull(
     'The columns that were used, in the syntax of --columns. Null for formats without columns.',
   ),

@@ -9,19 +9,19 @@ import { count, digest, flag, list, oneOf, record, type TypeOf, text, textOrNull
 const seen = {
   number: count('Sequence number of the event, starting at 1.'),
   at: count('Time of the event in ns.'),
-  text: text('What happened: delivery of append from db/1 to db/2.'),
+  text: text('Description of the event, such as "delivery of append from db/1 to db/2".'),
 };
 const eventSeen = record('An event.', seen);
 const eventCaused = record('An event and its cause.', {
   ...seen,
   by: eventSeen
     .nullable()
-    .describe('The event that scheduled it; null if it was scheduled before the first event.'),
+    .describe('The event that scheduled this event, or null if this event was scheduled during setup.'),
 });
 
 const eventDifference = record('The first event that differs.', {
   kind: z.literal('event'),
-  number: count('Its number, from 1.'),
+  number: count('Sequence number of the first differing event, starting at 1.'),
   differs: list(
     'What differs. time, kind, node: that property of the event (node also covers its operation or fault). content: the message. effects: the events are equal but their effects differ. end: one run had already ended.',
     z.enum(['time', 'kind', 'node', 'content', 'effects', 'end']),
@@ -43,7 +43,7 @@ const stretchDifference = record('The difference lies between these events, coun
 const recordDifference = record('All events are the same, but the results differ.', {
   kind: z.literal('record'),
   part: text('The part that differs: clients, counters, series, …'),
-  path: text('Path within that part: app.operations[17].output.'),
+  path: text('Path of the differing value within that part, such as app.operations[17].output.'),
   first: text('Value in the first run.'),
   second: text('Value in the other run.'),
 });

@@ -25,9 +25,9 @@ import {
 
 const { seeds: _, ...source } = provenance;
 
-const size = record('Size of a case.', {
-  faults: count('Number of faults in its plan.'),
-  operations: count('Number of operations of its clients.'),
+const size = record('Size of the failing case.', {
+  faults: count('Number of faults in the fault plan.'),
+  operations: count('Number of client operations.'),
   clients: count('Number of clients.'),
   nodes: count('Number of nodes.'),
   duration_s: number('Duration of the run.'),
@@ -35,8 +35,8 @@ const size = record('Size of a case.', {
 
 const minimal = record('The smallest scenario found that still fails in the same way.', {
   seed: text('The seed of the first failure.'),
-  digest: digest('Digest of its run, as printed when its file is run.'),
-  explanation: text('Why it fails.'),
+  digest: digest('Digest of the shrunk run. Running the shrunk scenario file prints the same digest.'),
+  explanation: text('Why the shrunk case fails.'),
   context: text(
     'The circumstances of the failure, such as how stale a read was, which node responded, which nodes were leaders and which faults were active.',
   ),
@@ -45,13 +45,13 @@ const minimal = record('The smallest scenario found that still fails in the same
   tried: count('Number of runs used for shrinking.'),
   finished: flag('Whether shrinking was completed; false if its budget ran out.'),
   faults: texts('The remaining faults, as text.'),
-  replay: text('The command that reproduces it.'),
+  replay: text('The command that reproduces the failure.'),
   files,
 });
 
 const failure = record('All seeds that failed in the same way.', {
   signature: text('Identifies the kind of failure: linearizable(app), invariant(db): one-leader.'),
-  explanation: text('The explanation for the first of these seeds.'),
+  explanation: text('Explanation of the failure in the first run that found it.'),
   seeds: texts('The seeds, in order.'),
   minimal: minimal.nullable().describe('The shrunk case; null if shrinking was turned off.'),
 });
@@ -59,18 +59,21 @@ const failure = record('All seeds that failed in the same way.', {
 const condition = record('A condition that some runs should reach.', {
   group: text('Node group.'),
   condition: text('The condition as the model states it.'),
-  seeds: count('Number of runs that reached it.'),
+  seeds: count('Number of runs that reached the condition.'),
   first: textOrNull('Seed of the first run that reached the condition, or null if none did.'),
   during: list(
-    'The number of runs by the kind of fault that was active when the condition was reached, sorted by kind.',
-    record('A kind.', { kind: text('partition, crash, …'), seeds: count('Number of runs.') }),
+    'For each kind of fault, the number of runs that reached the condition while such a fault was active. Sorted by kind.',
+    record('A kind.', {
+      kind: text('The kind of fault, such as partition or crash.'),
+      seeds: count('Number of runs.'),
+    }),
   ),
 });
 
 const faultKind = record('Statistics on all faults of one kind.', {
-  kind: text('partition, crash, …'),
-  drawn: count('Number of runs with such a fault.'),
-  hit: count('Number of runs in which such a fault affected a node.'),
+  kind: text('The kind of fault, such as partition or crash.'),
+  drawn: count('Number of runs with a fault of this kind.'),
+  hit: count('Number of runs in which a fault of this kind affected a node.'),
   count: count('Number of faults over all runs.'),
   longest_s: number('The longest duration, or the largest jump of a clock; 0 for instantaneous faults.'),
 });
@@ -103,19 +106,19 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
       checked: count('Number of operations or checks on which the verdict is based.'),
     }),
   ),
-  failures: list('Different kinds of failure, in the order in which seeds found them.', failure),
+  failures: list('The distinct kinds of failure, ordered by the first seed that found each.', failure),
   regressions: list(
     'Past failures that were run again first.',
-    record('A past failure.', { file: text('Its scenario file.'), verdict, reasons }),
+    record('A past failure.', { file: text('Scenario file of the past failure.'), verdict, reasons }),
   ),
-  conditions: list('Conditions, sorted by group and name.', condition),
+  conditions: list('The coverage conditions that the models declare, sorted by group and name.', condition),
   required: list(
     'Conditions that at least one run had to reach.',
     record('A condition.', {
       condition: text(
         'The condition as written in the file, such as db: a snapshot is installed during partition.',
       ),
-      seeds: count('Number of runs that reached it.'),
+      seeds: count('Number of runs that reached the condition.'),
     }),
   ),
   faults: list('The injected faults by kind, sorted by name.', faultKind),
@@ -131,7 +134,7 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
   ),
   inconclusive: list(
     'Runs whose verdict is inconclusive.',
-    record('A run.', { seed: text('Its seed.'), why: text('The reason.') }),
+    record('A run.', { seed: text('Seed of the run.'), why: text('The reason.') }),
   ),
   operations: count('Number of operations over all runs.'),
   events: count('Number of events over all runs.'),

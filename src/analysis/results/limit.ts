@@ -18,11 +18,11 @@ import { sizingResult } from './sweep.js';
 
 const resource = record('A resource that can saturate.', {
   group: text('The group that owns the resource.'),
-  resource: text('Its name: threads, cores, connections to db, rate limit, …'),
+  resource: text('Name of the resource, such as threads, cores, connections to db or rate limit.'),
   size: numberOrNull('Capacity per node or key, or null for a plain queue.'),
   isRate: mark('Present if the size is a rate per second.'),
   utilisation: number(
-    'Utilisation at the limit, from 0 to 1. If nodes differ, this is the busiest node. If the load varies, this is the peak.',
+    'Utilisation at the limit, from 0 to 1. If it varies by node or over time, the value is that of the busiest node at peak load.',
   ),
   waitsForFirst: mark(
     'Present if the resource is about as busy as the bottleneck because its work waits for the bottleneck.',
@@ -45,25 +45,27 @@ const overload = record('A load spike and the recovery from it. Metrics cover al
     ...circumstances,
   }),
   after: oneOf(
-    'Whether the system recovers after the peak, based on the expectation recovers, the backlogs and the bounds on other metrics. collapses: at least one run has not recovered after within_s.',
+    'Whether the system recovers after the peak, based on the `recovers` expectation, the backlogs and the bounds on other metrics. collapses: at least one run has not recovered after within_s.',
     ['recovers', 'collapses', 'unknown'],
   ),
   within_s: number(
-    'The shortest checked time within which every run recovers. If there is none, the longest checked time.',
+    'The shortest of the tested recovery deadlines that every run meets. If no deadline is met by every run, this is the longest deadline tested.',
   ),
   why: textOrNull('The evidence, if the system does not recover.'),
   windows: list(
-    'Operations by the time at which they started, as means over the runs.',
+    'Operation rates in time windows, averaged over the runs. An operation belongs to the window in which it started.',
     record('A time window.', {
-      time_s: number('Its start.'),
-      offered_per_s: number('All operations.'),
-      good_per_s: number('Operations that succeeded within the latency bound of the SLO, if it has one.'),
+      time_s: number('Start time of the window.'),
+      offered_per_s: number('Rate of all operations, regardless of outcome.'),
+      good_per_s: number(
+        'Rate of operations that succeeded within the latency bound of the SLO, if it has one.',
+      ),
     }),
   ),
 });
 
 const needs = record('The size required for the highest load in the file, if that load exceeds the limit.', {
-  name: textOrNull('The name of that load under sweep, if it has one.'),
+  name: textOrNull('The name that the highest load has under `sweep`, if any.'),
   load: number('The highest load in the file.'),
   group: text('The node group that contains the bottleneck.'),
   count: numberOrNull('The smallest node count that meets the SLO, or null if no tested count does.'),
@@ -75,7 +77,7 @@ export const limitResult = record('Output of foretell limit. All loads are in th
   kind: z.literal('limit'),
   load: record('The load of all client groups together; null if it cannot be scaled.', {
     unit: oneOf('Operations per second, or the number of closed-loop clients.', ['1/s', 'count']),
-    stated: number('The load in the file.'),
+    stated: number('The load that the scenario file specifies.'),
     held: numberOrNull('The highest sustainable load, or null if none was found.'),
   }).nullable(),
   resources: list(

@@ -48,13 +48,16 @@ export const statistic = {
   metric: text('What was measured.'),
   of: text('Client group, node group or node.'),
   operation: text('The name of an operation, or all.'),
-  quantile: number('The quantile, if the statistic is one.').min(0).max(1).exactOptional(),
+  quantile: number('The quantile level. Present only if the statistic is a quantile.')
+    .min(0)
+    .max(1)
+    .exactOptional(),
 };
 
 export const row = record('One measurement. Its keys are the columns of rows.csv.', {
   ...statistic,
   value: numberOrNull('The measured value, or null if there was nothing to measure.'),
-  unit: text('ms, 1/s, ratio, count, …'),
+  unit: text('The unit, such as ms, 1/s, ratio or count.'),
   ciLow: numberOrNull(
     'Lower end of the 95 % confidence interval over the runs; null with fewer than two runs.',
   ),
@@ -66,28 +69,32 @@ export const row = record('One measurement. Its keys are the columns of rows.csv
     ['exact', 'limit', 'approximation'],
   ).exactOptional(),
   ...circumstances,
-  after_ms: number('For a point of a curve over time: time since the event.').exactOptional(),
-  measured: text('For a measure of a model: its name in the model.').exactOptional(),
-  successful_ms: number(
-    'If the percentile falls on failed or unfinished work, the same percentile of the successful work only.',
+  after_ms: number(
+    'Time since the event from which the curve is measured. Present only if the row is a point of a curve over time.',
   ).exactOptional(),
-  unfinished: count('For a measure of a model: how much work never finished, over all runs.').exactOptional(),
+  measured: text('The name of the measure, if the row is a measure that a model defines.').exactOptional(),
+  successful_ms: number(
+    'The percentile computed over successful work only. Present if the overall percentile falls on failed or unfinished work.',
+  ).exactOptional(),
+  unfinished: count(
+    'The amount of work that never finished, over all runs, if the row is a measure that a model defines.',
+  ).exactOptional(),
 });
 
 const metric = record('The metric that an expectation bounds, over all runs.', {
-  name: text('The expectation without its bound: lag(worker).'),
-  unit: text('ms, 1/s, ratio or count.'),
-  better: oneOf('Which values are better.', ['lower', 'higher']),
-  bound: number('The bound, in that unit.'),
+  name: text('The expectation without its bound, such as lag(worker).'),
+  unit: text('The unit: ms, 1/s, ratio or count.'),
+  better: oneOf('Whether lower or higher values are better.', ['lower', 'higher']),
+  bound: number('The bound of the expectation, in the unit of the metric.'),
   value: numberOrNull('The value, or null if it is missing or infinite.'),
   ciLow: numberOrNull('Lower end of the 95 % confidence interval, or null if no interval can be computed.'),
   ciHigh: numberOrNull('Upper end of the confidence interval.'),
   ...circumstances,
   maximum: flag(
-    'Whether the metric is a worst case, which describes only these runs. The interval then spans the value and the mean of the per-run worst cases.',
+    'Whether the metric is the worst value observed, which more runs could exceed. If so, the interval extends from the mean of each run’s worst value to the overall worst value.',
   ),
   population: count('Number of operations, messages or values from which the metric is computed.'),
-  row: record('Identifies its row in rows.', statistic),
+  row: record('The fields that identify this metric’s entry in `rows`.', statistic),
   chart: text('Name of the chart in the run report that shows the metric.').exactOptional(),
 });
 
@@ -124,21 +131,21 @@ export const steadiness = record('Whether the metrics describe a steady state.',
     ['steady', 'growing', 'too short', 'changing'],
   ),
   text: text('The reason, in one or two sentences; empty if steady.'),
-  needs_s: number('If too short: the length that each run would need.').exactOptional(),
+  needs_s: number('The duration that each run would need, if the runs are too short.').exactOptional(),
 });
 
 const resource = record(
   'A resource that queues or rejects work. Values are totals for the group, over all runs.',
   {
     group: text('The node group or client group that owns the resource.'),
-    resource: text('Its name: threads, connections to db, rate limit, queue, …'),
-    isStation: flag('Whether rows also contains the waiting times of this resource.'),
+    resource: text('Name of the resource, such as threads, connections to db, rate limit or queue.'),
+    isStation: flag('Whether `rows` also contains the waiting times of this resource.'),
     offered_per_s: number('Rate at which work arrived.'),
     completed_per_s: number('Rate at which work completed.'),
     rejected_per_s: number('Rate at which work was rejected, was dropped or expired.'),
     queue: number('Mean queue length.'),
     utilisation: numberOrNull(
-      'Utilisation, from 0 to 1. If nodes or keys differ, this is the busiest one. Null for a plain queue.',
+      'Utilisation, from 0 to 1. If it varies by node or key, the highest value is reported. Null for a queue without servers.',
     ),
   },
 );
@@ -152,12 +159,12 @@ export const result = record('Output of foretell run and foretell replay.', {
   reasons,
   digest: digest('Digest of the events and histories of all runs.'),
   expectations: list('The expectations, in scenario order.', expectation),
-  informational: list('The conditions under observe, in scenario order.', evaluated),
+  informational: list('The results of the conditions listed under `observe`, in scenario order.', evaluated),
   rows: list('Measurements.', row),
   resources: list('The resources that were used, busiest first.', resource).exactOptional(),
   steadiness,
   extended: text(
-    'Present if runs continued noticeably after their duration: how long, and why.',
+    'For how long and why the runs continued past their configured duration. Absent unless they ran noticeably longer.',
   ).exactOptional(),
   faults: list(
     'The faults, in plan order.',
@@ -165,7 +172,7 @@ export const result = record('Output of foretell run and foretell replay.', {
       text: text('The fault as text, such as partition isolate(leader(db)) at 10s for 10s.'),
       affected: number('How many messages, nodes or other items the fault affected. See unit.'),
       unit: text('What was counted: messages dropped, nodes crashed, …'),
-      idleSeeds: texts('Seeds of the runs in which it had no effect.'),
+      idleSeeds: texts('Seeds of the runs in which the fault had no effect.'),
     }),
   ),
   cause: cause.exactOptional(),

@@ -4,7 +4,9 @@ import { flag, list, numberOrNull, record, type TypeOf, text, texts } from './de
 const answer = record('The result of the command.', {
   value: numberOrNull('The value of the metric, in its unit, or null if there is none.'),
   text: text('The value as text, or the reason why there is none.'),
-  verdict: text('For run: pass, fail, inconclusive. For compare: B is lower, … For size: empty.'),
+  verdict: text(
+    'The verdict. It is pass, fail or inconclusive for `run`, a phrase such as "B is lower" for `compare`, and empty for `size`.',
+  ),
 });
 
 const end = record('The result with one number changed.', {
@@ -17,8 +19,8 @@ const end = record('The result with one number changed.', {
 });
 
 const guess = record('A number in the scenario file.', {
-  path: text('Path of the value that contains it.'),
-  label: text('A short name that includes the number: api threads 32.'),
+  path: text('Path of the scenario value that contains the number.'),
+  label: text('A short name that includes the number, such as "api threads 32".'),
   ends: list('The results for the lower and the higher value. A value that is not allowed is omitted.', end),
 });
 
@@ -29,7 +31,7 @@ export const sensitivity = record(
     unit: text('Its unit: ms, 1/s, ratio, count, …'),
     base: answer
       .nullable()
-      .describe('The result with unchanged numbers, or null if the command was interrupted.'),
+      .describe('The baseline result, with no number varied, or null if the command was interrupted.'),
     guesses: list('All numbers that were varied, the most important first.', guess),
     notes: texts('Warnings, such as numbers that were not varied.'),
   },

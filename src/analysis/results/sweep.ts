@@ -50,19 +50,19 @@ const sweepParameter = record('A parameter.', {
 });
 
 const point = record('A point of the grid.', {
-  at: list('Index of its value for each parameter, from 0.', count('An index.')),
+  at: list('For each parameter, the zero-based index of the value used at this point.', count('An index.')),
   verdict,
   reasons,
   digest: digest('Digest of all runs of the point.'),
   seeds: texts('Seeds of the runs that finished.'),
-  lost: list('Crashed runs.', record('A run.', { seed: text('Its seed.'), why: text('The reason.') })),
+  lost: list('Crashed runs.', record('A run.', { seed: text('Seed of the run.'), why: text('The reason.') })),
   expectations,
-  informational: list('The conditions under observe, in scenario order.', evaluated),
-  rows: list('Every measurement, with theory where there is a closed form.', row),
+  informational: list('The results of the conditions listed under `observe`, in scenario order.', evaluated),
+  rows: list('All measurements, each with its theoretical value if a closed form exists.', row),
   steadiness: steadiness.exactOptional(),
   system: system.exactOptional(),
   throughputOverTime: list(
-    'Outcomes over time, if the scenario’s report names throughput-by-variant.',
+    'Operation outcomes over time. Present if the scenario requests the chart throughput-by-variant under `report`.',
     record('One outcome in one time window.', {
       client: text('Client group.'),
       time_s: number('Start of the window.'),
@@ -74,12 +74,12 @@ const point = record('A point of the grid.', {
 
 const fit = record('X(n) = lambda n / (1 + sigma (n - 1) + kappa n (n - 1)).', {
   of: text('Client group.'),
-  parameter: text('Path of the parameter that is n.'),
+  parameter: text('Path of the swept parameter that sets the number of clients, n.'),
   lambda_per_s: number('Throughput of a single client.'),
-  sigma: number('Contention.'),
-  kappa: number('Crosstalk.'),
+  sigma: number('The contention coefficient of the fit.'),
+  kappa: number('The crosstalk (coherency) coefficient of the fit.'),
   rSquared: number('Coefficient of determination, R².'),
-  peak: numberOrNull('The n at which throughput peaks, or null if throughput never falls.'),
+  peak: numberOrNull('The number of clients at which throughput peaks, or null if throughput never falls.'),
   curve: list(
     'The fitted curve.',
     record('A point.', { n: number('Number of clients.'), throughput_per_s: number('Fitted throughput.') }),
@@ -94,13 +94,16 @@ export const sweepResult = record('Output of foretell sweep.', {
   points: list('The points that were run, in grid order. The last parameter varies fastest.', point),
   pointsAll: count('Number of points of the whole grid.'),
   unlisted: record(
-    'Summary of the points that are not listed. Above 10,000 points, points contains only a coarser grid, and the rest is in points.jsonl and rows.csv.',
+    'Summary of the points that are not listed. If the sweep has more than 10,000 points, `points` contains only a coarser grid, and the other points are in points.jsonl and rows.csv.',
     {
       points: count('Number of points that were run, but are not listed.'),
-      runs: count('Number of their runs.'),
-      fail: count('How many of these points fail.'),
-      inconclusive: count('How many are inconclusive.'),
-      failing: list('The first 100 that do not pass.', record('A point.', { at: point.shape.at, reasons })),
+      runs: count('Number of runs of the unlisted points.'),
+      fail: count('Number of unlisted points that fail.'),
+      inconclusive: count('Number of unlisted points that are inconclusive.'),
+      failing: list(
+        'The first 100 unlisted points that do not pass.',
+        record('A point.', { at: point.shape.at, reasons }),
+      ),
     },
   ).exactOptional(),
   verdict,
@@ -120,8 +123,8 @@ export const sweepResult = record('Output of foretell sweep.', {
 });
 
 const side = record('One of the two designs.', {
-  name: text('Its name.'),
-  file: text('Its scenario file.'),
+  name: text('Name of the design.'),
+  file: text('Scenario file of the design.'),
   settings: texts('Settings from the command line: path=value.'),
   verdict,
   reasons: reasons.exactOptional(),
@@ -129,7 +132,7 @@ const side = record('One of the two designs.', {
   borrowed: texts(
     'Expectations that only the other design states. They do not affect this design’s verdict.',
   ).exactOptional(),
-  digest: digest('Digest of all its runs.'),
+  digest: digest('Digest of all runs of the design.'),
   system: system.exactOptional(),
 });
 
@@ -137,11 +140,13 @@ const { missing, at_least_ms, succeeded } = circumstances;
 
 export const comparedRow = record('One measurement of both designs. Its keys are the columns of rows.csv.', {
   ...statistic,
-  unit: text('ms, 1/s, ratio, count, …'),
+  unit: text('The unit, such as ms, 1/s, ratio or count.'),
   a: numberOrNull('Value of the first design.'),
   b: numberOrNull('Value of the second design.'),
-  difference: numberOrNull('b - a.'),
-  ciLow: numberOrNull('Lower end of the 95 % confidence interval of the difference, runs paired by seed.'),
+  difference: numberOrNull('The value of the second design minus the value of the first.'),
+  ciLow: numberOrNull(
+    'Lower end of the 95 % confidence interval of the difference. Runs are paired by seed.',
+  ),
   ciHigh: numberOrNull('Upper end of the confidence interval.'),
   verdict: oneOf('How b compares with a.', ['lower', 'higher', 'no difference shown', 'too few']),
   a_missing: missing,
@@ -151,9 +156,9 @@ export const comparedRow = record('One measurement of both designs. Its keys are
   b_at_least_ms: at_least_ms,
   b_succeeded: succeeded,
   pairs: list(
-    'Values for each seed, for metrics shown in a chart; else empty.',
+    'The values of both designs for each seed. Empty unless the metric is shown in a chart.',
     record('A pair.', {
-      seed: text('Its seed.'),
+      seed: text('Seed of the run.'),
       a: number('Value of the first design.'),
       b: number('Value of the second design.'),
     }),
@@ -173,14 +178,14 @@ export const comparisonResult = record('Output of foretell compare.', {
 
 export const sizingStep = record('A value that was tried.', {
   text: text('The value as written.'),
-  number: number('Its number, in the unit of the parameter.'),
+  number: number('The value as a number, in the unit of the parameter.'),
   verdict: oneOf('Verdict at the stated confidence.', ['pass', 'fail', 'inconclusive']),
   value: numberOrNull('Value of the SLO’s metric, in its unit; null if unknown.'),
-  ciLow: numberOrNull('Lower end of its 95 % confidence interval.'),
+  ciLow: numberOrNull('Lower end of the 95 % confidence interval.'),
   ciHigh: numberOrNull('Upper end of the confidence interval.'),
   confidenceReached: numberOrNull('The highest one-sided confidence at which the verdict holds, 0.5 to 1.'),
   load: numberOrNull(
-    'Offered load of the busiest resource relative to its capacity: above 1 if a backlog grows or work is rejected; null if no resource is limited.',
+    'Offered load of the busiest resource divided by its capacity. It is above 1 if a backlog grows or work is rejected, and null if no resource is limited.',
   ),
   resource: text('Name of the busiest resource, such as api threads.').exactOptional(),
   runs: count('Number of runs.'),
@@ -209,13 +214,17 @@ export const sizingResult = record('Output of foretell size.', {
   unit: text('Unit of the SLO’s metric and bound: ms, ratio, 1/s.'),
   bound: number('The bound of the SLO.'),
   maximum: mark('Present if the metric is the worst value over all runs.'),
-  deciding: text('If there are several bounds, the bound whose values are shown.').exactOptional(),
+  deciding: text(
+    'The bound that the reported values refer to, if the SLO has several bounds.',
+  ).exactOptional(),
   confidence: number('Confidence of each verdict, one-sided.'),
   goal: oneOf('Whether the smallest or the largest value is searched for.', ['smallest', 'largest']),
   answer: sizingStep.nullable().describe('The value found; null if none in the range meets the SLO.'),
   nextCheaper: sizingStep
     .nullable()
-    .describe('The next cheaper value, and why it fails; null if the answer is the cheapest of the range.'),
+    .describe(
+      'The adjacent value that would be cheaper than the answer, and why it fails. Null if the range has no cheaper value.',
+    ),
   steps: list('All values tried, in the order of the search.', sizingStep),
   sensitivity: sensitivity.exactOptional(),
   notes,

@@ -18,7 +18,7 @@ const part = oneOf(
 );
 
 const percentile = (name: string) =>
-  record(`The ${name} of the latency. Failures count as slowest.`, {
+  record(`The ${name} of the latency. Failed requests rank as slower than all successful requests.`, {
     value_ms: numberOrNull('The latency, or null if it is missing.'),
     missing: oneOf('Why there is no value.', ['too few', 'failed']).exactOptional(),
   });
@@ -33,7 +33,10 @@ const metrics = {
   degraded: number('Share of requests that were served by a fallback, here or in a dependency.'),
   errors: list(
     'The errors, most frequent first.',
-    record('An error.', { error: text('Its text.'), count: count('How often it occurred.') }),
+    record('An error.', {
+      error: text('The error message.'),
+      count: count('Number of times that the error occurred.'),
+    }),
   ),
   p50: percentile('median'),
   p99: percentile('99th percentile'),
@@ -49,11 +52,11 @@ const metrics = {
 };
 
 const resource = record('Threads, cores, servers or connections, if their number is limited.', {
-  name: text('Its name in the model, connections, or adaptive limit.'),
+  name: text('Name of the resource: the name that the model uses, "connections" or "adaptive limit".'),
   size: count(
     'Capacity per node, averaged over time for an adaptive limit. It is 0 for a queue that the model manages itself.',
   ),
-  utilisation: number('Mean share in use, 0..1.'),
+  utilisation: number('Mean share of the capacity that is in use, from 0 to 1.'),
   saturation: number('Share of the time in which the resource was fully used, averaged over the nodes.'),
   queue: number('Mean queue length, summed over the nodes.'),
   queueMax: count('The longest queue at one node.'),
@@ -80,12 +83,12 @@ const served = {
   abandoned: number(
     'Share of the processing time spent on requests whose caller gave up before they finished.',
   ),
-  resources: list('Its limited resources.', resource),
+  resources: list('The resources of the node or group that have limited capacity.', resource),
 };
 
 const node = record('A node group that received requests or made calls.', {
   ...served,
-  count: count('Number of its nodes.'),
+  count: count('Number of nodes in the group.'),
   members: list(
     'The individual nodes, if the group has several. Only the 12 in which requests spent the most time are listed.',
     record('A node.', served),
@@ -106,7 +109,7 @@ const path = record('The critical path of some operations: what their clients we
     'The hops, longest first.',
     record('A hop.', {
       hop: text('Description of the hop, such as queue for threads at shop.'),
-      at: text('A node group, or an edge: shop → payments.'),
+      at: text('Where the hop occurs: a node group, or an edge such as shop → payments.'),
       part,
       mean_ms: number('Mean time on the critical path.'),
     }),
@@ -114,9 +117,9 @@ const path = record('The critical path of some operations: what their clients we
 });
 
 const span = record('A span.', {
-  parent: count('Index of its parent; missing for the first.').exactOptional(),
+  parent: count('Index of the parent span; absent for the root span.').exactOptional(),
   kind: oneOf(
-    'A call consists of attempts, an attempt of visits to nodes, and a visit of steps and further calls.',
+    'The kind of span. A call contains attempts, an attempt contains visits to nodes, and a visit contains steps and further calls.',
     ['call', 'attempt', 'visit', 'step'],
   ),
   name: text('Name of the span.'),
@@ -131,12 +134,12 @@ const span = record('A span.', {
     'cancelled',
     'unfinished',
   ]),
-  error: text('Why it failed.').exactOptional(),
+  error: text('Why the span failed.').exactOptional(),
   critical: list(
-    'When the span itself, and none of its children, was on the critical path.',
+    'The intervals in which the span itself, rather than one of its children, was on the critical path.',
     record('A period.', {
       part,
-      start_ms: number('As above.'),
+      start_ms: number('Start time, relative to the start of the operation.'),
       duration_ms: number('Start time, relative to the start of the operation.'),
     }),
   ),
@@ -145,17 +148,19 @@ const span = record('A span.', {
 
 const trace = record('One operation, hop by hop.', {
   client: text('Client group.'),
-  operation: text('Its name.'),
+  operation: text('Name of the operation.'),
   roles: list(
-    'Why the operation was chosen. A median or p99 trace is within 0.8 % of that latency. Failed operations rank as slowest.',
+    'Why the operation was chosen. The latency of a median or p99 trace is within 0.8 % of that percentile. Failed operations rank as slowest.',
     oneOf('A role.', ['median', 'p99', 'slowest', 'first failed']),
   ),
-  start_s: number('When it began.'),
-  spans: list('Parents before their children.', span),
+  start_s: number('Start time of the operation.'),
+  spans: list('The spans of the trace. Each parent is listed before its children.', span),
 });
 
 const event = record('An event.', {
-  time_s: number('Start of the event. The start of a state is accurate to about 1/240 of the run.'),
+  time_s: number(
+    'Start of the event. If the event is a lasting state, such as saturation, its start is accurate to about 1/240 of the run’s duration.',
+  ),
   until_s: number('End of the state, if it ended before the run did.').exactOptional(),
   kind: oneOf(
     'The kind of event. slow: a node processes slowly. full: a resource or pool is saturated. backlog: work queues up at a model’s resource. failing: attempts on an edge fail. failed, degraded, delayed: client operations fail, get a fallback or slow down.',
@@ -191,7 +196,7 @@ export const system = record(
       'Summary sentences: which faults occurred, what saturated or failed first, whether the system recovered, and where time is spent.',
     ),
     timeline: list('The events, in time order.', event),
-    edges: list('The edges, in order of first use.', edge),
+    edges: list('The edges of the call graph (caller and callee pairs), in order of first use.', edge),
     nodes: list('The node groups, in scenario order.', node),
     paths: list('The critical paths, by client group and operation.', path),
     traces: list('Example traces, by client group.', trace),

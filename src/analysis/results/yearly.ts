@@ -2,11 +2,15 @@
 import { flag, list, number, numberOrNull, record, type TypeOf, text } from './definition.js';
 
 const loss = record('Lost operations, expressed as the equivalent minutes of complete outage per year.', {
-  minutes: number('Mean over the runs.'),
-  ciLow: numberOrNull('Lower end of its 95 % confidence interval; null with one run.'),
+  minutes: number('Equivalent minutes of complete outage per year, averaged over the runs.'),
+  ciLow: numberOrNull('Lower end of the 95 % confidence interval; null with one run.'),
   ciHigh: numberOrNull('Upper end of the confidence interval.'),
-  failed_minutes: number('Minutes per year without the operations that succeeded late.'),
-  atLeast: flag('Whether part of the loss lies outside the measured time.'),
+  failed_minutes: number(
+    'Equivalent minutes of outage per year, counting only failed operations and not those that succeeded late.',
+  ),
+  atLeast: flag(
+    'Whether the value is only a lower bound, because part of the loss lies outside the measured time.',
+  ),
 });
 
 export const yearly = record('The yearly cost of the faults whose period (every) is longer than the run.', {
@@ -15,7 +19,9 @@ export const yearly = record('The yearly cost of the faults whose period (every)
     record('A fault.', {
       text: text('The fault as text, such as crash db/1 at 10s for 10s.'),
       perYear: number('Occurrences in 365 days.'),
-      each_s: number('Loss of one occurrence, as seconds of a complete outage.'),
+      each_s: number(
+        'Operations lost each time the fault occurs, expressed as the equivalent seconds of complete outage.',
+      ),
       ...loss.shape,
     }),
   ),

@@ -60,7 +60,7 @@ program
 program
   .command('open')
   .description('edit and run a scenario in the browser, as one HTML file that works offline')
-  .argument('[file]', 'scenario file (default: templates to choose from)')
+  .argument('[file]', 'scenario file (default: show a choice of templates)')
   .option('--set <path=value>', 'override a value before opening; repeatable', several('--set'))
   .option('--out <file>', 'write the page to this HTML file instead of opening it', someText('--out'))
   .action(lazily(async () => (await import('./commands/open.js')).open));
@@ -224,7 +224,7 @@ program
   .addOption(
     new Option(
       '--failed <meaning>',
-      'whether failed operations are ignored (dropped, the default) or count as observations of the state',
+      'whether failed operations are ignored (dropped, the default) or count as evidence of the object’s state, as a failed compare-and-set can',
     ).choices(['dropped', 'observed']),
   )
   .addOption(new Option('--format <format>', 'file format').choices(['auto', 'edn', 'jsonl']).default('auto'))

@@ -73,7 +73,7 @@ export const BACKOFFS: readonly Variant[] = [
   {
     name: 'smooth-jitter',
     about:
-      'Retries at random points of an exponential curve, so that the retry rate has no spikes. Polly and cockatiel call this decorrelated jitter.',
+      'Waits random times that grow exponentially on average, so that the retry rate has no spikes. Polly and cockatiel call this decorrelated jitter.',
     example: 'smooth-jitter(128ms)',
     fit,
     arguments: growing,

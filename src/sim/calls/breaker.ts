@@ -36,7 +36,7 @@ export const BREAKERS: readonly Variant[] = [
   },
   {
     name: 'share',
-    about: `Opens when this share of the calls in a window has failed, provided that the window has at least \`min\` calls. The window covers the number of calls in \`last\` or the time in \`within\`. If \`within\` is set, \`last\` defaults to unlimited. The defaults of \`last\` and \`min\` are adjusted so that \`min\` does not exceed \`last\`. \`min=auto\` requires a full window of \`last\` calls or, with \`within\`, 5 / share calls per second. \`window=rolling\` counts as opossum does, including rejected calls, and \`window=sampled\` as cockatiel does. Both open only when the share is exceeded. The other arguments are the same as for \`failures\`.`,
+    about: `Opens when this share of the calls in a window has failed, provided that the window has at least \`min\` calls. The window covers the number of calls in \`last\` or the time in \`within\`. If \`within\` is set, \`last\` defaults to unlimited. The defaults of \`last\` and \`min\` are adjusted so that \`min\` does not exceed \`last\`. \`min=auto\` requires a full window of \`last\` calls or, with \`within\`, 5 / share calls per second. \`window=rolling\` counts as opossum does, including rejected calls, and \`window=sampled\` as cockatiel does. With either of these windows, the breaker opens only when the share is exceeded. The other arguments are the same as for \`failures\`.`,
     example: 'share(50%, last=20, open=10s)',
     arguments: {
       share: { is: 'ratio', positive: true },

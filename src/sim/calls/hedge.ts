@@ -21,7 +21,7 @@ export const HEDGES: readonly Variant[] = [
   {
     name: 'percentile',
     about:
-      'Sends a hedged request when a call has taken longer than this percentile of recent latencies, so 95% hedges one operation in twenty. `last` is the number of latencies kept, each measured from the first request. Hedging starts once five samples are expected above the percentile: after 100 responses for 95% or 500 for 99%, but at most `last`.',
+      'Sends a hedged request when a call has taken longer than this percentile of recent latencies, so 95% hedges one operation in twenty. `last` is the number of latencies kept, each measured from the first request. Hedging starts when there are enough responses to estimate the percentile: 100 for 95%, 500 for 99%, or `last` if that is smaller.',
     example: 'percentile(95%, last=1000)',
     arguments: {
       quantile: { is: 'ratio', positive: true },

@@ -176,7 +176,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
   reconnect: oneOfMany(
     BACKOFFS,
     'a backoff',
-    'How long a member that refuses connections is skipped. Its requests go to another member without a retry, and fail immediately if no member is left. With `none`, a refused connection is an ordinary failure.',
+    'How long a member that refuses connections is skipped. Requests for that member go to another member without counting as a retry, and fail immediately if no member is left. With `none`, a refused connection is an ordinary failure.',
   ),
   fallback: oneOfMany(
     FALLBACKS,
