@@ -28,13 +28,13 @@ export const overloadParams = {
   shed: choice(
     ['newest', 'by-priority'],
     'newest',
-    'Which request a full queue rejects. With by-priority, a new request displaces the waiting request of lowest priority if its own is higher',
+    'Which request a full queue rejects. With `by-priority`, a new request displaces the lowest-priority waiting request if the new request has a higher priority',
   ),
 };
 
 type Params = ParamsOf<typeof overloadParams>;
 
-/** `undefined` for an ordinary queue. */
+/** Converts the parameters to overload settings. Returns `undefined` for a queue without overload protection. */
 export function overloadOf({ lifoAfter, codelTarget, codelInterval, shed }: Params): Overload | undefined {
   if (lifoAfter === Infinity && codelTarget === Infinity && shed === 'newest') return undefined;
   return {

@@ -20,7 +20,7 @@ export const serviceParams = {
   cores: shared.cores('unlimited', 'Each compute step occupies one core'),
   operations: steps(
     'compute exponential(1ms)',
-    'Steps to run for each request, or a mapping from operations to steps in which the key other matches all remaining operations',
+    'Steps to run for each request, or a mapping from operation names to steps. In a mapping, the key `other` matches all unlisted operations',
   ),
 };
 
@@ -68,7 +68,7 @@ export const serviceResources = ({ threads, queueLimit, cores, discipline, ...re
   waits: { servers: Infinity, queueLimit: 0 },
 });
 
-/** A request holds a thread from its first step to its response, including waits. */
+/** Serves a request, which holds a thread from its first step until its response, including while it waits. */
 export function* serve(request: Request, ctx: Ctx, caller?: Caller): Process {
   const { priorities, operations }: Params = ctx.params;
   const thread = yield* ctx.acquire('threads', urgencyOf(request.f, priorities));

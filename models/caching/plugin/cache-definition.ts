@@ -4,7 +4,7 @@ import type { TypeOf } from '../../../src/analysis/toolkit.js';
 import { list, number, numberOrNull, record, text } from '../../../src/analysis/toolkit.js';
 
 export const cacheOverTime = record(
-  'The first cache of the scenario over time, with its store and its clients.',
+  'Time series for the first cache in the scenario, its backing store and its clients.',
   {
     cache: text('Node group of the cache.'),
     clients: text('The busiest client group.'),
