@@ -120,6 +120,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     );
     expect(shown).toBe(answerOfCommand('saved.yaml'));
     expect(shown).toMatch(/^FAIL/);
+    await page.locator('#notice').getByRole('button', { name: 'Close' }).click();
   });
 
   test('steps go forwards and backwards, through the run and through an operation', async () => {
