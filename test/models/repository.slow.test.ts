@@ -70,7 +70,7 @@ test('with the bug that its page describes, both past and new cases fail', () =>
   expect(back.status).toBe(1);
   rmSync(join(HERE, 'scenarios/regressions'), { recursive: true });
   const found = hunt();
-  expect(found.stdout).toMatch(/to no fault and \d+ operations/);
+  expect(found.stdout).toMatch(/to\s+no\s+fault\s+and\s+\d+\s+operations/);
   expect(found.status).toBe(1);
   const replay = /Replay: foretell (replay \S+)/.exec(found.stdout)![1]!;
   expect(run('node', CLI, ...replay.split(' '), '--no-report').stderr).toContain(

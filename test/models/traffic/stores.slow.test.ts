@@ -13,7 +13,10 @@ const options = (param: string) =>
   oneOf<string>(...models.get('traffic/load-balancer')!.params[param].options);
 const anyParams = fc.record({
   ...Object.fromEntries(
-    ['like', 'balance', 'per', 'connections', 'queue', 'resend'].map((param) => [param, options(param)]),
+    ['like', 'balance', 'balancePer', 'connections', 'queueScope', 'resend'].map((param) => [
+      param,
+      options(param),
+    ]),
   ),
   ...Object.fromEntries(
     ['redispatch', 'retryResets', 'retryTimeouts', 'retryErrors', 'abortOnClose'].map((flag) => [
