@@ -91,7 +91,7 @@ row('queue, 5% info, wrong order', queue(), queueAtom, { infoPercent: 5, swap: t
 row('queue, wrong order', queue(), queueAtom, { operations: 200_000, swap: true });
 
 console.log(
-  `\n${'guarantee, 1,000,000 operations, 50 sessions'.padEnd(48)}       verdict     judged        s`,
+  `\n${'guarantee, 1,000,000 operations, 50 sessions'.padEnd(48)}       verdict    checked        s`,
 );
 const shape = { clients: 50, operations: 1_000_000, infoPercent: 0, staleRead: false };
 const sessions = [

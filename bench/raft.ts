@@ -26,7 +26,7 @@ if (!parsed.ok) throw new Error(`${FILE} has problems`);
 const { scenario } = parsed;
 
 const simulating: number[] = [];
-const informational: number[] = [];
+const checked: number[] = [];
 let events = 0;
 for (let i = 0; i < runs + WARM_UP; i++) {
   const began = performance.now();
@@ -35,11 +35,11 @@ for (let i = 0; i < runs + WARM_UP; i++) {
   summarise(scenario, record, linearizableObject);
   if (i < WARM_UP) continue;
   simulating.push(simulated - began);
-  informational.push(performance.now() - began);
+  checked.push(performance.now() - began);
   events += record.events;
 }
 
 const rate = (ms: readonly number[]) => ((scenario.duration / 1e6 / median(ms)) | 0).toString().padStart(6);
 console.log(`${runs} runs of ${scenario.duration / 1e9} s, ${(events / runs).toFixed(0)} events each`);
 console.log(`simulate           ${rate(simulating)} simulated s/s`);
-console.log(`simulate and judge ${rate(informational)} simulated s/s`);
+console.log(`simulate and check ${rate(checked)} simulated s/s`);

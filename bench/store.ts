@@ -33,5 +33,5 @@ const [{ verdict, observed }, checkS] = timed(() =>
 );
 console.log(`${isolation}, ${kind}: ${verdict}, ${observed}, ${record.events} events`);
 console.log(
-  `run ${runS.toFixed(2)} s, judge ${checkS.toFixed(2)} s: together ${(1 + runS / checkS).toFixed(1)} times the judging`,
+  `run ${runS.toFixed(2)} s, check ${checkS.toFixed(2)} s: together ${(1 + runS / checkS).toFixed(1)} times the check`,
 );

@@ -5,7 +5,6 @@
  * drawn from the second part, in which times are seconds of virtual time and latencies are milliseconds.
  */
 
-import type { Json } from '../../kernel/json.js';
 import { cause } from './cause.js';
 import type { DataTable } from './data-table.js';
 import {
@@ -25,6 +24,7 @@ import {
   texts,
   verdict,
 } from './definition.js';
+import type { MessageRow, OperationRow, OutageRow } from './detail-rows.js';
 import { sensitivity } from './sensitivity.js';
 import { system } from './system.js';
 import { yearly } from './yearly.js';
@@ -182,6 +182,7 @@ export const result = record('Output of foretell run and foretell replay.', {
   files,
 });
 
+export type { MessageRow, OperationRow, OutageRow };
 export type Result = TypeOf<typeof result>;
 export type Row = TypeOf<typeof row>;
 export type ExpectationResult = Result['expectations'][number];
@@ -364,44 +365,4 @@ export interface Failure {
   readonly steps?: readonly { readonly time_s: number; readonly text: string }[];
   /** The command that reproduces the failure. */
   readonly replay: string;
-}
-
-export interface OutageRow {
-  readonly client: string;
-  readonly operation: string;
-  readonly from_s: number;
-  readonly to_s: number;
-}
-
-export interface OperationRow {
-  readonly id: number;
-  readonly client: string;
-  readonly process: number;
-  readonly operation: string;
-  readonly key: Json;
-  readonly input: Json;
-  readonly output: Json;
-  readonly outcome: 'ok' | 'fail' | 'info';
-  /** Whether the operation ended as `fail` because of a regular negative response, such as a failed compare-and-set. */
-  readonly no?: true;
-  readonly from_s: number;
-  readonly to_s: number;
-  readonly latency_ms: number | null;
-  readonly node: string | null;
-  readonly error: string | null;
-  /** Whether the operation belongs to the smallest set of operations that shows the failure. */
-  readonly failing: boolean;
-}
-
-export interface MessageRow {
-  readonly from: string;
-  readonly to: string;
-  readonly kind: string;
-  /** The message's kind and first fields, such as `append: term 3, prev 12`, `write "x" 4` or `ok 4`. */
-  readonly says?: string;
-  readonly sent_s: number;
-  /** When the message arrived, or `null` if it never did. */
-  readonly received_s: number | null;
-  /** `delivered`, or the reason why the message was not delivered: `partition`, `loss`, `down` or `corrupt`. */
-  readonly fate: string;
 }

@@ -80,7 +80,7 @@ test('delays and reasons for leaving are recorded by class', () => {
   const jobs: Job[] = [
     { at: 0, work: 100, class: 'read' },
     { at: 10, work: 20, class: 'write' }, // waits 90
-    { at: 20, work: 20, patience: 30, class: 'read' },
+    { at: 20, work: 20, queueTimeout: 30, class: 'read' },
     { at: 30, work: 20, cancel: 5 },
     { at: 40, work: 20 }, // finds two waiting
     { at: 45, work: 20 }, // full
@@ -178,7 +178,7 @@ describe('merging', () => {
     fc.record({
       at: fc.nat(400),
       work: fc.nat(60),
-      patience: fc.nat(40),
+      queueTimeout: fc.nat(40),
       class: fc.constantFrom('read', 'write'),
     }),
     { minLength: 1, maxLength: 12 },

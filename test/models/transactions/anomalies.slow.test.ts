@@ -12,7 +12,7 @@ const rows = [...guide.matchAll(/^\| `(\S+)` ((?:\| [✓–] )+)\|$/gm)].map(
 );
 
 function verdicts(file: string, isolation: string, count = 1, replicas = 1) {
-  const text = textOf(file).replace(/^expect:\n.*\njudge:/m, 'expect:');
+  const text = textOf(file).replace(/^expect:\n.*\nobserve:/m, 'expect:');
   return evaluated(text, {
     'nodes.db.count': `${count}`,
     'nodes.db.params': JSON.stringify({ isolation, replicas }),
