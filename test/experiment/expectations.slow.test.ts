@@ -144,7 +144,9 @@ describe('the explanation of a failure', () => {
   test('of a session guarantee names the responses and shows their times', () => {
     const detail = failure(raft({ params: 'reads: stale', route: 'random' }));
     expect(detail.failure!.title).toMatch(/^read-your-writes\(app\)/);
-    expect(detail.failure!.explanation).toMatch(/ completed by db\/\d at .* misses a write of its own session/);
+    expect(detail.failure!.explanation).toMatch(
+      / completed by db\/\d at .* misses a write of its own session/,
+    );
     expect(detail.failure!.operations).not.toEqual([]);
     expect(detail.window!.messages).not.toEqual([]);
   });
