@@ -80,7 +80,7 @@ export const leaderless: Model<Leaderless> = {
     handed: (state, { name, serial }, ctx) => onHanded(state, name, serial, ctx),
     tree: onTree,
     leaves: onLeaves,
-    patience: (state, { id, phase }, ctx) => onTimeoutExpired(state, id, phase, ctx),
+    'replica-timeout': (state, { id, phase }, ctx) => onTimeoutExpired(state, id, phase, ctx),
     timeout: (state, { id }, ctx) => onTimeout(state, id, ctx),
     handoff: (state, _message, ctx) => onHandoff(state, ctx),
     exchange: (state, _message, ctx) => onExchange(state, ctx),

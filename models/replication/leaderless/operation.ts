@@ -7,7 +7,7 @@ import { liveValues, winningValue } from './versions.js';
 export function enter(operation: Operation, phase: Phase, ctx: Ctx): void {
   operation.phase = phase;
   operation.asked = [];
-  ctx.after(ctx.params.replicaTimeout, { kind: 'patience', id: operation.id, phase });
+  ctx.after(ctx.params.replicaTimeout, { kind: 'replica-timeout', id: operation.id, phase });
 }
 
 export function sendToNodes(operation: Operation, nodes: readonly NodeId[], ctx: Ctx): void {

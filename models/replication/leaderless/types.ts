@@ -72,7 +72,7 @@ export type LeaderlessMessage =
   | { readonly kind: 'depart'; readonly to: NodeId; readonly message: LeaderlessMessage }
   | Synced
   /** To the node itself: timers. */
-  | { readonly kind: 'patience'; readonly id: number; readonly phase: Phase }
+  | { readonly kind: 'replica-timeout'; readonly id: number; readonly phase: Phase }
   | { readonly kind: 'timeout'; readonly id: number }
   | { readonly kind: 'handoff' }
   | { readonly kind: 'exchange' }
