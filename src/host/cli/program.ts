@@ -6,21 +6,18 @@
 import { Command, Option } from 'commander';
 import { TIME_UNITS } from '../../analysis/history/times.js';
 import { version } from '../files/version.js';
+import { milliseconds, nanoseconds, range, several, shard, someText, wholeNumber } from './option-values.js';
 import {
-  milliseconds,
-  nanoseconds,
-  range,
-  several,
-  shard,
-  share,
-  someText,
-  wholeNumber,
-} from './option-values.js';
+  common,
+  JOBS_MAX,
+  junit,
+  precisionOption,
+  runs,
+  searches,
+  sensitivity,
+  untilCi,
+} from './shared-options.js';
 
-/** Maximum number of threads; more would only use memory. */
-const JOBS_MAX = 256;
-/** Maximum number of runs. Scenario files have the same limit. */
-const RUNS_MAX = 1_000_000;
 const SEEDS_MAX = 1_000_000_000;
 
 export const program = new Command('foretell')
@@ -36,7 +33,7 @@ export const program = new Command('foretell')
   )
   .exitOverride();
 
-runs('run')
+runs(program.command('run'))
   .description('run scenario files, print verdicts and metrics, and write a report')
   .argument('<file...>', 'scenario files')
   .option(
@@ -65,7 +62,7 @@ program
   .option('--out <file>', 'write the page to this HTML file instead of opening it', someText('--out'))
   .action(lazily(async () => (await import('./commands/open.js')).open));
 
-runs('sweep')
+runs(program.command('sweep'))
   .description('run a scenario at every point of a grid of values')
   .argument('<file>', 'scenario file')
   .option(
@@ -77,7 +74,7 @@ runs('sweep')
   .option('--resume', 'continue an interrupted sweep')
   .action(lazily(async () => (await import('./commands/sweep.js')).sweep));
 
-runs('compare')
+runs(program.command('compare'))
   .description('run two designs with the same seeds, and show how they differ')
   .argument('<a>', 'scenario file')
   .argument('[b]', 'scenario file of the second design (default: the first file, changed by --set)')
@@ -86,7 +83,7 @@ runs('compare')
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/compare.js')).compare));
 
-searches('size', precisionOption(' (default: 1%; integers are exact)'))
+searches(program.command('size'), precisionOption(' (default: 1%; integers are exact)'))
   .description('find the smallest or the largest value that meets an SLO')
   .argument('<file>', 'scenario file')
   .requiredOption('--vary <path>', 'the value to vary, such as nodes.db.count or nodes.db.count=1..9')
@@ -98,7 +95,7 @@ searches('size', precisionOption(' (default: 1%; integers are exact)'))
   .addOption(sensitivity())
   .action(lazily(async () => (await import('./commands/size.js')).size));
 
-searches('limit', precisionOption().default(0.03, '3%'))
+searches(program.command('limit'), precisionOption().default(0.03, '3%'))
   .description('find the maximum sustainable load, the bottleneck, and the behaviour under overload')
   .argument('<file>', 'scenario file')
   .option('--vary <path>', 'vary this value instead of the load, such as nodes.api.count')
@@ -109,7 +106,7 @@ searches('limit', precisionOption().default(0.03, '3%'))
   )
   .action(lazily(async () => (await import('./commands/limit.js')).limit));
 
-common('hunt')
+common(program.command('hunt'))
   .description('search for failures in many runs with random faults, and shrink the failing case')
   .argument('<file...>', 'scenario files')
   .option('--seed <seed>', 'first seed (default: the file’s seed)', someText('--seed'))
@@ -144,7 +141,7 @@ common('hunt')
   )
   .action(lazily(async () => (await import('./commands/hunt.js')).hunt));
 
-common('replay')
+common(program.command('replay'))
   .description('rerun a failure that a hunt has found')
   .argument('<failure>', 'the hunt’s result folder, such as out/raft/latest, or its minimal.yaml')
   .option('--seed <seed>', 'seed (default: the file’s seed)', someText('--seed'))
@@ -315,86 +312,4 @@ function lazily<A extends unknown[]>(load: () => Promise<(...args: A) => unknown
     const code = await (await load())(...args);
     if (typeof code === 'number') process.exitCode = code;
   };
-}
-
-function precisionOption(remark = ''): Option {
-  return share('--precision <share>', `relative precision of the value found${remark}`, 0, 1);
-}
-
-/** A command that searches for a value, with the common options. */
-function searches(name: string, precision: Option): Command {
-  return runs(name)
-    .addOption(
-      new Option(
-        '--goal <goal>',
-        'whether to find the smallest or the largest value (default: inferred from the results at both ends of the range)',
-      ).choices(['smallest', 'largest']),
-    )
-    .addOption(
-      share('--confidence <share>', 'one-sided confidence level of verdicts', 0.5, 1).default(0.95, '95%'),
-    )
-    .addOption(precision)
-    .option('--set <path=value>', 'override a value in every run; repeatable', several('--set'))
-    .option(
-      '--surviving <fault>',
-      'keep this fault active throughout every run, such as "crash(api/1)"; repeatable',
-      several('--surviving'),
-    );
-}
-
-/** A command that runs scenarios and reports metrics, with the common options. */
-function runs(name: string): Command {
-  return common(name)
-    .option('--seed <seed>', 'first seed (default: the file’s seed)', someText('--seed'))
-    .option(
-      '--runs <n>',
-      'number of runs, one per seed (default: the file’s runs)',
-      wholeNumber('--runs', 1, RUNS_MAX),
-    )
-    .option('--png', 'also write the charts as PNG');
-}
-
-/** A command that runs scenarios, with the common options. */
-function common(name: string): Command {
-  return program
-    .command(name)
-    .option(
-      '--jobs <n>',
-      'number of parallel runs; does not affect the result (default: one per core, or 1 for fewer than 4 runs)',
-      wholeNumber('--jobs', 1, JOBS_MAX),
-    )
-    .option(
-      '--on <address>',
-      'send the runs to workers through this job queue, such as redis://host:6379; see foretell worker',
-      someText('--on'),
-    )
-    .option('--json', 'print the result as one JSON object per file')
-    .option('--out <folder>', 'folder for results', 'out')
-    .option('--no-report', 'skip the report; write only the result and the history')
-    .addOption(
-      new Option(
-        '--queue <kind>',
-        'implementation of the simulator’s event queue; does not affect the result',
-      )
-        .choices(['fast', 'heap'])
-        .default('fast'),
-    )
-    .option('--shuffle-ties', 'run simultaneous events in a random order that depends on the seed');
-}
-
-function sensitivity(): Option {
-  return new Option(
-    '--sensitivity',
-    'vary each number in the file by 20% (or over its range under sweep or hunt), and report the three with the largest effect',
-  );
-}
-
-function junit(): Option {
-  return new Option('--junit <file>', 'also write the results as JUnit XML, for CI systems');
-}
-
-function untilCi(): Option {
-  const description =
-    'add runs until the 95% confidence interval of every mean latency is within this share of the mean, such as 1%; --runs then sets the maximum (default: 1000)';
-  return share('--until-ci <share>', description, 0, 1);
 }

@@ -1,0 +1,89 @@
+/** The options that several commands share. */
+import { type Command, Option } from 'commander';
+import { several, share, someText, wholeNumber } from './option-values.js';
+
+/** Maximum number of threads; more would only use memory. */
+export const JOBS_MAX = 256;
+/** Maximum number of runs. Scenario files have the same limit. */
+const RUNS_MAX = 1_000_000;
+
+export function precisionOption(remark = ''): Option {
+  return share('--precision <share>', `relative precision of the value found${remark}`, 0, 1);
+}
+
+/** Adds the options of a command that searches for a value. */
+export function searches(command: Command, precision: Option): Command {
+  return runs(command)
+    .addOption(
+      new Option(
+        '--goal <goal>',
+        'whether to find the smallest or the largest value (default: inferred from the results at both ends of the range)',
+      ).choices(['smallest', 'largest']),
+    )
+    .addOption(
+      share('--confidence <share>', 'one-sided confidence level of verdicts', 0.5, 1).default(0.95, '95%'),
+    )
+    .addOption(precision)
+    .option('--set <path=value>', 'override a value in every run; repeatable', several('--set'))
+    .option(
+      '--surviving <fault>',
+      'keep this fault active throughout every run, such as "crash(api/1)"; repeatable',
+      several('--surviving'),
+    );
+}
+
+/** Adds the options of a command that runs scenarios and reports metrics. */
+export function runs(command: Command): Command {
+  return common(command)
+    .option('--seed <seed>', 'first seed (default: the file’s seed)', someText('--seed'))
+    .option(
+      '--runs <n>',
+      'number of runs, one per seed (default: the file’s runs)',
+      wholeNumber('--runs', 1, RUNS_MAX),
+    )
+    .option('--png', 'also write the charts as PNG');
+}
+
+/** Adds the options of every command that runs scenarios. */
+export function common(command: Command): Command {
+  return command
+    .option(
+      '--jobs <n>',
+      'number of parallel runs; does not affect the result (default: one per core, or 1 for fewer than 4 runs)',
+      wholeNumber('--jobs', 1, JOBS_MAX),
+    )
+    .option(
+      '--on <address>',
+      'send the runs to workers through this job queue, such as redis://host:6379; see foretell worker',
+      someText('--on'),
+    )
+    .option('--json', 'print the result as one JSON object per file')
+    .option('--out <folder>', 'folder for results', 'out')
+    .option('--no-report', 'skip the report; write only the result and the history')
+    .addOption(
+      new Option(
+        '--queue <kind>',
+        'implementation of the simulator’s event queue; does not affect the result',
+      )
+        .choices(['fast', 'heap'])
+        .default('fast'),
+    )
+    .option('--shuffle-ties', 'run simultaneous events in a random order that depends on the seed');
+}
+
+export function sensitivity(): Option {
+  return new Option(
+    '--sensitivity',
+    'vary each number in the file by 20% (or over its range under sweep or hunt), and report the three with the largest effect',
+  );
+}
+
+export function junit(): Option {
+  return new Option('--junit <file>', 'also write the results as JUnit XML, for CI systems');
+}
+
+export function untilCi(): Option {
+  const description =
+    'add runs until the 95% confidence interval of every mean latency is within this share of the mean, such as 1%; --runs then sets the maximum (default: 1000)';
+  return share('--until-ci <share>', description, 0, 1);
+}
