@@ -1,8 +1,8 @@
 /**
- * Foretell's public API, exported by hand: what a program may use that runs scenarios or judges histories.
+ * The public API for programs that run scenarios or check histories.
  *
- * Models are written against `foretell/model`; `foretell/partitioning` and `foretell/theory` are libraries of their own.
- * Everything not listed here may change without notice.
+ * Models use `foretell/model` instead. `foretell/partitioning` and `foretell/theory` are separate libraries.
+ * Anything that these entry points do not export may change without notice.
  */
 
 export { builtinFamilies, builtinModels } from '../models/index.js';

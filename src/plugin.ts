@@ -1,11 +1,11 @@
 /**
- * The API for families and words, published as `foretell/plugin`. It is unstable: a minor version may change it.
+ * The API for custom families and keywords, published as `foretell/plugin`. It is unstable: a minor version may change it.
  *
  *     import { defineFamily } from 'foretell/plugin';
  *
  *     export const locks = defineFamily({ name: 'locks', models: [lease], expectations: [exclusive] });
  *
- * Parts for charts are in `foretell/plugin/charts`, and parts for checkers and metrics in `foretell/plugin/analysis`.
+ * Chart helpers are in `foretell/plugin/charts`. Helpers for checkers and metrics are in `foretell/plugin/analysis`.
  */
 
 export { type Evaluation, evaluation, nothingChecked } from './analysis/check/evaluation.js';

@@ -2,7 +2,7 @@
 
 export type Field = string | number | boolean | null | undefined;
 
-/** One line per row, with these columns. */
+/** Creates a function that formats rows as CSV with these columns. */
 export const csvOf =
   <Row extends object>(columns: readonly (keyof Row & string)[]) =>
   (rows: readonly Row[]): string =>

@@ -1,7 +1,7 @@
 /**
  * The record of one run: histories, series, counters, faults and violated rules, as plain data.
  *
- * Instants in ns.
+ * Times are in ns.
  */
 
 import type { Json } from '../kernel/json.js';
@@ -66,8 +66,7 @@ export interface FaultRecord {
   /** When the last message that the fault delayed arrived. Defaults to the end of the fault. */
   readonly settledAt?: Instant;
   /**
-   * When the disk syncs that were in progress at the end of the fault were due to complete. Slow syncs outlast the
-   * fault.
+   * When the last disk sync that the fault slowed down was due to complete. This may be after the end of the fault.
    */
   readonly syncedAt?: Instant;
   /** Names of the nodes that the fault affected. */
@@ -77,11 +76,11 @@ export interface FaultRecord {
   readonly unit: string;
   /** Why the fault affected nothing, if known. */
   readonly whyIdle?: string;
-  /** When a request of the administrator was carried out. */
+  /** For a `request` fault, the time at which the administrative request was carried out. */
   readonly doneAt?: Instant;
   /** Whether the run ended before the fault began. */
   readonly notReached?: true;
-  /** Set once runs without this fault have shown that it did not cause the failure. Explanations must not blame it. */
+  /** Set if a rerun without this fault showed that it did not cause the failure. Explanations must then not blame it. */
   readonly incidental?: true;
   /** Effects that remain after the fault has ended. */
   readonly left?: Leftovers;
@@ -95,11 +94,11 @@ export interface Leftovers {
   readonly records?: readonly { readonly node: string; readonly lost: number }[];
 }
 
-/** Whether a fault took place but affected nothing, so that the run tested less than planned. */
+/** Whether a fault was injected but affected nothing, which means that the run tested less than intended. */
 export const isIdle = ({ affected, notReached }: FaultRecord): boolean =>
   affected === 0 && notReached !== true;
 
-/** A node's series has this value from this instant on. */
+/** A point in a node's time series. The value applies from this time until the next point. */
 export interface SeriesPoint {
   readonly node: string;
   readonly series: string;
@@ -118,7 +117,7 @@ export interface MeasureRecord extends Sample {
   readonly windows?: readonly { count: number; sum: number }[];
   /** The mean according to a closed form. */
   readonly theory?: number;
-  /** For a point of a curve over time: the time since the event, in ns. */
+  /** The time since a reference event, in ns, for a measure that is plotted against that time. */
   readonly after?: Duration;
 }
 
@@ -142,8 +141,7 @@ export interface ContentsRecord {
   readonly members: readonly {
     readonly node: string;
     /**
-     * Hashes of the member's contents, each valid from its sample on. `undefined` means that it was down or had no
-     * replica.
+     * Hashes of the member's contents over time. A digest is `undefined` while the member is down or holds no replica.
      */
     readonly series: readonly { readonly at: Instant; readonly digest: string | undefined }[];
     /** The reason why the member may lag behind at the end of the run. */

@@ -54,8 +54,8 @@ export interface Disk<M extends Message> {
   log(name: string): readonly unknown[];
   /**
    * Makes all earlier writes durable, then delivers `done` to this node. Syncs count towards the utilisation of the
-   * resource `disk`, unless `isGroupCommit` is set. A group commit covers all waiting writes, so a busy disk does not
-   * limit the write rate.
+   * resource `disk`. Set `isGroupCommit` to exclude them: one group commit covers all waiting writes, so the disk is
+   * not a bottleneck even when it is always busy.
    */
   sync(done: M, isGroupCommit?: boolean): void;
 }
@@ -96,13 +96,13 @@ export interface Context<T extends ModelTypes> {
    * partitions, send a `Ping`.
    */
   connect(peer: NodeId): void;
-  /** Another member, chosen uniformly at random; this node if there is no other. */
+  /** Returns another member of the group, chosen uniformly at random. Returns this node if it is the only member. */
   randomPeer(): NodeId;
 
   /**
-   * Responds that the operation took effect, with this result. `token` is for stores that track what a session has
-   * seen: the session sends it with its next request to any node of this group. A token is a number or a list of
-   * numbers. Tokens are compared lexicographically, and a larger token is more recent.
+   * Responds that the operation took effect, with this result. `token` is an optional session token, such as a log
+   * position, that the client includes in its next request to this group. It is a number or a list of numbers. Tokens
+   * are compared lexicographically, and a larger token is more recent.
    */
   ok(request: Request, value: Json, token?: Json): void;
   /** Responds with a fallback, such as a default or a stale value. The request counts as successful but degraded. */
@@ -184,7 +184,7 @@ export interface Context<T extends ModelTypes> {
 
   /** The node's wall clock, which may have an offset, drift and jump. */
   wallClock(): Instant;
-  /** The node's monotonic clock, which may drift but never jumps. Starts from 0 with each incarnation. */
+  /** The node's monotonic clock, which may drift but never jumps. It starts from 0 after each restart. */
   monotonicClock(): Duration;
   /** Returns a uniform random number in [0, 1) from this node's random stream. */
   random(): number;
@@ -259,7 +259,7 @@ export interface Context<T extends ModelTypes> {
   acquire(resource: ResourcesOf<T>, options?: WorkOptions): Process<Ticket | undefined>;
 }
 
-// The type of `ctx.params` is defined here because it refers to `Context`: steps run with a `ctx`.
+// The type of `ctx.params` is defined in this file because parameters of the kind `steps` refer to `Context`.
 
 /** The parameters as the model sees them. */
 export type ParamsIn<T extends ModelTypes> = IfAny<T, Unknown, ParamsOf<T['params']>>;
@@ -290,7 +290,7 @@ interface ValueOfKind {
 /** The values of all parameters as the model sees them. */
 export type ParamsOf<S extends ParamsSpec> = { readonly [K in keyof S]: ParamValue<S[K]> };
 
-/** The parameters as data, before a run: delays and groups of nodes are not resolved yet. */
+/** The parameter values before a run starts. Delays and node groups are not resolved yet, so their type is `unknown`. */
 export type SettingsOf<S extends ParamsSpec> = {
   readonly [K in keyof S]: ParamValue<S[K]> extends number | string | boolean ? ParamValue<S[K]> : unknown;
 };

@@ -53,7 +53,7 @@ export const enqueues = defineTrait<true>('enqueues');
 
 /** Family-specific data in a request or a reply. `ctx.forward`, `ctx.relay` and `ctx.respond` pass it on. */
 export interface Meta {
-  /** If this request replays an earlier request, the `operationSeed` of that request. No call policy removes it. */
+  /** The `operationSeed` of the original request, if this request replays one. It is kept under every call policy. */
   readonly operationSeed?: number;
   readonly [slot: string]: unknown;
 }

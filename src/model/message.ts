@@ -39,13 +39,13 @@ export interface Request extends Message, RequestSpec {
   readonly kind: 'request';
   /** The node that sent the request and receives the reply. */
   readonly from: NodeId;
-  /** Id of this attempt, unique in the run; repeated in the reply. */
+  /** The id of this attempt, which is unique in the run. The reply carries the same id. */
   readonly id: number;
   /** Session of the operation. A session has one outstanding operation at a time. */
   readonly session: number;
-  /** Number of the operation in its session, from 1; the same in every attempt. */
+  /** The 1-based number of the operation within its session. All attempts of an operation have the same number. */
   readonly sequence: number;
-  /** Seed of `ctx.draw`, the same in every attempt. */
+  /** The seed that `ctx.draw` uses. All attempts of an operation have the same seed. */
   readonly operationSeed: number;
   /** The session's tokens by node group; see `ctx.token`. */
   readonly tokens?: Readonly<Record<string, Json>> | undefined;
@@ -62,11 +62,11 @@ export interface Request extends Message, RequestSpec {
   readonly left?: Duration | undefined;
   /** The deadline, by the receiver's clock. */
   readonly until?: Instant | undefined;
-  /** When the sender may cancel this request; see `Cancel`. Absent if it is never cancelled. */
+  /** The event on which the sender cancels this request (see `Cancel`). Absent if the sender never cancels it. */
   readonly revocable?: 'on-answer' | 'on-start' | undefined;
   /** Set if the sender used no idempotency key, so a proxy has no key to pass on. */
   readonly keyless?: true | undefined;
-  /** Set if the network duplicates this request. Rejecting one copy then does not prove that it had no effect. */
+  /** Set if the network duplicated this request. If one copy is rejected, the other may still take effect. */
   readonly twice?: true | undefined;
 }
 

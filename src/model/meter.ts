@@ -1,5 +1,5 @@
 /**
- * Meters: how a model reports a resource that it implements itself, such as a rate limit, a lock or the queue of a broker.
+ * A model uses a meter to report on a resource that it implements itself, such as a rate limit, a lock or a broker queue.
  *
  * Bottleneck analysis and backlog detection treat a metered resource like those in `Model.resources`. A meter only
  * records: it schedules no events and does not affect the simulation.
@@ -9,7 +9,7 @@ import type { Duration } from '../kernel/time.js';
 export interface MeterSpec {
   /** The name of the resource. Results prefix it with the node group, as in `gateway rate limit`. */
   readonly name: string;
-  /** Units per node, such as connection slots, or per key with {@link Meter.held}. Omit it for a plain queue. */
+  /** The number of units, such as connection slots, per node. With {@link Meter.held} it is per key. Omit it for a queue. */
   readonly capacity?: number;
   /** For a rate limit, instead of `capacity`: the allowed completions per second for each key. */
   readonly rate?: number;
@@ -23,7 +23,7 @@ export interface Meter {
   completed(count?: number, key?: string | number): void;
   /** Records work that was rejected, dropped or expired. */
   rejected(count?: number): void;
-  /** Sets the current queue length at this node. Exclude work that has no consumer or is not due yet. */
+  /** Sets the current queue length at this node. Do not count work that has no consumer or is scheduled for later. */
   queued(length: number): void;
   /** Sets how many units are in use at this node now. */
   inUse(units: number): void;

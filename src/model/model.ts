@@ -71,7 +71,7 @@ export interface Resource {
    * model contention for locks or caches. It is called whenever the number of jobs in service changes.
    */
   readonly pace?: (inService: number) => number;
-  /** Whether its jobs are reported as waiting instead of in service; see {@link OWN_QUEUE}. */
+  /** Whether jobs in this resource are reported as waiting instead of in service. See {@link OWN_QUEUE}. */
   readonly isQueue?: boolean;
 }
 
@@ -79,8 +79,8 @@ export interface Resource {
 export const OWN_QUEUE: Resource = { servers: Infinity, queueLimit: 0, isQueue: true };
 
 /**
- * Maps the parameters of a model to the terms of queueing theory, so that results can be compared with formulas. The
- * model is a `station` (its first resource), a `source` of arrivals, or a `front` node that distributes requests.
+ * Maps the parameters of a model to queueing theory, so that results can be compared with formulas. A `station` serves
+ * jobs at its first resource, a `source` generates arrivals, and a `front` distributes requests to other nodes.
  * `plain` returns whether the remaining parameters meet the assumptions of the theory.
  */
 export type Queue<P extends ParamsSpec = ParamsSpec> =
@@ -149,10 +149,10 @@ export type FaultKind =
   | 'message-lost'
   | 'message-duplicated'
   | 'message-reordered'
-  /** Delivered with altered content. With a checksum, which is the default of links, such a message counts as lost. */
+  /** A message is delivered with corrupted content. Links have checksums by default, which turn corruption into loss. */
   | 'message-altered'
   | 'clock-jump'
-  /** Synced records are gone at the next restart. */
+  /** Records that were synced to disk are missing after the next restart. */
   | 'record-lost';
 
 /** The assumptions on which a protocol's guarantees depend. Hunts generate no faults that violate them. */
@@ -212,9 +212,9 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
    */
   readonly appliesWhen?: AppliesWhen<NoInfer<P>>;
   /**
-   * Checks constraints that the parameter kinds cannot express. Returns a problem, or `false`, for each constraint. A
-   * problem with `causes` means that those parameters leave `param` without effect. If an experiment varies one of
-   * them, `param` is reset to its default and no error is reported.
+   * Checks constraints between parameters. Returns one entry per constraint: a problem, or `false` if it is met. A
+   * problem may list `causes`, the parameters that leave `param` without effect. If an experiment varies one of those
+   * parameters, `param` is reset to its default and no error is reported.
    */
   readonly checkParams?: (
     params: ParamsOf<P>,
@@ -245,7 +245,7 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly queue?: Queue<P>;
   /** Creates the state when a node starts or restarts. `durable` is what it last persisted, if anything. */
   readonly init: (durable: unknown, ctx: Context<T>) => T['state'];
-  /** One handler per message kind; a missing one is a compile error. */
+  /** One handler for each message kind. A missing handler is a compile error. */
   readonly on: {
     readonly [K in MessagesOf<T>['kind']]: Handler<T, Extract<MessagesOf<T>, { readonly kind: K }>>;
   };
@@ -258,7 +258,7 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly selectors?: Readonly<
     Record<string, (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[]>
   >;
-  /** The router that clients start with; without it, clients cannot use `balance: by-key`. */
+  /** Creates the initial router of a client. Clients can use `balance: by-key` only if the model defines this. */
   readonly router?: (group: Pick<Context<T>, 'params' | 'members' | 'name'>) => Router;
   /** Returns the assumptions under which the model's guarantees hold. Hunts generate no faults that violate them. */
   readonly assumes?: (params: SettingsOf<P>) => Assumptions;
@@ -268,12 +268,12 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   readonly contents?: (state: T['state']) => unknown;
   /** Returns the nodes that currently hold a replica, by default all. Spare and removed nodes need not converge. */
   readonly replicas?: (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[];
-  /** Creates the monitor of a group, for each run. */
+  /** Creates the monitor that checks the group's invariants. It is called once per run. */
   readonly monitor?: (group: Watched<T>) => Monitor<T>;
 }
 
 /** A model with any types. Registries store models under this type. */
-// biome-ignore lint/suspicious/noExplicitAny: a registry holds models of different types; the world pairs each state with its own model
+// biome-ignore lint/suspicious/noExplicitAny: a registry holds models of different types; the simulator pairs each state with its own model
 export type AnyModel = Model<any>;
 
 /**

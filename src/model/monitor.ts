@@ -1,7 +1,5 @@
 /**
- * Monitors: observe all nodes of a group from outside.
- *
- * A monitor checks invariants, and can record metrics that need a global view.
+ * A monitor sees the state of all nodes in a group. It checks invariants and records metrics that need a global view.
  */
 import type { Instant } from '../kernel/time.js';
 import type { MeasureOptions } from './context.js';
@@ -32,8 +30,8 @@ export interface Watched<T extends ModelTypes> {
   /** Checks an invariant; returns a violation if it does not hold. */
   check(rule: RulesOf<T>, holds: boolean, explanation: () => string): Violation<RulesOf<T>> | undefined;
   /**
-   * How often each invariant was checked in a state where it could have failed. {@link check} increments the count. A
-   * monitor that creates violations directly must increment it too. An invariant with the count 0 does not pass.
+   * How often each invariant was checked in a state where it could have failed. An invariant that was never checked does
+   * not pass. {@link check} increments the count, and a monitor that does not use `check` must increment it directly.
    */
   readonly checked: Record<RulesOf<T>, number>;
   /** Records a value of a measure, as `ctx.measure` does. */

@@ -1,5 +1,5 @@
 /**
- * Definitions of a model's parameters: kind, default in scenario notation, and one line of documentation.
+ * Functions that define a model's parameters. Each definition has a kind, a default value and a description.
  *
  * Scenario files, `foretell models`, the documentation and the JSON Schema take names, units and defaults from here.
  * `quantity.ts` parses the notation.
@@ -73,7 +73,7 @@ export type ParamConditions<P> = { readonly [K in keyof P]?: ParamCondition };
  */
 export type AppliesWhen<P> = { readonly [K in keyof P]?: ParamConditions<P> | readonly ParamConditions<P>[] };
 
-/** A problem that `checkParams` finds. `problem` is what was expected of `param`. */
+/** A problem that `checkParams` finds. The text `problem` describes the value that `param` should have. */
 export interface ParamProblem<Name extends string = string> {
   readonly param: Name;
   readonly problem: string;
@@ -92,7 +92,7 @@ export interface ListProblem {
 
 export type ParamsSpec = Readonly<Record<string, ParamSpec>>;
 
-/** A random delay: each call draws a duration in ns from the node's stream for this parameter. */
+/** Samples a random delay in ns. Each parameter of each node has its own random stream. */
 export type Draw = () => Duration;
 
 /** A random delay that depends on the operation. Each operation of each node has its own stream. */
@@ -134,7 +134,7 @@ export interface MeasureSpec {
 /** Also aggregates a measure by time window, for charts. The windows end with the scenario's `duration`. */
 export const overTime = (measure: MeasureSpec): MeasureSpec => ({ ...measure, overTime: true });
 
-/** Marks a duration that ends when it is recorded. Like a latency, it counts only if it began after the warm-up. */
+/** Marks a measure as the time since some start. A value is counted only if that start lies after the warm-up. */
 export const elapsed = (measure: MeasureSpec): MeasureSpec => ({ ...measure, elapsed: true });
 
 export type MeasuresSpec = Readonly<Record<string, MeasureSpec>>;
@@ -153,7 +153,7 @@ export const orNone = <const S extends KindSpec>(spec: S, off: number): S => ({ 
 /** Defines a measure of how often something is true, as in `share('reads served from the cache')`. */
 export const share = (doc: string): MeasureSpec => ({ kind: 'share', doc });
 
-/** Range of a count; by default from 0 to {@link COUNT_MAX}. Set a lower `max` if memory or time grows with it. */
+/** The allowed range of a count, by default 0 to {@link COUNT_MAX}. Set a lower `max` if large values are costly to simulate. */
 export interface Range extends Limit {
   readonly min?: number;
   readonly max?: number;

@@ -50,7 +50,7 @@ export type RetryRule = 'any' | 'safe' | 'failed' | RetryOn;
  */
 export type Cause = Failure['kind'] | 'timeout' | 'unsent';
 
-/** Retries by cause and operation, as client libraries do. */
+/** A retry rule that depends on the cause of the failure and on the operation, as in real client libraries. */
 export interface RetryOn {
   readonly kind: 'on';
   readonly causes: readonly Cause[];
@@ -60,7 +60,7 @@ export interface RetryOn {
   readonly others?: readonly Cause[];
   /** Upper limit on `attempts`, hedged requests included. */
   readonly most?: number;
-  /** Whether the call fails immediately, rather than at the deadline, if the backoff would end after the deadline. */
+  /** Whether to fail immediately when the next backoff would end after the deadline. Otherwise the call waits for the deadline. */
   readonly failEarly?: boolean;
 }
 
@@ -75,7 +75,7 @@ export interface Growth {
 export type Backoff =
   | { readonly kind: 'none' }
   | { readonly kind: 'constant' | 'linear'; readonly base: Duration }
-  /** Randomisation: `jitter` adds or subtracts up to this fraction, `extra` adds a fraction, `noise` adds a duration. */
+  /** `jitter` varies the delay by up to ± this fraction. `extra` adds a random fraction, and `noise` a random duration. */
   | ({
       readonly kind: 'exponential';
       readonly jitter?: number;
@@ -94,14 +94,14 @@ export type Backoff =
 /** What the caller does when the server requests a delay before the retry, as with `Retry-After`. */
 export type Pushback =
   | { readonly kind: 'ignore' }
-  /** Waits for the requested delay, up to `cap`. Does not retry if it exceeds `giveUp`. `restart` resets the backoff. */
+  /** Waits for the requested delay, but at most `cap`. A request above `giveUp` ends the retries. `restart` resets the backoff. */
   | {
       readonly kind: 'exactly';
       readonly cap: Duration;
       readonly giveUp: Duration | 'timeout';
       readonly restart: boolean;
     }
-  /** Extends the backoff to the requested delay, by at most `extra`. */
+  /** Lengthens the backoff to match the requested delay, but adds at most `extra`. */
   | { readonly kind: 'at-least'; readonly extra: Duration };
 
 /**
@@ -116,7 +116,7 @@ export type Pace =
 /** Retry budget: limits the number of retries. */
 export type Budget =
   | { readonly kind: 'none' }
-  /** Each first attempt adds `share` of a retry to the budget, which holds at most `saved`. */
+  /** Each first attempt earns `share` retries, such as 0.1. At most `saved` unused retries accumulate. */
   | { readonly kind: 'share'; readonly share: number; readonly saved: number }
   /** A retry costs `retry` tokens, or `timeout` tokens after a timeout. A successful first attempt adds `refund`. */
   | {
@@ -127,13 +127,13 @@ export type Budget =
       readonly refund: number;
       readonly throttled?: number | 'same';
     }
-  /** A failure costs one token and a success adds `ratio`; retries need more than half of the tokens. */
+  /** A failure costs one token, and a success adds `ratio` tokens. Retries stop unless more than half of the tokens remain. */
   | { readonly kind: 'throttling'; readonly tokens: number; readonly ratio: number };
 
 /** Hedging: sends the same request to another node if the first node is slow to respond. */
 export type Hedge =
   | { readonly kind: 'none' }
-  /** `onFailure`: a retryable failure starts the next request immediately, and any other failure ends the call. */
+  /** With `onFailure`, a retryable failure starts the next request immediately, and any other failure ends the call. */
   | { readonly kind: 'after'; readonly delay: Duration; readonly most: number; readonly onFailure?: boolean }
   /** The delay is a percentile of the `last` most recent latencies. Hedging starts once `last` latencies are known. */
   | { readonly kind: 'percentile'; readonly quantile: number; readonly last: number; readonly most: number };
@@ -153,13 +153,13 @@ interface BreakerLibraryDefaults {
   readonly probes: number;
   /** Whether timeouts count as failures. If not, a callee that never responds does not open the breaker. */
   readonly timeouts: boolean;
-  /** Share of the probes that may fail. */
+  /** The fraction of probes that may fail without reopening the breaker. */
   readonly tolerate?: number;
-  /** Whether other calls wait for the probes, instead of failing. */
+  /** Whether calls wait for the result of the probes while the breaker is half-open. Otherwise they fail immediately. */
   readonly wait?: boolean;
   /** How attempts that began before the last state change are treated: ignored, counted, or counted as probes. */
   readonly late?: 'ignored' | 'counted' | 'probes';
-  /** Whether calls that a full pool rejects count as failures. */
+  /** Whether a call counts as a failure when it is rejected because the connection pool is full. */
   readonly full?: boolean;
 }
 
@@ -167,7 +167,7 @@ interface BreakerLibraryDefaults {
 export type Breaker =
   | { readonly kind: 'none' }
   | ({ readonly kind: 'failures'; readonly inRow: number } & BreakerLibraryDefaults)
-  /** Opens on the failure rate of the `last` calls or of the time window `within`, once there are `min` calls. */
+  /** Opens when the failure rate reaches `share`, measured over the `last` calls or the time `within`. Needs `min` calls. */
   | ({
       readonly kind: 'share';
       readonly share: number;
@@ -218,7 +218,7 @@ export type Balance =
     }
   /** Smooth weighted round robin. */
   | { readonly kind: 'weighted'; readonly weights: readonly number[] }
-  /** Weighted round robin; a connection error costs `penalty`, and a new connection restores that weight. */
+  /** Weighted round robin. A connection error lowers a member's weight by `penalty`, and a new connection restores it. */
   | { readonly kind: 'penalties'; readonly weight: number; readonly penalty: number; readonly idle: Duration }
   /** Samples `of` random nodes and picks the one with the fewest outstanding requests. */
   | { readonly kind: 'power-of-d'; readonly of: number }
@@ -226,7 +226,7 @@ export type Balance =
   | { readonly kind: 'peak-ewma'; readonly decay: Duration };
 
 interface Ejection {
-  /** Time between checks. */
+  /** The interval between checks for outliers. */
   readonly every: Duration;
   /** A member is ejected for `base` times the number of its ejections so far, up to `cap`. */
   readonly base: Duration;

@@ -1,5 +1,5 @@
 /**
- * Generator processes: sequential behaviour, suspended at each `yield*`.
+ * Processes let a model describe sequential behaviour as a generator function that is suspended at each `yield*`.
  *
  * A handler that is a generator function becomes a process, which ends if its node crashes. The process yields the event
  * that it waits for, and the simulator resumes it. Promises are not used, because the simulator could not control the
@@ -22,7 +22,7 @@ export interface Call {
 export type Wait =
   | { readonly kind: 'sleep'; readonly duration: Duration }
   | ({ readonly kind: 'call' } & Call)
-  /** A call that keeps the identity of the request. */
+  /** Forwards a request as a proxy does, so that the callee sees the original session and sequence number. */
   | ({ readonly kind: 'relay'; readonly request: Request } & Call)
   /** Waits for all calls, or until `need` of them return `ok`. */
   | { readonly kind: 'calls'; readonly calls: readonly Call[]; readonly need: number | undefined }

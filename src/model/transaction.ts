@@ -21,12 +21,12 @@ export type Access = readonly [
 ];
 
 /**
- * Announces that an `r-for-update` will follow a scan. With `update` it follows if the row exists, and with `insert` if
- * the row does not exist.
+ * Tells the store that an `r-for-update` will follow a scan. With `update`, the lock is taken if the row exists. With
+ * `insert`, it is taken if the row does not exist.
  */
 export type ScanPurpose = 'update' | 'insert';
 
-/** A bound on the sum of the values that the transaction last saw for these keys. If violated, respond with `ctx.no`. */
+/** A bound on the sum of these keys, using the values that the transaction last saw. If it fails, respond with `ctx.no`. */
 export type Condition = readonly [f: 'at-least' | 'at-most', keys: readonly number[], bound: number];
 
 export type MicroOp = Access | Condition;
@@ -37,7 +37,7 @@ export const TXN = 'txn';
 /** Returns the micro-operations of a request. Throws if the request is not a transaction. */
 export function microOpsOf({ f, value }: RequestSpec): readonly MicroOp[] {
   if (!Array.isArray(value))
-    throw new Error(`${f} is no transaction: define it under transactions of the clients`);
+    throw new Error(`${f} is not a transaction; define it under transactions in the client group`);
   return value;
 }
 

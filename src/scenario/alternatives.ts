@@ -6,7 +6,7 @@
  *         synchronous: { nodes.db.params.replication: sync }
  *         quorum: { nodes.db.model: replication/leaderless, nodes.db.params: { r: 2, w: 2 } }
  *
- * `mode=quorum` is then a setting like any other. This file only resolves names; the parser interprets the settings.
+ * `--set mode=quorum` then applies all settings of that alternative. This file only looks up alternatives by name.
  */
 import type { Entry, FoundProblem, Node } from '../language/document.js';
 import { isNull, received } from '../language/section.js';
@@ -17,8 +17,8 @@ export type Choice =
   | { readonly ok: false; readonly problem: FoundProblem };
 
 /** Returns the settings of a named alternative, or `undefined` if the file has no alternatives under this key. */
-export function chosenAlternative(root: Node, word: string, name: Node): Choice | undefined {
-  const alternatives = entryOf(entryOf(root, 'sweep'), word);
+export function chosenAlternative(root: Node, sweepKey: string, name: Node): Choice | undefined {
+  const alternatives = entryOf(entryOf(root, 'sweep'), sweepKey);
   if (alternatives?.kind !== 'map') return undefined;
   const names = alternatives.entries.map(({ key }) => key);
   const text = name.kind === 'scalar' ? name.text : '';
@@ -30,7 +30,7 @@ export function chosenAlternative(root: Node, word: string, name: Node): Choice 
   return { ok: false, problem };
 }
 
-/** Returns the paths and values of an alternative. Returns none for a non-mapping, which the `sweep` parser reports. */
+/** Returns the settings of an alternative, or an empty list if the node is not a mapping. */
 export const settingsOf = (alternative: Node): readonly Entry[] =>
   alternative.kind === 'map' ? alternative.entries : [];
 

@@ -1,4 +1,4 @@
-/** Evaluates the `appliesWhen` of a model: which of its parameters have no effect with the other settings. */
+/** Uses a model's `appliesWhen` conditions to find the parameters that have no effect in a scenario. */
 import type { AnyModel } from '../model/model.js';
 import type { ParamCondition, ParamConditions, ParamsSpec } from '../model/params.js';
 import type { ParamSetting } from './scenario.js';
@@ -7,7 +7,7 @@ export interface UnusedParam {
   readonly param: string;
   /** A description of the conditions under which the parameter has an effect. */
   readonly needs: string;
-  /** The parameters in these conditions. */
+  /** The names of the parameters that these conditions refer to. */
   readonly causes: readonly string[];
 }
 
@@ -37,7 +37,7 @@ function holds(condition: ParamCondition, setting: ParamSetting): boolean {
 }
 
 function describeCondition([name, condition]: readonly [string, ParamCondition]): string {
-  if (condition === 'limited') return `a limited ${name}`;
+  if (condition === 'limited') return `a finite value for ${name}`;
   if (condition === 'named') return `a node group in ${name}`;
   return 'above' in condition ? `${name} above ${condition.above}` : `${name}: ${condition.join(' or ')}`;
 }

@@ -54,7 +54,7 @@ export function withFault(text: string, fault: string): string {
   }
   if (faults?.kind === 'list' && text[faults.offset] === '-') {
     const indent = indentAt(faults.offset);
-    // The list goes on as long as lines have a dash in its column, or are indented deeper.
+    // The list ends at the first line that is neither another item nor indented more deeply.
     const lines = text.slice(faults.offset).split('\n');
     const hasContent = (line: string) => /^\s*[^\s#]/.test(line);
     const isOutside = (line: string) =>

@@ -24,11 +24,11 @@ interface Definitions {
 
 /** Defines one keyword. A plugin may export it in place of a family, and a family may list it under `keywords`. */
 export const defineKeyword = <K extends keyof Definitions>(
-  word: K,
+  kind: K,
   definition: Definitions[K],
 ): OwnKeyword => ({
   ...definition,
-  keyword: word,
+  keyword: kind,
 });
 
 export interface FamilyDefinition extends Partial<Omit<Family, keyof OwnKeyword>> {
@@ -69,7 +69,7 @@ export function defineFamily(definition: FamilyDefinition): Family {
   };
 }
 
-/** Defines a dataset. Its method `in` extracts the dataset from the data of a report or from a sweep point. */
+/** Defines a dataset, and adds the method `in`, which reads the dataset from report data or from a sweep point. */
 export const defineDataset = <Data, OfRun = never>(dataset: Dataset<Data, OfRun>) => ({
   ...dataset,
   in: (holder: object) => (holder as Readonly<Record<string, Data | undefined>>)[dataset.name],
@@ -79,7 +79,7 @@ export const defineDataset = <Data, OfRun = never>(dataset: Dataset<Data, OfRun>
 export const modelsOf = (families: readonly Family[]): Map<string, AnyModel> =>
   new Map(families.flatMap(({ models }) => models.map((model) => [model.name, model])));
 
-/** The keywords of the families by kind, and the families themselves. */
+/** Groups the keywords of the families by kind. The families themselves are listed under the kind `family`. */
 export const keywordsOf = cached((families: readonly Family[]): OwnKeywords => {
   const all = [...families, ...families.flatMap(({ keywords }) => keywords)];
   return Object.fromEntries(

@@ -29,11 +29,11 @@ const MANY = Number.MAX_SAFE_INTEGER;
 const topFields = {
   name: field({
     is: 'text',
-    expected: 'a title in words',
+    expected: 'a title as text',
     about: 'The title of the scenario. The default is the file name.',
   }).optional(),
   question: byDefault(
-    field({ is: 'text', expected: 'a question in words', about: 'The question that this scenario answers.' }),
+    field({ is: 'text', expected: 'a question as text', about: 'The question that this scenario answers.' }),
     '',
   ),
   duration: byDefault(
@@ -112,7 +112,7 @@ const nodeFields = {
     about: 'The model that the nodes run: the name of a model, or a file such as ./register.mjs.',
   }),
   count: byDefault(
-    field({ is: 'count', min: 1, max: MOST_NODES, about: 'Number of nodes in the group.' }),
+    field({ is: 'count', min: 1, max: MOST_NODES, about: 'The number of nodes in the group.' }),
     1,
   ),
   params: z.unknown().optional(),
@@ -154,7 +154,7 @@ const diskFields = (outside: Outside) => ({
 });
 
 const clientFields = (outside: Outside) => ({
-  count: byDefault(field({ is: 'count', min: 1, max: MOST_NODES, about: 'Number of client nodes.' }), 1),
+  count: byDefault(field({ is: 'count', min: 1, max: MOST_NODES, about: 'The number of client nodes.' }), 1),
   target: field({
     is: 'text',
     expected: 'the name of a node group',
@@ -173,7 +173,7 @@ const clientFields = (outside: Outside) => ({
     expected: 'lines of SQL after script: |',
     examples: [],
     about:
-      'SQL statements that run once, in order, instead of arrivals and operations. Write one statement per line and name its connection in a comment, as in "begin; -- T1".',
+      'A list of SQL statements that the client runs once, in order. It replaces the keys arrivals and operations. Write one statement per line and name its connection in a comment, as in "begin; -- T1".',
   }).optional(),
   restarts: byDefault(
     field({
@@ -181,7 +181,7 @@ const clientFields = (outside: Outside) => ({
       min: 0,
       unlimited: true,
       about:
-        'The maximum number of times that an aborted transaction is restarted. Restarts wait for the backoff and stop at the deadline.',
+        'The maximum number of times that an aborted transaction is restarted. The client waits for the backoff before each restart, and does not restart after the deadline.',
     }),
     0,
   ),
@@ -206,7 +206,7 @@ const clientFields = (outside: Outside) => ({
     min: 0,
     max: 1000,
     about:
-      'The priority of the requests, for models that serve or shed by priority. Smaller values are more urgent. The default is 0.',
+      'The priority of the requests. It affects only models that schedule or shed requests by priority. Smaller values are more urgent. The default is 0.',
   }).optional(),
   from: byDefault(
     field({ is: 'duration', about: 'The time at which the group starts sending operations.' }),
@@ -246,15 +246,15 @@ const clientFields = (outside: Outside) => ({
 
 export const OPERATIONS_DEFAULT = { read: '50%', write: '50%' } as const;
 
-/** The values in `transactions`. */
+/** The field for each entry under `transactions`. */
 export const transactionField = field({
   is: parseTransaction,
   expected: 'a transaction such as list-append, transfer or reserve(100)',
   examples: TRANSACTIONS.map(({ example }) => example),
-  about: 'What the transaction does.',
+  about: 'The reads and writes that the transaction performs.',
 });
 
-/** The shares in `operations`. */
+/** The field for each entry under `operations`. */
 export const weightField = field({
   is: 'ratio',
   about: 'The share of this operation. All shares must add up to 100%.',
@@ -299,7 +299,7 @@ const huntFields = ({ keywords }: Outside) => ({
     is: 'duration',
     positive: true,
     about:
-      'Enables a liveness check. After a phase with faults, the hunt heals a majority of the nodes. From then on, at least one operation must succeed in every interval of this length.',
+      'The longest allowed time without a successful operation. Setting it enables a liveness check: the hunt injects faults, then heals a majority of the nodes, and enforces the limit from then on.',
   }).optional(),
   sometimes: list(
     field({
@@ -328,7 +328,7 @@ export const allFields = (outside: Outside) => ({
 
 export type AllFields = ReturnType<typeof allFields>;
 
-/** Context of parsing a file, with its fields. */
+/** The parse context of a scenario file, including the field definitions. */
 export interface ScenarioContext extends ParseContext {
   readonly fields: AllFields;
   /** The paths that settings, the sweep or the hunt change. */

@@ -8,7 +8,7 @@
  *       received  p98
  *       hint      did you mean p99?
  *
- * At most 80 columns wide.
+ * The output is at most 80 columns wide.
  */
 import type { Problem } from '../language/problem.js';
 
@@ -32,7 +32,7 @@ function formatProblem(problem: Problem, source: string | undefined): string {
   return [head, ...excerpt(source, `  ${line} | `, '| ', column), ...details(problem)].join('\n');
 }
 
-/** Formats a problem in a setting, which is shown instead of a line. */
+/** Formats a problem in a command-line setting. The setting is shown in place of a line of the file. */
 function formatSetting(problem: Problem, setting: string): string {
   const file = printable(problem.file);
   const path = printable(problem.path);
@@ -66,9 +66,9 @@ function excerpt(source: string | undefined, gutter: string, bar: string, column
   return [`${gutter}${ended}`.trimEnd(), `${' '.repeat(gutter.length - bar.length)}${bar}${caret}^`];
 }
 
-/** Replaces tabs, control characters and line ends by one column each, so that the caret stays in place. */
+/** Replaces each tab, control character and line break with one space, so that the caret stays aligned. */
 function printable(text: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: exactly those are replaced
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the purpose of this pattern is to match control characters
   return text.replace(/[\u0000-\u001f\u007f-\u009f\u2028\u2029]/g, ' ').trimEnd();
 }
 
@@ -78,7 +78,7 @@ function labelled(label: string, text: string): readonly string[] {
   return [`  ${label.padEnd(indent - 2)}${first}`, ...rest.map((line) => `${' '.repeat(indent)}${line}`)];
 }
 
-/** Wraps lines to `width` characters; cuts longer words. */
+/** Wraps text to `width` characters, and truncates any word that is longer than a line. */
 function wrapped(text: string, width: number): readonly string[] {
   const lines: string[] = [];
   let line = '';

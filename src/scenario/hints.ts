@@ -23,7 +23,7 @@ export interface Hint {
   readonly about: string;
 }
 
-/** The keys or values that can begin at this offset. */
+/** Returns the keys or values that the user could type at this offset. */
 export function hintsAt(root: Schema, text: string, offset: number): readonly Hint[] {
   const before = text.slice(0, offset);
   const path = pathAt(before);
@@ -58,7 +58,7 @@ export function hintsAt(root: Schema, text: string, offset: number): readonly Hi
 
 const isSingle = (value: unknown): boolean => value !== undefined && typeof value !== 'object';
 
-/** Comments, calls, indentation with dashes, keys, and punctuation. */
+/** Matches a comment, an argument list, indentation with list dashes, a key, or punctuation. */
 const TOKEN = /#.*|\([^()\n]*\)|\n[ -]*(?![ #\n-])|[\w-]+:(?=\s)|[{}[\],]/g;
 
 /** The path of keys at the end of this text. List indices are not included. */

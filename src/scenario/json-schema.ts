@@ -44,8 +44,8 @@ const MODEL_FILE = '^\\.\\.?/';
 const GROUP_NAME = '^[A-Za-z][A-Za-z0-9_-]*$';
 
 /**
- * The schema of a scenario file; its $defs also contain the schemas of the commands' output with --json: `result`,
- * `sweep`, …
+ * Returns the schema of a scenario file. Its `$defs` also contain the schemas of the JSON that commands print with
+ * `--json`.
  */
 export function scenarioJsonSchema(
   families: readonly Family[],
@@ -60,16 +60,16 @@ export function scenarioJsonSchema(
     plugins: {
       type: 'array',
       description:
-        'Modules that each export a custom family, or a single keyword such as a distribution, a fault or an expectation.',
+        'The paths of plugin modules. Each module exports either a family of models or one keyword, such as a distribution, a fault or an expectation.',
       items: { type: 'string', pattern: MODEL_FILE },
       examples: [['./my-family.js']],
     },
-    nodes: named('Node groups by name.', '#/$defs/nodeGroup', 1),
+    nodes: named('The groups of server nodes, keyed by name.', '#/$defs/nodeGroup', 1),
     network: {
       $ref: '#/$defs/network',
       description: 'The default properties of all links, and overrides for specific links.',
     },
-    clients: named('Client groups by name.', '#/$defs/clientGroup', 0),
+    clients: named('The groups of clients that generate load, keyed by name.', '#/$defs/clientGroup', 0),
     faults: {
       type: 'array',
       description: 'The faults to inject, and when to inject them.',
@@ -95,7 +95,7 @@ export function scenarioJsonSchema(
       type: 'object',
       additionalProperties: { anyOf: [...listed, alternatives] },
       description:
-        'The settings that foretell sweep varies by default. Each entry is either a path with its values, or a key with named alternatives that each list their settings. A range with a number of steps may appear anywhere in a value, as in poisson(100/s..900/s:9). For logarithmic steps, write 1..1000:4log. To run a single alternative, use foretell run FILE --set size=small.',
+        'The settings that foretell sweep varies by default. An entry maps a path to a list of values, or maps a name of your choice to named sets of settings (alternatives). A value may contain a range: poisson(100/s..900/s:9) expands to nine rates. For logarithmic steps, write 1..1000:4log. To run a single alternative, use foretell run FILE --set size=small.',
       examples: [
         { 'nodes.db.count': [3, 5, 7] },
         { size: { small: { 'nodes.db.count': 3 }, large: { 'nodes.db.count': 7 } } },
@@ -106,14 +106,14 @@ export function scenarioJsonSchema(
         vary: {
           ...varied,
           description:
-            'Values that are randomised for each seed. Each entry is a path with a list of values or with a range. Ranges are sampled so that small values are as frequent as large ones.',
+            'Values that are randomised for each seed. Each entry is a path with a list of values or with a range. Sampling from a range gives each order of magnitude a similar chance.',
           examples: [
             { 'nodes.db.params.reads': ['log', 'lease'], 'clients.users.arrivals': 'poisson(50/s..400/s)' },
           ],
         },
       }),
       description:
-        'What foretell hunt randomises for each seed. The faults in the file are injected too, unless you pass --set faults=[].',
+        'The settings of foretell hunt, which define what it randomises for each seed. The faults in the file are injected too, unless you pass --set faults=[].',
     },
   };
   return {
@@ -126,7 +126,7 @@ export function scenarioJsonSchema(
         ...section(fields.client, {
           operations: operations(),
           transactions: named(
-            'Transactions by name. Use these names under operations to set their shares, which are otherwise equal. The target receives every transaction as the operation txn.',
+            'The transactions that the clients run, keyed by name. All are equally frequent, unless you set their shares under operations. The target receives every transaction as the operation txn.',
             '#/$defs/transaction',
             1,
           ),
@@ -160,24 +160,24 @@ export function scenarioJsonSchema(
   };
 }
 
-/** Output of commands with --json, by the name of its schema. */
+/** The JSON output of each command, keyed by the name of its schema. */
 const RESULTS: Readonly<Record<string, z.ZodType>> = {
   result,
   sweep: sweepResult,
   comparison: comparisonResult,
   sizing: sizingResult,
-  capacity: limitResult, // limit is a key of call policies
+  capacity: limitResult, // the name `limit` is taken by the call policy key
   hunt: huntResult,
   theory: theoryResult,
   determinism: determinismResult,
   check: checkResult,
-  ownership: partitionResult, // partitions are documented with the faults
+  ownership: partitionResult, // the name `partition` is taken by the fault
   curves: cacheResult,
   models: modelsResult,
   validation: validationResult,
 };
 
-/** The points of a sweep may contain the datasets of families. */
+/** Extends the schema of sweep points with the datasets that the families define. */
 function sweepWith(families: readonly Family[]): z.ZodType {
   const { points } = sweepResult.shape;
   const datasets = datasetsOf(families).flatMap(({ name, definition }) =>
@@ -205,14 +205,14 @@ const listed: readonly Schema[] = [
 /** A map of paths to values. */
 const varied: Schema = { type: 'object', additionalProperties: { anyOf: listed } };
 
-/** A map of names, each with the paths that it sets. */
+/** The schema of named alternatives, which maps each name to its settings. */
 const alternatives: Schema = {
   type: 'object',
   minProperties: 1,
   additionalProperties: { type: ['object', 'null'] },
 };
 
-/** A map with exactly these keys; `more` adds or replaces properties that are not plain fields. */
+/** Builds the schema of a mapping that allows only these fields. `more` adds or replaces properties. */
 function section(fields: Fields, more: Schema = {}, required: readonly string[] = []): Schema {
   const { $schema: _, ...schema } = z.toJSONSchema(z.strictObject(fields), { io: 'input' }) as unknown as {
     readonly $schema: string;
@@ -227,8 +227,8 @@ function section(fields: Fields, more: Schema = {}, required: readonly string[] 
 }
 
 /**
- * Renames `samples` to `examples`; for expressions, adds a reference to the documentation of their keywords. `ifLeftOut`
- * is a default that the parser computes.
+ * Converts field metadata to JSON Schema: `samples` becomes `examples`, and `ifLeftOut` becomes `default`. A field that
+ * holds an expression gets a reference to the documentation of its keywords instead of examples.
  */
 const withExamples = ([key, property]: [string, Json]): [string, Json] => {
   const { samples, ifLeftOut, ...own } = property as Schema;
@@ -238,9 +238,9 @@ const withExamples = ([key, property]: [string, Json]): [string, Json] => {
     ([, { keywords }]) => String(keywords.map(({ example }) => example)) === String(samples),
   )?.[0];
   if (kind === undefined) return [key, { ...rest, examples: samples }];
-  const { type: _, anyOf, ...said } = rest;
+  const { type: _, anyOf, ...annotations } = rest;
   const one = expressionRef(kind);
-  return [key, anyOf === undefined ? { ...said, ...one } : { ...said, anyOf: [one, listOf(one)] }];
+  return [key, anyOf === undefined ? { ...annotations, ...one } : { ...annotations, anyOf: [one, listOf(one)] }];
 };
 
 const EXPRESSIONS = Object.entries(EXPRESSION_KINDS);
@@ -249,7 +249,7 @@ const expressionRef = (kind: string): Schema => ({ $ref: `#/$defs/${kind}` });
 
 const listOf = (items: Schema): Schema => ({ type: 'array', minItems: 1, items });
 
-/** Definitions that accept any value: they document the keywords in editors, while the parser checks the syntax. */
+/** Builds schemas that only document keywords for editors. They accept any value, because the parser checks the syntax. */
 const expressionSchemas = (others: OwnKeywords): Schema =>
   Object.fromEntries(
     EXPRESSIONS.map(([kind, { about, keywords, type = ['string', 'number'] }]) => {
@@ -276,7 +276,7 @@ function operations(): Schema {
   const { $schema: _, ...weight } = z.toJSONSchema(weightField, { io: 'input' }) as unknown as Schema;
   return {
     type: 'object',
-    description: 'Operations with their shares, which sum to 100%.',
+    description: 'The operations that the clients send, each with its share of the load. The shares must add up to 100%.',
     propertyNames: { pattern: GROUP_NAME },
     additionalProperties: weight,
     default: OPERATIONS_DEFAULT,
@@ -302,20 +302,20 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
       propertyNames: { pattern: GROUP_NAME },
       additionalProperties: { $ref: '#/$defs/policy' },
     },
-    clock: { ...section(fields.clock), description: 'Offset and drift of the nodes’ clocks.' },
-    disk: { ...section(fields.disk), description: 'Properties of the nodes’ disks.' },
+    clock: { ...section(fields.clock), description: 'The offset and drift of the nodes’ clocks.' },
+    disk: { ...section(fields.disk), description: 'The sync latency and crash behaviour of the nodes’ disks.' },
   };
   return {
     ...section(fields.node, parts),
     allOf: models.map((one) => ({
       if: { properties: { model: { const: one.name } }, required: ['model'] },
-      // biome-ignore lint/suspicious/noThenProperty: JSON Schema calls it so
+      // biome-ignore lint/suspicious/noThenProperty: `then` is a JSON Schema keyword
       then: { properties: { params: { $ref: `#/$defs/${paramsName(one)}` } } },
     })),
   };
 }
 
-/** The definition's name, without a slash, which references would have to escape. */
+/** The key of a model's parameters in `$defs`. Slashes become dots, so that references need no escaping. */
 const paramsName = (model: AnyModel): string => `params.${model.name.replaceAll('/', '.')}`;
 
 function paramsSchema(model: AnyModel): Schema {
@@ -390,8 +390,8 @@ function paramSchema(spec: ParamSpec): Schema {
         anyOf: [expressionRef('step'), { ...namedValues, additionalProperties: expressionRef('step') }],
       };
     case 'names': {
-      const word = { type: 'string', pattern: GROUP_NAME };
-      return { description: spec.doc, anyOf: [word, { type: 'array', items: word }] };
+      const name = { type: 'string', pattern: GROUP_NAME };
+      return { description: spec.doc, anyOf: [name, { type: 'array', items: name }] };
     }
   }
 }

@@ -1,8 +1,8 @@
 /**
- * Parses scenario files: YAML text to a validated {@link Scenario} with all defaults, or a list of all problems.
+ * Parses YAML text into a validated {@link Scenario} with defaults applied, or returns a list of all problems.
  *
- * Never throws, whatever the text; each problem has a position. Reads no files itself: data files come through
- * `readFile`, models from `models`.
+ * The parser never throws, and every problem has a position. It does no I/O itself: the caller supplies data files
+ * through `readFile` and models through `models`.
  */
 
 import * as z from 'zod';
@@ -50,7 +50,7 @@ export interface ParseOptions {
   readonly charts?: readonly string[];
   /** Settings to apply to the document before it is read. If there are any, the file's own `sweep` is ignored. */
   readonly settings?: readonly Setting[];
-  /** Paths that the caller has changed in the text. Settings that lose their effect as a result are not errors. */
+  /** Paths that the caller has changed in the text. If such a change leaves another setting without effect, that is allowed. */
   readonly varied?: readonly string[] | undefined;
 }
 
@@ -62,7 +62,7 @@ export type ParseResult =
       readonly sweep: readonly SweptPath[];
       /** The file's `hunt`, with defaults. */
       readonly hunt: Hunting;
-      /** Uses of former names, sorted by position. */
+      /** Uses of deprecated names, sorted by position. */
       readonly warnings: readonly Warning[];
     }
   | { readonly ok: false; readonly problems: readonly Problem[] };
@@ -76,7 +76,7 @@ export function prepare(text: string, { readFile, families }: Pick<ParseOptions,
   return { document: readDocument(text), outside, fields: allFields(outside) };
 }
 
-/** Parses a scenario. Problems are sorted by position, those of settings last. */
+/** Parses a scenario. Problems in the file are sorted by position, and problems in settings follow them. */
 export function parseScenario(
   text: string,
   options: ParseOptions,
@@ -99,11 +99,11 @@ export function parseScenario(
     used: [...current.used],
   };
   const scenario = readScenario(context, current.root, options);
-  const sound = scenario !== undefined && found.length === 0;
+  const isValid = scenario !== undefined && found.length === 0;
   // The sweep is checked only in a valid file, because otherwise every value would have the same problems.
-  const sweep = sound && settings.length === 0 ? sweepOf(context, root, options) : [];
-  const hunt = sound ? huntOf(context, root, current.root, scenario, options) : undefined;
-  if (!sound || hunt === undefined || found.length > 0)
+  const sweep = isValid && settings.length === 0 ? sweepOf(context, root, options) : [];
+  const hunt = isValid ? huntOf(context, root, current.root, scenario, options) : undefined;
+  if (!isValid || hunt === undefined || found.length > 0)
     return { ok: false, problems: located(text, placed, file, found) };
   return { ok: true, scenario, sweep, hunt, warnings: warningsOf(text, placed, file, context.used) };
 }
@@ -146,14 +146,14 @@ function huntOf(
 const sectionOf = (root: Node, name: string): Node | undefined =>
   root.kind === 'map' ? root.entries.find(({ key }) => key === name)?.value : undefined;
 
-interface Put {
+interface Replacement {
   readonly path: string;
   readonly value: Node;
   readonly offset: number;
 }
 
-/** Parses the file with another value at a path. */
-function readWith(context: FileContext, root: Node, { path, value, offset }: Put, options: ParseOptions) {
+/** Parses the file after replacing the value at one path. */
+function readWith(context: FileContext, root: Node, { path, value, offset }: Replacement, options: ParseOptions) {
   const set = put(root, path, value, offset);
   if (Array.isArray(set)) return { scenario: undefined, problems: set };
   const current = upgrade(set, options.renames ?? [], options.models);
@@ -188,7 +188,7 @@ function readScenario(context: ScenarioContext, root: Node, options: ParseOption
   const warmUpNode = node('warmUp');
   if (warmUpNode !== undefined && duration !== undefined && warmUp !== undefined && warmUp.at >= duration)
     context.report(warmUpNode, 'warmUp', {
-      expected: 'less than duration',
+      expected: 'a warm-up shorter than the duration of the run',
       received: received(warmUpNode),
       hint: undefined,
     });
@@ -212,7 +212,7 @@ function readScenario(context: ScenarioContext, root: Node, options: ParseOption
   return { ...parts, ...head, nodes, network, clients, faults, expect, observe, report, maxEvents };
 }
 
-/** Paths of modules that each export a family or a keyword; errors in them are reported when they are loaded. */
+/** Reads the paths of the plugin modules. Errors inside a module are reported when it is loaded. */
 function readPlugins(context: ScenarioContext, node: Node | undefined): readonly string[] {
   return itemsOf(context, node, 'plugins', '[ ./my-family.js ]').flatMap((item, index) => {
     const path = plain(item);
@@ -223,7 +223,7 @@ function readPlugins(context: ScenarioContext, node: Node | undefined): readonly
   });
 }
 
-/** Reads the seed: an integer with its digits as written, or text. */
+/** Reads the seed, which is text or an integer. An integer keeps its leading zeros. */
 function readSeed(context: ScenarioContext, node: Node | undefined): string {
   if (node === undefined || (node.kind === 'scalar' && node.value === null)) return '1';
   if (node.kind === 'scalar' && typeof node.value === 'string' && node.text !== '') return node.text;
@@ -264,7 +264,7 @@ function nameFrom(file: string): string {
   return base.replace(/\.ya?ml$/i, '');
 }
 
-/** Adds line and column, or the setting and column, and sorts the problems. */
+/** Converts the offset of each problem to a position in the file or in a setting, and sorts the problems. */
 function located(
   text: string,
   placed: readonly Placed[],
@@ -275,7 +275,7 @@ function located(
   const set = placed.map((each) => each.text).join(' ');
   const problems = found.map(({ offset, path, expected, received: got, hint }): Problem => {
     const position = positionAt(offset);
-    const withSettings = set === '' || position.setting !== undefined ? undefined : `read with ${set}`;
+    const withSettings = set === '' || position.setting !== undefined ? undefined : `the file was read with ${set}`;
     return { ...position, path, expected, received: got, hint: hint ?? withSettings };
   });
   return problems.sort(byPosition).slice(0, MOST_PROBLEMS);
@@ -315,7 +315,7 @@ function lineStarts(text: string): readonly number[] {
   return starts;
 }
 
-/** Line number of an offset, from 1. */
+/** Returns the 1-based line number of an offset. */
 function lineAt(starts: readonly number[], offset: number): number {
   let low = 0;
   let high = starts.length;

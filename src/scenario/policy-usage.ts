@@ -27,8 +27,8 @@ export const usageByClients = (
 });
 
 /**
- * Describes how nodes use their policy. Several groups in one parameter form a single callee, and a custom model may
- * set `attempts` in its code.
+ * Describes how nodes use their policy. Groups that are listed in the same parameter count as one callee. A custom
+ * model is assumed to retry, because its code may set `attempts`.
  */
 export function usageByNodes(
   { model, params }: Pick<NodeGroup, 'model' | 'params'>,
@@ -58,7 +58,7 @@ export function calleesOf(
   model: AnyModel | undefined,
 ): ReadonlySet<string> | undefined {
   const steps = stepsIn(params);
-  // The step of a plugin may call a group without declaring it.
+  // A step that a plugin defines may call a group without declaring the call.
   const isOpaque = [...allSteps(steps)].some((step) => step.keyword !== undefined && !keywordOf(step).asks);
   if (model?.callees === undefined || isOpaque) return undefined;
   const callees = new Set(
@@ -66,7 +66,7 @@ export function calleesOf(
       kind === 'peers' ? name : [...groupsIn(params), ...groupsCalled(steps)],
     ),
   );
-  // The loop also visits the groups that it adds.
+  // A set's iterator also visits elements added during the loop, so chains of fallbacks are followed.
   for (const callee of callees) {
     const fallback = calls[callee]?.fallback;
     if (fallback?.kind === 'call') callees.add(fallback.group);

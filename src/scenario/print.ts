@@ -1,9 +1,9 @@
 /**
  * Prints a scenario as YAML that parses back to the same scenario.
  *
- * Used by `new`, shrinking and replay. Prints every model parameter, except those that have no effect or are turned off
- * by default. Prints other values only if they differ from the default. Values with commas are quoted inside braces,
- * because other YAML tools require that.
+ * The command `new`, shrinking and replay use this. Model parameters are always printed, unless they have no effect or
+ * are still at a default of `none` or `unlimited`. Other values are printed only if they differ from the default.
+ * Inside braces, values with commas are quoted, because other YAML tools require that.
  */
 
 import { Document, isMap, isSeq, type Node, Scalar, visit } from 'yaml';
@@ -50,7 +50,7 @@ export function printScenario(scenario: Scenario, models: ReadonlyMap<string, An
     maxEvents: unless(scenario.maxEvents, 100_000_000),
     nodes: Object.fromEntries(scenario.nodes.map((group) => [group.name, nodeTree(group, models, countOf)])),
     network: unlessEmpty({
-      ...besideDefaults(network),
+      ...withoutDefaults(network),
       links: unlessEmpty(network.links.map(ruleTree)),
     }),
     clients: unlessEmpty(
@@ -71,7 +71,7 @@ function toYaml(tree: Tree): string {
   for (const path of [['faults'], ['network', 'links']]) {
     const list = document.getIn(path);
     if (isSeq(list)) for (const item of list.items) if (isMap(item)) item.flow = true;
-    // An open bracket would include the following lines.
+    // Quote strings with unbalanced parentheses, or the parser would read the following lines as part of the value.
     if (isSeq(list))
       visit(list, {
         Scalar(_, node) {
@@ -79,7 +79,7 @@ function toYaml(tree: Tree): string {
         },
       });
   }
-  // Written in block style, which is easier to read.
+  // Within groups, print lists, call policies and operations on one line each.
   for (const section of ['nodes', 'clients'])
     visit((document.get(section) ?? null) as Node | null, {
       Seq(_, list) {
@@ -115,7 +115,7 @@ const unlessEmpty = (tree: { readonly [key: string]: Tree } | readonly Tree[]): 
 
 const amount = (value: number): string | number => (value === Infinity ? 'unlimited' : value);
 
-/** The policy without the properties that have no effect, which the parser would reject. */
+/** Removes the policy properties that have no effect, because the parser would reject them. */
 function inEffect<P extends Partial<Policy>>(policy: P, usage: Usage): P {
   return { ...policy, ...Object.fromEntries(unusedIn(policy, usage).map(({ key }) => [key, undefined])) };
 }
@@ -218,8 +218,8 @@ function ruleTree({ from, to, both, ...link }: Scenario['network']['links'][numb
   };
 }
 
-/** Properties that differ from the default network. */
-const besideDefaults = (network: Link): Tree & object =>
+/** Returns the link properties that differ from their defaults. */
+const withoutDefaults = (network: Link): Tree & object =>
   Object.fromEntries(
     Object.entries(printLink(network)).filter(
       ([key, value]) => value !== LINK_DEFAULTS[key as keyof Link] && network[key as keyof Link] !== 0,
@@ -240,7 +240,7 @@ function clientTree(group: ClientGroup, runDuration: number): Tree {
     transactions: unlessEmpty(Object.fromEntries(transactions)),
     restarts: unless(amount(group.restarts ?? 0), 0),
     keys: unless(printKeys(group.keys), 'uniform(10)'),
-    object: unless(group.object, usualObject(group)),
+    object: unless(group.object, inferredObject(group)),
     ...(group.like === 'none' && printPolicy({ timeout: group.timeout })),
     ...printPolicy(group, CLIENT_DEFAULTS),
     priority: group.priority,
@@ -256,8 +256,8 @@ function clientTree(group: ClientGroup, runDuration: number): Tree {
   };
 }
 
-/** The object type that follows from the operations. */
-const usualObject = ({ operations }: ClientGroup): string =>
+/** Returns the data type that the parser would infer from the operations. */
+const inferredObject = ({ operations }: ClientGroup): string =>
   operations.some(({ f }) => f === 'append') ? 'list-append' : 'cas-register';
 
 function printWarmUp({ warmUp, warmUpBy }: Scenario): string {

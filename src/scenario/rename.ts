@@ -1,4 +1,4 @@
-/** A former name that is still accepted, with its current name. The table is in `host/renames.ts`. */
+/** A deprecated name that is still accepted, with its current name. The table is in `host/renames.ts`. */
 import type { Problem } from '../language/problem.js';
 
 export type Rename = { readonly from: string; readonly to: string } & (
@@ -20,7 +20,7 @@ export type Rename = { readonly from: string; readonly to: string } & (
   | { readonly kind: 'option'; readonly commands: readonly string[] }
 );
 
-/** A use of a former name in a scenario file or in a setting. */
+/** A use of a deprecated name in a scenario file or in a setting. */
 export interface Warning extends Pick<Problem, 'file' | 'setting' | 'line' | 'column'> {
   readonly from: string;
   readonly to: string;

@@ -1,7 +1,7 @@
 /**
  * A scenario: the validated content of a scenario file, with all defaults.
  *
- * Plain, readonly data. Durations in ns, rates per second, ratios 0..1, sizes in bytes.
+ * It is plain, read-only data. Durations are in ns, rates per second, ratios from 0 to 1, and sizes in bytes.
  */
 
 import type { ZodType } from 'zod';
@@ -36,7 +36,7 @@ export interface Scenario {
   readonly question: string;
   /** End of the run. */
   readonly duration: Instant;
-  /** Operations scheduled before this instant are not measured. It is 0 until pilot runs have determined it. */
+  /** Operations scheduled before this time are not measured. For an automatic warm-up, it is 0 until pilot runs set it. */
   readonly warmUp: Instant;
   readonly warmUpBy: WarmUpBy;
   readonly seed: string;
@@ -85,7 +85,7 @@ export interface FamilyChart<Data = ReportData> extends Chart<Data> {
   readonly dataset?: Dataset;
 }
 
-/** A finished run, as datasets see it. */
+/** The finished run from which a dataset is computed. */
 export interface DatasetRun {
   readonly scenario: Scenario;
   readonly record: RunRecord;
@@ -95,7 +95,7 @@ export interface DatasetRun {
 export interface Dataset<Data = unknown, OfRun = unknown> {
   /** The dataset's key in the data of a report and in the points of a sweep. */
   readonly name: string;
-  /** The recordings that the dataset reads. They are made if `report` names one of its charts or an expectation needs them. */
+  /** The recordings that the dataset reads. A run makes them only if a chart under `report` or an expectation needs them. */
   readonly needs?: readonly Recording[];
   /** Reduces a run to a small summary, in that run's thread. Returns `undefined` if the run has no relevant data. */
   collect?(run: DatasetRun & { readonly metrics: Metrics }): OfRun | undefined;
@@ -105,7 +105,7 @@ export interface Dataset<Data = unknown, OfRun = unknown> {
   detail?(run: DatasetRun): Data | undefined;
   /** Builds a table for the report and the terminal. `seed` identifies the run that the report shows. */
   table?(data: Data, seed: string): DataTable;
-  /** Files for the result folder, by relative path, about the run that is shown. A long text may come in parts. */
+  /** Returns extra files about the displayed run, with paths relative to the result folder. Content may be in chunks. */
   files?(run: DatasetRun): Iterable<readonly [path: string, content: string | Iterable<string>]>;
   /** The zod definition of the data, for the published schema of sweeps. */
   readonly definition?: ZodType;
@@ -121,7 +121,7 @@ export type Predictor = (
   quantiles: readonly number[],
 ) => readonly (readonly [row: Pick<Row, 'metric' | 'of' | 'operation' | 'quantile'>, value: number])[];
 
-/** How the end of the warm-up is determined: stated, or by pilot runs. */
+/** How the end of the warm-up is determined. It is either a fixed time or found by pilot runs. */
 export type WarmUpBy =
   | { readonly kind: 'time' }
   /** The warm-up ends after `count` client operations in total. Without clients, jobs at all resources are counted. */
@@ -132,12 +132,12 @@ export type WarmUpBy =
    */
   | { readonly kind: 'mser-5'; readonly found: WarmUpFound };
 
-/** Result of the pilot runs; `late`: the warm-up ends in the second half of the run or not at all. */
+/** The outcome of the pilot runs. `late` means that the warm-up ends in the second half of the run, or never. */
 export type WarmUpFound = 'not yet' | 'found' | 'late' | 'too few';
 
 /**
- * A parameter's value; its kind depends on the model's definition. `unlimited` is `Infinity`, also in place of a
- * distribution.
+ * The value of a model parameter. Its form depends on the parameter's kind. The keyword `unlimited` is stored as
+ * `Infinity`, even for a parameter that normally holds a distribution.
  */
 export type ParamSetting =
   | number
@@ -165,7 +165,7 @@ export interface NodeGroup {
   readonly count: number;
   /** Every parameter of the model, with defaults. */
   readonly params: Readonly<Record<string, ParamSetting>>;
-  /** Call policies by callee, which override the model's own. */
+  /** The call policy for each called group. These settings override the model's defaults. */
   readonly calls: Readonly<Record<string, Partial<Policy>>>;
   readonly clock: Clock;
   readonly disk: Disk;
@@ -216,8 +216,8 @@ export interface Hunting {
     readonly range?: Varied;
   }[];
   /**
-   * The liveness bound. After the phase with faults, a majority of the nodes is healed, and from then on an operation
-   * must succeed at least once in each period of this length.
+   * The longest allowed time without a successful operation. It applies after the hunt has stopped injecting faults
+   * and has healed a majority of the nodes.
    */
   readonly progress: Duration | undefined;
   /** Conditions that some seed must reach, such as `db: a snapshot is installed during partition`. */

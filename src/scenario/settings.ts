@@ -1,9 +1,9 @@
 /**
- * Settings: values that replace parts of a scenario's document, by path, before it is read.
+ * Applies settings, which override values in a scenario's YAML document before the document is validated.
  *
  *     --set nodes.server.params.servers=3      --set clients.users.arrivals=poisson(200/s)
  *     --set network.latency=5ms                --set faults.0.for=20s
- *     --set mode=quorum                        an alternative that the file's sweep names
+ *     --set mode=quorum                        selects a named alternative from the file's sweep
  *
  * A setting becomes part of the document and has its own position. The parser therefore checks it like the rest of the
  * file, and problems point to the setting. A setting creates missing mappings, but not missing node or client groups.
@@ -14,9 +14,9 @@ import { didYouMean, oneOf } from '../language/suggest.js';
 import { chosenAlternative } from './alternatives.js';
 
 export interface Setting {
-  /** Path such as `nodes.server.params.servers`; list items by index from 0: `faults.0.for`, or `faults[0].for`. */
+  /** A path such as `nodes.server.params.servers`. List indices start at 0: `faults.0.for` or `faults[0].for`. */
   readonly path: string;
-  /** In the notation of scenario files. */
+  /** The value, written as in a scenario file. */
   readonly value: string;
   /** The text that the user wrote before the path. The default is `--set `. */
   readonly before?: string;
@@ -28,7 +28,7 @@ export interface SettingProblem extends FoundProblem {
   readonly path: string;
 }
 
-/** Position of a setting's text: offsets after the end of the file's text refer to settings. */
+/** The text of a setting and its position. Settings get offsets beyond the end of the file's text. */
 export interface Placed {
   readonly text: string;
   readonly offset: number;
@@ -44,11 +44,11 @@ export interface Applied {
 const MOST_SETTINGS = 1000;
 const SECTIONS_OF_GROUPS: readonly string[] = ['nodes', 'clients'];
 
-/** The setting as on the command line. */
+/** Formats the setting as it appears on the command line. */
 export const settingText = ({ path, value, before = '--set ', literal = false }: Setting): string =>
   literal ? `${before}${value}` : `${before}${path}=${value}`;
 
-/** Applies the settings in order. `length`: length of the file's text, after which the settings' positions begin. */
+/** Applies the settings in order. `length` is the length of the file's text, where the offsets of settings begin. */
 export function applySettings(root: Node, settings: readonly Setting[], length: number): Applied {
   const problems: SettingProblem[] = [];
   const placed: Placed[] = [];
@@ -85,7 +85,7 @@ const literal = (text: string, offset: number): Node => ({
   exact: true,
 });
 
-/** The node with all offsets increased. */
+/** Returns a copy of the node with all offsets increased by `by`. */
 export function moved(node: Node, by: number): Node {
   const offset = node.offset + by;
   switch (node.kind) {
@@ -170,7 +170,7 @@ const wrong = (
   hint?: string,
 ): SettingProblem[] => [{ path, offset, expected, received: received_, hint }];
 
-/** Parses a path: `faults[0].for` -> faults, 0, for; each with its position. */
+/** Splits a path such as `faults[0].for` into its keys, and records the position of each key. */
 function stepsOf(path: string, offset: number): readonly Step[] {
   const steps: Step[] = [];
   let from = 0;
@@ -237,8 +237,8 @@ function putItem(
   // An index equal to the list's length appends an item.
   const fits = index < length || (index === length && rest.length === 0);
   if (!fits) {
-    const known = length === 0 ? 'nothing, as the list is empty' : `an item: ${range(length)}`;
-    return wrong(join(path, step.key), step.offset, known, quoted(step.key), 'items count from 0');
+    const known = length === 0 ? 'no index, because the list is empty' : `an item: ${range(length)}`;
+    return wrong(join(path, step.key), step.offset, known, quoted(step.key), 'list indices start at 0');
   }
   const set = putAt(node.items[index] ?? nothing(step.offset), rest, join(path, index), value);
   if (Array.isArray(set)) return set;

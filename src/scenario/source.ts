@@ -1,4 +1,4 @@
-/** Interface for loading scenario files with their models, repeatedly with different settings. */
+/** The interface for loading a scenario file and its models. A file can be reloaded with different settings. */
 import { UsageError } from '../kernel/thrown.js';
 import type { AnyModel } from '../model/index.js';
 import type { SweptPath } from './read/sweep.js';
@@ -14,7 +14,7 @@ export interface ModuleFile {
   readonly url: string;
 }
 
-/** Modules with the user's models and plugins, which each thread loads itself. Plain data. */
+/** The locations of the user's model and plugin modules. Each worker thread loads the modules itself. */
 export interface ModelFiles {
   /** Each module exports exactly one model, and is listed with the path that the scenario uses. */
   readonly own: readonly ModuleFile[];
@@ -35,7 +35,7 @@ export interface LoadedScenario {
 /** A scenario file that can be loaded repeatedly with different settings. */
 export interface ScenarioFile {
   readonly file: string;
-  /** The former names that the file and its settings may use. */
+  /** The deprecated names that the file and its settings may use. */
   readonly renames: readonly Rename[];
   /** Throws a `UsageError` with all problems of the file and the settings. */
   load(settings?: readonly Setting[]): Promise<LoadedScenario>;

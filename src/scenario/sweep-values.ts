@@ -4,7 +4,7 @@
  *     1, 2, 4..16:4                    1, 2, 4, 8, 12, 16
  *     poisson(100/s..900/s:9)          poisson(100/s), poisson(200/s), … poisson(900/s)
  *     10ms..100ms:4                    10ms, 40ms, 70ms, 100ms
- *     1..1000:4log                     1, 10, 100, 1000: a constant factor
+ *     1..1000:4log                     1, 10, 100, 1000 (logarithmic steps)
  *
  * A range includes both ends. Intermediate values are rounded to a few digits, or to integers if both ends are integers
  * without a unit. Duplicates are removed.
@@ -66,7 +66,7 @@ function partsOf(text: string): readonly Part[] {
   return parts;
 }
 
-/** Expands a range to its values; a text without one is a single value. */
+/** Expands a range into its values. Text without a range yields a single value. */
 function expand(part: string, offset: number): Read<readonly string[]> {
   const match = RANGE.exec(part);
   if (match === null) {
@@ -79,19 +79,19 @@ function expand(part: string, offset: number): Read<readonly string[]> {
   const at = { offset: offset + match.index };
   const [before, after] = [part.slice(0, match.index), part.slice(match.index + range.length)];
   if (RANGE.test(after))
-    return fail(at, 'one range in each value', 'two of them', 'use several --set options for a grid');
+    return fail(at, 'one range in each value', 'two ranges', 'to vary two values, use two --set options');
   const found = STEPS.exec(`${stepsText ?? ''}${log === undefined ? '' : 'log'}`);
   const count = Number(found?.[1] ?? 0);
   if (found === null || count < 2)
-    return fail(at, `a number of values of at least 2, as in ${from}${fromUnit}..${to}${toUnit}:5`, range);
+    return fail(at, `a range with at least 2 values, as in ${from}${fromUnit}..${to}${toUnit}:5`, range);
   if (count > MOST_VALUES) return fail(at, `at most ${MOST_VALUES} values`, String(count));
   const unit = fromUnit === '' ? toUnit : fromUnit;
   const ratio = toUnit === '' ? 1 : ratioOf(toUnit, unit);
   if (ratio === undefined) return fail(at, 'two units of the same kind', `${fromUnit} and ${toUnit}`);
   const [low, high] = [Number(from), Number(to) * ratio];
   const geometric = found[2] !== undefined;
-  if (geometric && (low <= 0 || high <= 0)) return fail(at, 'ends above zero for log steps', range);
-  if (low === high) return fail(at, 'two ends that differ', range);
+  if (geometric && (low <= 0 || high <= 0)) return fail(at, 'a range above zero for logarithmic steps', range);
+  if (low === high) return fail(at, 'a range with two different ends', range);
   const whole = unit === '' && Number.isInteger(low) && Number.isInteger(high) && !/\./.test(from + to);
   const numbers = Array.from({ length: count }, (_, i) => {
     if (i === 0) return low;
@@ -103,7 +103,7 @@ function expand(part: string, offset: number): Read<readonly string[]> {
   return ok(numbers.map((number) => `${before}${written(number)}${unit}${after}`));
 }
 
-/** The digits and units of both ends of a matched range. The suffixes of `1k..10M` become digits. */
+/** Returns the number and unit of both ends of a matched range. The suffixes in `1k..10M` are expanded to digits. */
 export function endsOf(match: RegExpExecArray): readonly [string, string, string, string] {
   const [, from = '', fromUnit = '', to = '', toUnit = ''] = match;
   if (!/^[kM]?$/.test(fromUnit) || !/^[kM]?$/.test(toUnit)) return [from, fromUnit, to, toUnit];

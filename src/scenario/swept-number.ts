@@ -3,7 +3,7 @@
  *
  *     poisson(100/s), poisson(200/s)      100, 200 in 1/s
  *     uniform(1ms, 2ms), uniform(1ms, 3s) 2, 3000 in ms
- *     sticky, random                      words: no number
+ *     sticky, random                      not numeric
  */
 import { expandSuffix } from '../language/large-number.js';
 import { parseQuantity, type QuantityKind } from '../language/quantity.js';
@@ -11,7 +11,7 @@ import { parseQuantity, type QuantityKind } from '../language/quantity.js';
 export type SweptUnit = 'count' | 'ms' | '1/s' | 'ratio' | 'bytes' | 'bytes/s';
 
 export interface SweptNumbers {
-  /** `null` if the values are words. */
+  /** The unit of the numbers, or `null` if the values are not numeric. */
   readonly unit: SweptUnit | null;
   /** One number per value. */
   readonly numbers: readonly (number | null)[];
@@ -37,15 +37,15 @@ const NUMBER =
   /(?<![\w./-])[+-]?(?:\d+(?:\.\d+)?|\.\d+)(?:e[+-]?\d+)?(?:[A-Za-zµμ%]*(?:\/[A-Za-z]+)?)(?![\w./])/g;
 
 export function sweptNumbers(values: readonly string[]): SweptNumbers {
-  const words: SweptNumbers = { unit: null, numbers: values.map(() => null) };
+  const notNumeric: SweptNumbers = { unit: null, numbers: values.map(() => null) };
   const found = values.map((text) => text.match(NUMBER) ?? []);
   const skeletons = new Set(values.map((text) => text.replace(NUMBER, '#').replace(/\s+/g, '')));
   const [first] = found;
-  if (skeletons.size !== 1 || first === undefined) return words;
+  if (skeletons.size !== 1 || first === undefined) return notNumeric;
   const differing = first.map((_, i) => i).filter((i) => found.some((numbers) => numbers[i] !== first[i]));
   const position = values.length === 1 && first.length === 1 ? 0 : differing[0];
-  if (position === undefined || differing.length > 1) return words;
-  return inOneUnit(found.map((numbers) => numbers[position]!)) ?? words;
+  if (position === undefined || differing.length > 1) return notNumeric;
+  return inOneUnit(found.map((numbers) => numbers[position]!)) ?? notNumeric;
 }
 
 /** Converts the numbers to one unit, provided that they are all the same kind of quantity. Zeros need no unit. */

@@ -1,7 +1,7 @@
 /**
- * Replaces former names in a scenario's document by the current ones.
+ * Replaces deprecated names in a scenario's document with their current names.
  *
- * It runs after settings and sweep values have been put into the document, so they may use former names too.
+ * It runs after settings and sweep values have been put into the document, so they may use deprecated names too.
  */
 import type { Entry, Node } from '../language/document.js';
 import { join, type PathProblem, quoted } from '../language/section.js';
@@ -10,7 +10,7 @@ import type { ParamSpec, ParamsSpec } from '../model/params.js';
 import type { Rename } from './rename.js';
 import { textIn } from './settings.js';
 
-/** A use of a former name, at an offset of the document. */
+/** A use of a deprecated name, at an offset of the document. */
 export interface FormerName {
   readonly offset: number;
   readonly from: string;
@@ -20,7 +20,7 @@ export interface FormerName {
 export interface Upgraded {
   readonly root: Node;
   readonly used: readonly FormerName[];
-  /** Keys that the file has under both names. */
+  /** One problem for each key that the file sets under both its deprecated and its current name. */
   readonly problems: readonly PathProblem[];
 }
 
@@ -152,7 +152,7 @@ function upgradeConditions(pass: Pass, list: Node, isCustom: (group: string) => 
   return { ...list, items };
 }
 
-/** If a key appears under both names, the latest setting wins. If the file itself has both, that is reported. */
+/** Renames keys. If a key appears under both names, the latest `--set` wins; two such keys in the file are an error. */
 function renameKeys(pass: Pass, node: Node, path: string, known: readonly KeyRename[]): Node {
   if (node.kind !== 'map' || known.length === 0) return node;
   const byName = new Map<string, { readonly entry: Entry; readonly rename: KeyRename | undefined }>();
@@ -199,7 +199,7 @@ function replace(
   return text === node.text ? node : { ...node, value: text, text, exact: false };
 }
 
-/** A rename applies only to a model that has the current name and not the former one. */
+/** A rename applies only to a model that has the current name and not the deprecated one. */
 const appliesTo = (
   rename: Of<'param' | 'measure'>,
   model: AnyModel | undefined,

@@ -39,7 +39,7 @@ export interface Current {
   readonly max?: number | undefined;
 }
 
-/** The default range of an integer ends here, or at `AROUND` times the current value if that is larger. */
+/** The default range of an integer ends at this value, or at `AROUND` times the current value if that is larger. */
 const FAR = 1024;
 /** The default range of a quantity extends by this factor above and below the current value. */
 const AROUND = 32;
@@ -70,21 +70,21 @@ export function parseVary(text: string, current: (path: string) => Current): Rea
   const ratio = highUnit === '' ? 1 : ratioOf(highUnit, unit);
   if (ratio === undefined) return fail(at, 'two units of the same kind', `${lowUnit} and ${highUnit}`);
   const [from, to] = [Number(low), Number(high) * ratio];
-  if (!(from < to)) return fail(at, 'the smaller end first', range);
+  if (!(from < to)) return fail(at, 'a range with the smaller number first', range);
   const whole = unit === '' && Number.isInteger(from) && Number.isInteger(to) && !/\./.test(low + high);
-  const bare = given.slice(0, match.index).trim() === '' && after.trim() === '';
-  const around_ = bare ? placeIn(present.text) : undefined;
+  const isOnlyRange = given.slice(0, match.index).trim() === '' && after.trim() === '';
+  const around_ = isOnlyRange ? placeIn(present.text) : undefined;
   const [before, behind] = around_ ?? [given.slice(0, match.index).trimStart(), after.trimEnd()];
   return ok({ path, from, to, whole, open: false, before, after: `${unit}${behind}` });
 }
 
-/** A number in a value: 80 and `ms` in `lognormal(p50=80ms, p99=1s)`. `after` begins with the unit. */
+/** A number found in a value, such as `80ms` in `lognormal(p50=80ms, p99=1s)`. `after` begins with the unit. */
 export interface NumberIn extends Pick<Varied, 'before' | 'after'> {
   readonly number: number;
   readonly unit: string;
 }
 
-/** The numbers of a value, without those in names such as `db/1`, `p99` and `got@16`. */
+/** Returns the numbers in a value, except for digits in names such as `db/1`, `p99` and `got@16`. */
 export const numbersIn = (value: string): readonly NumberIn[] =>
   [...value.matchAll(ONE)].map(({ 1: digits = '', 2: unit = '', index }) => ({
     number: Number(digits),
@@ -126,9 +126,9 @@ function around(path: string, { text: present, min = 1, max = Infinity }: Curren
   const [, digits = '', unit = ''] = new RegExp(NUMBER).exec(String(expandSuffix(number))) ?? [];
   const value = Number(digits);
   const whole = unit === '' && Number.isInteger(value);
-  if (!whole && value <= 0) return fail(at, `a range, ${example}`, present, 'zero has no default range');
+  if (!whole && value <= 0) return fail(at, `a range, ${example}`, present, 'a default range cannot be derived from the value 0');
   const from = whole ? Math.max(1, min) : value / AROUND;
   const to = whole ? Math.min(max, Math.max(FAR, value * AROUND)) : value * AROUND;
-  if (from >= to) return fail(at, `a range, ${example}`, present, `it can only be ${from}`);
+  if (from >= to) return fail(at, `a range, ${example}`, present, `the only allowed value is ${from}`);
   return ok({ path, from, to, whole, open: true, before, after: `${unit}${after}` });
 }

@@ -1,17 +1,17 @@
 /**
  * Histograms with a relative error below 0.4 % and little memory.
  *
- * Log-linear, like HdrHistogram (G. Tene): each octave [2^k, 2^(k+1)) has 128 equal buckets, so a bucket is at most
- * 1/128 of its values wide, and its middle at most 1/256 (0.39 %) away from any of them. Values below 256 are exact. A
- * block of 128 counters (1 KiB) is allocated for each octave when it is first used: 3 or 4 KiB for most latencies, at
- * most 47 KiB. Up to 64 values are kept in a list instead, because short runs have many nearly empty histograms (the row
- * `sweep` of `bench/beside.ts`).
+ * The buckets are log-linear, as in HdrHistogram (G. Tene). Each octave [2^k, 2^(k+1)) has 128 equal buckets, so the
+ * middle of a bucket is within 1/256 (0.39 %) of any value in it. Values below 256 are exact.
  *
- * A value may also be infinite, such as the latency of a request without a response. Infinite values count in quantiles,
- * but not in the mean and the maximum.
+ * The 128 counters of an octave (1 KiB) are allocated on first use. Most latency histograms take 3 or 4 KiB, and none
+ * more than 47 KiB. The first 64 values are kept in a list instead, because short runs have many nearly empty histograms.
  *
- * Count, minimum, maximum and sum are exact, so merging is associative and commutative to the last bit. Plain data that
- * can be sent between threads.
+ * A value may be infinite, such as the latency of a request without a response. Infinite values count in quantiles, but
+ * not in the mean and the maximum.
+ *
+ * Count, minimum, maximum and sum are exact, so the order of merges never changes the result. A histogram is plain data
+ * that can be sent between threads.
  */
 import { objectList } from '../../kernel/collect.js';
 import { invariant } from '../../kernel/invariant.js';
@@ -22,7 +22,7 @@ export interface Histogram {
    * Count, minimum, maximum and sum (`high * 2^52 + low`) of the finite values, then the number of infinite values.
    */
   readonly totals: Float64Array;
-  /** Block 0 counts the values 0..127, block b > 0 those of the octave that starts at 2^(b + 6). */
+  /** The bucket counters. Block 0 covers 0..127, and each block b > 0 covers the octave that starts at 2^(b + 6). */
   readonly blocks: Blocks;
   /** The recorded finite values, in ascending order. Used only while `blocks` is empty. */
   readonly few: number[];
@@ -41,11 +41,11 @@ const SUB_BITS = 7;
 const SUB_BUCKETS = 128;
 /** One block for 0..127 and one for each octave from 2^7 to 2^52. */
 const BLOCKS = 47;
-/** Values from 2^31 on are shifted by 24 bits; at least 8 significant bits remain. */
+/** Values of 2^31 and above are shifted right by 24 bits to fit 32-bit operations. At least 8 significant bits remain. */
 const LIFT_FROM = 2_147_483_648;
 const LIFT_BITS = 24;
 const LIFT = 16_777_216;
-/** 2^52: the low part of the sum stays below it, so that adding two such parts is exact. */
+/** The low part of the sum stays below this value, 2^52, so that adding two low parts is exact. */
 const CARRY = 4_503_599_627_370_496;
 /** Minimum expected number of observations beyond a quantile. */
 export const BEYOND_MIN = 5;
@@ -203,10 +203,9 @@ export function meanOf(histogram: Histogram): number | undefined {
 }
 
 /**
- * Whether there are too few values for the quantile `q`: fewer than 5 expected on its thinner side, n * min(q, 1 - q) <
- * 5. With 5 or more, the probability that no value lies beyond the true quantile is below e^-5 = 0.7 %; it is also
- * where the normal approximation of a binomial count becomes usable (np >= 5). So p99 needs 500 values and p99.9 needs
- * 5,000.
+ * Whether there are too few values to estimate the quantile `q`. At least 5 values must be expected beyond it, so p99
+ * needs 500 values and p99.9 needs 5,000. With 5 expected, the probability of seeing none is below e^-5 = 0.7 %, and
+ * the normal approximation of the binomial count becomes usable.
  */
 export function tooFew(histogram: Histogram, q: number): boolean {
   invariant(q > 0 && q < 1, 'a quantile lies between 0 and 1');
@@ -218,8 +217,8 @@ export const valuesNeeded = (q: number): number =>
   Math.ceil((BEYOND_MIN * (1 - 8 * Number.EPSILON)) / Math.min(q, 1 - q));
 
 /**
- * The quantile `q` to within 0.4 %; `Infinity` if it is an infinite value; `undefined` if there are {@link tooFew}
- * values.
+ * Returns the quantile `q` to within 0.4 %. Returns `Infinity` if it falls on an infinite value, and `undefined` if
+ * there are {@link tooFew} values.
  */
 export function quantileOf(histogram: Histogram, q: number): number | undefined {
   const bucket = quantileBucket(histogram, q);
@@ -229,8 +228,7 @@ export function quantileOf(histogram: Histogram, q: number): number | undefined 
 /** The bucket that contains the quantile `q`, which shows the precision of the value. */
 export function quantileBucket(histogram: Histogram, q: number): Bucket | undefined {
   if (tooFew(histogram, q)) return undefined;
-  // The inverse of the empirical distribution. Allows for rounding: 0.07 * 100 is slightly above 7, but means the 7th
-  // of 100.
+  // Shrink the product slightly before rounding up. In floating point, 0.07 * 100 is just above 7, but the rank must be 7.
   const rank = Math.ceil(q * countOf(histogram) * (1 - 2 * Number.EPSILON));
   return bucketAtRank(histogram, Math.max(1, rank));
 }
@@ -266,7 +264,7 @@ export function bucketAtRank(histogram: Histogram, rank: number): Bucket {
   return found;
 }
 
-/** Number of values above `value`. A bucket counts if its lower end is above it. */
+/** Counts the values in all buckets that lie entirely above `value`. */
 export function countAbove(histogram: Histogram, value: number): number {
   return bucketsOf(histogram).reduce((sum, { low, count }) => sum + (low > value ? count : 0), 0);
 }
@@ -300,7 +298,7 @@ function narrow(histogram: Histogram, block: number, slot: number): Bucket {
   };
 }
 
-/** Adds `high * 2^52 + low`, `low` up to 2^53 - 1, without rounding. */
+/** Adds `high * 2^52 + low` to the sum without rounding. `low` may be up to 2^53 - 1. */
 function addToSum(totals: Float64Array, low: number, high: number): void {
   if (low >= CARRY) {
     low -= CARRY;

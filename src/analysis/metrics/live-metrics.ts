@@ -1,14 +1,14 @@
 /**
- * Counts the operations of a client group while the run continues, with the same results as from a history.
+ * Counts the operations of a client group during the run, so that no history has to be stored.
  *
- * Most operations end with `ok`, outside faults, in the time window in which they started. These are counted in batches.
+ * For speed, the common case is counted in batches: an operation that succeeds outside faults and within one time window.
  */
 import type { Instant } from '../../kernel/time.js';
 import { BATCH, createBatch, recordValues } from './histogram.js';
 import { count, entryOf, type Metrics, type Observed, type OperationMetrics, windowAt } from './metrics.js';
 import { windowOf } from './windows.js';
 
-/** Latencies of the operations of one name that are not yet in the metrics. */
+/** Buffered latencies of one operation name that have not been added to the metrics yet. */
 interface Batch {
   readonly f: string;
   readonly entry: OperationMetrics;
@@ -35,7 +35,7 @@ export class LiveMetrics {
   /** Counts an operation that ended with `ok`. `from` is its intended start time. */
   ok(f: string, from: Instant, now: Instant): void {
     if (from < this.windowFrom || now >= this.windowUntil || this.faultySince?.(from) === true) {
-      this.okAlone(f, from, now);
+      this.okUnbatched(f, from, now);
       return;
     }
     const batch = this.batchOf(f);
@@ -43,7 +43,7 @@ export class LiveMetrics {
     if (++batch.size === BATCH) this.flush();
   }
 
-  /** Counts any operation. */
+  /** Counts an operation with any outcome, without batching. */
   other(operation: Observed, now: Instant): void {
     count(this.metrics, this.client, operation, this.faultySince ?? never, now, this.until);
   }
@@ -62,7 +62,7 @@ export class LiveMetrics {
     }
   }
 
-  private okAlone(f: string, from: Instant, now: Instant): void {
+  private okUnbatched(f: string, from: Instant, now: Instant): void {
     this.other({ f, outcome: 'ok', invokedAt: from, completedAt: now }, now);
     if (now < this.windowUntil) return;
     this.flush();

@@ -1,7 +1,7 @@
 /**
  * Computes one quantity from metrics: a latency, a rate, a share of outcomes.
  *
- * Used for single runs and for merged metrics, so that both are comparable.
+ * The same code serves single runs and merged metrics, so that their values are comparable.
  */
 import type { Duration } from '../../kernel/time.js';
 import { formatCount, formatQuantile, formatRatio } from '../format.js';
@@ -72,7 +72,7 @@ export type Measurable =
   | { readonly kind: 'availability' | 'errors' | 'degraded' }
   /** Shares of the transactions that were started, restarts included. */
   | { readonly kind: 'aborted' | 'deadlocks' }
-  /** Successful responses per second, counted when they arrive. For a resource, customers served per second. */
+  /** Successful responses per second, counted when they arrive. For a resource, jobs served per second. */
   | { readonly kind: 'throughput' }
   /** Metrics that apply only to resources. They cover all nodes of the group. */
   | { readonly kind: 'utilisation' | 'delayed' | 'queue' | 'in system' | 'dropped' };
@@ -81,7 +81,7 @@ export interface What {
   readonly metric: Measurable;
   /** A client group, or the node group if `station` is set. */
   readonly of: string;
-  /** The operation name, or `undefined` for all operations. For a resource, this is the customer class. */
+  /** The operation name, or `undefined` for all operations. For a resource, this is the job class. */
   readonly operation: string | undefined;
   readonly during: Share;
   readonly station: { readonly resource: string; readonly statistic: 'wait' | 'sojourn' } | undefined;
@@ -104,7 +104,8 @@ export function measure(metrics: Metrics, what: What): Measure {
 }
 
 /**
- * The averaged quantity has finite moments below the returned order: a mean needs more than 1, a variance more than 2.
+ * Returns the order below which the averaged quantity has finite moments. Its mean exists if the order is above 1, and
+ * its variance if the order is above 2.
  */
 export function momentsOf(metrics: Metrics, { metric, of, station }: What): number {
   const { kind } = metric;
@@ -121,7 +122,7 @@ function ifItExists(measured: Measure, moments: number): Measure {
   return { kind: 'no mean', checked: measured.checked, reason };
 }
 
-/** Like `measure`, for statistics that are already merged. `timeNs`: see {@link timeOf}. */
+/** Like `measure`, but for statistics that are already merged. `timeNs` is the result of {@link timeOf}. */
 export function measureStats(
   stats: OperationStats,
   timeNs: Duration,
@@ -148,7 +149,7 @@ export function measureStats(
     case 'mean':
     case 'max': {
       const measured = measureTimes(stats.latency, what, `no successful operation of ${nameOf(what)}`);
-      // A timeout bounds the latency, so the mean exists if enough operations timed out.
+      // Timeouts cut off the heavy tail, so the mean is reported as missing only if hardly any operations timed out.
       if (metric.kind === 'mean' && stats.timedOut < BEYOND_MIN && moments <= 1)
         return ifItExists(measured, moments);
       return measured.kind === 'measured' ? { ...measured, succeeded: succeeded / total } : measured;
@@ -156,11 +157,11 @@ export function measureStats(
     case 'quantile':
       return measureQuantile(stats, metric.quantile, what);
     default:
-      return { kind: 'nothing', reason: `${what.of} is not a queueing station` };
+      return { kind: 'nothing', reason: `${what.of} is a client group, but this metric applies only to resources` };
   }
 }
 
-/** A latency quantile. Uses only the histogram, because a time window's counts cover different operations. */
+/** Computes a latency quantile. It ignores the outcome counts, which a time window assigns by end time, not start time. */
 export function measureQuantile(latencies: Latencies, quantile: number, what: What): Measure {
   const measured = measureTimes(latencies.latency, what, '');
   const total = countOf(latencies.latency);
@@ -174,15 +175,15 @@ export function measureQuantile(latencies: Latencies, quantile: number, what: Wh
   return beyond ? noResponse(latencies, quantile) : measured;
 }
 
-type Latencies = Pick<OperationStats, 'latency' | 'timedOut' | 'patience'>;
+type Latencies = Pick<OperationStats, 'latency' | 'timedOut' | 'shortestTimeout'>;
 
-/** The result for a quantile that falls on a failed operation. Timeouts rank before rejections. */
-function noResponse({ timedOut, patience, latency }: Latencies, quantile: number): Measure {
+/** Builds the result for a quantile that falls on a failed operation. Timeouts rank as faster than other failures. */
+function noResponse({ timedOut, shortestTimeout, latency }: Latencies, quantile: number): Measure {
   const [total, succeeded] = [countOf(latency), finiteCountOf(latency)];
   return {
     kind: 'unanswered',
     checked: total,
-    atLeast: timedOut > 0 ? patience : (maxOf(latency) ?? 0),
+    atLeast: timedOut > 0 ? shortestTimeout : (maxOf(latency) ?? 0),
     why: quantile * total <= succeeded + timedOut ? 'timeout' : 'failed',
     succeeded: succeeded / total,
     successful: finiteQuantileOf(latency, quantile),
@@ -195,7 +196,7 @@ export const withSuccessRate = (text: string, succeeded: number | undefined): st
 
 function measureStation(metrics: Metrics, what: What, { resource, statistic: metric }: StationOf): Measure {
   const station = metrics.stations.get(stationKey(what.of, resource));
-  const noCustomers = `no customer of ${nameOf(what)}`;
+  const noCustomers = `no request reached ${nameOf(what)}`;
   const visits = what.operation === undefined ? station?.all : station?.classes.get(what.operation);
   if (station === undefined || visits === undefined || station.time === 0)
     return { kind: 'nothing', reason: noCustomers };
@@ -226,7 +227,7 @@ function measureStation(metrics: Metrics, what: What, { resource, statistic: met
       return exact(dropped / arrivals, arrivals, dropped);
     }
     default:
-      return { kind: 'nothing', reason: `${nameOf(what)} is a queueing station, not a client group` };
+      return { kind: 'nothing', reason: `${nameOf(what)} is a node group, but this metric applies only to clients` };
   }
 }
 
@@ -239,15 +240,15 @@ function measureTimes(latency: Histogram, what: What, nothing: string): Measure 
   if (metric.kind === 'mean') return exact(meanOf(latency)!, count, undefined);
   if (metric.kind !== 'quantile') return exact(maxOf(latency)!, count, undefined);
   if (tooFew(latency, metric.quantile)) {
-    const who = what.station === undefined ? 'operations' : 'customers';
-    return { kind: 'too few', checked: count, reason: tooFewText(who, count, metric.quantile) };
+    const noun = what.station === undefined ? 'operations' : 'requests';
+    return { kind: 'too few', checked: count, reason: tooFewText(noun, count, metric.quantile) };
   }
   const bucket = quantileBucket(latency, metric.quantile)!;
   const value = (bucket.low + bucket.high) / 2;
   return { kind: 'measured', value, bucket, checked: count, part: undefined, succeeded: undefined };
 }
 
-/** `too few operations (200) for p99, which needs 500`. */
+/** Builds a message such as `too few operations (200) for p99, which needs 500`. */
 export const tooFewText = (noun: string, count: number, quantile: number): string =>
   `too few ${noun} (${formatCount(count)}) for ${formatQuantile(quantile)}, which needs ${formatCount(valuesNeeded(quantile))}`;
 

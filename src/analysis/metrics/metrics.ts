@@ -1,13 +1,13 @@
 /**
  * Metrics: histograms and counts of a run's operations, which can be merged over runs.
  *
- * Each operation is counted once by whether a fault was active, and once by its time window; totals are computed by
- * merging, so the values are always consistent. Plain data (Maps, typed arrays) that can be sent between threads.
+ * Each operation is counted in two places: under "during faults" or "outside faults", and in its time window. Totals are
+ * computed from these parts. Metrics are plain data (Maps, typed arrays) that can be sent between threads.
  *
  * Definitions:
- * - Operations count if they should have started between the end of the warm-up and the scenario's duration. The run
- *   continues until they have ended.
- * - Latency is the time from the intended start (`intendedAt`, else `invokedAt`) to the response. `no` is a response.
+ * - An operation counts if its intended start lies between the end of the warm-up and the scenario's duration. The run
+ *   continues until all such operations have ended.
+ * - Latency is the time from the intended start (`intendedAt`, else `invokedAt`) to the response. A `no` counts as one.
  *   Rejected and timed-out operations count as slower than all successful ones.
  * - An operation is "during faults" if the time from its intended start to its end overlaps a fault, ends included.
  * - Throughput counts responses by the time at which they arrive, whenever their operations started.
@@ -36,13 +36,13 @@ export interface OperationStats {
   info: number;
   /** Number of successful responses that arrived in this period while their client group was active. */
   responses: number;
-  /** Aborted transactions, and how many of them were deadlocks or were restarted. A restart is not counted elsewhere. */
+  /** The number of aborted transactions. `deadlocks` and `restarted` are subsets. Restarted aborts are not in `fail`. */
   aborted: number;
   deadlocks: number;
   restarted: number;
-  /** The number of `info` outcomes that were timeouts, and the shortest such timeout in ns. */
+  /** The number of `info` outcomes that were client timeouts. `shortestTimeout` is the shortest of them, in ns. */
   timedOut: number;
-  patience: Duration;
+  shortestTimeout: Duration;
   /** The first error of an operation that failed without a timeout. */
   error: string | undefined;
 }
@@ -51,12 +51,12 @@ export interface OperationStats {
 export const ENDINGS = ['ok', 'no', 'fail', 'info'] as const;
 
 /**
- * Name of the row with the number of customers at a group's busiest node; `in system` is the total of all its nodes.
+ * The name of the row with the number of jobs at a group's busiest node. The row `in system` has the group's total.
  */
 export const BUSIEST = 'in busiest node';
-/** Name of the row that counts how often a customer found the queue full, for resources with retries. */
-export const NO_ROOM = 'tries that found no room';
-/** Name of the row with a station's utilisation in its busiest time window. */
+/** Name of the row that counts how often a job found the queue full, for resources with retries. */
+export const NO_ROOM = 'attempts rejected by a full queue';
+/** Name of the row with a resource's utilisation in its busiest time window. */
 export const AT_PEAK = 'utilisation at peak';
 /** Name of the rows with the latency of failed operations. */
 export const FAILURE_LATENCY = 'failure latency';
@@ -74,8 +74,8 @@ export interface OperationMetrics {
   /** Latency of failed operations: how long clients waited for the error. */
   readonly failures: Histogram;
   /**
-   * Statistics by time window, as a sparse array. Latency is assigned by intended start. Counts are assigned by
-   * completion time, if that is within the duration.
+   * Statistics for each time window, as a sparse array. A latency belongs to the window of the operation's intended
+   * start. An outcome is counted in the window of the operation's completion.
    */
   readonly windows: (OperationStats | undefined)[];
 }
@@ -102,7 +102,7 @@ export interface Metrics {
   readonly moments: Map<string, number>;
   /** Resources of nodes, by {@link stationKey}, in the order of the groups. */
   readonly stations: Map<string, StationMetrics>;
-  /** The remaining resources, such as pools and model meters, also indexed by {@link stationKey}. See `resourcesIn`. */
+  /** Connection pools and the meters of models, indexed by {@link stationKey}. See `resourcesIn`. */
   readonly meters: Map<string, ResourceMetrics>;
 }
 
@@ -113,7 +113,7 @@ export interface MetricsOptions {
   /** Duration of the scenario, which determines the time windows. */
   readonly duration: Instant;
   readonly warmUp: Instant;
-  /** When the run actually ended: earlier than planned, or later, because operations were still in progress. */
+  /** When the run actually ended. It may have been stopped early, or extended to let operations finish. */
   readonly endedAt?: Instant;
   readonly faults: readonly { readonly from: Instant; readonly to: Instant }[];
   /** When client groups start and stop. */
@@ -216,14 +216,14 @@ export function count(
   recordBeyond(stats.latency);
   recordBeyond(began.latency);
   // A timeout error that a server returns does not count as a client timeout.
-  const gaveUp = completedAt === undefined || (operation.code === 'timeout' && operation.node === undefined);
-  if (outcome !== 'info' || !gaveUp) {
+  const isClientTimeout = completedAt === undefined || (operation.code === 'timeout' && operation.node === undefined);
+  if (outcome !== 'info' || !isClientTimeout) {
     if (typeof operation.error === 'string') stats.error ??= operation.error;
     return;
   }
   for (const each of [stats, began]) {
     each.timedOut++;
-    each.patience = Math.min(each.patience, to - from);
+    each.shortestTimeout = Math.min(each.shortestTimeout, to - from);
   }
 }
 
@@ -330,7 +330,7 @@ export function createOperationStats(): OperationStats {
     deadlocks: 0,
     restarted: 0,
     timedOut: 0,
-    patience: Infinity,
+    shortestTimeout: Infinity,
     error: undefined,
   };
 }
@@ -344,7 +344,7 @@ export function mergeOperationStats(target: OperationStats, source: OperationSta
   target.deadlocks += source.deadlocks;
   target.restarted += source.restarted;
   target.timedOut += source.timedOut;
-  target.patience = Math.min(target.patience, source.patience);
+  target.shortestTimeout = Math.min(target.shortestTimeout, source.shortestTimeout);
   target.error ??= source.error;
 }
 

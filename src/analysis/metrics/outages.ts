@@ -1,7 +1,7 @@
 /**
  * Outages: periods in which operations were in progress but none succeeded.
  *
- * Computed from the whole history of a run. Instants and durations in ns.
+ * Outages are computed from the whole history of a run. Times are in ns.
  *
  * Definitions:
  * - A success is `ok`, `no` or a fallback response. An outage lies between two consecutive successes. It begins at the
@@ -9,7 +9,7 @@
  *   end of the run.
  * - An operation is in progress from its intended start (`intendedAt`, else `invokedAt`) until its client receives a
  *   response or gives up. An outage continues between two failed attempts.
- * - An operation is ignored if a later operation succeeded before it, because it may have been an isolated loss.
+ * - An operation is ignored if one that started later succeeded sooner, because its delay may be due to one lost message.
  * - The time before the first success is start-up and counts only after the first fault. If no operation succeeds, the
  *   outage lasts from the first operation to the end.
  * - Only the time between the end of the warm-up and the scenario's duration counts.
@@ -39,8 +39,8 @@ const NOTABLE_MAX = 20;
 /** A notable outage is at least this many median latencies long. */
 const MEDIAN_LATENCIES = 10;
 /**
- * A margin that keeps random gaps between responses from counting as outages. In a Poisson process, one gap in 2^m
- * exceeds m medians, so the longest of n gaps exceeds log2(n) + 7 medians in only one run out of 128.
+ * A margin that keeps random gaps between responses from counting as outages. In a Poisson process, a gap exceeds m times
+ * the median with probability 2^-m. The longest of n gaps thus exceeds log2(n) + 7 medians in only one run out of 128.
  */
 const RARE_DOUBLINGS = 7;
 
@@ -75,7 +75,7 @@ export function longestOutage({ outages }: Pick<Outages, 'outages'>): Duration |
   return outages?.reduce((max, each) => Math.max(max, lengthOf(each)), 0);
 }
 
-/** All outages of these operations, sorted by time. The wait for the first success counts from `startUpUntil` on. */
+/** Finds all outages, sorted by time. Before the first success, only the time after `startUpUntil` counts as an outage. */
 export function findOutages(
   operations: readonly Operation[],
   endedAt: Instant,

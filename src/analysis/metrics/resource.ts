@@ -1,7 +1,7 @@
 /**
  * A common view of all resources that queue or reject work: node resources, connection pools and the meters of models.
  *
- * Plain data that can be merged over runs. Times in ns; areas are numbers times ns. Counts exclude the warm-up.
+ * The data can be merged over runs. Times are in ns, and counts exclude the warm-up.
  */
 import type { Duration } from '../../kernel/time.js';
 import type { StationMetrics } from './station.js';
@@ -16,8 +16,8 @@ export interface ResourceMetrics {
   readonly group: string;
   readonly name: string;
   /**
-   * The number of units per node or key. For a rate limit it is completions per second, and for a plain queue
-   * `Infinity`.
+   * The number of units per node or key. For a rate limit it is the allowed completions per second. For a queue without
+   * servers it is `Infinity`.
    */
   readonly capacity: number;
   readonly isRate: boolean;
@@ -28,11 +28,11 @@ export interface ResourceMetrics {
   rejected: number;
   /** Time integral of the queue length, summed over nodes. */
   waiting: number;
-  /** Time integral of utilisation: averaged over the nodes, and for the busiest node or key of each run. */
+  /** The time integral of utilisation, averaged over the nodes. `busiest` is the same integral for the busiest node or key. */
   busy: number;
   busiest: number;
   /**
-   * Time integrals for each window from the start of the run, including the warm-up. `busy` has no particular scale.
+   * Time integrals for each time window, including the warm-up. Here `busy` is useful only for comparing windows.
    */
   readonly windows: ResourceWindow[];
 }
@@ -78,11 +78,11 @@ function ofStation(station: StationMetrics): ResourceMetrics {
   };
 }
 
-/** The busiest node replaces the group's mean only if it is busier by this factor; smaller differences are noise. */
-const APART = 1.1;
+/** The busiest node's utilisation is reported in place of the group's mean if it exceeds the mean by this factor. */
+const IMBALANCE_FACTOR = 1.1;
 
 /** The busy share of the capacity, from 0 to 1; `undefined` for a plain queue. */
 export function utilisationOf({ capacity, time, busy, busiest }: ResourceMetrics): number | undefined {
   if (capacity === Infinity || time === 0) return undefined;
-  return Math.min(1, (busiest > APART * busy ? busiest : busy) / time);
+  return Math.min(1, (busiest > IMBALANCE_FACTOR * busy ? busiest : busy) / time);
 }

@@ -1,15 +1,15 @@
 /**
  * Stores the values of a measure in bounded memory. The first values are kept exactly, and later values in bins.
  *
- * Count, mean and maximum stay exact; a quantile is at most 0.8 % too high. Unlike in the histograms of latencies, values may
- * be negative or fractions.
+ * Count, mean and maximum stay exact, and a quantile is at most 0.8 % too high. Unlike a latency histogram, a sample can
+ * hold negative and fractional values.
  */
 import { highWord } from '../../kernel/math/bits.js';
 import { BEYOND_MIN } from './histogram.js';
 
 export const EXACT_MAX = 100_000;
 
-/** Values with the same sign, exponent and first seven bits of the fraction. */
+/** A summary of all values that share their sign, exponent and first seven mantissa bits. */
 export interface Bin {
   count: number;
   sum: number;
@@ -67,12 +67,12 @@ export function sampleMean(sample: Sample): number {
 }
 
 /**
- * The smallest value that is at least as large as a share `q` of a {@link sorted} sample; `Infinity` if that is work
- * that never finished.
+ * Returns the quantile `q` of a {@link sorted} sample by the nearest-rank method. Returns `Infinity` if the rank falls
+ * on work that never finished.
  */
 export function orderStatistic(ascending: Sample, q: number): number {
   const { values, bins = [] } = ascending;
-  // The rank among the exact values and the bins that have not been passed.
+  // The remaining rank, which is reduced by the size of each bin that the loop below skips.
   let rank = Math.max(1, Math.ceil(q * sizeOf(ascending)));
   if (rank > sizeOf(finishedOf(ascending))) return Infinity;
   const isAmongExact = (limit: number) => rank <= 0 || (rank <= values.length && values[rank - 1]! <= limit);

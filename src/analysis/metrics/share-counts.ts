@@ -1,4 +1,4 @@
-/** The numerator and denominator of a share in each time window of a run, which show whether events come in bursts. */
+/** Computes the numerator and denominator of a ratio per time window. Confidence intervals use them to allow for bursts. */
 import { sumOf } from '../../kernel/collect.js';
 import { groupsOf } from '../stats/batches.js';
 import { BATCHES, type Counts, type RunCounts } from '../stats/share-interval.js';
@@ -30,7 +30,7 @@ const OF_STATIONS: Counters<StationWindow> = {
   dropped: ({ dropped, customers }) => ({ part: dropped, count: customers + dropped }),
 };
 
-/** Whether the metric is a share of operations or customers. Utilisation is a share of time, and is not. */
+/** Whether the metric is a fraction of operations or jobs. This excludes utilisation, which is a fraction of time. */
 export const isShare = ({ metric }: Pick<What, 'metric'>): boolean =>
   metric.kind in OF_CLIENTS || metric.kind in OF_STATIONS;
 

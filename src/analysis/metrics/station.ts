@@ -1,30 +1,30 @@
 /**
- * Measurements of resources, per group of nodes, which can be merged over runs.
+ * Metrics of a station, which is the queueing-theory term for a resource with servers and a queue. Its jobs are called
+ * customers. The metrics cover all nodes of a group, and can be merged over runs and sent between threads.
  *
- * Plain data (typed arrays, Maps) that can be sent between threads. Times in ns. Customers who arrived during the
- * warm-up count in the areas while they are present, but not in histograms and counts.
+ * Times are in ns. Jobs that arrived during the warm-up count in the time integrals, but not in histograms and counts.
  */
 import { invariant } from '../../kernel/invariant.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import { createHistogram, type Histogram, mergeHistogram } from './histogram.js';
 
-/** The waiting and response times of customers who were served completely. */
+/** The waiting and response times of jobs that were served completely. */
 export interface Visits {
-  /** Time outside service, from the first arrival to the departure. */
+  /** The time that a job spent waiting, which is its response time (`sojourn`) minus its service time. */
   readonly wait: Histogram;
   readonly sojourn: Histogram;
-  /** Number of customers who were admitted and left without complete service. */
+  /** Number of jobs that were admitted and left without complete service. */
   unserved: number;
-  /** Number of admitted customers who found all servers busy. */
+  /** Number of admitted jobs that found all servers busy. */
   delayed: number;
 }
 
-/** Time integrals of customer counts, in customers × ns. */
+/** Time integrals of the number of jobs, in jobs × ns. */
 export interface Areas {
   waiting: number;
   /** Busy servers. */
   busy: number;
-  /** Customers waiting or in service. */
+  /** Jobs waiting or in service. */
   present: number;
 }
 
@@ -45,33 +45,33 @@ export interface StationMetrics {
   readonly resource: string;
   /** Number of servers of all nodes together in one run; may be `Infinity`. */
   readonly servers: number;
-  /** Number of nodes, each with its own queue; all data here is their total. */
+  /** The number of nodes in the group. Each node has its own queue, and these metrics are totals over all nodes. */
   readonly nodes: number;
   readonly moments: Moments;
   /** Measured time, summed over runs but not over nodes. */
   time: Duration;
   /** Number of arrivals, including dropped ones. */
   arrivals: number;
-  /** Number of customers who arrived in the measured time and were served completely. */
+  /** Number of jobs that arrived in the measured time and were served completely. */
   completed: number;
-  /** Number of customers served completely within the measured time, whenever they arrived. */
+  /** Number of jobs served completely within the measured time, whenever they arrived. */
   served: number;
   /**
-   * Number of customers who were refused or left without service, by reason: `full`, `balked`, `reneged`, `shed`, `cancelled`,
+   * Number of jobs that were refused or left without service, by reason: `full`, `balked`, `reneged`, `shed`, `cancelled`,
    * `crash`.
    */
   readonly dropped: Map<string, number>;
-  /** How often customers with retries found the queue full. */
+  /** How often a job that may be retried found the queue full. */
   noRoom: number;
   readonly all: Visits;
-  /** Statistics for each customer class, if jobs have classes. */
+  /** Statistics for each job class, if jobs have classes. */
   readonly classes: Map<string, Visits>;
   readonly areas: Areas;
-  /** Time integral of the customer count at each run's busiest node, which is the node with the most customers. */
+  /** The time integral of the number of jobs at the busiest node of each run, which is the node with the most jobs. */
   busiest: number;
   /** Time integral of the number of busy servers at the busiest node. */
   busiestBusy: number;
-  /** The name of each node that was the busiest, with the number of runs in which it was. */
+  /** For each node name, the number of runs in which that node was the busiest. */
   readonly busiestNodes: Map<string, number>;
   /** Number of arrivals at the node with the most arrivals in each run. */
   hottest: number;
@@ -80,12 +80,11 @@ export interface StationMetrics {
 }
 
 /**
- * One time window. Response and waiting times belong to the window of their start, and integrals to the window that
- * they cover.
+ * The metrics of one time window. A job's waiting and response times belong to the window in which the job arrived.
  */
 export interface StationWindow extends Areas {
   customers: number;
-  /** Served customers who had to wait, and customers who were rejected or gave up. */
+  /** `delayed` counts served jobs that had to wait. `dropped` counts jobs that were rejected or left without service. */
   delayed: number;
   dropped: number;
   waitSum: Duration;
@@ -101,21 +100,21 @@ export interface StationAudit {
   readonly arrivals: number;
   readonly completed: number;
   readonly dropped: number;
-  /** Number of customers present, counted directly and not by subtraction. */
+  /** Number of jobs present, counted directly and not by subtraction. */
   readonly inSystem: number;
-  /** Mean number of customers present. */
+  /** Mean number of jobs present. */
   readonly present: number;
   /** Mean number of busy servers. */
   readonly busy: number;
   /**
-   * L in Little's law: the time-averaged number of customers, counting those who arrived and left in the measured time.
+   * L in Little's law: the time-averaged number of jobs, counting only jobs that arrived and left in the measured time.
    */
   readonly numberInSystem: number;
-  /** λW in Little's law, computed for the same customers from their response times. */
+  /** λW in Little's law, computed for the same jobs from their response times. */
   readonly lambdaTimesW: number;
 }
 
-/** The busiest node is mentioned if it has at least this many times the mean number of customers. */
+/** Results mention the busiest node if it holds at least this many times as many jobs as the average node. */
 export const UNEVEN = 1.5;
 
 /** Key of a station in a run. */
@@ -167,7 +166,7 @@ const SUMS = [
 export function mergeStation(target: StationMetrics, source: StationMetrics): void {
   invariant(
     target.group === source.group && target.resource === source.resource,
-    'only numbers of the same station are merged',
+    'only metrics of the same resource are merged',
   );
   for (const name of SUMS) target[name] += source[name];
   addCounts(target.dropped, source.dropped);
@@ -190,7 +189,7 @@ export function mergeStation(target: StationMetrics, source: StationMetrics): vo
   });
 }
 
-/** Creates empty statistics, with no customers recorded. */
+/** Creates empty waiting-time and response-time statistics. */
 export const createVisits = (): Visits => ({
   wait: createHistogram(),
   sojourn: createHistogram(),
@@ -198,7 +197,7 @@ export const createVisits = (): Visits => ({
   delayed: 0,
 });
 
-/** The window with that index; creates it and those before it if necessary. */
+/** Returns the time window with this index, and creates any missing windows up to it. */
 export function windowAt({ windows }: StationMetrics, index: number): StationWindow {
   while (windows.length <= index)
     windows.push({
@@ -218,8 +217,8 @@ export function windowAt({ windows }: StationMetrics, index: number): StationWin
 const LITTLE_TOLERANCE = 1e-9;
 
 /**
- * Checks that a station's counters are consistent; a problem is a bug in Foretell. Source: J. D. C. Little, Operations
- * Research 9(3), 1961, for customers who arrive and leave within the measured time.
+ * Checks that a resource's counters balance and obey Little's law (Operations Research 9(3), 1961). Any problem found
+ * is a bug in Foretell.
  */
 export function auditProblems(audit: StationAudit): readonly string[] {
   const { node, resource, arrivals, completed, dropped, inSystem, numberInSystem, lambdaTimesW } = audit;
@@ -232,7 +231,7 @@ export function auditProblems(audit: StationAudit): readonly string[] {
   const apart = Math.abs(numberInSystem - lambdaTimesW);
   // Negated so that NaN counts as a problem.
   if (!(apart <= LITTLE_TOLERANCE * Math.max(Math.abs(numberInSystem), Math.abs(lambdaTimesW))))
-    problems.push(`${station}: L is ${numberInSystem}, but lambda W is ${lambdaTimesW}`);
+    problems.push(`${station}: Little's law is violated: L is ${numberInSystem}, but lambda W is ${lambdaTimesW}`);
   return problems;
 }
 

@@ -1,4 +1,4 @@
-/** Time windows for charts over time, with round lengths. */
+/** Divides a run into time windows of a round length, such as 5 s, for time-series charts. */
 import { type Duration, type Instant, SECOND } from '../../kernel/time.js';
 
 /** Maximum number of windows per run. */

@@ -2,7 +2,7 @@
 import { count, flag, record, type TypeOf, text, texts } from './definition.js';
 
 export const cause = record(
-  'A minimal set of faults without which the same seed no longer shows the symptom. Absent if there are no faults or no symptom.',
+  'The faults that caused the symptom. This is a minimal set whose removal makes the symptom disappear for the same seed. Absent if there are no faults or no symptom.',
   {
     seed: text('Seed of the run.'),
     symptom: text(
@@ -12,7 +12,7 @@ export const cause = record(
       'The faults that cause the symptom, in plan order. Empty if the symptom also occurs without faults.',
     ),
     alternatives: texts(
-      'If a single fault is the cause, the other faults whose removal would also remove the symptom.',
+      'Other faults whose removal alone would also prevent the symptom. They are listed only if the cause is a single fault.',
     ),
     complete: flag('False if the search was cut short, so that a smaller set may exist.'),
     runs: count('Number of runs that the search took.'),

@@ -19,7 +19,7 @@ export interface Chart<Data = ReportData> {
   readonly question: string;
   /** Explains how to read this chart. Mentions only elements that are actually drawn. */
   readonly howToRead: (data: Data) => string;
-  /** What the data must contain, to complete "not drawn, because there are no …". */
+  /** The data that the chart requires. It completes the sentence "not drawn, because there are no …". */
   readonly needs: string;
   readonly applies: (data: Data) => boolean;
   /** The main finding as a sentence, if there is one. Used as the chart's title and in the report. */

@@ -60,18 +60,18 @@ const skippedEvents = count('Number of events of non-client processes, such as t
 const notes = texts('Warnings and assumptions about how the history was read.');
 const outcomes = {
   operations: count('Number of operations of clients.'),
-  ok: count('Operations that succeeded.'),
-  fail: count('Operations that certainly did not happen.'),
-  info: count('Operations with an unknown outcome: they may have taken effect at any time since, or never.'),
+  ok: count('Number of operations that succeeded.'),
+  fail: count('Number of operations that certainly had no effect.'),
+  info: count('Number of operations with an unknown outcome. Each may have taken effect at any time after its invocation, or never.'),
   keyed: flag('Whether values are [key, value] pairs, so that each key is checked separately.'),
   skippedEvents,
 };
 
 const historySummary = record('How the lines of the history were interpreted.', {
   format: z.enum(['edn', 'jsonl']),
-  events: count('Lines of the history.'),
+  events: count('Number of lines in the history.'),
   ...outcomes,
-  failObserved: count('Number of failed operations that were treated as observations of the state.'),
+  failObserved: count('Number of failed operations that reveal the state, such as a failed compare-and-set, and were therefore checked.'),
   keys: count('Number of keys that were checked.'),
   unknownReads: count('Number of reads that returned null and whose result was treated as unknown.'),
   notes,
@@ -93,7 +93,7 @@ const ofModel = record('The result of checking single-object operations against 
       steps: count('Number of steps of the search.'),
     }),
   ).exactOptional(),
-  observed: text('What was observed.').optional(),
+  observed: text('A short summary of what the check found.').optional(),
   failure: failure
     .extend({
       key: json('The key.').optional(),
@@ -103,7 +103,7 @@ const ofModel = record('The result of checking single-object operations against 
       since: count('Position in the history at which the orders in `longestPrefixes` start.').exactOptional(),
       longestPrefixes: list(
         'The longest valid orders of the earlier operations, one for each resulting state.',
-        record('An order.', {
+        record('A valid order of operations.', {
           from: text('The initial state.'),
           order: list('Ids of the operations.', count('An id.')),
           state: text('The final state.'),
@@ -117,7 +117,7 @@ const ofModel = record('The result of checking single-object operations against 
 const valid = z.union([z.boolean(), z.literal('unknown')]).describe('The verdict in Jepsen’s form.');
 const countingSummary = record('How the lines of the history were interpreted.', {
   ...outcomes,
-  others: count('Operations that the checker ignores.'),
+  others: count('Number of operations that the checker ignores.'),
   notes,
 });
 

@@ -17,7 +17,7 @@ const id = z
   .union([z.string(), z.number()])
   .describe('The name of a node, or its number if only a node count was specified.');
 const ids = z.array(id);
-const tooLong = 'null if the list is too long.';
+const tooLong = 'null if the list would be too long.';
 
 const balance = record('Node loads as multiples of each node’s fair share.', {
   mean: number('The mean load.'),
@@ -60,7 +60,7 @@ const points = z
   .describe(`The ring: position and node of each point; ${tooLong}`)
   .exactOptional();
 
-const change = record('A change.', {
+const change = record('A membership change: a node is added, removed or given a new weight.', {
   kind: z.enum(['add', 'remove', 'weight']),
   id,
   weight: number('Weight of an added node, or the new weight.').exactOptional(),
@@ -76,8 +76,8 @@ const moved = record('The keys that moved as a result of all changes.', {
     'Number of keys that moved unnecessarily. A move is necessary only from a node whose fair share shrank to a node whose fair share grew.',
   ),
   flows: list(
-    'Moves between pairs of nodes, most keys first; the smallest are left out if there are very many.',
-    record('From one node to another.', { from: id, to: id, keys: count('Number of keys.') }),
+    'The number of keys that moved between each pair of nodes, largest first. A very long list is truncated.',
+    record('The keys that moved from one node to another.', { from: id, to: id, keys: count('Number of keys.') }),
   ),
   flowCount: count('Number of flows, including those left out.'),
 });
@@ -96,7 +96,7 @@ export const partitionResult = record('Output of foretell partition.', {
   shards: record('Statistics of the shards. Present only for shuffle sharding.', {
     count: text('Number of different shards.'),
     overlaps: list(
-      'Probability that two tenants share this many nodes.',
+      'The distribution of the number of nodes that two tenants share.',
       record('An overlap.', {
         shared: count('Number of shared nodes.'),
         odds: number('Probability that two tenants share exactly this number of nodes.'),
@@ -143,7 +143,7 @@ const programDescription = record('A client library that a call policy can name 
   name: text('Name of the library in scenario files, including the version.'),
   version: text('Version of the library.'),
   about: text('A short description.'),
-  source: text('What was measured, and when.'),
+  source: text('How and when the library’s behaviour was measured.'),
   leavesOut: text('Behaviour of the library that is not modelled.'),
   policy: z.record(z.string(), z.string()).describe('The equivalent call policy.'),
   options: z

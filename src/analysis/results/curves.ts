@@ -19,9 +19,9 @@ export const cacheRow = record(
   'The result for one policy at one cache size. Byte metrics are null if requests have no sizes.',
   {
     policy: text('The eviction policy.'),
-    size: count('The capacity of the cache, in the unit of the result.'),
+    size: count('The capacity of the cache, in entries or bytes (see unit).'),
     requests: count('Number of measured requests, which are the reads after the warm-up.'),
-    misses: count('Number of misses. This is an estimate if sample is below 1.'),
+    misses: count('Number of misses. It is an estimate if only a sample of the keys was simulated.'),
     missRatio: number('Misses divided by requests.'),
     low: numberOrNull(
       'Lower end of the 95 % confidence interval of the miss ratio, or null if the ratio is exact.',
@@ -35,11 +35,11 @@ export const cacheRow = record(
     ),
     byteHigh: numberOrNull('Upper end of the confidence interval of the byte miss ratio.'),
     refused: count(
-      'Entries that were not stored, mostly because they are too large for a part of the cache.',
+      'Number of entries that the cache did not store, usually because they are larger than the cache segment that should hold them.',
     ),
     sample: number('The share of the keys that was simulated; 1 for exact counts.'),
     che: numberOrNull(
-      'The miss ratio of LRU at this size by Che’s approximation; null with TTLs, admission or writes.',
+      'The LRU miss ratio that Che’s approximation predicts for this size. Null if the replay uses TTLs, an admission policy or writes.',
     ),
   },
 );

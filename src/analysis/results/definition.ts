@@ -2,7 +2,7 @@
  * Helpers for defining results. A definition states a value's type and meaning; its TypeScript type, the published JSON
  * Schema and the columns of CSV files are derived from it.
  *
- * Loads zod. Modules that need only types use `import type`, so that commands without scenarios start faster.
+ * Importing this file loads zod, which is slow. Use `import type` where only the types are needed.
  */
 import * as z from 'zod';
 
@@ -39,7 +39,7 @@ export const digest = (description: string) =>
     .regex(/^[0-9a-f]{16}$/)
     .describe(description);
 
-/** Where a result comes from; printed on every chart. */
+/** The fields that identify where a result comes from. They are printed on every chart. */
 export const provenance = {
   scenario: text('The name of the scenario.'),
   question: text('The question that the scenario answers.'),
@@ -49,7 +49,7 @@ export const provenance = {
 
 export const files = z
   .record(z.string(), z.string())
-  .describe('Files written, by kind: report, rows, … Relative to the working directory.');
+  .describe('The paths of the files that were written, keyed by kind, such as report or rows. Paths are relative to the working directory.');
 
 /** How to repeat the command, and which files were written. */
 export const outcome = { rerun: text('The command that reproduces this result.'), files };

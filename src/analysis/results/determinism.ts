@@ -1,7 +1,7 @@
 /**
  * The result of a determinism check: whether runs are equal, and their first difference.
  *
- * Plain JSON, as printed by `foretell determinism --json`. Instants in ns, because runs may differ by 1 ns.
+ * `foretell determinism --json` prints this result. Times are in ns, because two runs may differ by as little as 1 ns.
  */
 import * as z from 'zod';
 import { count, digest, flag, list, oneOf, record, type TypeOf, text, textOrNull } from './definition.js';
@@ -23,7 +23,7 @@ const eventDifference = record('The first event that differs.', {
   kind: z.literal('event'),
   number: count('Sequence number of the first differing event, starting at 1.'),
   differs: list(
-    'What differs. time, kind, node: that property of the event (node also covers its operation or fault). content: the message. effects: the events are equal but their effects differ. end: one run had already ended.',
+    'The aspects in which the two events differ. The values time, kind and node name a property of the event, and content refers to its message. The value effects means that equal events had different effects, and end means that one run had already ended.',
     z.enum(['time', 'kind', 'node', 'content', 'effects', 'end']),
   ),
   first: eventCaused.nullable().describe('The event in the first run, or null if that run had ended.'),
@@ -34,7 +34,7 @@ const eventDifference = record('The first event that differs.', {
   ended: textOrNull('Why one run ended early, or null if neither did.'),
 });
 
-const stretchDifference = record('The difference lies between these events, counted from 1, both included.', {
+const stretchDifference = record('The range of events that contains the first difference. Events are numbered from 1, and both ends are included.', {
   kind: z.literal('stretch'),
   from: count('Number of the first event of the range.'),
   to: count('Number of the last event of the range.'),
@@ -50,7 +50,7 @@ const recordDifference = record('All events are the same, but the results differ
 
 const comparison = record('A comparison with the first run.', {
   against: oneOf(
-    'How the second run differs. again: it is an exact repeat. heap: it uses the other event queue implementation. freeze: messages and records are frozen, so a model that modifies one after sending or storing it throws an error. All variants must produce identical results.',
+    'How the second run was made. With again, it is an exact repeat. With heap, it uses a different event queue implementation. With freeze, messages and records are frozen to detect a model that modifies them. All variants must produce identical results.',
     ['again', 'heap', 'freeze'],
   ),
   difference: z

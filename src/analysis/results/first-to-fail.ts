@@ -4,14 +4,15 @@ import type { TimelineEvent } from './system.js';
 /** The kinds of events that clients notice, the worst first. */
 export const OF_CLIENTS: readonly TimelineEvent['kind'][] = ['failed', 'degraded', 'delayed'];
 
-export const GIVING: readonly TimelineEvent['kind'][] = ['full', 'backlog', 'failing', 'breaker'];
+/** The kinds of events in which a component saturates or fails. */
+export const SATURATION_KINDS: readonly TimelineEvent['kind'][] = ['full', 'backlog', 'failing', 'breaker'];
 
 /**
- * The first saturated resource, backlog, failing edge or open breaker. If there is none, the first effect on clients.
+ * Returns the first event of the kinds above. If there is none, returns the first event that affected clients.
  */
 export const firstToFail = (timeline: readonly TimelineEvent[]): TimelineEvent | undefined =>
-  firstOf(timeline, GIVING) ?? firstOf(timeline, OF_CLIENTS);
+  firstOf(timeline, SATURATION_KINDS) ?? firstOf(timeline, OF_CLIENTS);
 
-/** The first event of these kinds that is not incidental. */
+/** Returns the first event of these kinds, skipping events that are unrelated to the symptom. */
 export const firstOf = (timeline: readonly TimelineEvent[], kinds: readonly TimelineEvent['kind'][]) =>
   timeline.find(({ kind, incidental }) => !incidental && kinds.includes(kind));

@@ -1,7 +1,7 @@
 /**
  * Results of hunts: a search for failures over many seeds.
  *
- * Printed by `foretell hunt --json`, and merged from shards. Plain JSON; instants and durations in seconds.
+ * `foretell hunt --json` prints this result, and `foretell merge` combines it from shards. Times are in seconds.
  */
 import * as z from 'zod';
 import {
@@ -50,7 +50,7 @@ const minimal = record('The smallest scenario found that still fails in the same
 });
 
 const failure = record('All seeds that failed in the same way.', {
-  signature: text('Identifies the kind of failure: linearizable(app), invariant(db): one-leader.'),
+  signature: text('A text that identifies the kind of failure, such as "linearizable(app)" or "invariant(db): one-leader".'),
   explanation: text('Explanation of the failure in the first run that found it.'),
   seeds: texts('The seeds, in order.'),
   minimal: minimal.nullable().describe('The shrunk case; null if shrinking was turned off.'),
@@ -63,7 +63,7 @@ const condition = record('A condition that some runs should reach.', {
   first: textOrNull('Seed of the first run that reached the condition, or null if none did.'),
   during: list(
     'For each kind of fault, the number of runs that reached the condition while such a fault was active. Sorted by kind.',
-    record('A kind.', {
+    record('The count for one kind of fault.', {
       kind: text('The kind of fault, such as partition or crash.'),
       seeds: count('Number of runs.'),
     }),
@@ -75,7 +75,7 @@ const faultKind = record('Statistics on all faults of one kind.', {
   drawn: count('Number of runs with a fault of this kind.'),
   hit: count('Number of runs in which a fault of this kind affected a node.'),
   count: count('Number of faults over all runs.'),
-  longest_s: number('The longest duration, or the largest jump of a clock; 0 for instantaneous faults.'),
+  longest_s: number('The duration of the longest fault of this kind, or 0 if the kind is instantaneous. For clock faults, it is the largest jump.'),
 });
 
 export const huntResult = record('Output of foretell hunt and foretell merge.', {
@@ -100,7 +100,7 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
   interrupted: mark('Present if the hunt was interrupted before all seeds were run.'),
   digest: digest('Digest of all runs, independent of their order.'),
   expectations: list(
-    'The expectations of every run, in the order of the file.',
+    'The expectations that were checked in every run, in file order.',
     record('An expectation.', {
       expectation: text('The expectation as written in the scenario, or invariant(group).'),
       checked: count('Number of operations or checks on which the verdict is based.'),
@@ -108,7 +108,7 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
   ),
   failures: list('The distinct kinds of failure, ordered by the first seed that found each.', failure),
   regressions: list(
-    'Past failures that were run again first.',
+    'Saved failures from earlier hunts, which were rerun before the new seeds.',
     record('A past failure.', { file: text('Scenario file of the past failure.'), verdict, reasons }),
   ),
   conditions: list('The coverage conditions that the models declare, sorted by group and name.', condition),
@@ -123,7 +123,7 @@ export const huntResult = record('Output of foretell hunt and foretell merge.', 
   ),
   faults: list('The injected faults by kind, sorted by name.', faultKind),
   ownTimes: list(
-    'Model parameters that are durations, such as a lease, longest first. Equal durations are listed once.',
+    'The model parameters that are durations, such as a lease time, sorted longest first. They show whether the faults lasted long enough. Equal durations are listed once.',
     record('A parameter.', {
       name: text('Name of the parameter, such as locks.lease.'),
       length_s: number('Value of the parameter.'),

@@ -19,13 +19,13 @@ import { sizingResult } from './sweep.js';
 const resource = record('A resource that can saturate.', {
   group: text('The group that owns the resource.'),
   resource: text('Name of the resource, such as threads, cores, connections to db or rate limit.'),
-  size: numberOrNull('Capacity per node or key, or null for a plain queue.'),
+  size: numberOrNull('The capacity per node or key, or null for a queue without servers.'),
   isRate: mark('Present if the size is a rate per second.'),
   utilisation: number(
     'Utilisation at the limit, from 0 to 1. If it varies by node or over time, the value is that of the busiest node at peak load.',
   ),
   waitsForFirst: mark(
-    'Present if the resource is about as busy as the bottleneck because its work waits for the bottleneck.',
+    'Present if the resource is busy only because its work is blocked on the bottleneck.',
   ),
   fullAt: numberOrNull(
     'The load at which the resource saturates if utilisation is proportional to load. Null if the load is unknown.',
@@ -33,7 +33,7 @@ const resource = record('A resource that can saturate.', {
 });
 
 const overload = record('A load spike and the recovery from it. Metrics cover all clients together.', {
-  factor: number('The load of the peak relative to the limit.'),
+  factor: number('The peak load as a multiple of the highest sustainable load.'),
   load: number('The load of the peak.'),
   usual: number('The load before and after the peak.'),
   from_s: number('Start of the peak.'),
@@ -41,15 +41,15 @@ const overload = record('A load spike and the recovery from it. Metrics cover al
   runs: count('Number of runs.'),
   succeeded: numberOrNull('Share of the operations during the peak that succeeded.'),
   p99: record('The p99 latency of the operations during the peak.', {
-    value: numberOrNull('In ms.'),
+    value: numberOrNull('The latency in ms.'),
     ...circumstances,
   }),
   after: oneOf(
-    'Whether the system recovers after the peak, based on the `recovers` expectation, the backlogs and the bounds on other metrics. collapses: at least one run has not recovered after within_s.',
+    'Whether the system recovers after the peak, based on the `recovers` expectation, the backlogs and the bounds on other metrics. The value collapses means that at least one run has not recovered after within_s.',
     ['recovers', 'collapses', 'unknown'],
   ),
   within_s: number(
-    'The shortest of the tested recovery deadlines that every run meets. If no deadline is met by every run, this is the longest deadline tested.',
+    'The time within which every run recovered, rounded up to the next tested deadline. If a run did not recover, this is the longest deadline tested.',
   ),
   why: textOrNull('The evidence, if the system does not recover.'),
   windows: list(
@@ -64,8 +64,8 @@ const overload = record('A load spike and the recovery from it. Metrics cover al
   ),
 });
 
-const needs = record('The size required for the highest load in the file, if that load exceeds the limit.', {
-  name: textOrNull('The name that the highest load has under `sweep`, if any.'),
+const needs = record('The node count needed for the highest load in the file. Present only if the system cannot sustain that load.', {
+  name: textOrNull('The name of the `sweep` alternative that has the highest load, if any.'),
   load: number('The highest load in the file.'),
   group: text('The node group that contains the bottleneck.'),
   count: numberOrNull('The smallest node count that meets the SLO, or null if no tested count does.'),

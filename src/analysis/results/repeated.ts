@@ -1,8 +1,8 @@
 /**
  * Groups repeated faults, which differ only in their time, so that they are shown as one.
  *
- * Compares the printed form (`crash db/1 at 3s for 1s`), so it does not matter whether the plan has one repeated line
- * or several.
+ * Faults are compared by their printed form, such as `crash db/1 at 3s for 1s`. One periodic fault and several
+ * separately listed faults are therefore grouped alike.
  */
 import { groupedBy } from '../../kernel/collect.js';
 

@@ -1,8 +1,7 @@
 /**
- * Results of experiments, as tidy data with units in the names.
+ * The results of an experiment. Field names end in their unit, such as `_ms` or `_s`.
  *
- * A result has two parts, both plain JSON. `--json` prints the first part, which has a published schema. Charts are
- * drawn from the second part, in which times are seconds of virtual time and latencies are milliseconds.
+ * `Result` is what `--json` prints, and has a published schema. `ReportData` adds the data from which charts are drawn.
  */
 
 import { cause } from './cause.js';
@@ -29,10 +28,10 @@ import { sensitivity } from './sensitivity.js';
 import { system } from './system.js';
 import { yearly } from './yearly.js';
 
-/** Columns that accompany a value in rows, comparisons and sizings. */
+/** Fields that qualify a value or explain why it is missing. Rows, comparisons and sizing results share them. */
 export const circumstances = {
   missing: oneOf(
-    'Why there is no value although operations ran. too few: there are not enough operations. too short: the runs are too short to estimate the steady-state value. growing: a backlog grows, so the metric grows too. no mean: the distribution is so heavy-tailed that the average grows with the length of the run. timeout, failed: the percentile falls on an operation that timed out or failed. not finished: the percentile falls on work that never finished, such as an expired message.',
+    'The reason why the value is missing. "too few" means that there are not enough operations. "too short" means that the runs are too short to reach a steady state. "growing" means that the metric keeps rising because a backlog grows. "no mean" means that the distribution is too heavy-tailed to have a mean. "timeout" and "failed" mean that the percentile falls on an operation that timed out or failed. "not finished" means that it falls on work that never finished, such as an expired message.',
     ['too few', 'too short', 'growing', 'no mean', 'timeout', 'failed', 'not finished'],
   ).exactOptional(),
   at_least_ms: number(
@@ -45,8 +44,8 @@ export const circumstances = {
 
 /** Columns that identify a statistic. */
 export const statistic = {
-  metric: text('What was measured.'),
-  of: text('Client group, node group or node.'),
+  metric: text('The name of the metric.'),
+  of: text('The client group, node group or node that was measured.'),
   operation: text('The name of an operation, or all.'),
   quantile: number('The quantile level. Present only if the statistic is a quantile.')
     .min(0)
@@ -70,14 +69,14 @@ export const row = record('One measurement. Its keys are the columns of rows.csv
   ).exactOptional(),
   ...circumstances,
   after_ms: number(
-    'Time since the event from which the curve is measured. Present only if the row is a point of a curve over time.',
+    'The time since a reference event, such as a write. Present only for a measure that is plotted against that time.',
   ).exactOptional(),
   measured: text('The name of the measure, if the row is a measure that a model defines.').exactOptional(),
   successful_ms: number(
     'The percentile computed over successful work only. Present if the overall percentile falls on failed or unfinished work.',
   ).exactOptional(),
   unfinished: count(
-    'The amount of work that never finished, over all runs, if the row is a measure that a model defines.',
+    'The number of measured items, such as messages, that never finished in any of the runs. Present only for a measure that a model defines.',
   ).exactOptional(),
 });
 
@@ -91,7 +90,7 @@ const metric = record('The metric that an expectation bounds, over all runs.', {
   ciHigh: numberOrNull('Upper end of the confidence interval.'),
   ...circumstances,
   maximum: flag(
-    'Whether the metric is the worst value observed, which more runs could exceed. If so, the interval extends from the mean of each run’s worst value to the overall worst value.',
+    'Whether the metric is a worst-case value, which further runs could exceed. If so, ciLow and ciHigh are not a confidence interval: they span from the mean of the runs’ worst values to the overall worst value.',
   ),
   population: count('Number of operations, messages or values from which the metric is computed.'),
   row: record('The fields that identify this metric’s entry in `rows`.', statistic),
@@ -113,7 +112,7 @@ export const evaluated = record(
   {
     text: text('The condition as written in the scenario.'),
     finding: oneOf(
-      'The result of the check. not checked: no run had anything to check, which is not evidence that the condition is met.',
+      'The result of the check. "not checked" means that no run had anything to check, so nothing is known about the condition.',
       ['pass', 'fail', 'inconclusive', 'not checked'],
     ),
     observed: text('What was observed, or why the check is inconclusive.'),
@@ -127,7 +126,7 @@ export const evaluated = record(
 
 export const steadiness = record('Whether the metrics describe a steady state.', {
   kind: oneOf(
-    'growing: a backlog grows. too short: the runs are too short. changing: the load or the faults vary over time, so the metrics apply only to runs like these.',
+    'The state of the system. "growing" means that a backlog grows. "too short" means that the runs end before a steady state is reached. "changing" means that the load or the faults vary over time, so the metrics depend on the length of the run.',
     ['steady', 'growing', 'too short', 'changing'],
   ),
   text: text('The reason, in one or two sentences; empty if steady.'),
@@ -164,7 +163,7 @@ export const result = record('Output of foretell run and foretell replay.', {
   resources: list('The resources that were used, busiest first.', resource).exactOptional(),
   steadiness,
   extended: text(
-    'For how long and why the runs continued past their configured duration. Absent unless they ran noticeably longer.',
+    'An explanation of how long and why the runs continued past their configured duration. Present only if they ran noticeably longer.',
   ).exactOptional(),
   faults: list(
     'The faults, in plan order.',
@@ -238,7 +237,7 @@ export interface ReportData {
     readonly waiting: number;
     readonly inSystem: number;
   }[];
-  /** The busiest node of each station, if it differs markedly from the mean of its group. */
+  /** The busiest node of each resource, if it differs markedly from the mean of its group. */
   readonly busiestNodes?: readonly {
     readonly station: string;
     /** `null` if the busiest node differs between runs. */
@@ -246,7 +245,7 @@ export interface ReportData {
     /** The share of the node's servers that are busy after the warm-up (0..1), or `null` if unlimited. */
     readonly utilisation: number | null;
   }[];
-  /** Closed-form predictions for each resource, or `null` where no closed form applies. */
+  /** The closed-form theory that applies to each resource. */
   readonly theories: readonly {
     readonly of: string;
     readonly name: string;
@@ -292,7 +291,7 @@ export interface MeasureRow extends Pick<Row, 'missing' | 'at_least_ms' | 'succe
 
 export interface RunDetail {
   readonly seed: string;
-  /** Why this run is shown, to complete "this run is …": `the first`, `the one with the longest outage`. */
+  /** Why this run was chosen for display, such as `the one with the longest outage`. It completes "this run is …". */
   readonly why: string;
   readonly duration_s: number;
   /** The command that repeats the whole experiment. */
@@ -309,7 +308,7 @@ export interface RunDetail {
     /** Lasting effects: `the clock of db/1 10.0 s behind`. */
     readonly left?: readonly string[];
   }[];
-  /** The operations by invocation time. Long histories keep a few thousand: the failing ones and a sample. */
+  /** The operations, sorted by invocation time. For a long history, only the failing operations and a sample are kept. */
   readonly operations: readonly OperationRow[];
   /** Lines that families add to the timeline. */
   readonly timeline: readonly { readonly time_s: number; readonly text: string }[];
@@ -334,7 +333,7 @@ export interface RunDetail {
         readonly to_s: number;
         readonly why: string;
         readonly nodes: readonly string[];
-        /** Number of nodes with a model that are not shown. */
+        /** The number of server nodes that the diagram does not show. */
         readonly nodesLeftOut: number;
         readonly messages: readonly MessageRow[];
         readonly marks: readonly {
@@ -345,7 +344,7 @@ export interface RunDetail {
         }[];
       }
     | undefined;
-  /** Explanation of the failure, if there is one. The operations that are marked as failing belong to it. */
+  /** The explanation of the failure, if any. It refers to the operations that are marked as `failing`. */
   readonly failure: Failure | undefined;
   /** Further expectations that this run violates, each with its own operations. */
   readonly violated?: readonly (Failure & { readonly rows: readonly OperationRow[] })[];

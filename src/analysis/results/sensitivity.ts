@@ -18,7 +18,7 @@ const end = record('The result with one number changed.', {
   ),
 });
 
-const guess = record('A number in the scenario file.', {
+const variedNumber = record('A number in the scenario file.', {
   path: text('Path of the scenario value that contains the number.'),
   label: text('A short name that includes the number, such as "api threads 32".'),
   ends: list('The results for the lower and the higher value. A value that is not allowed is omitted.', end),
@@ -32,7 +32,7 @@ export const sensitivity = record(
     base: answer
       .nullable()
       .describe('The baseline result, with no number varied, or null if the command was interrupted.'),
-    guesses: list('All numbers that were varied, the most important first.', guess),
+    guesses: list('All numbers that were varied, the most important first.', variedNumber),
     notes: texts('Warnings, such as numbers that were not varied.'),
   },
 );

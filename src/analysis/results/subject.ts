@@ -4,11 +4,11 @@ import type { ExpectationResult, MetricResult } from './result.js';
 type Variants = readonly (readonly ExpectationResult[])[];
 
 /**
- * Returns, in order of preference: the first expectation whose verdict differs between the variants, the first that
- * fails, the bound whose metric differs most, or the first bound.
+ * Picks the most informative expectation. In order of preference, that is one that fails in only some variants, one
+ * that fails in all, one whose verdicts differ, the bound whose metric differs most, and the first bound.
  *
  * @param variants the expectations of each design or point
- * @param differs whether a metric differs by more than chance; by default, if two of its intervals do not overlap
+ * @param differs whether a metric differs significantly between variants; the default tests for disjoint intervals
  */
 export function subjectOf(
   variants: Variants,
@@ -59,7 +59,7 @@ function areApart(metrics: readonly MetricResult[]): boolean {
   return metrics.some(({ ciLow }) => ciLow !== null && ciLow > lowest);
 }
 
-/** The range of the values relative to the largest, from 0 to 1. */
+/** Returns the difference between the highest and lowest value, divided by the largest magnitude. */
 function spread(metrics: readonly MetricResult[]): number {
   const values = metrics.flatMap(({ value }) => value ?? []).sort((a, b) => a - b);
   const [low = 0, high = 0] = [values[0], values.at(-1)];

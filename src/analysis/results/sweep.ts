@@ -34,7 +34,7 @@ const expectations = list('The expectations, in scenario order.', expectation).e
 
 const parameter = {
   path: text('Path of the parameter, such as nodes.server.params.servers.'),
-  label: text('Short unique name for axes and columns, without a unit: servers, users arrivals.'),
+  label: text('A short, unique label for chart axes and table columns, such as "servers" or "users arrivals".'),
   unit: textOrNull('Unit of the values: 1/s, ms, ratio, count or bytes. Null if the values are not numeric.'),
 };
 
@@ -55,7 +55,7 @@ const point = record('A point of the grid.', {
   reasons,
   digest: digest('Digest of all runs of the point.'),
   seeds: texts('Seeds of the runs that finished.'),
-  lost: list('Crashed runs.', record('A run.', { seed: text('Seed of the run.'), why: text('The reason.') })),
+  lost: list('The runs that ended with an internal error.', record('A run.', { seed: text('Seed of the run.'), why: text('The reason.') })),
   expectations,
   informational: list('The results of the conditions listed under `observe`, in scenario order.', evaluated),
   rows: list('All measurements, each with its theoretical value if a closed form exists.', row),
@@ -66,13 +66,13 @@ const point = record('A point of the grid.', {
     record('One outcome in one time window.', {
       client: text('Client group.'),
       time_s: number('Start of the window.'),
-      outcome: oneOf('ok: succeeded. fail: failed. info: the outcome is unknown.', ['ok', 'fail', 'info']),
+      outcome: oneOf('The outcome of the operations. The value info means that it is unknown.', ['ok', 'fail', 'info']),
       rate_per_s: number('Rate of operations with this outcome, averaged over the runs.'),
     }),
   ).exactOptional(),
 });
 
-const fit = record('X(n) = lambda n / (1 + sigma (n - 1) + kappa n (n - 1)).', {
+const fit = record('A fit of the Universal Scalability Law, X(n) = lambda n / (1 + sigma (n - 1) + kappa n (n - 1)).', {
   of: text('Client group.'),
   parameter: text('Path of the swept parameter that sets the number of clients, n.'),
   lambda_per_s: number('Throughput of a single client.'),
@@ -183,7 +183,7 @@ export const sizingStep = record('A value that was tried.', {
   value: numberOrNull('Value of the SLO’s metric, in its unit; null if unknown.'),
   ciLow: numberOrNull('Lower end of the 95 % confidence interval.'),
   ciHigh: numberOrNull('Upper end of the confidence interval.'),
-  confidenceReached: numberOrNull('The highest one-sided confidence at which the verdict holds, 0.5 to 1.'),
+  confidenceReached: numberOrNull('The one-sided statistical confidence in the verdict, from 0.5 to 1.'),
   load: numberOrNull(
     'Offered load of the busiest resource divided by its capacity. It is above 1 if a backlog grows or work is rejected, and null if no resource is limited.',
   ),
@@ -215,7 +215,7 @@ export const sizingResult = record('Output of foretell size.', {
   bound: number('The bound of the SLO.'),
   maximum: mark('Present if the metric is the worst value over all runs.'),
   deciding: text(
-    'The bound that the reported values refer to, if the SLO has several bounds.',
+    'The bound that determines the result. Present only if the SLO has several bounds.',
   ).exactOptional(),
   confidence: number('Confidence of each verdict, one-sided.'),
   goal: oneOf('Whether the smallest or the largest value is searched for.', ['smallest', 'largest']),
@@ -223,7 +223,7 @@ export const sizingResult = record('Output of foretell size.', {
   nextCheaper: sizingStep
     .nullable()
     .describe(
-      'The adjacent value that would be cheaper than the answer, and why it fails. Null if the range has no cheaper value.',
+      'The result for the next cheaper value, which does not meet the SLO. Null if the range has no cheaper value.',
     ),
   steps: list('All values tried, in the order of the search.', sizingStep),
   sensitivity: sensitivity.exactOptional(),
@@ -231,7 +231,7 @@ export const sizingResult = record('Output of foretell size.', {
   ...outcome,
 });
 
-/** Where a result comes from; printed on every chart. */
+/** The fields that identify where a result comes from. They are printed on every chart. */
 export type Provenance = Pick<SweepResult, keyof typeof provenance>;
 export type SweepResult = TypeOf<typeof sweepResult>;
 export type SweepParameter = TypeOf<typeof sweepParameter>;

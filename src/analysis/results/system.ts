@@ -13,7 +13,7 @@ import {
 } from './definition.js';
 
 const part = oneOf(
-  'Where the time is spent. queue: waiting at a node. pool: waiting for a connection. backoff: pausing before an attempt. silence: waiting for a response that no node is working on.',
+  'Where the time is spent. "queue" is waiting at a node, "pool" is waiting for a connection, and "backoff" is the pause before a retry. "silence" is waiting for a response that no node is working on.',
   ['work', 'queue', 'pool', 'backoff', 'network', 'silence'],
 );
 
@@ -81,7 +81,7 @@ const served = {
   name: text('Name of the group or node.'),
   ...metrics,
   abandoned: number(
-    'Share of the processing time spent on requests whose caller gave up before they finished.',
+    'The fraction of processing time that was wasted on requests whose caller had stopped waiting.',
   ),
   resources: list('The resources of the node or group that have limited capacity.', resource),
 };
@@ -98,7 +98,7 @@ const node = record('A node group that received requests or made calls.', {
 const path = record('The critical path of some operations: what their clients were waiting for.', {
   client: text('Client group.'),
   operation: text('The name of an operation, or all.'),
-  among: oneOf('Which operations the path covers. slowest: the slowest 1 % of the successful operations.', [
+  among: oneOf('Which operations the path covers. "slowest" selects the slowest 1 % of the successful operations.', [
     'all',
     'slowest',
     'failed',
@@ -119,14 +119,14 @@ const path = record('The critical path of some operations: what their clients we
 const span = record('A span.', {
   parent: count('Index of the parent span; absent for the root span.').exactOptional(),
   kind: oneOf(
-    'The kind of span. A call contains attempts, an attempt contains visits to nodes, and a visit contains steps and further calls.',
+    'The kind of span. A call consists of attempts. A visit is the handling of an attempt at one node, and consists of steps and further calls.',
     ['call', 'attempt', 'visit', 'step'],
   ),
   name: text('Name of the span.'),
   node: text('The node on which the span runs.'),
   start_ms: number('Start time, relative to the start of the operation.'),
   duration_ms: number('Duration of the span. Abandoned work can outlast its parent.'),
-  outcome: oneOf('The outcome of the span. unfinished: there was no response by the end of the run.', [
+  outcome: oneOf('The outcome of the span. "unfinished" means that there was no response by the end of the run.', [
     'ok',
     'degraded',
     'failed',
@@ -140,7 +140,7 @@ const span = record('A span.', {
     record('A period.', {
       part,
       start_ms: number('Start time, relative to the start of the operation.'),
-      duration_ms: number('Start time, relative to the start of the operation.'),
+      duration_ms: number('Length of the interval.'),
     }),
   ),
   omitted: count('Number of children that are left out.').exactOptional(),
@@ -163,7 +163,7 @@ const event = record('An event.', {
   ),
   until_s: number('End of the state, if it ended before the run did.').exactOptional(),
   kind: oneOf(
-    'The kind of event. slow: a node processes slowly. full: a resource or pool is saturated. backlog: work queues up at a model’s resource. failing: attempts on an edge fail. failed, degraded, delayed: client operations fail, get a fallback or slow down.',
+    'The kind of event. "slow" means that a node processes slowly, "full" that a resource or pool is saturated, and "backlog" that a queue grows. "failing" means that calls between two groups fail. "failed", "degraded" and "delayed" mean that client operations fail, receive a fallback or slow down.',
     [
       'fault',
       'load',

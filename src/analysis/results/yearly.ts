@@ -1,4 +1,4 @@
-/** The minutes per year that rare faults cost: measured loss times frequency. */
+/** The expected downtime per year due to rare faults, computed as the loss per fault times the fault's frequency. */
 import { flag, list, number, numberOrNull, record, type TypeOf, text } from './definition.js';
 
 const loss = record('Lost operations, expressed as the equivalent minutes of complete outage per year.', {
@@ -13,7 +13,7 @@ const loss = record('Lost operations, expressed as the equivalent minutes of com
   ),
 });
 
-export const yearly = record('The yearly cost of the faults whose period (every) is longer than the run.', {
+export const yearly = record('The expected downtime per year due to rare faults. A fault is rare if it repeats at an interval (every) that is longer than the run.', {
   faults: list(
     'The faults, in plan order.',
     record('A fault.', {

@@ -12,9 +12,9 @@ import type { Instant } from '../../kernel/time.js';
 
 /** The data of a series, which should be accessed only through the functions of this file. */
 export interface BatchSeries {
-  /** Four numbers: the sum and count of the open batch, the batch size, and the number of closed batches. */
+  /** Holds the sum and count of the batch being filled, the batch size, and the number of completed batches. */
   readonly totals: Float64Array;
-  /** Means of the closed batches; the rest is unused. */
+  /** The means of the completed batches. Later elements of the array are unused. */
   readonly means: Float64Array;
   /** Time of the first observation in each batch, including the open one, in ns. */
   readonly starts: Float64Array;
@@ -47,7 +47,7 @@ export function recordObservation(series: BatchSeries, value: number, at: Instan
   if (totals[COUNT] === totals[SIZE]) closeBatch(series);
 }
 
-/** The closed batches of a series in order of time; `size`: number of observations per batch. */
+/** The completed batches of a series, in time order. `size` is the number of observations per batch. */
 export interface Batches {
   readonly size: number;
   readonly means: Float64Array;
@@ -56,7 +56,7 @@ export interface Batches {
 }
 
 /**
- * The batches of a series; optionally coarser ones, whose `size` must be a power-of-two multiple of the stored size.
+ * Returns the batches of a series, merged to `size` observations each. `size` must be the stored size times a power of 2.
  */
 export function batchesOf(series: BatchSeries, size: number = series.totals[SIZE]!): Batches {
   const closed = series.totals[CLOSED]!;

@@ -1,21 +1,20 @@
 /**
  * Batch means: the confidence interval of a statistic from consecutive parts of one long run.
  *
- * Neighbouring observations of a run are correlated, so they contain less information than independent observations.
- * Long batches are nearly uncorrelated. Batches are merged until no correlation is detected and at most 20 remain,
- * which hardly widens the interval and makes it more reliable (Schmeiser, "Batch size effects in the analysis of
- * simulation output", Oper. Res. 30, 1982). If even ten batches are correlated, the run is too short, and no interval
- * is returned because it would be too narrow.
+ * Consecutive observations of a run are correlated, but the means of long batches are nearly independent. Batches are
+ * therefore merged until no correlation is detected and at most 20 remain (Schmeiser, "Batch size effects in the
+ * analysis of simulation output", Oper. Res. 30, 1982). If even ten batches are correlated, the run is too short, and
+ * no interval is returned.
  *
- * The remaining correlation and skewness widen and shift the interval (Tafazzoli & Wilson, "Skart", IIE Trans. 43,
- * 2011). For waits in an M/M/1 queue at load 0.8, 95 % intervals from 20,000 customers cover 94.7 %, where 20 plain
- * batch means cover 92 %; from 5,000 customers only 90 %. Several runs are more reliable than one.
+ * The interval is corrected for the remaining correlation and skewness (Tafazzoli & Wilson, "Skart", IIE Trans. 43,
+ * 2011). For waiting times in an M/M/1 queue at load 0.8 with 20,000 customers, the 95 % interval contains the true mean
+ * in 94.7 % of runs, compared with 92 % without the correction. With 5,000 customers, the coverage is only 90 %.
  */
 import { normalQuantile } from '../../kernel/math.js';
 import { CONFIDENCE, type Interval } from './interval.js';
 import { skewedInterval } from './skewness.js';
 
-/** A part of a run: a sum with its count, or an area with its duration. */
+/** A part of a run. It holds either a sum of observations and their count, or a time integral and its duration. */
 export interface Batch {
   readonly total: number;
   readonly weight: number;
@@ -36,7 +35,7 @@ export type BatchedInterval =
 
 export interface BatchOptions {
   readonly confidence?: number;
-  /** Whether the run is known to be long enough for independent parts, so that any correlation is by chance. */
+  /** Skips the test for correlation. Set it if the run is known to be long enough for its batches to be independent. */
   readonly longEnough?: boolean;
 }
 
@@ -47,8 +46,8 @@ const TEST_LEVEL = 0.1;
 const CORRELATION_MAX = 0.9;
 
 /**
- * The interval of the ratio of all totals to all weights (mean of observations, time average), from ten or more
- * consecutive batches of equal length. The batches' weights may differ: their residuals from the ratio count.
+ * Computes the confidence interval of the sum of totals divided by the sum of weights, which is a mean or a time average.
+ * It needs at least ten consecutive batches of equal length. Their weights may differ.
  * Sources: Crane & Iglehart, Oper. Res. 23 (1975), the ratio estimator; Law, 5th ed., §9.5.3, batch means.
  */
 export function batchMeanInterval(
@@ -80,7 +79,7 @@ export function batchMeanInterval(
   return batches.length < BATCHES_MIN ? { kind: 'too few' } : { kind: 'dependent', correlation };
 }
 
-/** Splits consecutive parts into 20 contiguous groups whose sizes differ by at most one. */
+/** Splits consecutive parts into contiguous groups whose sizes differ by at most one. */
 export function groupsOf<B>(pieces: readonly B[], groups: number = BATCHES_MAX): readonly (readonly B[])[] {
   const start = (group: number) => Math.floor((group * pieces.length) / groups);
   return Array.from({ length: Math.min(groups, pieces.length) }, (_, group) =>

@@ -3,8 +3,7 @@
  *
  * The test is one-sided, because only one side of a bound matters.
  *
- * Source: Law, Simulation Modeling and Analysis, 5th ed., §4.5, with one-sided limits, and corrected for skewness as
- * in `skewness.ts`; for statistics estimated from all runs together see `sectionedInterval`.
+ * Source: Law, Simulation Modeling and Analysis, 5th ed., §4.5. The limits are corrected for skewness as in `skewness.ts`.
  */
 import { invariant } from '../../kernel/invariant.js';
 import { pow } from '../../kernel/math.js';
@@ -23,9 +22,8 @@ export interface Bound {
 export interface BoundVerdict {
   readonly verdict: 'pass' | 'fail' | 'inconclusive';
   /**
-   * The confidence in the current result, which is that the bound is met or violated according to `favours`. It ranges
-   * from 0.5 to 1, and is 1 - 2^-n for n identical runs. The result is decided when this reaches the requested
-   * confidence. `undefined` with fewer than two runs.
+   * The confidence, from 0.5 to 1, that `favours` is the correct verdict. The verdict is inconclusive until this reaches
+   * the requested confidence. It is 1 - 2^-n for n identical runs, and `undefined` with fewer than two runs.
    */
   readonly confidenceReached: number | undefined;
   readonly favours: 'pass' | 'fail';
@@ -36,8 +34,8 @@ export interface BoundVerdict {
 /**
  * Checks a bound using the statistic of each run and, if given, the statistic of all runs together.
  *
- * For quantiles, use an equivalent bound on a share, such as "less than 1 % takes longer than 200ms" for p99 < 200ms:
- * values come in bursts, and the runs' own p99 differ too little (see `pooled-quantile.ts`).
+ * To check a quantile, pass the equivalent bound on a fraction. For example, p99 < 200ms becomes "less than 1 % takes
+ * longer than 200ms". The per-run quantiles would understate the uncertainty (see `pooled-quantile.ts`).
  */
 export function boundVerdict(
   values: readonly number[],
@@ -45,7 +43,7 @@ export function boundVerdict(
   { confidence = CONFIDENCE, estimate = mean(values) }: { confidence?: number; estimate?: number } = {},
 ): BoundVerdict {
   invariant(confidence > 0.5 && confidence < 1, 'a one-sided confidence lies between a half and 1');
-  const favours = keeps(estimate, comparison, limit) ? 'pass' : 'fail';
+  const favours = satisfies(estimate, comparison, limit) ? 'pass' : 'fail';
   const n = values.length;
   if (n < 2) return { verdict: 'inconclusive', confidenceReached: undefined, favours, limits: undefined };
   const deviations = values.map((value) => value - estimate);
@@ -63,7 +61,8 @@ export function boundVerdict(
 }
 
 /**
- * The confidence that the true value is on the same side of the limit as the estimate, which is `errors` away from it.
+ * Returns the confidence that the true value is on the same side of the limit as the estimate. `errors` is the distance
+ * from the limit to the estimate, in standard errors.
  */
 function confidenceOfSide(errors: number, deviations: readonly number[]): number {
   const above = studentCdf(skewedStatistic(errors, deviations), deviations.length - 1);
@@ -71,7 +70,7 @@ function confidenceOfSide(errors: number, deviations: readonly number[]): number
   return Math.max(0.5, errors > 0 ? above : 1 - above);
 }
 
-function keeps(value: number, comparison: Comparison, limit: number): boolean {
+function satisfies(value: number, comparison: Comparison, limit: number): boolean {
   switch (comparison) {
     case '<':
       return value < limit;

@@ -1,9 +1,9 @@
 /**
- * The correlation time of a queue's length, and so how much information a run of some length contains.
+ * Computes the correlation time tau of a queue's length, which determines how long a run must be.
  *
- * A run of length T is worth T / (2 tau) independent observations, however many customers it has. At 90 % load, the
- * correlation time of one server is 190 service times. An estimate from the run itself would be too small whenever the
- * run happened to be quiet, so the time is computed from the load.
+ * A run of length T is equivalent to T / (2 tau) independent observations, regardless of its number of customers. For
+ * one server at 90 % load, tau is 190 service times. It is computed from the load, because an estimate from the run
+ * itself would be too small whenever the run happened to be quiet.
  *
  * Source: the number in an M/M/1 queue has tau = (1 + load) / ((1 - load)^2 mu), Whitt, "Planning queueing
  * simulations", Management Science 35 (1989), which also covers c servers and general variability.
@@ -44,22 +44,22 @@ export function correlationTime(queue: LoadedQueue): number {
 /** Minimum variability, because even a regular queue takes time to empty. */
 const VARIABILITY_MIN = 0.25;
 /**
- * Maximum variability. Service times without a variance have no correlation time, but the longest ones are too rare to
- * matter.
+ * A cap on the variability. With infinite variance the formula has no finite result, but the very long service times
+ * that cause this are too rare to affect a run.
  */
 const VARIABILITY_MAX = 10;
 
 /**
- * Minimum number of independent observations for which the spread of a run's parts determines the error of its mean.
+ * The minimum number of independent observations that a run needs for a reliable estimate of its standard error.
  */
 const OBSERVATIONS_MIN = 200;
 /** Minimum number of observations beyond a quantile, as in histograms. */
 const BEYOND_MIN = 5;
 
 /**
- * Number of independent observations needed for the interval of a quantile, or of a mean or share if `quantile` is
- * omitted. With that many, 95 % intervals of M/M/c queues and chains at loads of 0.5 to 0.9 cover 93 to 97 %; for p99
- * with a third of them, 80 % (400 runs each).
+ * Returns the number of independent observations needed for a confidence interval of a quantile, or of a mean if
+ * `quantile` is omitted. With this number, 95 % intervals covered the true value in 93 to 97 % of 400 test runs (M/M/c
+ * queues at loads of 0.5 to 0.9). With a third of this number, the coverage for p99 fell to 80 %.
  */
 export function observationsFor(quantile = 0.5): number {
   invariant(quantile > 0 && quantile < 1, 'a quantile lies between 0 and 1');

@@ -1,11 +1,11 @@
 /**
  * Detects whether a backlog grows permanently, or only fluctuates.
  *
- * Levels are means over consecutive time spans. In a steady state the changes between them nearly cancel; in an
- * overloaded queue they add up to more than chance explains. Works on sums over any number of runs.
+ * A level is the mean queue length over a span of time. In a steady state, the changes between consecutive levels nearly
+ * cancel out. In an overloaded queue, their sum is significantly positive. The changes of several runs can be pooled.
  */
 
-/** Sums over the changes of level in all runs. */
+/** Sums over the changes between consecutive mean queue lengths (levels), pooled over all runs. */
 export interface Changes {
   count: number;
   sum: number;
@@ -18,11 +18,11 @@ export interface Changes {
 
 export const noChanges = (): Changes => ({ count: 0, sum: 0, squares: 0, runs: 0, first: 0, last: 0 });
 
-/** Maximum number of levels per run; finer ones add no information. */
+/** The maximum number of time spans per run. Shorter spans would add no information. */
 const LEVELS_MAX = 20;
 const LEVELS_MIN = 5;
 
-/** Adds one run's levels, which are means over equal time spans in time order. A run with too few levels is ignored. */
+/** Adds one run's mean queue lengths, measured over consecutive equal time spans. Fewer than five are ignored. */
 export function addLevels(changes: Changes, levels: readonly number[]): void {
   const joined = joinLevels(levels);
   if (joined.length < LEVELS_MIN) return;
@@ -38,8 +38,8 @@ export function addLevels(changes: Changes, levels: readonly number[]): void {
 }
 
 /**
- * The mean change of level, measured in standard errors. For M/M/1 queues at loads up to 0.98, it exceeds 3 by chance
- * in fewer than 1 of 200 experiments half a minute after the start, and hardly ever later.
+ * Returns the mean change in queue length divided by its standard error. For stable M/M/1 queues at loads up to 0.98,
+ * this exceeds 3 in fewer than 1 of 200 experiments after 30 simulated seconds, and even more rarely later.
  */
 export function growthOf({ count, sum, squares }: Changes): number {
   if (count < 2 || sum <= 0) return 0;

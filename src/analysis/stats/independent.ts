@@ -1,14 +1,13 @@
 /**
- * Confidence intervals from a number of independent observations with a known overall distribution.
+ * Confidence intervals for a single long run whose batch means were not recorded.
  *
- * These intervals are for a long run whose batches were not kept, but whose equivalent number of independent
- * observations is known (`correlation.ts`). They are wider than batch intervals if the statistic changes faster than
- * the queue length.
+ * They treat the run as the equivalent number of independent observations, which `correlation.ts` computes from the
+ * queue length. For a statistic that changes faster than the queue length, they are wider than necessary.
  */
 import { log, normalQuantile } from '../../kernel/math.js';
 import { CONFIDENCE, type Interval } from './interval.js';
 
-/** Error of a share that was estimated from `count` independent observations. */
+/** Returns the half-width of the confidence interval of a proportion, given `count` independent observations. */
 export function shareError(share: number, count: number, confidence: number = CONFIDENCE): number {
   return normalQuantile((1 + confidence) / 2) * Math.sqrt((share * (1 - share)) / count);
 }
@@ -35,9 +34,9 @@ export function independentMean(mean: number, squares: number, count: number): I
 const EULER = 0.5772156649;
 
 /**
- * A rough confidence interval for the mean of a few durations. It is exact for an exponential distribution, which is
- * typical of queues. It is wider for a quantile that so few observations cannot estimate. Source of the approximation:
- * Wilson & Hilferty, "The distribution of chi-square", PNAS 17 (1931).
+ * A rough confidence interval from a few durations, which are assumed to be exponential, as is typical of queues. For a
+ * quantile that lies beyond the expected maximum of the sample, the upper end is raised accordingly.
+ * Source: Wilson & Hilferty, "The distribution of chi-square", PNAS 17 (1931).
  */
 export function roughRange(seen: number, count: number, quantile?: number): Interval {
   if (count === 0) return { low: 0, high: Infinity };

@@ -27,12 +27,12 @@ export function meanInterval(
 }
 
 /**
- * The sectioning interval of a statistic that was estimated from all runs together, such as a quantile of the merged
- * histogram or a ratio of sums. It is estimate ± t(n - 1) * S / sqrt(n), where S^2 is the mean square of the per-run
- * values' differences *from the estimate*. The estimate has the small bias of the whole sample and always lies inside
- * the interval. A t-interval around the mean of the per-run quantiles would have the larger bias of a single run.
- * Returns `undefined` with fewer than two values. Coverage is too low for quantiles whose tail values come in bursts,
- * such as the p99 of waits; see `pooled-quantile.ts`.
+ * The confidence interval, by the sectioning method, of a statistic that was estimated from all runs together, such as
+ * a quantile of the merged histogram. It is estimate ± t(n - 1) * S / sqrt(n), where S^2 is the mean squared difference
+ * between the per-run values and the estimate. Centring on the pooled estimate avoids the larger bias of per-run values.
+ *
+ * Returns `undefined` with fewer than two values. The interval is too narrow for a quantile whose tail values come in
+ * bursts, such as the p99 of waiting times. Use `pooled-quantile.ts` for those.
  * Source: Asmussen & Glynn, Stochastic Simulation (2007), §III.5; Nakayama, Proc. Winter Simulation Conf. 2014.
  */
 export function sectionedInterval(

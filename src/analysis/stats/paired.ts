@@ -1,8 +1,8 @@
 /**
  * Paired comparison of two variants, where run i of both uses the same seed.
  *
- * With common random numbers, both variants have the same arrivals and random events, so their difference varies less
- * than either of them; its interval is computed from the pairs.
+ * Both variants then see the same arrivals and random events (common random numbers). Their difference therefore varies
+ * less than either value, which gives a narrower confidence interval.
  *
  * Source: Law, Simulation Modeling and Analysis, 5th ed., §10.2.1 (paired t) and §11.2 (common random numbers).
  */
@@ -23,8 +23,8 @@ export interface PairedComparison {
   /** Correlation of the pairs' values, -1 to 1; `undefined` if one variant is constant. */
   readonly correlation: number | undefined;
   /**
-   * Factor by which pairing reduces the number of runs needed: (var base + var other) / var of the difference. Below 1,
-   * pairing is harmful; `undefined` if the difference is constant.
+   * The factor by which pairing reduces the number of runs needed: (var base + var other) / var of the difference. A
+   * factor below 1 means that pairing does harm. It is `undefined` if the difference is constant.
    */
   readonly varianceReduction: number | undefined;
   /** How `other` compares with `base` at the given confidence. */
@@ -65,8 +65,8 @@ export function pairedComparison(
 }
 
 /**
- * The interval of r - 1 over the ratios r for which a paired t-test does not reject "other = r * base". It is exact for
- * normal pairs, and at r = 1 it equals the test of the difference. Source: Fieller, J. Roy. Statist. Soc. B 16 (1954).
+ * Computes the confidence interval of the relative difference by Fieller's method (J. Roy. Statist. Soc. B 16, 1954).
+ * The interval contains r - 1 for every ratio r for which a paired t-test does not reject "other = r * base".
  */
 function relativeDifference(
   base: readonly number[],

@@ -1,16 +1,15 @@
 /**
  * Confidence intervals of quantiles over all runs together, for values that come in bursts.
  *
- * In a queue, the waits beyond p99 belong to a few busy periods in a few of the runs. The runs' own p99 then differ too
- * little, and sectioning gives intervals that are much too narrow. But the number of values beyond a given one varies
- * correctly between runs. So the interval contains all values for which a share of 1 - q beyond them is plausible.
+ * In a queue, the waiting times beyond p99 come from a few busy periods in a few of the runs. The per-run p99 values
+ * then understate the uncertainty. This method instead counts, in each run, the values above a candidate threshold. The
+ * interval contains every threshold for which these counts are consistent with a true fraction of 1 - q.
  *
- * Measured coverage of 95 % intervals for the p99 wait in M/M/1 at load 0.8 (2,000 values per run, 300 experiments): 95
- * % with 20 runs and 91 % with 10, against 81 % and 76 % for sectioning. For independent values, both methods cover 95
- * %.
+ * In 300 experiments on the p99 waiting time of M/M/1 at load 0.8 (2,000 values per run), the 95 % interval contained
+ * the true value in 95 % of cases with 20 runs, and in 91 % with 10 runs. Sectioning achieved only 81 % and 76 %.
  *
  * Source: Woodruff, "Confidence intervals for medians and other position measures", J. Amer. Statist. Assoc. 47
- * (1952), for samples in clusters; here each candidate is tested with its own spread, corrected for skewness.
+ * (1952). Here each candidate is tested with its own variance, corrected for skewness.
  */
 import { invariant } from '../../kernel/invariant.js';
 import { CONFIDENCE, type Interval } from './interval.js';
@@ -48,10 +47,10 @@ export function pooledQuantileInterval(
   let middle = firstIndex(last, (index) => pooledShare(tailsAt(candidates[index]!)) <= beyond);
   let low = middle;
   while (low > 0 && shares(low - 1).low <= beyond) low--;
-  // A candidate is too high if too few values reach it, that is, lie above the previous one.
+  // Find the upper end, which is the first candidate that significantly fewer than 1 - q of the values exceed.
   while (middle <= last && shares(middle).high >= beyond) middle++;
   if (middle > last) return undefined;
-  // A candidate with no values above it is accepted only if it is frequent itself, such as a timeout.
+  // If no value exceeds the upper end, the true quantile may be higher, unless that value is frequent (such as a timeout).
   const reaching = middle === 0 ? 1 : pooledShare(tailsAt(candidates[middle - 1]!));
   if (pooledShare(tailsAt(candidates[middle]!)) === 0 && reaching < beyond) return undefined;
   return { low: candidates[low]!, high: candidates[middle]! };
@@ -75,7 +74,7 @@ function pooledShare(tails: readonly Tail[]): number {
   return count === 0 ? 0 : tails.reduce((sum, tail) => sum + tail.above, 0) / count;
 }
 
-/** Binary search: the first index from which `holds` is true up to `last`, where it must be true. */
+/** Returns the first index at which `holds` is true, by binary search. It must be true at `last`. */
 function firstIndex(last: number, holds: (index: number) => boolean): number {
   let [from, to] = [0, last];
   while (from < to) {

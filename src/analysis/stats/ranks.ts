@@ -23,7 +23,7 @@ export interface RankInterval {
 
 /** Binomial terms below this share of the largest are ignored. */
 const NEGLIGIBLE = 1e-25;
-/** Maximum number of values; the number of terms grows with its square root, up to a million. */
+/** The maximum sample size. The number of binomial terms grows with its square root, and is about a million at this size. */
 const VALUES_MAX = 1e10;
 
 /**
@@ -35,7 +35,7 @@ export function quantileRanks(
   q: number,
   confidence: number = CONFIDENCE,
 ): RankInterval | undefined {
-  invariant(Number.isInteger(n) && n >= 0 && n <= VALUES_MAX, 'values are counted');
+  invariant(Number.isInteger(n) && n >= 0 && n <= VALUES_MAX, 'the sample size is a whole number within the supported range');
   invariant(q > 0 && q < 1, 'a quantile lies between 0 and 1');
   invariant(confidence > 0 && confidence < 1, 'a confidence lies between 0 and 1');
   if (n === 0) return undefined;
@@ -82,7 +82,7 @@ function binomialTerms(n: number, q: number): { first: number; terms: readonly n
   return { first: mode - below.length, terms: terms.map((term) => term / total) };
 }
 
-/** The number and sum of leading terms whose sum is at most `most`. */
+/** Takes as many leading terms as fit into a sum of `most`, and returns their number and sum. */
 function atMost(terms: readonly number[], most: number): { count: number; sum: number } {
   let count = 0;
   let sum = 0;

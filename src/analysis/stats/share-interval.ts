@@ -1,9 +1,9 @@
 /**
  * Confidence limits of a share, such as availability or a hit ratio.
  *
- * The limits are Clopper and Pearson's, so no failure in n operations bounds the failure rate by 3/n. Failures that come
- * in bursts carry less information, so n is divided by the design effect: the observed variance between runs or parts of
- * runs, relative to that of independent events. A sample that contains no burst cannot reveal that bursts exist.
+ * The limits are Clopper-Pearson limits. For example, n operations without a failure bound the failure rate by 3/n.
+ * Failures that come in bursts carry less information, so n is divided by the design effect, which is the observed
+ * variance divided by the variance of independent events. A sample without any burst cannot reveal that bursts exist.
  *
  * Source: Korn & Graubard, "Confidence intervals for proportions with small expected number of positive counts estimated
  * from survey data", Survey Methodology 24 (1998).
@@ -22,12 +22,12 @@ export interface Counts {
 }
 
 export interface RunCounts extends Counts {
-  /** Consecutive parts of the run, which need not cover it. Empty if they differ by design, as with a planned fault. */
+  /** The counts in consecutive time windows. The list is empty if windows are not comparable, as with a scheduled fault. */
   readonly windows: readonly Counts[];
 }
 
 export interface ShareSample extends Counts {
-  /** The design effect; 0 if no variation was observed. */
+  /** The observed variance divided by that of independent events (the design effect). It is 0 if nothing varied. */
   readonly effect: number;
   /** Number of runs, or parts of runs, from which the design effect was estimated. */
   readonly batches: number;
@@ -42,16 +42,16 @@ interface Effective extends Counts {
  * The variance is estimated from at least this many batches. With more runs than this, runs are not split into windows.
  */
 export const BATCHES = 20;
-/** Fewer and longer batches are used if they show this many times the variance: bursts then span batches. */
+/** If `LONG_BATCHES` long batches show `LONG_RATIO` times the variance, bursts span short batches, so the long ones are used. */
 const LONG_BATCHES = 5;
 const LONG_RATIO = 2;
 /**
- * A safety margin for the size of bursts, which is uncertain if few were seen. It gives 95 % coverage for geometric
- * sizes.
+ * A safety margin for the burst size, which is uncertain if only a few bursts were seen. This value gives 95 % coverage
+ * for geometrically distributed burst sizes.
  */
 const BURSTS_UNSEEN = 3;
 const BISECTIONS = 60;
-/** A sample that would have to grow by more than this factor is too close to the bound. */
+/** If deciding a bound would need a sample this many times larger, the bound is treated as undecidable. */
 const GROWTH_MAX = 1e9;
 
 export const totalOf = (all: readonly Counts[]): Counts => ({
@@ -73,7 +73,7 @@ export function shareSample(runs: readonly RunCounts[]): ShareSample {
 function effectiveOf({ part, count, effect, batches }: ShareSample, level: number): Effective {
   if (effect === 0) return { part, count, effective: count };
   const penalty = studentQuantile(level, batches - 1) / normalQuantile(level);
-  // At worst, all events of the rarer kind were one burst.
+  // Cap the design effect at the worst case, in which all failures (or all successes, if rarer) form a single burst.
   const worst = Math.min(part, count - part) * (1 + BURSTS_UNSEEN);
   return { part, count, effective: count / Math.max(1, Math.min(worst, effect * penalty * penalty)) };
 }
@@ -89,8 +89,8 @@ export function shareInterval(of: ShareSample, confidence: number = CONFIDENCE):
 }
 
 /**
- * Like `boundVerdict`, for a limit strictly between 0 and 1. `confidence` is one-sided. `level`: the
- * confidence that the verdict requires, if that is higher because the bound is tested several times.
+ * Checks a bound on a proportion, like `boundVerdict`. The limit must be strictly between 0 and 1, and `confidence` is
+ * one-sided. `level` is the confidence that a verdict requires. Set it higher if the bound is tested repeatedly.
  */
 export function shareVerdict(
   sample: ShareSample,
@@ -125,7 +125,7 @@ export function countNeeded(sample: ShareSample, limit: number, confidence: numb
   return Math.ceil(count * growth * crossing((fraction) => !decides(fraction * growth)));
 }
 
-/** The continued fraction of the beta distribution converges up to this many events of the rarer kind. */
+/** The largest count of failures (or successes, if rarer) for which the beta distribution can be evaluated. */
 const EVENTS_MAX = 1e7;
 
 const confidenceOfSide = (sample: Effective, limit: number): number =>
@@ -140,7 +140,7 @@ function confidenceAbove({ part, count, effective }: Effective, share: number): 
 const confidenceBelow = (sample: Effective, share: number): number =>
   confidenceAbove({ ...sample, part: sample.count - sample.part }, 1 - share);
 
-/** The point between 0 and 1 up to which `isBefore` holds. */
+/** Finds the point between 0 and 1 at which `isBefore` changes from true to false, by bisection. */
 function crossing(isBefore: (x: number) => boolean): number {
   let [low, high] = [0, 1];
   for (let step = 0; step < BISECTIONS; step++) {
@@ -151,7 +151,7 @@ function crossing(isBefore: (x: number) => boolean): number {
   return high;
 }
 
-/** The design effect, from runs that are split into `wanted` batches in all; 0 if nothing varies. */
+/** Splits the runs into about `wanted` batches in total, and estimates the design effect from them. */
 function dispersionOf(runs: readonly RunCounts[], wanted: number) {
   const perRun = Math.ceil(wanted / runs.length);
   const batches = runs

@@ -1,12 +1,11 @@
 /**
- * Tests whether one run has a larger share of hits than another, beyond chance.
+ * Tests whether an outcome (a "hit"), such as a failure, is significantly more frequent in a run than in a reference run.
  *
- * Hits come in bursts, for example while a queue is full, so a share varies more than it would for independent events.
- * The extra variance is measured in the reference run.
+ * Hits come in bursts, for example while a queue is full, so their frequency varies more than for independent events.
+ * The extra variance is estimated from the reference run.
  *
- * Source: the difference between two binomial shares of few events, Agresti & Caffo, "Simple and effective confidence
- * intervals for proportions and differences", The American Statistician 54 (2000): z²/4 hits and as many misses are added
- * to each sample.
+ * Source: Agresti & Caffo, "Simple and effective confidence intervals for proportions and differences", The American
+ * Statistician 54 (2000). Following them, z²/4 hits and z²/4 misses are added to each sample.
  */
 import { groupsOf } from './batches.js';
 

@@ -1,8 +1,8 @@
 /**
  * The t-interval with a correction for skewed values.
  *
- * Waits and their quantiles are skewed. The mean of a few runs is then more often too low than too high, and its spread
- * is too small at the same time, so that plain t-intervals are too narrow.
+ * Waiting times are skewed to the right. A few runs therefore tend to underestimate both the mean and the variance,
+ * which makes plain t-intervals too narrow.
  *
  * Source: Willink, "A confidence interval and test for the mean of an asymmetric distribution", Communications in
  * Statistics, Theory and Methods 34 (2005); after Johnson, J. Amer. Statist. Assoc. 73 (1978).
@@ -18,10 +18,9 @@ const VALUES_MIN = 10;
 const SKEW_MIN = 1e-6;
 
 /**
- * The confidence interval of an estimate, from the deviations of two or more independent batches from it, as in
- * `sectionedInterval`. `inflation` multiplies the variance. For means of 10 or 20 exponential values, 95 % intervals
- * cover 94.5 %, against 90.3 % and 91.7 % for plain t-intervals. For normal values they cover 94.7 % and 94.8 % (20,000
- * experiments each).
+ * Computes the confidence interval of an estimate from the deviations of at least two independent batches. `inflation`
+ * multiplies the variance. In 20,000 experiments with 10 or 20 exponential values, the 95 % interval contained the true
+ * mean in 94.5 % of cases, compared with 90.3 % and 91.7 % for a plain t-interval. For normal values it did so in 94.7 %.
  */
 export function skewedInterval(
   estimate: number,
@@ -31,11 +30,11 @@ export function skewedInterval(
 ): Interval {
   invariant(confidence > 0 && confidence < 1, 'a confidence lies between 0 and 1');
   const n = deviations.length;
-  invariant(n >= 2, 'a spread takes two values');
+  invariant(n >= 2, 'a variance needs at least two values');
   return skewedLimits(estimate, deviations, studentQuantile((1 + confidence) / 2, n - 1), inflation);
 }
 
-/** {@link skewedInterval} with a known quantile `t` of Student's distribution, which is slow to compute. */
+/** Like {@link skewedInterval}, but takes the Student quantile `t` as an argument, because it is slow to compute. */
 export function skewedLimits(
   estimate: number,
   deviations: readonly number[],

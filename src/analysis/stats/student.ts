@@ -1,7 +1,7 @@
 /**
  * Student's t distribution and the beta distribution, for confidence intervals.
  *
- * Uses only the deterministic math functions.
+ * This file uses only the deterministic math functions, so results are the same on every platform.
  */
 import { invariant } from '../../kernel/invariant.js';
 import { exp, lgamma, log, log1p } from '../../kernel/math.js';

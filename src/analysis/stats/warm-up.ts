@@ -1,14 +1,12 @@
 /**
  * Finds the end of the warm-up, from which on observations represent the steady state.
  *
- * MSER-5 chooses the cut for which the remaining observations give the mean with the smallest standard error.
- * Observations of the transient increase that error, so they are removed, and little else.
+ * The MSER-5 rule discards the prefix of the observations that minimises the standard error of the remaining mean.
  *
- * If each run chose its own cut, results would be biased, especially for skewed and correlated values such as waits:
- * busy periods would be removed as transients, and idle ones kept. For ten runs of 5,000 customers of an M/M/1 queue at
- * load 0.8, the mean is 6 % too small, and 95 % intervals cover 76 %. So {@link commonTruncation} chooses one cut for
- * all runs from their average, which has less noise (94 % there); even better is a cut determined by separate pilot
- * runs. A single run ({@link truncation}) must be long.
+ * Choosing a separate cut for each run would bias the results, because busy periods would be mistaken for transients.
+ * For ten runs of 5,000 customers of an M/M/1 queue at load 0.8, the mean would be 6 % too small, and 95 % intervals
+ * would have a coverage of 76 %. {@link commonTruncation} therefore chooses one cut from the average of all runs, which
+ * raises the coverage to 94 %. A cut from separate pilot runs is better still.
  *
  * Sources: White, "An effective truncation heuristic for bias reduction in simulation output", Simulation 69
  * (1997); Spratt, "Heuristics for the startup problem" (M.S. thesis, Univ. of Virginia, 1998), batches of five;
@@ -73,18 +71,18 @@ export function mser(values: ArrayLike<number>): Cut | undefined {
   return best;
 }
 
-/** The cut of a single run by MSER-5. Observations of the open batch count, but do not affect the cut. */
+/** Finds the end of the warm-up of a single run by MSER-5. The incomplete last batch does not affect the result. */
 export function truncation(series: BatchSeries): Truncation {
   return commonTruncation([series]);
 }
 
 /**
- * The common cut of independent runs of a scenario by MSER-5, from the average of their batches up to the length of the
- * shortest. `at`: the latest start of the first kept batch. Source: Hoad, Robinson & Davies 2010 and Welch's procedure
- * (Law, 5th ed., §9.5.1), which average in the same way.
+ * Finds one end of the warm-up for several independent runs, by applying MSER-5 to the average of their batches. In the
+ * result, `at` is the latest time at which any run starts its first kept batch.
+ * Sources: Hoad, Robinson & Davies 2010; Welch's procedure (Law, 5th ed., §9.5.1).
  */
 export function commonTruncation(runs: readonly BatchSeries[]): Truncation {
-  invariant(runs.length > 0, 'there is a run to cut');
+  invariant(runs.length > 0, 'there is at least one run');
   const size = runs.reduce((most, run) => Math.max(most, batchesOf(run).size), 0);
   const batches = runs.map((run) => batchesOf(run, size));
   const of = runs.reduce((least, run) => Math.min(least, observationsOf(run)), Infinity);

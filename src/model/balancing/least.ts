@@ -1,4 +1,4 @@
-/** Least connections and least response time. */
+/** The balancing algorithms least connections and peak EWMA. */
 import { exp } from '../../kernel/math.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
 import type { Candidate, Picker } from './picker.js';
@@ -8,8 +8,8 @@ import { Ranking } from './ranking.js';
 const UNKNOWN_LATENCY: Duration = 1000 * SECOND;
 
 /**
- * Least connections, as in HAProxy. Idle servers come first, whatever their weight. In a tie, the server that has
- * waited longest wins.
+ * Least connections, as in HAProxy. Idle servers are preferred regardless of their weight. Ties go to the server whose
+ * load has been unchanged for longest.
  */
 export function leastConnections<S extends Candidate>(servers: readonly S[]): Picker<S> {
   const ranking = new Ranking(servers.length);
@@ -34,8 +34,8 @@ export function peakEwma<S extends Candidate>(
   decay: Duration,
   now: () => number,
 ): Picker<S> {
-  // `decayed`: the average at `decayedAt`. All averages decay by the same factor after that, which does not change
-  // their order, so a pick needs no exponential function.
+  // `decayed` is a server's average at the time `decayedAt`. Later decay scales all averages by the same factor and
+  // keeps their order, so `pick` can compare the stored values without computing an exponential.
   const averages = servers.map(() => ({ latency: 0, at: 0, decayed: 0 }));
   let decayedAt = 0;
   const keptSince = (at: number) => exp((at - now()) / decay);

@@ -3,7 +3,7 @@ import type { Duration } from '../../kernel/time.js';
 
 /** The state of a server that balancing algorithms use. */
 export interface Candidate {
-  /** Its position in the algorithm's list. */
+  /** The server's position in the algorithm's list. */
   readonly index: number;
   /** The current weight. It is 0 while the server is out of rotation, and reduced during slow start. */
   weight: number;

@@ -20,7 +20,7 @@ export function powerOfChoices<S extends Candidate>(
   random: () => number,
 ): Picker<S> {
   let any: ((uniform: number) => S | undefined) | undefined;
-  /** For each server, the number of the last pick that drew it. */
+  /** For each server, the sequence number of the last pick that sampled it. This prevents sampling a server twice. */
   const drawnIn = servers.map(() => 0);
   let picks = 0;
   const isNew = ({ index }: S): boolean => drawnIn[index] !== picks;

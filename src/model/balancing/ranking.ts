@@ -39,7 +39,7 @@ export class Ranking {
     return this.bucketOf[index] !== undefined;
   }
 
-  /** Puts a server behind all others with this key. */
+  /** Sets a server's key, and places the server after all others with the same key. */
   set(index: number, key: number): void {
     this.remove(index);
     const at = this.search(key);
@@ -70,7 +70,7 @@ export class Ranking {
   }
 }
 
-/** Binary search: the first index from which a condition holds; `length` if it never does. */
+/** Returns the first index at which the condition holds, or `length` if there is none. Uses binary search. */
 export function firstWhere(length: number, holds: (index: number) => boolean): number {
   let low = 0;
   let high = length;

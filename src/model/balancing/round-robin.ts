@@ -1,7 +1,10 @@
-/** Round robin with weights: interleaved, or smooth as in nginx. */
+/** Two weighted round-robin algorithms: interleaved, and smooth as in nginx. */
 import type { Candidate, Picker } from './picker.js';
 
-/** Weighted round robin. Each visit adds a server's weight to its credit, and a request costs the largest weight. */
+/**
+ * Interleaved weighted round robin. At its turn, a server earns credit equal to its weight. It is picked when its
+ * credit reaches the largest weight of any server.
+ */
 export function roundRobin<S extends Candidate>(servers: readonly S[]): Picker<S> {
   const credits = servers.map(() => 0);
   let cost: number | undefined;

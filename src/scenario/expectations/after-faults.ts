@@ -1,6 +1,6 @@
 /**
- * Expectations about clients after the last fault has ended: their operations succeed again, and are as fast as without
- * faults.
+ * Expectations about the time after the last fault. `progress` checks that operations succeed again, and `recovers`
+ * checks that they are as fast as without faults.
  */
 import { evaluateProgress } from '../../analysis/check/progress.js';
 import { evaluateRecovery } from '../../analysis/check/recovery.js';
@@ -20,15 +20,11 @@ export interface AfterFaults extends ExpectationData {
 const expectation = (
   name: AfterFaults['kind'],
   within: string,
-  {
-    about,
-    evaluate,
-    summary: tells,
-  }: Pick<ExpectationKeyword<AfterFaults>, 'about' | 'evaluate' | 'summary'>,
+  { about, evaluate, summary }: Pick<ExpectationKeyword<AfterFaults>, 'about' | 'evaluate' | 'summary'>,
 ): ExpectationKeyword<AfterFaults> => {
   const example = `${name}(app) within ${within}`;
   return {
-    ...{ name, about, example, groups: 'clients', evaluate, summary: tells, needs: [] },
+    ...{ name, about, example, groups: 'clients', evaluate, summary, needs: [] },
     read: (subject) =>
       wholeGroup(subject, 'a client group') ??
       andThen(readWithin(subject.rest, example), (limit) =>
@@ -47,7 +43,7 @@ export const progress = expectation('progress', '5s', {
 
 export const recovers = expectation('recovers', '1min', {
   about:
-    'Within this time after the last fault or load peak, as many operations succeed as in a baseline run without the fault or peak. At most 1 % of them may take longer than 1.5 times the baseline p99, with a margin for random variation. The check needs the history of these clients, so do not set history: false.',
+    'The system returns to normal within the given time after the last fault or load peak. From then on, as many operations must succeed as in a baseline run without the fault or peak. At most 1 % of them may take longer than 1.5 times the baseline p99, with a margin for random variation. The check needs the history of these clients, so do not set history: false.',
   evaluate: evaluateRecovery,
   summary: 'operations',
 });

@@ -1,7 +1,7 @@
 /**
  * Bounds: expectations that compare a metric with a number, such as `p99(app.write) < 50ms outside faults`.
  *
- * Evaluated from the metrics of one run, or the merged metrics of many.
+ * A bound can be evaluated on the metrics of one run or on the merged metrics of several runs.
  */
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import {
@@ -33,7 +33,7 @@ export interface Bound extends Compared {
   readonly metric: Metric;
   /** A client group, or the node group if `station` is set. */
   readonly of: string;
-  /** The operation name, or for a resource the job class. */
+  /** The operation name, or the job class if the bound is on a resource. */
   readonly operation: string | undefined;
   readonly station: StationPart | undefined;
   /** Selects operations by whether a fault was active at any time during them. */
@@ -47,8 +47,8 @@ type NoResponse = Extract<Measure, { kind: 'unanswered' }>;
 export const SUCCEEDED_MIN = 0.99;
 
 /**
- * Checks a bound. Unsuccessful operations count as slower than any bound. They therefore violate a percentile whose
- * rank they reach, and a mean or maximum if fewer than 99 % of the operations succeeded. The verdict is inconclusive if
+ * Checks a bound. Unsuccessful operations count as infinitely slow, so an upper bound on p99 fails if more than 1 % of
+ * the operations fail. A bound on the mean or maximum also requires that 99 % succeed. The verdict is inconclusive if
  * there are too few operations for the percentile, or if the bound and the value share a histogram bucket (0.8 % wide).
  *
  * @param intervalOf the value's confidence interval, for display only
@@ -85,14 +85,14 @@ export function evaluateBound(
   const { value, checked, bucket, succeeded = 1 } = measured;
   const observed = describe(bound, measured, intervalOf(measured.value));
   if (succeeded < SUCCEEDED_MIN) {
-    const reason = `observed ${observed}; the statistic is representative only if at least ${formatRatio(SUCCEEDED_MIN)} succeed`;
+    const reason = `observed ${observed}; the statistic is representative only if at least ${formatRatio(SUCCEEDED_MIN)} of the operations succeed`;
     return evaluation('fail', observed, checked, { value, reason });
   }
   const [low, high] = [holds(bound, bucket.low), holds(bound, bucket.high)];
   if (low && high) return evaluation('pass', observed, checked, { value });
   const format = formatOf(bound.metric);
   if (low !== high) {
-    const reason = `too close to the bound: between ${format(bucket.low, 6)} and ${format(bucket.high, 6)}`;
+    const reason = `too close to the bound: the value is between ${format(bucket.low, 6)} and ${format(bucket.high, 6)}`;
     return evaluation('inconclusive', observed, checked, { value, reason });
   }
   return evaluation('fail', observed, checked, { value, reason: `observed ${observed}` });
@@ -100,12 +100,12 @@ export function evaluateBound(
 
 /** Explains a missing quantile: `no p99, as more than 1 % failed`. */
 function noQuantile(metric: Metric): string {
-  invariant(metric.kind === 'quantile', 'only a percentile can be that of a failed operation');
+  invariant(metric.kind === 'quantile', 'only a percentile can fall on a failed operation');
   const beyond = Number((100 * (1 - metric.quantile)).toPrecision(6));
   return `no ${formatQuantile(metric.quantile)}, as more than ${beyond} % failed`;
 }
 
-/** The same percentile of the successful requests, which is what most dashboards show. */
+/** Formats the percentile over successful requests only, because that is the value that most dashboards show. */
 function successfulText(metric: Metric, { succeeded, successful }: NoResponse): string {
   if (metric.kind !== 'quantile' || succeeded === 0) return '';
   const value = successful === undefined ? 'too few' : formatDuration(successful);

@@ -7,7 +7,7 @@ import { type Expectation, keywordAndDataOf } from './index.js';
 import { type BoundedMetric, withoutBound } from './keyword.js';
 import { metricKeyword } from './metrics.js';
 
-/** For each unit of metrics: its name in results, the divisor that converts values to it, and the formatter. */
+/** How each kind of metric appears in results: the name of its unit, the divisor to that unit, and its formatter. */
 export const UNITS = {
   duration: { unit: 'ms', scale: 1e6, format: formatDuration },
   ratio: { unit: 'ratio', scale: 1, format: formatRatio },

@@ -12,7 +12,7 @@ export function withoutHistory({ name, target }: Group, groups: Groups): Misuse 
     without && {
       keyword: name,
       expected: 'a recorded history for all clients with the same target',
-      hint: `leave history: false out of clients ${without.name}`,
+      hint: `remove history: false from the client group ${without.name}`,
     }
   );
 }
@@ -22,29 +22,29 @@ export const withoutOwnHistory = ({ name, history }: Group): Misuse | undefined 
   history === false
     ? {
         keyword: name,
-        expected: 'clients whose history is kept',
-        hint: `leave history: false out of clients ${name}`,
+        expected: 'a client group that records its history',
+        hint: `remove history: false from the client group ${name}`,
       }
     : undefined;
 
 const REGISTERS_AND_LISTS: readonly string[] = ['read', 'r', 'write', 'cas', 'append'];
 
-/** Requires operations whose results show which write they saw. */
-export function untellingObject(
+/** Requires registers or lists, because the checker must be able to trace each read to the write that it saw. */
+export function unsupportedObject(
   expectation: string,
   { name, operations, object, transactions }: Group,
 ): Misuse | undefined {
   const known: readonly string[] = GUARANTEE_OBJECTS;
   // If `object` is not set, it is inferred from the operations, so the hint names the unsupported operation.
-  const stranger = operations?.find((f) => !REGISTERS_AND_LISTS.includes(f));
-  if (object === undefined ? stranger === undefined : known.includes(object)) return undefined;
-  const does = transactions?.some((each) => each.name === stranger)
-    ? `the transaction ${stranger}; strict-serializable(${name}) finds stale reads in transactions`
-    : stranger;
+  const unsupported = operations?.find((f) => !REGISTERS_AND_LISTS.includes(f));
+  if (object === undefined ? unsupported === undefined : known.includes(object)) return undefined;
+  const sent = transactions?.some((each) => each.name === unsupported)
+    ? `the transaction ${unsupported}; strict-serializable(${name}) finds stale reads in transactions`
+    : unsupported;
   return {
     keyword: name,
     expected: `clients of registers or lists (${oneOf(known)}) for ${expectation}`,
-    hint: object === undefined ? `${name} does ${does}` : `${name} has object: ${object}`,
+    hint: object === undefined ? `${name} sends ${sent}` : `${name} has object: ${object}`,
   };
 }
 
@@ -61,8 +61,8 @@ export function unseenWrites(group: Group, groups: Groups): Misuse | undefined {
     if (target === group.target && write !== undefined)
       return {
         keyword: group.name,
-        expected: `only transactions to write to ${target}`,
-        hint: `${name} does ${write}; define it under transactions, as in exactly(w(x))`,
+        expected: `all writes to ${target} to be inside transactions`,
+        hint: `${name} sends ${write} outside a transaction; define ${write} under transactions, as in exactly(w(x))`,
       };
   }
   return withoutHistory(group, groups);

@@ -1,4 +1,4 @@
-/** `converges`: within a time after the last write and the last fault, all replicas are equal and stay equal. */
+/** `converges` checks that all replicas become equal within a given time after the last write and the last fault. */
 import { evaluateConvergence } from '../../analysis/check/converges.js';
 import type { Duration } from '../../kernel/time.js';
 import { andThen } from '../../language/arguments.js';
@@ -38,7 +38,7 @@ function misuse(_: Converges, { name, model, count }: Group, groups: Groups): Mi
     return {
       keyword: name,
       expected: 'nodes whose model reports their contents',
-      hint: `${model.name} has no contents`,
+      hint: `${model.name} does not report the contents of its replicas`,
     };
   if (count === 1)
     return {
@@ -50,8 +50,8 @@ function misuse(_: Converges, { name, model, count }: Group, groups: Groups): Mi
   return (
     without && {
       keyword: name,
-      expected: 'nodes whose clients record a history, which shows the time of the last write',
-      hint: `leave history: false out of clients ${without.name}`,
+      expected: 'a recorded history for all clients of this group, to find the time of the last write',
+      hint: `remove history: false from the client group ${without.name}`,
     }
   );
 }

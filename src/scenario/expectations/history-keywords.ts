@@ -10,7 +10,7 @@ import type { ConsistencyName, GuaranteeName } from '../../analysis/history/guar
 import { ok } from '../../language/expression.js';
 import { oneOf } from '../../language/suggest.js';
 import type { Group, Groups } from '../../sim/declared-groups.js';
-import { untellingObject, withoutHistory } from './client-keywords.js';
+import { unsupportedObject, withoutHistory } from './client-keywords.js';
 import {
   type Evidence,
   type ExpectationData,
@@ -56,15 +56,15 @@ export const linearizable = expectation(
     transactions && {
       keyword: name,
       expected: 'clients without transactions',
-      hint: `write strict-serializable(${name})`,
+      hint: `use strict-serializable(${name}) for transactions`,
     },
   ['orders'],
-  'one operation alone cannot be linearizable',
+  'linearizability applies to all operations of a group together',
 )('linearizable', 'The operations appear to take effect atomically, each between its start and its end.');
-const guarantee = expectation(evaluateSessions, untellingObject, ['orders']);
+const guarantee = expectation(evaluateSessions, unsupportedObject, ['orders']);
 const consistency = expectation(
   evaluateConsistency,
-  (name, group) => (name === 'sequential' ? undefined : untellingObject(name, group)),
+  (name, group) => (name === 'sequential' ? undefined : unsupportedObject(name, group)),
   ['orders'],
 );
 const counting = expectation(evaluateCounting, unsupportedOperation, []);
@@ -77,18 +77,18 @@ function unsupportedOperation(
 ): Misuse | undefined {
   const known = COUNTING_FUNCTIONS[name];
   for (const { name: other, target, operations = [] } of groups.values()) {
-    const stranger = target === group.target ? operations.find((f) => !known.includes(f)) : undefined;
-    if (stranger !== undefined)
+    const unsupported = target === group.target ? operations.find((f) => !known.includes(f)) : undefined;
+    if (unsupported !== undefined)
       return {
         keyword: group.name,
         expected: `clients whose target receives only ${oneOf(known)} for ${name}`,
-        hint: `${other} does ${stranger}`,
+        hint: `${other} sends ${unsupported}`,
       };
   }
   return undefined;
 }
 
-/** Terry et al., 1994: guarantees for the reads and writes of each session. */
+/** The four session guarantees of Terry et al., 1994. */
 const SESSION_GUARANTEES = [
   guarantee('read-your-writes', 'A client’s reads reflect its own earlier writes.'),
   guarantee('monotonic-reads', 'A client never reads an older state than it has already read.'),
@@ -118,7 +118,7 @@ const COUNTING_CHECKERS = [
   ),
   counting(
     'total-queue',
-    'Every acknowledged element is dequeued, and nothing else is. The queue must be emptied at the end. This matches the Jepsen checker of the same name.',
+    'Every acknowledged element is dequeued, and every dequeued element was enqueued. The queue must be emptied at the end. This matches the Jepsen checker of the same name.',
   ),
   counting(
     'unique-ids',

@@ -1,4 +1,4 @@
-/** Expectations: conditions that a run must satisfy. One file per expectation; the metrics of bounds are in `metrics.ts`. */
+/** Parses, resolves and evaluates expectations, which are the conditions that a run must satisfy. */
 
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { UsageError } from '../../kernel/thrown.js';
@@ -132,7 +132,7 @@ export function resolveExpectation(read: Expectation, known: Known): Expectation
 function wrongGroup(name: string, group: Group | undefined, wanted: Group['kind'], groups: Groups): Misuse {
   const names = namesOf(groups, wanted);
   const what = wanted === 'nodes' ? 'a node group' : 'a client group';
-  const hint = group === undefined ? didYouMean(name, names) : `${name} is the other kind of group`;
+  const hint = group === undefined ? didYouMean(name, names) : `${name} is a ${wanted === 'nodes' ? 'client' : 'node'} group`;
   return { keyword: name, expected: `${what}: ${oneOf(names)}`, hint };
 }
 
@@ -163,11 +163,11 @@ export function groupOf(expectation: Expectation): string {
   return keyword.groupOf(spec);
 }
 
-/** The definition of an expectation, with the data that its functions take; `undefined` for bounds. */
+/** Returns the keyword that defines an expectation and the expectation's parsed data, or `undefined` for a bound. */
 export const keywordAndDataOf = (expectation: Expectation): readonly [AnyExpectation, object] | undefined =>
   isMetric(expectation) ? undefined : keywordOf(EXPECTATION_KEYWORDS, expectation);
 
-/** Which value to show if all runs pass; `undefined` for bounds. */
+/** Returns how to summarise the expectation when all runs pass, or `undefined` for a bound. */
 export function summaryOf(expectation: Expectation): AnyExpectation['summary'] | undefined {
   return isMetric(expectation) ? undefined : keywordOf(EXPECTATION_KEYWORDS, expectation)[0].summary;
 }

@@ -1,4 +1,4 @@
-/** `invariant`: the rules that a model's monitor checks after every step. */
+/** The expectation `invariant` requires that the model's monitor finds no rule violation in the run. */
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
 import { formatCount } from '../../analysis/format.js';
 import { ok } from '../../language/expression.js';
@@ -27,7 +27,7 @@ export const invariant: ExpectationKeyword<Invariant> = {
       return {
         keyword: name,
         expected: 'a group whose model has invariants',
-        hint: `${model.name} has none`,
+        hint: `${model.name} defines no invariants`,
       };
     if (rule === undefined || rules.includes(rule)) return undefined;
     return {
@@ -48,12 +48,12 @@ function evaluate({ group, rule }: Invariant, { record }: Evidence): Evaluation 
   const checkedRules = rules.filter(matches);
   const checked = checkedRules.reduce((sum, each) => sum + each.checked, 0);
   const untested = checkedRules.filter((each) => each.checked === 0).map((each) => each.rule);
-  const broken = violations.filter(matches);
-  const first = broken[0];
+  const matching = violations.filter(matches);
+  const first = matching[0];
   const seen = formatCount(checked, 'check');
   if (first !== undefined) {
-    const observed = `${formatCount(broken.length, 'violation')} in ${seen}`;
-    const reason = `${first.rule} broken on ${first.node}: ${first.explanation}`;
+    const observed = `${formatCount(matching.length, 'violation')} in ${seen}`;
+    const reason = `${first.rule} violated on ${first.node}: ${first.explanation}`;
     return evaluation('fail', observed, checked, { reason, untested });
   }
   const named = rule === undefined ? group : `${group}.${rule}`;

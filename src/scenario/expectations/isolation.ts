@@ -36,7 +36,7 @@ const ABOUT: Partial<Record<LevelExpectation['kind'], string>> = {
   'strict-serializable': 'Transactions are serializable in an order that respects real time.',
 };
 
-/** The anomalies that the checker can detect. The excluded names occur only in the definitions of isolation levels. */
+/** The anomalies that the checker can detect. The names filtered out are used only to define isolation levels. */
 const ANOMALIES = ANOMALY_NAMES.filter(
   (name) => !/^G-(cursor|monotonic|MSR|update)$|-cycle-exists$/.test(name),
 );
@@ -74,7 +74,7 @@ const readAnomaly =
 const neverShows: ExpectationKeyword<AnomalyExpectation> = {
   ...common,
   name: 'never-shows',
-  about: 'Neither this anomaly nor a special case of it occurs.',
+  about: 'The named anomaly never occurs. Special cases of the anomaly also count.',
   example: 'never-shows(app.lost-update)',
   read: readAnomaly('never-shows'),
   evaluate: ({ client, anomaly }, evidence) => evaluateAbsence(anomaly, client, evidence),
@@ -84,7 +84,7 @@ const shows: ExpectationKeyword<AnomalyExpectation> = {
   ...common,
   name: 'shows',
   about:
-    'This anomaly or a special case of it occurs in every run. In a hunt, it must occur for at least one seed.',
+    'The named anomaly, or a special case of it, occurs in every run. In a hunt, it must occur for at least one seed.',
   example: 'shows(app.write-skew)',
   read: readAnomaly('shows'),
   evaluate({ client, anomaly }, evidence) {
@@ -98,7 +98,7 @@ const shows: ExpectationKeyword<AnomalyExpectation> = {
   },
 };
 
-/** Requires transactions whose reads show which write they saw. */
+/** Requires transactions on lists or registers, so that each read can be traced to the write that it saw. */
 function misuse(_: unknown, group: Group, groups: Groups): Misuse | undefined {
   const { name, target, operations, transactions } = group;
   const expected = 'clients with transactions on lists or registers';
@@ -109,7 +109,7 @@ function misuse(_: unknown, group: Group, groups: Groups): Misuse | undefined {
   return {
     keyword: name,
     expected,
-    hint: `${numeric.name} is on numbers; check it with an expectation about amounts`,
+    hint: `${numeric.name} operates on numbers; use an expectation such as money-conserved`,
   };
 }
 

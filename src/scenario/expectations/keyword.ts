@@ -32,7 +32,7 @@ export interface Evidence {
   readonly linearizable: LinearizabilityCheck;
 }
 
-/** The syntax `name(of.part)`, with the rest of the line. */
+/** A parsed `name(of.part)`, such as `p99(app.write)`, with a cursor over the rest of the line. */
 export interface Subject {
   readonly call: Call;
   readonly of: string;
@@ -74,15 +74,15 @@ export interface ExpectationKeyword<C extends ExpectationData> extends Keyword {
   metric?(expectation: C): BoundedMetric;
   /** What to show if all runs pass: the total of operations or checks, the text of one run, or the longest duration. */
   readonly summary: 'operations' | 'checks' | 'one run' | 'the longest';
-  /** What the run must record: the order of versions, the contents of replicas, channels or observers. */
+  /** The data that the run must record for this expectation. `orders` is the order of versions of each key. */
   readonly needs: readonly ('orders' | 'contents' | Recording)[];
   /** Marks a performance expectation. Hunts ignore these, because random faults make any system slow. */
   readonly isPerformance?: true;
-  /** For hunts: the length of the fault-free period that the expectation needs at the end of a run of this duration. */
+  /** Returns how long a hunt must keep the end of a run free of faults so that this expectation can be checked. */
   calmAtEnd?(expectation: C, duration: number): Duration | undefined;
   /**
-   * For hunts: how long background work in other node groups may continue after a client's request. A shrunk scenario
-   * must still pass without faults when its run is extended by this time.
+   * Returns how long background work may continue after a client's request. When a hunt checks that a shrunk scenario
+   * passes without faults, it extends the run by this time.
    */
   waitsFor?(expectation: C): Duration;
 }

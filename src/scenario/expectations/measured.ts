@@ -1,7 +1,7 @@
 /**
- * Bounds on a model's own measures: `max(db.rto) < 5s`, `mean(db.stale) < 1%`.
+ * Bounds on the measures that a model defines, such as `max(db.rto) < 5s` or `mean(db.stale) < 1%`.
  *
- * Evaluated from the values of one run, or of all runs together.
+ * A bound can be evaluated on the values of one run or of all runs together.
  */
 
 import { type Evaluation, evaluation, nothingChecked } from '../../analysis/check/evaluation.js';
@@ -85,8 +85,8 @@ const unfinishedText = ({ unfinished = 0 }: Sample): string =>
   unfinished === 0 ? '' : `, of which ${formatCount(unfinished)} never finished`;
 
 /**
- * Explains why a statistic is undefined when some work never finished. As for latencies, a mean is defined only if the
- * fraction `SUCCEEDED_MIN` of the work finished.
+ * Explains why a statistic is undefined because some measured work never finished. A mean is defined only if at least
+ * the fraction `SUCCEEDED_MIN` of the work finished.
  */
 function whyMissing({ metric, unit }: Measured, metrics: Sample): string | undefined {
   const { unfinished = 0 } = metrics;

@@ -1,4 +1,4 @@
-/** The metrics of bounds: each with its unit, and whether it applies to clients or resources. */
+/** Lists the metrics that a bound can use, with their units and whether they apply to clients or resources. */
 
 import { formatDuration, formatNumber, formatRate, formatRatio } from '../../analysis/format.js';
 import type { Keyword } from '../../language/keyword.js';
@@ -63,14 +63,14 @@ export const METRICS: readonly MetricKeyword[] = [
   },
   {
     name: 'availability',
-    about: 'Share of the operations that succeeded.',
+    about: 'The fraction of operations that succeeded.',
     example: 'availability(app) > 90%',
     unit: 'ratio',
     of: 'clients',
   },
   {
     name: 'errors',
-    about: 'Share of the operations that did not succeed.',
+    about: 'The fraction of operations that did not succeed.',
     example: 'errors(app) < 1%',
     unit: 'ratio',
     of: 'clients',
@@ -78,7 +78,7 @@ export const METRICS: readonly MetricKeyword[] = [
   {
     name: 'degraded',
     about:
-      'Share of the operations with a degraded response, which comes from a fallback, or from a service that returned a partial result.',
+      'The fraction of operations that received a degraded response: either a fallback or a partial result.',
     example: 'degraded(app) < 1%',
     unit: 'ratio',
     of: 'clients',
@@ -86,49 +86,49 @@ export const METRICS: readonly MetricKeyword[] = [
   {
     name: 'aborted',
     about:
-      'Share of the transactions that concurrency control rolled back. Each restart counts as a transaction.',
+      'The fraction of transactions that concurrency control rolled back. Each restart counts as a transaction.',
     example: 'aborted(app) < 5%',
     unit: 'ratio',
     of: 'clients',
   },
   {
     name: 'deadlocks',
-    about: 'Share of the transactions that were aborted because of a deadlock.',
+    about: 'The fraction of transactions that were aborted because of a deadlock.',
     example: 'deadlocks(app) < 1%',
     unit: 'ratio',
     of: 'clients',
   },
   {
     name: 'throughput',
-    about: 'Successful responses per second, counted at the time when they arrive.',
+    about: 'The number of successful responses per second. Each response is counted when it arrives.',
     example: 'throughput(app) > 150/s',
     unit: 'rate',
     of: 'both',
   },
   {
     name: 'utilisation',
-    about: 'Share of the time in which the servers of a resource are busy.',
+    about: 'The fraction of time that the servers of a resource are busy.',
     example: 'utilisation(server) < 80%',
     unit: 'ratio',
     of: 'stations',
   },
   {
     name: 'delayed',
-    about: 'Share of the requests to a resource that have to wait.',
+    about: 'The fraction of requests that have to wait in the queue of a resource.',
     example: 'delayed(server) < 20%',
     unit: 'ratio',
     of: 'stations',
   },
   {
     name: 'queue',
-    about: 'Mean number of requests waiting for a resource.',
+    about: 'The mean number of requests waiting for a resource.',
     example: 'queue(server) < 5',
     unit: undefined,
     of: 'stations',
   },
   {
     name: 'dropped',
-    about: 'Share of the requests to a resource that are rejected or time out in its queue.',
+    about: 'The fraction of requests that a resource rejects or that time out in its queue.',
     example: 'dropped(server) < 0.1%',
     unit: 'ratio',
     of: 'stations',
@@ -137,7 +137,7 @@ export const METRICS: readonly MetricKeyword[] = [
 
 export const metricKeyword = ({ kind }: Metric): MetricKeyword => METRICS.find(({ name }) => name === kind)!;
 
-/** Parses a metric such as `p50` or `p99.9`. The quantile is exactly the decimal fraction written: 0.999. */
+/** Parses a metric name such as `mean` or `p99.9`. Shifting the exponent yields exactly 0.999, unlike 99.9 / 100. */
 export function metricOf(name: string): Metric | undefined {
   const keyword = METRICS.find((each) => each.name === name);
   if (keyword !== undefined && keyword.name !== 'quantile') return { kind: keyword.name };

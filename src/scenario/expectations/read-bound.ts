@@ -37,7 +37,7 @@ export function readBound(metric: Metric, { of, part, rest, text }: Subject): Re
     return fail(sign, 'a comparison: <, <=, > or >=', describe(sign), `such as ${example}`);
   const comparison = sign.text as Bound['comparison'];
   return andThen(readExpression(rest, 0), (limit): Read<Bound | Measured> => {
-    const number = unit === undefined ? numberOf(limit, 'a length', -1) : quantityOf(limit, unit);
+    const number = unit === undefined ? numberOf(limit, 'a queue length', -1) : quantityOf(limit, unit);
     const measured = number.ok ? undefined : measuredOf(limit, metric, part);
     if (measured !== undefined) return ok({ ...measured, text, group: of, comparison });
     return andThen(number, (bound) =>
@@ -81,7 +81,7 @@ function readDuring(rest: Cursor): Read<Share> {
   const words = `${first.text} ${second.text}`;
   const during = DURING.find((each) => each === words);
   if (during !== undefined && first.kind === 'word' && second.kind === 'word') return ok(during);
-  const expected = '"outside faults", "during faults" or the end';
+  const expected = '"outside faults", "during faults" or the end of the expectation';
   return fail(first, expected, describe(first), didYouMean(words, DURING));
 }
 
@@ -105,8 +105,8 @@ export function resolveBound(read: Bound | Measured, known: Known): Bound | Meas
   if (read.kind === 'measured')
     return {
       keyword: read.measure,
-      expected: 'an operation with a limit that is a duration',
-      hint: 'only the measures of models can be bounded by a share or a count',
+      expected: 'a duration as the bound on the latency of an operation',
+      hint: 'a percentage or a count is valid only for a measure that a model defines',
     };
   return ofClients(read, group, known);
 }
@@ -117,8 +117,8 @@ function ofClients(bound: Bound, group: Group, { resources }: Known): Bound | Mi
     const names = [...resources.keys()];
     return {
       keyword: of,
-      expected: `nodes with a resource: ${names.length === 0 ? 'and there are none' : oneOf(names)}`,
-      hint: `clients have ${oneOf(namesWhere('clients'))}`,
+      expected: `a node group with a resource: ${names.length === 0 ? 'the scenario has none' : oneOf(names)}`,
+      hint: `for a client group, use ${oneOf(namesWhere('clients'))}`,
     };
   }
   const { name, operations } = group;
@@ -167,7 +167,7 @@ function ofModel(read: Bound | Measured, group: Group): Measured | Misuse | unde
   if ((read.kind === 'measured' ? read.unit : 'duration') !== unit && bound !== 0)
     return {
       keyword: text.split(comparison).at(-1)!.trim(),
-      expected: `${UNITS[measure.kind]}, as ${wanted} is`,
+      expected: `${UNITS[measure.kind]} to match the unit of ${wanted}`,
       hint: undefined,
     };
   return { kind: 'measured', text, metric, group: group.name, measure: wanted, unit, comparison, bound };
@@ -184,18 +184,18 @@ function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
     const [measured] = Object.keys(measuresOf(group));
     return {
       keyword: of,
-      expected: `nodes with a resource: ${names.length === 0 ? 'and there are none' : oneOf(names)}`,
+      expected: `a node group with a resource: ${names.length === 0 ? 'the scenario has none' : oneOf(names)}`,
       hint:
         measured === undefined
-          ? `clients have ${oneOf(namesWhere('clients'))}`
+          ? `for a client group, use ${oneOf(namesWhere('clients'))}`
           : `name a measure of ${of}, as in mean(${of}.${measured})`,
     };
   }
   if (metricKeyword(metric).of === 'clients')
     return {
       keyword: of,
-      expected: `clients: ${oneOf(namesOf(known.groups, 'clients'))}`,
-      hint: `resources have ${oneOf(namesWhere('stations'))}`,
+      expected: `a client group: ${oneOf(namesOf(known.groups, 'clients'))}`,
+      hint: `for a node group, use ${oneOf(namesWhere('stations'))}`,
     };
   if (during !== 'always')
     return {
@@ -208,13 +208,13 @@ function ofStation(bound: Bound, group: Group, known: Known): Bound | Misuse {
   if (resource !== undefined) words.shift();
   const statistic = STATISTICS.find((name) => name === words[0]);
   if (statistic !== undefined) words.shift();
-  const [customers, more] = words;
-  if (more !== undefined || (customers !== undefined && !isOfMeasure(metric)))
+  const [jobClass, more] = words;
+  if (more !== undefined || (jobClass !== undefined && !isOfMeasure(metric)))
     return {
-      keyword: customers!,
-      expected: `the end, or a statistic as in mean(${of}.wait)`,
-      hint: didYouMean(customers!, [...STATISTICS, ...resources]),
+      keyword: jobClass!,
+      expected: `a closing parenthesis, or a statistic as in mean(${of}.wait)`,
+      hint: didYouMean(jobClass!, [...STATISTICS, ...resources]),
     };
   const station = { resource: resource ?? resources[0]!, statistic: statistic ?? 'sojourn' } as const;
-  return { ...bound, operation: customers, station };
+  return { ...bound, operation: jobClass, station };
 }

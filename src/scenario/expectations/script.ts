@@ -41,7 +41,7 @@ const expectation = (
       .operations.filter(({ f }) => f === STATEMENT);
     return statements.at(-1)?.input === LAST_LINE.text
       ? evaluate(statements.slice(1, -1))
-      : nothingChecked('the run ended before the script: raise duration');
+      : nothingChecked('the run ended before the script finished; increase duration');
   },
 });
 
@@ -77,8 +77,8 @@ export const SCRIPT_EXPECTATIONS = [
     (statements) => {
       const first = statements.find((each) => differs(each, false));
       if (first !== undefined) return evaluation('pass', describeResult(first), statements.length);
-      return evaluation('fail', 'it happens', statements.length, {
-        reason: 'every statement has the result in its comment',
+      return evaluation('fail', 'the anomaly occurs', statements.length, {
+        reason: 'every statement returned the result that its comment lists',
       });
     },
   ),

@@ -1,11 +1,11 @@
-/** `staleness`: how far reads may be behind, in time or in versions. */
+/** `staleness` limits how out of date a read may be, measured in time or in versions. */
 import { evaluateStaleness } from '../../analysis/check/histories.js';
 import type { StalenessBound } from '../../analysis/history/guarantee-names.js';
 import { andThen, numberOf, quantityOf } from '../../language/arguments.js';
 import { type Cursor, describe, fail, ok, readExpression, show } from '../../language/expression.js';
 import type { Read } from '../../language/problem.js';
 import { didYouMean } from '../../language/suggest.js';
-import { untellingObject, withoutHistory } from './client-keywords.js';
+import { unsupportedObject, withoutHistory } from './client-keywords.js';
 import { type ExpectationData, type ExpectationKeyword, wholeGroup } from './keyword.js';
 
 export interface Staleness extends ExpectationData {
@@ -26,7 +26,7 @@ export const staleness: ExpectationKeyword<Staleness> = {
       ok({ kind: 'staleness', text: subject.text, client: subject.of, bound }),
     ),
   groupOf: ({ client }) => client,
-  misuse: (_, group, groups) => untellingObject('staleness', group) ?? withoutHistory(group, groups),
+  misuse: (_, group, groups) => unsupportedObject('staleness', group) ?? withoutHistory(group, groups),
   evaluate: ({ client, bound }, evidence) => evaluateStaleness(bound, client, evidence),
   metric: ({ client, bound: { unit, limit, inclusive } }) => ({
     name: `staleness(${client})${unit === 'time' ? '' : ' in versions'}`,
@@ -48,7 +48,7 @@ function readBound(rest: Cursor): Read<StalenessBound> {
   if (sign.kind !== 'sign' || !(inclusive || sign.text === '<'))
     return fail(
       sign,
-      '< or <= and how far a read may be behind, as in staleness(app) < 500ms',
+      '< or <= followed by the maximum staleness, as in staleness(app) < 500ms',
       describe(sign),
     );
   return andThen(readExpression(rest, 0), (limit): Read<StalenessBound> => {

@@ -4,7 +4,7 @@ import type { Hunting } from '../scenario.js';
 
 const EXPECTED = 'a number of faults such as 3, or a range such as 0..4';
 /** Maximum number of faults. */
-const MOST = 1000;
+const MAX_FAULTS = 1000;
 
 export function parseFaultCount(text: string): Read<Hunting['faults']> {
   const received = text.trim();
@@ -16,6 +16,6 @@ export function parseFaultCount(text: string): Read<Hunting['faults']> {
   if (found === null) return fail(EXPECTED);
   const min = Number(found[1]);
   const max = Number(found[2] ?? found[1]);
-  if (min > max) return fail('the smaller end first', `${max}..${min}`);
-  return max <= MOST ? { ok: true, value: { min, max } } : fail(`at most ${MOST} faults`);
+  if (min > max) return fail('a range with the smaller number first', `${max}..${min}`);
+  return max <= MAX_FAULTS ? { ok: true, value: { min, max } } : fail(`at most ${MAX_FAULTS} faults`);
 }

@@ -1,7 +1,7 @@
 /**
  * Documentation of the keywords in expressions, for editors and the language reference.
  *
- * A test checks that each kind's keywords match its examples.
+ * A test checks that each example uses the keyword that it documents.
  */
 
 import { ARRIVALS } from '../../language/arrivals/index.js';
@@ -30,7 +30,7 @@ import { EXPECTATIONS } from '../expectations/index.js';
 interface Kind {
   readonly about: string;
   readonly keywords: readonly Keyword[];
-  /** Its type in YAML, if not a string. */
+  /** The JSON Schema types of the expression. The default is a string or a number. */
   readonly type?: readonly string[];
 }
 
@@ -76,7 +76,7 @@ const step: Kind = {
 const policies = {
   like: {
     about:
-      'Presets that imitate real client libraries. A name without a version selects the newest version. The command foretell models NAME shows the policy of a library, how its options translate, and which features are not modelled.',
+      'A preset that imitates a real client library. A name without a version selects the newest version. The command foretell models NAME shows the policy of a library, how its options translate, and which features are not modelled.',
     keywords: LIKES,
   },
   retry: { about: 'Which failures are retried.', keywords: withDefaults(RETRY_RULES) },
@@ -99,7 +99,7 @@ const policies = {
     about: 'When to take a failing member out of rotation temporarily.',
     keywords: withDefaults(EJECTS),
   },
-  fallback: { about: 'The substitute response when the call fails.', keywords: withDefaults(FALLBACKS) },
+  fallback: { about: 'The response to use if the call fails.', keywords: withDefaults(FALLBACKS) },
 };
 
 export const EXPRESSION_KINDS: Readonly<Record<string, Kind>> = {

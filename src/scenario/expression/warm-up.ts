@@ -28,7 +28,7 @@ export function parseWarmUp(text: string): Read<WarmUp> {
   const read = parseQuantity('duration', trimmed);
   if (read.ok) return { ok: true, value: { at: read.value, by: { kind: 'time' } } };
   const hint = /^\d+$/.test(trimmed)
-    ? `${trimmed} operations, or ${trimmed}s?`
+    ? `did you mean ${trimmed} operations or ${trimmed}s?`
     : (didYouMean(trimmed.toLowerCase(), ['mser-5']) ?? read.problem.hint);
   return { ok: false, problem: { expected: EXPECTED, received: trimmed, hint, offset: 0 } };
 }

@@ -1,4 +1,4 @@
-/** Reads the key `calls` of a node group: the policies of its nodes, by callee. */
+/** Reads the key `calls` of a node group, which holds one call policy for each group that it calls. */
 
 import type { Entry, Node } from '../../language/document.js';
 import {
@@ -33,7 +33,7 @@ export function readCalls(
   const known = namesOf(groups, 'nodes');
   const calls: Record<string, NodeGroup['calls'][string]> = {};
   const entries = entriesOf(context, node, path, 'policies by node group');
-  let isSound = caller.params !== undefined;
+  let isValid = caller.params !== undefined;
   for (const entry of entries) {
     const { key, value, keyOffset } = entry;
     const at = join(path, key);
@@ -54,10 +54,10 @@ export function readCalls(
     calls[key] = withProgram(policyOf(section.values));
     const { fallback } = section.values;
     const isMistyped = fallback?.kind === 'call' && !known.includes(fallback.group);
-    if (isMistyped || (section.node('fallback') && fallback === undefined)) isSound = false;
+    if (isMistyped || (section.node('fallback') && fallback === undefined)) isValid = false;
   }
   // After an error in a parameter or a fallback, the callees are unknown.
-  if (isSound) reportUncalled(context, entries, path, groups, { ...own, calls });
+  if (isValid) reportUncalled(context, entries, path, groups, { ...own, calls });
   return calls;
 }
 
@@ -82,8 +82,8 @@ function reportUncalled(
   ];
   const hint =
     callees.size === 0
-      ? `${name} makes no calls that a policy applies to; a policy belongs to the caller`
-      : `${name} calls only ${[...callees].join(', ')}; a policy belongs to the caller`;
+      ? `${name} makes no calls that use a policy; set the policy on the calling group`
+      : `${name} calls only ${[...callees].join(', ')}; set the policy on the calling group`;
   for (const { key, keyOffset } of entries) {
     if (callees.has(key) || !known.includes(key)) continue;
     const at = join(path, key);
@@ -96,7 +96,7 @@ function reportUncalled(
 /** The kinds of parameters that name node groups. */
 const NAMING: readonly ParamSpec['kind'][] = ['nodes', 'routes', 'steps'];
 
-/** The fields of a mapping that contains a call policy. Its key `like` changes the defaults of arguments. */
+/** Returns the fields of a call policy, with the argument defaults of the library that its key `like` names. */
 export function fieldsFor<F>(section: Node, fields: F): F {
   const like = section.kind === 'map' ? section.entries.find(({ key }) => key === 'like')?.value : undefined;
   const program = like?.kind === 'scalar' ? programOf(like.text) : undefined;
@@ -119,7 +119,7 @@ export function checkPolicy(
     context.report(node('attempts')!, join(path, 'attempts'), {
       expected: 'either retries or hedging with onFailure, as in gRPC',
       received: 'both',
-      hint: 'leave out attempts; hedge: after(100ms, most=2) sends up to three requests',
+      hint: 'remove attempts; to send up to three requests, write hedge: after(100ms, most=2)',
     });
   const known = namesOf(groups, 'nodes');
   if (fallback?.kind === 'call' && !known.includes(fallback.group))
@@ -131,7 +131,7 @@ export function checkPolicy(
   const model = groups.get(target ?? '')?.model;
   if (balance?.kind !== 'by-key' || model === undefined || model.router !== undefined) return;
   context.report(node('balance')!, join(path, 'balance'), {
-    expected: `another balance, as ${model.name} has no router`,
+    expected: `a different load-balancing policy, because ${model.name} has no router`,
     received: 'by-key',
     hint: 'by-key needs a model with a router, such as partitioning/sharded-store',
   });

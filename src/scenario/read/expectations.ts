@@ -47,7 +47,7 @@ export function readExpectations(
     }
     const resolved = resolveExpectation(read.value, { groups, resources });
     if (!('keyword' in resolved && 'expected' in resolved)) return [resolved];
-    // A group with problems was reported already.
+    // Do not report a reference to an invalid group, because the group's own error has been reported.
     if (broken.some(({ name }) => name === resolved.keyword)) return [read.value];
     const { keyword, expected, hint } = resolved;
     const offset = Math.max(0, item.text.indexOf(keyword, item.text.indexOf('(') + 1));

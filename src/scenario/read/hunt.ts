@@ -50,7 +50,7 @@ export interface HuntSurroundings {
   readonly models: ReadonlyMap<string, AnyModel>;
   /** Checks that the file is valid with a varied value. It is `undefined` if settings may replace the varied values. */
   readonly check: Check | undefined;
-  /** One scenario for each varied value. `sometimes` may also name conditions that only these variants declare. */
+  /** One scenario for each varied value. `sometimes` may name a condition that exists in only one of these scenarios. */
   readonly variants: readonly Scenario[];
   /** The value at a path of the file as text; `undefined` if it is missing or not a scalar. */
   readonly textAt: (path: string) => string | undefined;
@@ -109,7 +109,7 @@ function report(
 function checkVariants(read: Reading, vary: Hunting['vary']): void {
   const combinations = vary.reduce((product, { values }) => product * values.length, 1);
   if (combinations <= MOST_VARIANTS) return;
-  const hint = `these have ${combinations}`;
+  const hint = `the listed values form ${combinations} combinations`;
   report(read, 'vary', { expected: `at most ${MOST_VARIANTS} combinations of values`, hint });
 }
 
@@ -117,17 +117,17 @@ function checkVariants(read: Reading, vary: Hunting['vary']): void {
 function checkProgress(read: Reading, progress: Duration): void {
   const { duration, faults } = read.scenario;
   if (duration < 2 * progress) {
-    const hint = `the run needs a phase with faults and an equally long phase without, and its duration is ${durationNotation(duration)}`;
+    const hint = `the run needs one phase with faults and one without, each at least this long, but its duration is ${durationNotation(duration)}`;
     report(read, 'progress', { expected: 'at most half the duration', hint });
     return;
   }
   const late = faults.find((fault) => endOf(fault) > duration - progress);
   if (late === undefined) return;
-  const expected = 'at most the time from the last fault in the file to the end of the run';
+  const expected = 'a duration that fits between the end of the last fault and the end of the run';
   report(read, 'progress', { expected, hint: `${late.text} may end too late` });
 }
 
-/** The latest possible end of a fault. Its start may be delayed by up to its duration while no node matches. */
+/** Returns the latest time at which a fault can end. If no node matches at first, it may start up to one duration late. */
 function endOf({ at, duration, action }: Fault): Instant {
   if (duration !== undefined) return at + 2 * duration;
   const { kind } = action;
@@ -154,7 +154,7 @@ function readSometimes(read: Reading, texts: readonly string[]): readonly string
     const names = read.scenario.nodes.map((each) => each.name);
     if (names.includes(name)) checkCondition(read, name, rest.trim(), item);
     else {
-      const expected = `a node group and its condition, such as "${names[0]}: …", of ${oneOf(names)}`;
+      const expected = `"GROUP: CONDITION", where GROUP is ${oneOf(names)}`;
       report(read, 'sometimes', { expected, hint: didYouMean(name, names) }, item);
     }
     return `${name}: ${rest.trim()}`;
@@ -171,7 +171,7 @@ function checkCondition(read: Reading, name: string, text: string, item: number)
   const wrong = (expected: string, hint: string | undefined): void =>
     report(read, 'sometimes', { expected, hint }, item);
   if (!declared.includes(condition)) {
-    const [first = 'it declares none'] = declared;
+    const [first = 'the model declares no conditions'] = declared;
     const hint = didYouMean(condition, declared) ?? first;
     wrong(`a condition that the model of ${name} declares`, hint);
   } else if (!kinds.some((each) => each === kind))

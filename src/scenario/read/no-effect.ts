@@ -18,7 +18,7 @@ export interface NoEffect {
   readonly causes: readonly string[];
 }
 
-/** Does nothing if `node` is absent or empty, because defaults are never reported. */
+/** Reports a setting that has no effect. Does nothing if the user did not write the setting. */
 export function reportNoEffect(
   context: ScenarioContext,
   node: Node | undefined,
@@ -26,11 +26,11 @@ export function reportNoEffect(
   { needs, hint, causes }: NoEffect,
 ): void {
   if (node === undefined || isNull(node) || isCauseVaried(context, path, causes)) return;
-  const expected = `${needs}, without which it has no effect`;
+  const expected = `${needs}; otherwise this setting has no effect`;
   context.report(node, path, { expected, received: received(node), hint });
 }
 
-/** Whether an experiment varies one of the `causes`. A value that also replaces the setting at `path` does not count. */
+/** Whether an experiment varies one of the `causes`. Varied paths that contain `path` itself are ignored. */
 export const isCauseVaried = (
   { varied }: ScenarioContext,
   path: string,
@@ -42,7 +42,7 @@ export const isCauseVaried = (
 
 const contains = (outer: string, path: string): boolean => path === outer || path.startsWith(`${outer}.`);
 
-/** The paths of the settings, and those that `sweep`, its alternatives and `hunt.vary` list. */
+/** Returns every path that a setting, `sweep`, a named alternative or `hunt.vary` changes. */
 export function variedPaths(root: Node, settings: readonly Setting[]): readonly string[] {
   const below = (entries: ReturnType<typeof settingsOf>, name: string) =>
     entries.flatMap(({ key, value }) => (key === name ? settingsOf(value) : []));

@@ -27,11 +27,11 @@ import { readParams } from './params.js';
 import { checkScript, withScript } from './script.js';
 import { readWorkload, sentAs, summaryOf, type Workload } from './transactions.js';
 
-/** Keys of clients in earlier versions, and what replaced them. */
+/** Hints for client keys that earlier versions accepted. */
 const FORMER = {
-  route: 'it is called balance',
+  route: 'route has been renamed to balance',
   retryAfter:
-    'write timeout: 100ms, attempts: unlimited, deadline: 1s for what was timeout: 1s, retryAfter: 100ms',
+    'replace { timeout: 1s, retryAfter: 100ms } with { timeout: 100ms, attempts: unlimited, deadline: 1s }',
 };
 
 /** Names with a special meaning in selectors. */
@@ -107,7 +107,7 @@ export function sketchGroups(
   return { groups, nodes: sketchedNodes, clients: sketchedClients };
 }
 
-/** The operations that the model declares, or for which the file has steps; `undefined` if the group accepts any. */
+/** Returns the operations that a group accepts, according to its model or its steps. `undefined` means any operation. */
 function namedOperations(section: NodeSection, model: AnyModel | undefined): readonly string[] | undefined {
   const params = section.node('params');
   if (model?.operations !== undefined) return Object.keys(model.operations);
@@ -134,7 +134,7 @@ function readModel(
   context.report(node, join(path, 'model'), {
     expected: isFile ? 'a file that exports a model' : `a model: ${oneOf(models.keys())}`,
     received: quoted(name),
-    hint: isFile ? 'the path is relative to the scenario file' : (hint ?? 'foretell models lists them'),
+    hint: isFile ? 'the path is relative to the scenario file' : (hint ?? 'run foretell models to list all models'),
   });
   return undefined;
 }
@@ -155,9 +155,9 @@ function addGroup(
   const name = entry.key;
   const report = (expected: string, hint: string | undefined): void =>
     context.reportAt(entry.keyOffset, path, { expected, received: quoted(name), hint });
-  if (!NAME.test(name)) report('a name of letters, digits, - and _, a letter first', undefined);
-  else if (TAKEN.includes(name)) report('another name', `${name} means every node`);
-  else if (groups.has(name)) report('names that differ', `${name} is a node group already`);
+  if (!NAME.test(name)) report('a name that starts with a letter and has only letters, digits, - and _', undefined);
+  else if (TAKEN.includes(name)) report('another name', `${name} is reserved for selecting every node`);
+  else if (groups.has(name)) report('a unique name', `${name} is already a node group`);
   else groups.set(name, { name, ...group });
 }
 
@@ -187,7 +187,7 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
     if (sync === undefined || onCrash === undefined || name === undefined || count === undefined) return [];
     if (count > (model.countMax ?? Infinity)) {
       const problem = { expected: `at most ${model.countMax} for ${model.name}`, received: String(count) };
-      context.report(section.node('count')!, join(path, 'count'), { ...problem, hint: 'use several groups' });
+      context.report(section.node('count')!, join(path, 'count'), { ...problem, hint: 'split the nodes into several groups' });
     }
     const parts = { calls, clock: { offset, drift }, disk: { sync, onCrash } };
     return [{ name: entry.key, model: name, count, params, ...parts }];
@@ -301,13 +301,13 @@ function checkTimes(
   const early = node('until');
   if (until !== undefined && until <= from && early !== undefined)
     context.report(early, join(path, 'until'), {
-      expected: 'an instant after from',
+      expected: 'a time later than the value of from',
       received: received(early),
       hint: undefined,
     });
   else if (from >= end && late !== undefined)
     context.report(late, join(path, 'from'), {
-      expected: 'an instant before the run ends',
+      expected: 'a time before the run ends',
       received: received(late),
       hint: undefined,
     });

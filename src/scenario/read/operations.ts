@@ -1,4 +1,4 @@
-/** Reads the operations of a client group: their shares, and the type of object behind each key. */
+/** Reads the operations of a client group with their shares, and the data type of its keys. */
 import { WEIGHT_TOLERANCE } from '../../language/distributions/weighted.js';
 import type { Node } from '../../language/document.js';
 import type { IssueParams } from '../../language/field.js';
@@ -27,24 +27,24 @@ export function readOperations(
     path,
     'operations with their shares, such as { read: 90%, write: 10% }',
   );
-  let sound = node.kind === 'map';
+  let isValid = node.kind === 'map';
   const operations = entries.map(({ key: f, keyOffset, value }) => {
     const weight = weightField.safeParse(plain(value));
     if (!NAME.test(f)) {
-      const expected = 'a name of letters, digits, - and _, a letter first';
+      const expected = 'a name that starts with a letter and has only letters, digits, - and _';
       context.reportAt(keyOffset, join(path, f), { expected, received: quoted(f), hint: undefined });
-      sound = false;
+      isValid = false;
     }
     if (!weight.success) {
       const [issue] = weight.error.issues;
       const params = issue?.code === 'custom' ? (issue.params as unknown as IssueParams) : undefined;
       const other = { expected: issue?.message ?? 'a share', received: received(value), hint: undefined };
       context.report(value, join(path, f), params ?? other);
-      sound = false;
+      isValid = false;
     }
     return { f, weight: weight.data ?? 0 };
   });
-  if (!sound) return undefined;
+  if (!isValid) return undefined;
   const sum = operations.reduce((total, { weight }) => total + weight, 0);
   if (Math.abs(sum - 1) <= WEIGHT_TOLERANCE) return operations;
   const shares = operations.map(({ weight }) => notation('ratio', weight)).join(' + ');
@@ -54,7 +54,7 @@ export function readOperations(
   return undefined;
 }
 
-/** The type of object behind each key: as stated, or inferred from the operations. */
+/** Returns the data type of the keys. It is inferred from the operations if `object` is not set. */
 export function readObject(
   context: ParseContext,
   section: {
@@ -73,7 +73,7 @@ export function readObject(
   const registers = names.filter((f) => f === 'write' || f === 'cas');
   if (registers.length === 0) return 'list-append';
   context.reportAt(section.node('operations')?.offset ?? at, join(path, 'operations'), {
-    expected: 'appends to lists, or writes to registers',
+    expected: 'either list operations or register operations',
     received: `append together with ${registers.join(' and ')}`,
     hint: 'set object: kv if a key supports both',
   });

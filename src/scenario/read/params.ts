@@ -59,11 +59,11 @@ export function readParams(
   const known = Object.keys(spec);
   const entries = node === undefined ? [] : entriesOf(context, node, path, `parameters of ${model.name}`);
   const given = new Map(entries.map((entry) => [entry.key, entry]));
-  let sound = true;
+  let isValid = true;
   for (const entry of entries) {
     if (Object.hasOwn(spec, entry.key)) continue;
     unknownKey(context, entry, path, known);
-    sound = false;
+    isValid = false;
   }
   const like = given.get('like')?.value;
   const defaults = like && model.like?.[withVersion(String(plain(like)), Object.keys(model.like))];
@@ -76,24 +76,25 @@ export function readParams(
         ? defaultOf(param, context, groups, defaults?.[name])
         : readParam(context, param, stated, join(path, name), groups);
     invariant(setting !== undefined || stated !== undefined, `the default of ${model.name} ${name} is valid`);
-    if (setting === undefined) sound = false;
+    if (setting === undefined) isValid = false;
     else settings[name] = setting;
   }
-  if (!sound) return undefined;
+  if (!isValid) return undefined;
   const named = [...groups.values()].map((group) => ({
     ...group,
     known: { isQueue: enqueues.of(group.model) === true, operations: group.operations, model: group.model },
   }));
   const pathsOf = (causes: readonly string[]) => [...causes, 'like'].map((name) => join(path, name));
-  // A parameter that is reset to its default counts as varied, because other parameters may depend on it.
+  // Some problems arise only because an experiment varies another parameter, or concern a value that the user did not
+  // write. Such a parameter is reset to its default, and then counts as varied for the parameters that depend on it.
   const reset: string[] = [];
   const after = () => ({ ...context, varied: [...context.varied, ...reset] });
-  const isExcused = ({ param, causes }: ParamProblem) =>
+  const canReset = ({ param, causes }: ParamProblem) =>
     causes !== undefined &&
     !reset.includes(join(path, param)) &&
     (!given.has(param) || isCauseVaried(after(), join(path, param), pathsOf(causes)));
   let problems = settingProblems(model, settings, own, named);
-  for (let next = problems.find(isExcused); next !== undefined; next = problems.find(isExcused)) {
+  for (let next = problems.find(canReset); next !== undefined; next = problems.find(canReset)) {
     settings[next.param] = defaultOf(spec[next.param]!, context, groups)!;
     reset.push(join(path, next.param));
     problems = settingProblems(model, settings, own, named);
@@ -103,7 +104,7 @@ export function readParams(
   for (const { param, needs, causes } of unusedParams(model, settings))
     reportNoEffect(after(), given.get(param)?.value, join(path, param), {
       needs,
-      hint: `set that, or remove ${param}`,
+      hint: `set ${[...new Set(causes)].join(' or ')} as shown, or remove ${param}`,
       causes: pathsOf(causes),
     });
   return settings;
@@ -113,7 +114,7 @@ export function readParams(
 const withVersion = (word: string, options: readonly string[]): string =>
   options.find((option) => option.split('@')[0] === word) ?? word;
 
-/** The names of each node's resources. The first is the default in bounds and in queueing theory. */
+/** Returns the names of a node's resources. Bounds and theoretical predictions use the first one by default. */
 export const resourcesOf = (model: AnyModel, settings: Settings): readonly string[] =>
   Object.keys(model.resources?.(visible(settings)) ?? {});
 
@@ -125,7 +126,7 @@ export function defaultSettings({ params }: AnyModel): Settings {
   );
 }
 
-/** Problems that the model finds in the combination of parameters. Delays are represented by their medians. */
+/** Runs the model's check of its parameter combination. The check sees each delay distribution as its median. */
 export function settingProblems(
   model: AnyModel,
   settings: Settings,

@@ -43,5 +43,5 @@ export function checkScript(
       'such as transactions/store',
     );
   if ([...groups.values()].filter((each) => each.target === target).length > 1)
-    report('target', 'a store without other clients', target, 'a script needs the table for itself');
+    report('target', 'a store without other clients', target, 'a script needs exclusive access to the table');
 }

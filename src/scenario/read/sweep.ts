@@ -6,8 +6,8 @@
  *       nodes.server.params.servers: [1, 2, 4]
  *       queue: { short: { nodes.server.params.queueLimit: 10 }, none: { nodes.server.params.queueLimit: 0 } }
  *
- * The last line has named alternatives, each with its settings. `foretell run` ignores this key, but every value
- * must be valid in the file.
+ * The last line defines two named alternatives. `foretell run` does not sweep, but it still checks that the file is
+ * valid with each value.
  */
 import { type Entry, type FoundProblem, type Node, readDocument } from '../../language/document.js';
 import {
@@ -27,7 +27,7 @@ import { MOST_VALUES, parseValues } from '../sweep-values.js';
 /** Top-level keys, which cannot be used as the key of named alternatives. */
 const SECTIONS: readonly string[] = ['nodes', 'network', 'clients', 'faults', 'expect', 'observe', 'report'];
 
-/** A path with its values, or a key with the names of its alternatives, in the notation of settings. */
+/** One swept parameter. `values` holds the values of a path, or the names of alternatives, in `--set` notation. */
 export interface SweptPath {
   readonly path: string;
   readonly values: readonly string[];
@@ -42,9 +42,9 @@ export type Check = (
 
 /** Paths that cannot be swept, because they concern the experiment and not the system. */
 export const NOT_SWEPT: ReadonlyMap<string, string> = new Map([
-  ['seed', 'every point has the same seeds: use --seed'],
-  ['runs', 'every point has as many runs: use --runs'],
-  ['sweep', 'it cannot sweep itself'],
+  ['seed', 'all points of a sweep use the same seeds; set them with --seed'],
+  ['runs', 'all points of a sweep have the same number of runs; set it with --runs'],
+  ['sweep', 'the settings of a sweep cannot be swept'],
   ['hunt', 'the settings of a hunt cannot be swept'],
 ]);
 
@@ -79,8 +79,8 @@ function readPath(
     // Report the problem at the swept value, even if the value causes it elsewhere in the file.
     const own = first.path === '' ? here : first.path;
     const key = [keyOffset, keyOffset + path.length] as const;
-    const elsewhere = !within(first.offset, key) && !within(first.offset, section(value));
-    const hint = elsewhere ? `with ${path} at ${received(node)}` : first.hint;
+    const elsewhere = !within(first.offset, key) && !within(first.offset, spanOf(value));
+    const hint = elsewhere ? `this occurs when ${path} is ${received(node)}` : first.hint;
     context.reportAt(elsewhere ? node.offset : first.offset, own, { ...first, hint });
     return [];
   }
@@ -91,7 +91,7 @@ const VALUES = 'a list of values, or a range such as 100/s..900/s:9';
 /** The key of named alternatives must not look like a path. */
 const WORD = /^[A-Za-z][\w -]*$/;
 
-/** The names of the alternatives as values. Empty if any alternative is invalid. */
+/** Returns the name of each alternative as a YAML scalar, or an empty list if any alternative is invalid. */
 function namesOf(context: ScenarioContext, value: Node, path: string, here: string): readonly Node[] {
   const alternatives = settingsOf(value);
   if (Object.hasOwn(context.fields.top, path) || SECTIONS.includes(path) || !WORD.test(path)) {
@@ -104,20 +104,20 @@ function namesOf(context: ScenarioContext, value: Node, path: string, here: stri
     context.report(value, here, { expected, received: 'an empty mapping', hint: undefined });
     return [];
   }
-  const sound = alternatives.filter((each) => isSound(context, each, join(here, each.key)));
-  if (sound.length < alternatives.length) return [];
+  const valid = alternatives.filter((each) => checkAlternative(context, each, join(here, each.key)));
+  if (valid.length < alternatives.length) return [];
   return alternatives.map(({ key, keyOffset: offset }) => {
     return { kind: 'scalar', value: key, text: key, offset, exact: true };
   });
 }
 
-function isSound(context: ScenarioContext, { key, keyOffset, value }: Entry, here: string): boolean {
+function checkAlternative(context: ScenarioContext, { key, keyOffset, value }: Entry, here: string): boolean {
   if (key === '') {
     context.reportAt(keyOffset, here, { expected: 'a name', received: 'nothing', hint: undefined });
     return false;
   }
   if (!isAlternative(value)) {
-    const expected = 'paths with their values, such as { nodes.db.count: 5 }, or {} for the file as it is';
+    const expected = 'paths with their values, such as { nodes.db.count: 5 }, or {} to leave the file unchanged';
     context.report(value, here, { expected, received: received(value), hint: undefined });
     return false;
   }
@@ -127,21 +127,21 @@ function isSound(context: ScenarioContext, { key, keyOffset, value }: Entry, her
 }
 
 const notSwept = (path: string) => ({
-  expected: 'the path of a value of the system',
+  expected: 'the path of a setting of the simulated system',
   received: quoted(path),
   hint: NOT_SWEPT.get(path),
 });
 
-const section = (node: Node): readonly [from: number, to: number] => {
+const spanOf = (node: Node): readonly [from: number, to: number] => {
   if (node.kind === 'scalar') return [node.offset, node.offset + node.text.length];
   const inner = node.kind === 'list' ? node.items : node.entries.map(({ value }) => value);
-  return [node.offset, Math.max(node.offset, ...inner.map((one) => section(one)[1]))];
+  return [node.offset, Math.max(node.offset, ...inner.map((one) => spanOf(one)[1]))];
 };
 
 const within = (offset: number, [from, to]: readonly [number, number]): boolean =>
   offset >= from && offset <= to;
 
-/** Items of a list, or the values that a text describes. */
+/** Returns the items of a list, or expands a text such as `1..16:4` into its values. */
 function valuesOf(context: ScenarioContext, node: Node, path: string): readonly Node[] {
   if (node.kind === 'list') {
     if (node.items.length > 0 && node.items.length <= MOST_VALUES) return node.items;
@@ -161,7 +161,7 @@ function valuesOf(context: ScenarioContext, node: Node, path: string): readonly 
   return values.value.map((text) => asNode(text, node.offset));
 }
 
-/** The node of a value, as if it were in the file. */
+/** Parses a value into a YAML node that is positioned at `offset` in the file. */
 function asNode(text: string, offset: number): Node {
   const document = readDocument(text);
   if (document.ok && document.root.kind !== 'scalar') return moved(document.root, offset);
@@ -169,7 +169,7 @@ function asNode(text: string, offset: number): Node {
   return { kind: 'scalar', value, text, offset, exact: false };
 }
 
-/** The name in the notation of settings: quoted only if it would be parsed as something else. */
+/** Formats a name for `--set`. The name is quoted only if it would otherwise be parsed differently. */
 function nameOf(node: Node): string {
   const text = node.kind === 'scalar' ? node.text : '';
   const document = readDocument(text);
@@ -177,7 +177,7 @@ function nameOf(node: Node): string {
   return same ? text : JSON.stringify(text);
 }
 
-/** The value in the notation of settings, which parses back to the same value. */
+/** Formats a value for `--set`, so that it parses back to the same value. */
 function settingOf(node: Node): string {
   if (node.kind !== 'scalar') return JSON.stringify(plain(node));
   const document = readDocument(node.text);

@@ -44,7 +44,7 @@ export function readWorkload(
       context.report(node('restarts')!, join(path, 'restarts'), {
         expected: 'clients with transactions',
         received: 'restarts without transactions',
-        hint: 'attempts retries other operations',
+        hint: 'use attempts to retry operations that are not transactions',
       });
     return {
       operations,
@@ -92,17 +92,17 @@ function readTransactions(
   for (const { key: name, keyOffset } of entries) {
     const report = (expected: string, received: string, hint?: string) =>
       context.reportAt(keyOffset, join(path, name), { expected, received, hint });
-    if (!NAME.test(name)) report('a name of letters, digits, - and _, a letter first', quoted(name));
+    if (!NAME.test(name)) report('a name that starts with a letter and has only letters, digits, - and _', quoted(name));
     const data = values[name] && dataOf(values[name]);
     if (data === undefined) continue;
     first ??= { name, data };
     if (data !== first.data)
       report(
-        `a transaction on ${first.data}, as ${first.name} is`,
-        `one on ${data}`,
-        `both use the keys of ${target}`,
+        `a transaction on ${first.data}, like ${first.name}`,
+        `a transaction on ${data}`,
+        `both transactions use the keys of ${target}, so they need the same data type`,
       );
   }
-  const isSound = entries.length > 0 && entries.every(({ key }) => values[key] !== undefined);
-  return isSound ? (values as TransactionKinds) : undefined;
+  const isValid = entries.length > 0 && entries.every(({ key }) => values[key] !== undefined);
+  return isValid ? (values as TransactionKinds) : undefined;
 }

@@ -1,4 +1,4 @@
-/** Finds operations that a model's parameters name, but nothing in the scenario sends. */
+/** Finds operations that are named in a model's parameters but are never sent in the scenario. */
 
 import type { Node } from '../../language/document.js';
 import { type ParseContext, quoted } from '../../language/section.js';

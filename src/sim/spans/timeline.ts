@@ -2,7 +2,7 @@
 
 import { formatDuration, formatInstant } from '../../analysis/format.js';
 import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
-import { GIVING, OF_CLIENTS } from '../../analysis/results/first-to-fail.js';
+import { SATURATION_KINDS, OF_CLIENTS } from '../../analysis/results/first-to-fail.js';
 import type { TimelineEvent } from '../../analysis/results/system.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
@@ -153,7 +153,7 @@ const failsFirst = (
   triggers: readonly Trigger[],
 ) =>
   triggers.some((trigger) => trigger.from <= from && ` ${trigger.at}`.includes(` ${to}/`)) &&
-  !others.some((other) => GIVING.includes(other.kind) && other.from <= from);
+  !others.some((other) => SATURATION_KINDS.includes(other.kind) && other.from <= from);
 
 /** Whether the symptoms that followed a trigger have ended. */
 function ending(

@@ -46,7 +46,7 @@ describe('latency', () => {
     const stats = statsOf(metrics, 'app', undefined, 'always');
     expect([countOf(stats.latency), finiteCountOf(stats.latency)]).toEqual([5, 2]);
     expect(maxOf(stats.latency)).toBe(7 * MS);
-    expect(stats).toMatchObject({ ok: 1, no: 1, fail: 1, info: 2, timedOut: 1, patience: 500 * MS });
+    expect(stats).toMatchObject({ ok: 1, no: 1, fail: 1, info: 2, timedOut: 1, shortestTimeout: 500 * MS });
   });
 
   test('of a failure is the time until the client saw it, and is unknown for operations that are cut off', () => {

@@ -1,8 +1,7 @@
 /**
- * Records the customers of a run's stations: one recorder for each resource of a group, shared by its nodes.
+ * Records the jobs at node resources. Each resource of a group has one recorder, which the group's nodes share.
  *
- * This is the hottest code of a run: it uses no look-ups or closures, and records times in batches. Areas are updated only when
- * something changes.
+ * This is the most frequently executed code in a run, so it avoids look-ups and closures and records times in batches.
  */
 import { mapped } from '../../../kernel/collect.js';
 import { invariant } from '../../../kernel/invariant.js';
@@ -19,7 +18,7 @@ import {
 import { windowStep } from '../windows.js';
 
 export interface StationRecorders {
-  /** Returns the recorder of a group's resource. This function is passed to the world as its `watch` option. */
+  /** Creates the recorder for a resource of a group. The simulator receives this function as its `watch` option. */
   readonly watch: (
     clock: Now,
     group: string,
@@ -27,8 +26,8 @@ export interface StationRecorders {
     resource: string,
   ) => StationRecorder;
   /**
-   * Ends the measured period. Returns how many customers from that period are still present, and calls `left` as each
-   * of them leaves. If `groups` is given, only the resources of those node groups count.
+   * Ends the measured period, and returns how many jobs from that period are still present. `left` is called as each
+   * of these jobs leaves. If `groups` is given, only the resources of those node groups count.
    */
   readonly close: (left: () => void, groups?: ReadonlySet<string>) => number;
   /** The metrics of the measured period or, if it has not ended, up to the current time. */
@@ -55,11 +54,11 @@ interface Now {
   readonly now: Instant;
 }
 
-/** Data of a customer who leaves. */
+/** The data of a job that leaves a resource. */
 interface Visit {
-  /** The window in which the customer arrived. */
+  /** The window in which the job arrived. */
   readonly window: number;
-  /** Whether the customer arrived after the warm-up. */
+  /** Whether the job arrived after the warm-up. */
   readonly counted: boolean;
   /** Whether all servers were busy at arrival. */
   readonly delayed: boolean;
@@ -76,14 +75,14 @@ interface RecorderOptions {
   readonly duration: Instant;
 }
 
-/** Records the customers of one resource. It is a class so that V8 stores its numbers as unboxed fields. */
+/** Records the jobs of one resource. It is a class so that V8 stores its numbers as unboxed fields. */
 export class StationRecorder {
   /** Window of the last {@link shift}. */
   window = 0;
   /** End of the current window; `Infinity` for the last one. */
   private border: Instant = Number.POSITIVE_INFINITY;
   /**
-   * The time of the last change, the customer counts since then, and their time integrals within the current window.
+   * The time of the last change in the number of jobs. The next fields hold the current numbers and their time integrals.
    */
   private at: Instant = 0;
   private waiting = 0;
@@ -92,7 +91,7 @@ export class StationRecorder {
   private waitingArea = 0;
   private busyArea = 0;
   private presentArea = 0;
-  /** Times of served customers of the current window that are not yet in the metrics. */
+  /** Buffered waiting and response times of the current window that have not been added to the metrics yet. */
   private readonly waits = createBatch();
   private readonly sojourns = createBatch();
   private batched = 0;
@@ -103,11 +102,11 @@ export class StationRecorder {
   private current: StationWindow;
   private measuring = false;
   private from: Instant = 0;
-  /** End of the measured window. */
+  /** The end of the measured period. */
   private until: Instant = Number.POSITIVE_INFINITY;
-  /** Called when a customer from the measured window leaves after its end. */
+  /** Called for each job that arrived in the measured period but leaves after its end. */
   private late: (() => void) | undefined = undefined;
-  /** Class of the last customer who had one. */
+  /** Caches the most recent job class and its statistics, to avoid a map look-up. */
   private lastClass: string | undefined = undefined;
   private lastVisits: Visits | undefined = undefined;
 
@@ -199,7 +198,7 @@ export class StationRecorder {
   }
 
   /**
-   * Handles a customer who was not served, arrived in an earlier window, or arrived or left outside the measured time.
+   * The slow path of `left`. It handles jobs that were not served, span several windows, or lie outside the measured time.
    */
   private leftOtherwise(visit: Visit, why: string | undefined): void {
     if (!visit.counted && visit.arrivedAt >= this.until) return;
@@ -233,8 +232,7 @@ export class StationRecorder {
   }
 
   /**
-   * Ends the measured window: returns the number of its customers still present, and calls `left` when each of them
-   * leaves.
+   * Returns the number of jobs from the measured period that are still present. `left` is called as each of them leaves.
    */
   close(left: () => void): number {
     this.late = left;
@@ -248,7 +246,7 @@ export class StationRecorder {
     return { ...this.metrics, servers: this.servers };
   }
 
-  /** Adds the areas up to now, split at window boundaries. */
+  /** Updates the time integrals up to now, splitting them at window boundaries. */
   private advance(): void {
     this.flush();
     const { now } = this.clock;
@@ -270,7 +268,7 @@ export class StationRecorder {
     this.at = now;
   }
 
-  /** Adds the areas to the window, and to the total if it is measured. */
+  /** Adds the accumulated time integrals to the current window, and to the totals if the warm-up is over. */
   private addAreas(): void {
     const { metrics } = this;
     for (const target of this.measuring ? [this.current, metrics.areas] : [this.current]) {

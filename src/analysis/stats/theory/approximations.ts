@@ -12,7 +12,7 @@ import { rootBetween } from './root.js';
 
 export interface TwoMoments {
   readonly arrivals: number;
-  /** Variance over squared mean of the time between arrivals. */
+  /** The squared coefficient of variation of the time between arrivals. */
   readonly arrivalScv: number;
   /** Mean service time, in seconds. */
   readonly service: number;
@@ -32,12 +32,12 @@ export function kingman(queue: Omit<TwoMoments, 'servers'>): Steady {
     name: 'GI/G/1 (Kingman)',
     source: 'Kingman, Math. Proc. Cambridge Phil. Soc. 57 (1961)',
     assumes:
-      'independent times between arrivals and of service, one server, FIFO; accurate under heavy traffic',
+      'independent interarrival and service times, one server, FIFO; accurate under heavy traffic',
   });
 }
 
 /**
- * W = that of M/M/c · (ca² + cs²) / 2. Source: A. O. Allen, Probability, Statistics, and Queueing Theory with
+ * W = W(M/M/c) · (ca² + cs²) / 2. Source: A. O. Allen, Probability, Statistics, and Queueing Theory with
  * Computer Science Applications (2nd ed., 1990), §5.3.6, who cites J. L. Cunneen.
  */
 export function allenCunneen(queue: TwoMoments): Steady {
@@ -49,7 +49,7 @@ export function allenCunneen(queue: TwoMoments): Steady {
     name: `GI/G/${servers} (Allen-Cunneen)`,
     source: 'Allen, Probability, Statistics, and Queueing Theory (2nd ed., 1990), §5.3',
     assumes:
-      'independent times between arrivals and of service, FIFO; exact for M/M/c, otherwise within about 10 %',
+      'independent interarrival and service times, FIFO; exact for M/M/c, otherwise within about 10 %',
   });
 }
 
@@ -97,7 +97,7 @@ export function halfinWhitt(
     name: `M/M/${servers} (Halfin-Whitt)`,
     exact: false,
     source: 'Halfin & Whitt, Operations Research 29 (1981), prop. 1',
-    assumes: 'very many servers, Poisson arrivals, exponential service, FIFO without a limit',
+    assumes: 'very many servers, Poisson arrivals, exponential service, an unbounded FIFO queue',
     predictions: [
       count('spare servers per square root', beta),
       ...ofStation(
@@ -127,7 +127,7 @@ export function squareRootStaffing(of: {
     name: 'square-root staffing',
     exact: false,
     source: 'Halfin & Whitt, Operations Research 29 (1981), prop. 1; Erlang C for comparison',
-    assumes: 'Poisson arrivals, exponential service, one FIFO queue without a limit',
+    assumes: 'Poisson arrivals, exponential service, one unbounded FIFO queue',
     predictions: [
       count('load', load),
       count('spare servers per square root', beta),

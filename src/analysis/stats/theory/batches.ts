@@ -48,15 +48,15 @@ export function batches(queue: Batches, quantiles: readonly number[]): Steady {
   const customers = arrivals * size;
   const load = customers * time1;
   if (load >= 1) return overload(load, 1);
-  // Whole batches queue as in M/G/1; within its own batch a customer waits for those before it.
+  // Whole batches queue as in M/G/1. In addition, each customer waits for the earlier members of its own batch.
   const mates = (sizeSquare - size) / (2 * size);
   const wait = ((customers * square) / 2 + mates * time1) / (1 - load);
-  const found = service.kind === 'exponential' ? before(queue, time1, size, load) : undefined;
+  const found = service.kind === 'exponential' ? customersAhead(queue, time1, size, load) : undefined;
   return {
     name: service.kind === 'exponential' ? 'M^X/M/1' : 'M^X/G/1',
     exact: true,
     source: 'Chaudhry & Templeton, A First Course in Bulk Queues (1983), §3.1',
-    assumes: 'Poisson arrivals of whole batches, independent service times, one server, FIFO without a limit',
+    assumes: 'Poisson arrivals of whole batches, independent service times, one server, an unbounded FIFO queue',
     predictions: ofStation(
       { arrivals: customers, service: time1, wait, waitProbability: 1 - (1 - load) / size },
       { quantiles, ...(found && timesOf({ found, service: time1, servers: 1 })) },
@@ -65,13 +65,14 @@ export function batches(queue: Batches, quantiles: readonly number[]): Steady {
 }
 
 /** The distribution of the number of customers ahead of a new arrival. */
-function before(
+function customersAhead(
   { arrivals, sizes }: Batches,
   service: number,
   size: number,
   load: number,
 ): readonly number[] | undefined {
-  // larger[k] is the share of batches with more than k customers. The flows up and down across n + 1/2 balance.
+  // larger[k] is the fraction of batches with more than k customers. In the steady state, the rate of transitions from
+  // n or fewer customers to more than n equals the rate in the opposite direction.
   const larger = tailsOf(sizes).slice(1, sizes.length);
   const present = [1 - load];
   for (let n = 0; n < larger.length || present[n]! > NEGLIGIBLE; n++) {

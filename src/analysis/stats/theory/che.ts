@@ -24,7 +24,7 @@ export function che(classes: readonly KeyClass[], capacity: number): number {
   return Math.min(1, tooLarge + missing(classes.filter(fits), capacity));
 }
 
-/** A key stays for T requests after its last use, where T is such that the keys that stay fill the cache. */
+/** Assumes that a key stays cached for T requests after its last use, and solves for the T at which the cache is full. */
 function missing(classes: readonly KeyClass[], capacity: number): number {
   if (sumOf(classes, ({ size }) => size) <= capacity) return 0;
   const excess = (time: number) =>

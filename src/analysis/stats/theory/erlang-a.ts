@@ -1,8 +1,8 @@
 /**
- * M/M/c+M, Erlang's model with abandonment: customers leave after an exponential patience. Also with limited capacity
- * (M/M/c/K+M), where customers are lost if it is full.
+ * The Erlang A model (M/M/c+M), in which a waiting customer leaves after an exponentially distributed timeout. With a
+ * finite capacity (M/M/c/K+M), customers who find the system full are lost.
  *
- * `wait` and `sojourn` are for served customers; `wait of all` is for all who are admitted, including those who leave.
+ * The metrics `wait` and `sojourn` cover only served customers. `wait of all` also includes those who time out.
  * Sources: C. Palm, "Research on telephone traffic carried by full availability groups", Tele 1 (1957); O. Garnett, A.
  * Mandelbaum, M. Reiman, "Designing a call center with impatient customers", Manufacturing & Service Operations
  * Management 4 (2002); S. Zeltyn & A. Mandelbaum, "The Palm/Erlang-A queue, with applications to call centers" (2005).
@@ -18,7 +18,7 @@ import { quantileOfTail } from './root.js';
 import { birthDeath, meanOf, negativeBinomial, STATES_MAX, tailsOf } from './weights.js';
 
 export interface ErlangA extends Mmc {
-  /** Mean patience in seconds; exponential. */
+  /** The mean queue timeout in seconds. Timeouts are exponentially distributed. */
   readonly patience: number;
   /** Capacity including servers; may be Infinity. */
   readonly capacity: number;
@@ -50,7 +50,7 @@ export function erlangA(station: ErlangA, quantiles: readonly number[]): Steady 
     exact: true,
     source: 'Palm (1957); Garnett, Mandelbaum & Reiman, MSOM 4 (2002); Zeltyn & Mandelbaum (2005)',
     assumes:
-      'Poisson arrivals, exponential service times and queue timeouts, FIFO; waits of served customers',
+      'Poisson arrivals, exponential service times and queue timeouts, FIFO; waiting times cover only served customers',
     predictions: [
       share('utilisation', (served * service) / servers),
       share('wait probability', waits.probability),
@@ -86,8 +86,8 @@ function waitsOf({ service, servers, patience, capacity }: ErlangA, states: read
   // behind[j]: share of admitted customers who find j waiting.
   const behind = states.slice(servers, capacity).map((p) => p / enters);
   const shape = (servers * patience) / service;
-  // With j waiting ahead, a customer is served with probability c mu / (c mu + (j + 1) theta), after stages faster by
-  // theta.
+  // A customer with j others ahead is served with probability c mu / (c mu + (j + 1) theta). Given that it is served,
+  // the rate of each stage of its wait is higher by theta.
   const behindServed = behind.map((p, j) => (p * shape) / (shape + j + 1));
   let untilServed = 0;
   let meanOfServed = 0;
@@ -119,7 +119,7 @@ function stagesTail(behind: readonly number[], shape: number, patience: number):
 
 /** If the first probability is below e^-600, it is too small to compute the other probabilities from. */
 const UNDERFLOW = 600;
-/** If the mode is also this far beyond all states, the probabilities of all states underflow. */
+/** If the mode of the distribution lies this far beyond the last state, all relevant probabilities underflow to 0. */
 const FAR = 1_000_000;
 
 function fromFirst(first: number, shape: number, y: number, tails: readonly number[]): number {

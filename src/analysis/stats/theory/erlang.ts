@@ -16,7 +16,7 @@ export const SERVERS_MAX = 1_000_000;
  * cancels (A. A. Jagers & E. A. van Doorn, Operations Research Letters 5, 1986).
  */
 export function erlangB(servers: number, load: number): number {
-  invariant(Number.isInteger(servers) && servers >= 0 && servers <= SERVERS_MAX, 'servers are counted');
+  invariant(Number.isInteger(servers) && servers >= 0 && servers <= SERVERS_MAX, 'the number of servers is a whole number within the supported range');
   invariant(load >= 0 && Number.isFinite(load), 'a load is finite');
   let blocked = 1;
   for (let n = 1; n <= servers; n++) blocked = (load * blocked) / (n + load * blocked);
@@ -25,7 +25,7 @@ export function erlangB(servers: number, load: number): number {
 
 /** Erlang C: the share of customers who wait for one of `servers` servers; `load` < `servers`. */
 export function erlangC(servers: number, load: number): number {
-  invariant(load < servers, 'a queue without a limit carries less load than it has servers');
+  invariant(load < servers, 'the load of an unbounded queue is below its number of servers');
   const blocked = erlangB(servers, load);
   return (servers * blocked) / (servers - load + load * blocked);
 }

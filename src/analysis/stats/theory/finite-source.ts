@@ -11,7 +11,7 @@ import { birthDeath, meanOf } from './weights.js';
 
 export interface FiniteSource {
   readonly customers: number;
-  /** Mean time between a response and the next request, s; exponential. */
+  /** The mean time between a response and the next request, in seconds. It is exponentially distributed. */
   readonly think: number;
   readonly service: number;
   readonly servers: number;

@@ -20,12 +20,12 @@ export interface FirstCome {
 
 /** P(W > t). */
 export function waitTail({ found, service, servers }: FirstCome): (t: number) => number {
-  // Place k of 1, 2, … waits for k stages; P(still waiting after m stages) = P(place > m).
+  // The customer at queue position k waits for k stages, so it is still waiting after m stages if k > m.
   const behind = tailsOf(found).slice(servers);
   return (t) => over(t * (servers / service), (m) => behind[m] ?? 0);
 }
 
-/** P(T > t), T being wait and service. */
+/** Returns P(T > t), where T is the waiting time plus the service time. */
 export function sojournTail(queue: FirstCome): (t: number) => number {
   const { found, service, servers } = queue;
   const behind = tailsOf(found).slice(servers);

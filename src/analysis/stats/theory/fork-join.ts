@@ -1,5 +1,5 @@
 /**
- * Fork-join: requests that are complete when all their parts are.
+ * Fork-join queues, in which a request is split into parallel parts and completes when all parts have completed.
  *
  * Sources: L. Flatto & S. Hahn, "Two parallel queues created by arrivals with two demands I", SIAM Journal on
  * Applied Mathematics 44 (1984), for two queues; R. Nelson & A. N. Tantawi, "Approximate analysis of fork/join
@@ -61,8 +61,8 @@ export function forkJoin({ arrivals, service, branches }: ForkJoin): Steady {
 }
 
 /**
- * The slowest of `leaves` independent responses: its percentile q is the leaf's percentile q^(1/leaves). Its mean
- * is given where it has a closed form.
+ * Predicts the latency of the slowest of `leaves` independent responses. Its quantile q equals the quantile
+ * q^(1/leaves) of a single response. The mean is included only if it has a closed form.
  */
 export function tailAtScale(
   { leaves, service }: { readonly leaves: number; readonly service: Distribution },

@@ -30,7 +30,7 @@ export function gim1({ interarrival, service }: Gim1, quantiles: readonly number
     name: 'GI/M/1',
     exact: true,
     source: 'Kleinrock, Queueing Systems vol. 1 (1975), §6.4',
-    assumes: 'independent times between arrivals, exponential service, one server, FIFO without a limit',
+    assumes: 'independent times between arrivals, exponential service, one server, an unbounded FIFO queue',
     predictions: ofStation(
       { arrivals, service, wait: waitProbability / decay, waitProbability },
       {
@@ -42,7 +42,7 @@ export function gim1({ interarrival, service }: Gim1, quantiles: readonly number
   };
 }
 
-/** 1 - sigma: share of arrivals that find the server idle. The root of (1 - A*(mu x)) / x = 1, which decreases in x. */
+/** Returns 1 - sigma, the fraction of arrivals that find the server idle. It is the root of (1 - A*(mu x)) / x = 1. */
 function idleShare(interarrival: Distribution, service: number): number {
   const complement = laplaceComplement(interarrival);
   const excess = (x: number) => complement(x / service) / x - 1;

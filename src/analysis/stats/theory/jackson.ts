@@ -47,7 +47,7 @@ export function jackson(stations: readonly OpenStation[], routes: readonly Route
     name: 'Jackson network',
     exact: true,
     source: 'Jackson, Operations Research 5 (1957); Kleinrock, Queueing Systems vol. 1 (1975), §4.8',
-    assumes: 'Poisson arrivals, exponential service, FIFO without limits, independent routing',
+    assumes: 'Poisson arrivals, exponential service, unbounded FIFO queues, independent routing',
     predictions: [
       ...each.flatMap((station) => ofStation(station, undefined, station.name)),
       time('sojourn', inSystem / outside),

@@ -1,8 +1,8 @@
 /**
- * k-staleness: how many versions reads may be behind, with random quorums and no further replication.
+ * k-staleness: the probability that a read returns one of the last k versions, if quorums are chosen at random.
  *
- * P. Bailis et al., "Probabilistically bounded staleness for practical partial quorums", PVLDB 5(8), 2012, §3. With
- * further replication, reads are less stale.
+ * The formulas assume that a write never spreads beyond its quorum. If it does, reads are less stale than predicted.
+ * Source: P. Bailis et al., "Probabilistically bounded staleness for practical partial quorums", PVLDB 5(8), 2012, §3.
  */
 import { invariant } from '../../../kernel/invariant.js';
 import { exp, log } from '../../../kernel/math.js';
@@ -36,7 +36,7 @@ export function kStaleness({ k, ...quorum }: Quorum & { readonly k: number }): n
  * reads (equation 3: k = 1 + writes).
  */
 export function monotonicReads({ writes, ...quorum }: Quorum & { readonly writes: number }): number {
-  invariant(writes >= 0, `writes between two reads are counted: ${writes}`);
+  invariant(writes >= 0, `the number of writes between two reads is not negative: ${writes}`);
   const misses = missProbability(quorum);
   return misses === 0 ? 1 : 1 - exp((1 + writes) * log(misses));
 }

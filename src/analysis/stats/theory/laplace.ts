@@ -1,6 +1,6 @@
 /**
- * Laplace-Stieltjes transforms of distributions, as 1 - E exp(-s X), which keeps its precision for small s, as needed
- * under heavy traffic.
+ * Laplace-Stieltjes transforms of distributions. They are computed in the form 1 - E exp(-s X), which stays precise for
+ * the small values of s that occur under heavy load.
  *
  * Closed forms where they exist; otherwise integrates the quantile function with the tanh-sinh rule (H. Takahasi & M.
  * Mori, Publ. RIMS 9, 1974), which tolerates infinite slopes at the ends.
@@ -77,7 +77,7 @@ function empirical(values: readonly number[]): (s: number) => number {
   return (s) => pieces.reduce((sum, piece) => sum + piece(s), 0) / pieces.length;
 }
 
-/** The quantile function of a Pareto distribution, by the probability of exceeding the value. */
+/** The inverse survival function of a Pareto distribution: maps a tail probability to the value that has it. */
 function paretoAbove(minimum: number, shape: number, maximum = Infinity): (tail: number) => number {
   const beyond = maximum === Infinity ? 0 : pow(minimum / maximum, shape);
   return (tail) => minimum * pow(tail * (1 - beyond) + beyond, -1 / shape);

@@ -1,5 +1,6 @@
 /**
- * Many equal servers with a queue each: sending customers to the shortest of d random queues, or copies to d of them.
+ * Formulas for identical servers with one queue each. A customer either joins the shortest of d random queues, or is
+ * copied to d random queues.
  *
  * Sources: M. Mitzenmacher, "The power of two choices in randomized load balancing", IEEE Trans. Parallel and
  * Distributed Systems 12 (2001), with N. D. Vvedenskaya, R. L. Dobrushin, F. I. Karpelevich (1996); K. Gardner,

@@ -1,15 +1,15 @@
 /**
- * M/D/1 and M/D/c: Poisson arrivals, constant service, `c` servers, one queue without a limit. Exact.
+ * Exact results for M/D/c: Poisson arrivals, constant service times, `c` servers and one unbounded queue.
  *
  * Sources: C. D. Crommelin, "Delay probability formulae when the holding times are constant", P.O. Electrical
  * Engineers Journal 25 (1932); G. J. Franx, "A simple solution for the M/D/c waiting time distribution",
  * Operations Research Letters 29 (2001), for the wait; F. Spitzer, Trans. Amer. Math. Soc. 82 (1956), for the
  * queue.
  *
- * From one service time to the next the queue changes by (Poisson arrivals - c), but never below 0. Its steady
- * state is therefore the maximum of a random walk with that step, which is compound Poisson with the masses
- * c(j) = sum over n of P(n steps lead to j) / n (Spitzer): positive terms, no complex roots. For large j they
- * are z^-j / j, z being the root above 1 of z^c = exp(a (z - 1)), and the queue's tail is geometric.
+ * During one service time, the queue grows by the Poisson arrivals and shrinks by c, but never below 0. Its steady state
+ * is therefore the maximum of a random walk. By Spitzer's identity, this maximum is compound Poisson with the masses
+ * c(j) = sum over n of P(the walk is at j after n steps) / n. This needs only positive terms and no complex roots.
+ * For large j, c(j) tends to z^-j / j, where z is the root above 1 of z^c = exp(a (z - 1)).
  */
 import { invariant } from '../../../kernel/invariant.js';
 import { exp, log, log1p } from '../../../kernel/math.js';
@@ -35,7 +35,7 @@ export function mdc({ arrivals, service, servers }: Mdc, quantiles: readonly num
     name: `M/D/${servers}`,
     exact: true,
     source: 'Crommelin (1932); Franx, Operations Research Letters 29 (2001)',
-    assumes: 'Poisson arrivals, constant service, one FIFO queue without a limit',
+    assumes: 'Poisson arrivals, constant service, one unbounded FIFO queue',
     predictions: ofStation(
       { arrivals, service, servers, wait: queue.mean / arrivals, waitProbability: tail(0) },
       { quantiles, wait: waitQuantile, sojourn: (q) => waitQuantile(q) + service },
@@ -67,7 +67,7 @@ export interface Queue {
 /** Lower and upper limits on the number of masses c(j) that are computed. */
 const MASSES_MIN = 4;
 const MASSES_MAX = 100_000;
-/** When a mass differs from its geometric limit by less than this, so do all later ones. */
+/** Once a mass c(j) is within this relative distance of its limit z^-j / j, the limit is used for all later masses. */
 const SETTLED = 1e-13;
 const NEGLIGIBLE = 1e-25;
 
@@ -89,7 +89,7 @@ function queueOf(servers: number, load: number): Queue {
     const done = Math.abs(mass - limit) <= SETTLED * limit || mass <= NEGLIGIBLE * mean;
     settled = done ? settled + 1 : 0;
   }
-  // The masses became negligible before they reached their geometric limit.
+  // Add the geometric tail, unless the masses became negligible before they reached their limit.
   const more = masses.at(-1)! > NEGLIGIBLE * mean;
   if (more) {
     mean += limit / (ratio - 1);
@@ -175,7 +175,7 @@ function smoothTail(f: (n: number) => number, from: number, known: number): numb
 const PANELS_MAX = 400;
 const STRETCH = 1.5;
 
-/** The integral of f from `from` on, in panels that grow in proportion. */
+/** Integrates f from `from` to infinity, over intervals whose length grows geometrically. */
 function integralFrom(f: (n: number) => number, from: number, known: number): number {
   let sum = 0;
   let low = from;

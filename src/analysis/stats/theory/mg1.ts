@@ -38,7 +38,7 @@ export function mg1(station: Mg1, quantiles: readonly number[]): Steady {
     name: 'M/G/1',
     exact: true,
     source: 'Pollaczek (1930), Khinchine (1932); Kleinrock, Queueing Systems vol. 1 (1975), eq. 5.61',
-    assumes: 'Poisson arrivals, independent service times, one server, FIFO without a limit',
+    assumes: 'Poisson arrivals, independent service times, one server, an unbounded FIFO queue',
     ...(square === Infinity ? { warnings: [NO_VARIANCE] } : {}),
     // Percentiles are known for constant service times and for mixtures of sums of exponentials.
     predictions: ofStation(

@@ -1,8 +1,8 @@
 /**
- * M/M/1 and M/M/c: Poisson arrivals, exponential service, `c` servers, one queue without a limit.
+ * M/M/1 and M/M/c: Poisson arrivals, exponential service, `c` servers, one unbounded queue.
  *
- * Source: L. Kleinrock, Queueing Systems vol. 1 (1975), §3.2 and §3.5; sojourn percentiles from the wait (0 or exponential)
- * plus an independent service.
+ * Source: L. Kleinrock, Queueing Systems vol. 1 (1975), §3.2 and §3.5. Percentiles of the sojourn time are computed from
+ * the sum of the waiting time, which is 0 or exponential, and an independent service time.
  */
 import { invariant } from '../../../kernel/invariant.js';
 import { exp, expm1, log } from '../../../kernel/math.js';
@@ -48,7 +48,7 @@ export function mmc(station: Mmc, quantiles: readonly number[]): Steady {
       servers === 1
         ? 'Kleinrock, Queueing Systems vol. 1 (1975), §3.2'
         : 'Erlang (1917); Kleinrock, Queueing Systems vol. 1 (1975), §3.5',
-    assumes: `Poisson arrivals, exponential service, ${servers === 1 ? 'one server' : `${servers} servers`}, one FIFO queue without a limit`,
+    assumes: `Poisson arrivals, exponential service, ${servers === 1 ? 'one server' : `${servers} servers`}, one unbounded FIFO queue`,
     predictions: ofStation(
       { ...station, wait, waitProbability },
       {
@@ -66,8 +66,8 @@ export function waitQuantile(waitProbability: number, decay: number, q: number):
 }
 
 /**
- * P(T > t) = e^(-mu t) + C mu t e^(-min(mu, decay) t) g(|mu - decay| t) with g(x) = (1 - e^-x) / x: a wait that
- * is 0 or exponential, plus an exponential service. All terms are positive, and mu = decay is no special case.
+ * The tail of the sojourn time: P(T > t) = e^(-mu t) + C mu t e^(-min(mu, decay) t) g(|mu - decay| t), where
+ * g(x) = (1 - e^-x) / x. In this form all terms are positive, and mu = decay needs no special case.
  */
 export function mmcSojournTail(station: Mmc): (t: number) => number {
   const { waitProbability, decay } = mmcMeans(station);

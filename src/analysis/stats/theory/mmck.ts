@@ -19,7 +19,7 @@ export interface Mmck extends Mmc {
 
 export function mmck(station: Mmck, quantiles: readonly number[]): Theory {
   const { arrivals, service, servers, capacity } = station;
-  invariant(capacity >= servers && Number.isInteger(capacity), 'there is room for those in service');
+  invariant(capacity >= servers && Number.isInteger(capacity), 'the capacity is a whole number of at least the number of servers');
   const states = birthDeath(
     () => arrivals,
     (n) => Math.min(n, servers) / service,
@@ -29,14 +29,14 @@ export function mmck(station: Mmck, quantiles: readonly number[]): Theory {
   const enter = meanOf(states, (n) => (n < capacity ? 1 : 0));
   const throughput = arrivals * enter;
   const queue = meanOf(states, (n) => Math.max(0, n - servers));
-  // Poisson arrivals see the steady state (R. W. Wolff, 1982); admitted ones see all but its last state.
+  // Poisson arrivals see time averages (R. W. Wolff, 1982). Admitted customers see every state except the full one.
   const found = states.slice(0, capacity).map((p) => p / enter);
   return {
     name: `M/M/${servers}/${capacity}`,
     exact: true,
     source:
       'Kleinrock, Queueing Systems vol. 1 (1975), §3.5-3.6; Gross et al., Fundamentals of Queueing Theory, §2.4',
-    assumes: `Poisson arrivals, exponential service, FIFO, room for ${capacity} (in service included); waits of admitted customers`,
+    assumes: `Poisson arrivals, exponential service, FIFO, at most ${capacity} customers in the system; waiting times cover only admitted customers`,
     predictions: [
       ...asCustomersSee({ found, service, servers }, { throughput, queue }, quantiles),
       share('loss probability', full),

@@ -2,10 +2,9 @@
  * Closed networks: N customers who circulate between stations, with exponential service at one or several servers, and
  * delays (think times) with any distribution.
  *
- * The statistics are those of exact mean value analysis (M. Reiser & S. S. Lavenberg, Journal of the ACM 27, 1980).
- * They are computed by convolution (J. P. Buzen, Communications of the ACM 16, 1973), which for several servers
- * does not subtract where MVA does: each station's weights are its steady state under one common throughput,
- * scaled to probabilities so that nothing overflows.
+ * The results equal those of exact mean value analysis (M. Reiser & S. S. Lavenberg, Journal of the ACM 27, 1980).
+ * They are computed by convolution (J. P. Buzen, Communications of the ACM 16, 1973), which avoids the subtractions that
+ * make MVA numerically unstable for several servers. Each station's weights are normalised to prevent overflow.
  */
 import { invariant } from '../../../kernel/invariant.js';
 import { count, ofStation, perSecond, type Theory, time } from './prediction.js';
@@ -31,7 +30,7 @@ export interface ClosedNetwork {
 export const CLOSED_CUSTOMERS_MAX = 20_000;
 
 export function mva({ stations, customers, think }: ClosedNetwork): Theory {
-  invariant(customers >= 1 && customers <= CLOSED_CUSTOMERS_MAX, 'customers are counted');
+  invariant(customers >= 1 && customers <= CLOSED_CUSTOMERS_MAX, 'the number of customers is within the supported range');
   const all =
     think > 0 ? [...stations, { name: '', service: think, servers: Infinity, visits: 1 }] : stations;
   const network = convolve(all, customers);
@@ -89,7 +88,7 @@ function convolve(stations: readonly ClosedStation[], customers: number): Convol
 /** An upper bound of the throughput (P. J. Denning & J. P. Buzen, Computing Surveys 10, 1978), used for scaling. */
 function busiest(stations: readonly ClosedStation[], customers: number): number {
   const round = stations.reduce((sum, { service, visits }) => sum + service * visits, 0);
-  invariant(round > 0, 'a round takes time');
+  invariant(round > 0, 'a cycle through the network takes time');
   return stations.reduce(
     (least, { service, visits, servers }) => Math.min(least, servers / (service * visits)),
     customers / round,

@@ -1,8 +1,8 @@
 /**
  * Chooses the closed form for a station, if there is one.
  *
- * Only results that hold for the queue discipline are returned: means if it ignores service times, and percentiles if
- * it is FIFO.
+ * Only results that hold for the queue discipline are returned. Percentiles require FIFO. The FIFO means also apply to
+ * other disciplines that ignore service times, such as LIFO.
  */
 import { type Distribution, mean } from '../../../language/distributions/index.js';
 import { allenCunneen, kingman } from './approximations.js';
@@ -37,7 +37,7 @@ export interface QueueDescription {
   readonly queueLimit: number;
   readonly discipline: 'fifo' | 'lifo' | 'random' | 'priority' | 'preemptive' | 'processor-sharing' | 'srpt';
   readonly patience?: Distribution;
-  /** Retrials of customers who find the queue full: maximum number, and time between them. */
+  /** The maximum number of retries of a customer who finds the queue full, and the delay before each retry. */
   readonly orbit?: { readonly tries: number; readonly after: Distribution };
   /** For priority disciplines; the smallest `priority` is served first. */
   readonly classes?: readonly PriorityClass[];
@@ -49,12 +49,12 @@ export interface QueueDescription {
  */
 export function theoryOfQueue(queue: QueueDescription, quantiles: readonly number[]): Theory | undefined {
   const result =
-    queue.orbit === undefined ? choose(asPoisson(queue), quantiles) : comingBack(asPoisson(queue));
+    queue.orbit === undefined ? choose(asPoisson(queue), quantiles) : withRetrials(asPoisson(queue));
   return result !== undefined && isStable(result) ? result : undefined;
 }
 
 /** The theory of retrial queues, which is known only for one server with no waiting room and unlimited retrials. */
-function comingBack(queue: QueueDescription): Steady | undefined {
+function withRetrials(queue: QueueDescription): Steady | undefined {
   const { service, servers, queueLimit, patience, orbit } = queue;
   const arrivals = poissonRate(queue);
   if (arrivals === undefined || servers !== 1 || queueLimit !== 0 || patience !== undefined) return undefined;
@@ -163,9 +163,8 @@ function ofRenewals(
 }
 
 /**
- * Disciplines that ignore service times have the same distribution of customers in the system, and so the same mean
- * waiting and sojourn times (Kleinrock, Queueing Systems vol. 2, §3.4), but other percentiles. Not valid with limited
- * patience.
+ * Disciplines that ignore service times have the same mean waiting and sojourn times as FIFO, but different percentiles
+ * (Kleinrock, Queueing Systems vol. 2, §3.4). This does not hold if customers can time out.
  */
 function anyOrder(queue: QueueDescription): Theory | undefined {
   if (queue.patience !== undefined) return undefined;

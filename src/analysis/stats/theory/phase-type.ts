@@ -17,7 +17,7 @@ interface Branch {
   readonly rate: number;
 }
 
-/** Percentiles are not computed if the stages in a mean wait, or stages times phases, exceed these limits. */
+/** Limits on the computing effort. Percentiles are omitted if they would need more uniformisation steps than this. */
 const STAGES_MAX = 500_000;
 const WORK_MAX = 30_000_000;
 
@@ -77,9 +77,9 @@ function normalised(branches: readonly Branch[]): readonly Branch[] | undefined 
 }
 
 /**
- * P(the sum of phases lasts longer than time x), x in mean stages of the fastest phase. A residual service
- * starts in any phase of branch b with density `residual[b]`; after it comes another with probability `load`,
- * else the customer's own service if it is to be `served`.
+ * Returns the probability that the total time exceeds x, measured in mean durations of the fastest phase. A residual
+ * service starts in each phase of branch b with probability `residual[b]`. With probability `load`, another residual
+ * service follows. Otherwise the wait ends, and the customer's own service is added if `served` is set.
  */
 function stages(
   branches: readonly Branch[],

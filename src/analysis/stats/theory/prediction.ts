@@ -1,8 +1,8 @@
 /**
  * The results of theories: statistics with units, accuracy, sources and assumptions.
  *
- * In this folder, times are in seconds and rates per second; predictions of times are in milliseconds, as in all
- * results.
+ * The formulas in this folder take times in seconds and rates per second. Predicted times are in milliseconds, as in
+ * all results.
  */
 import type { Interval } from '../interval.js';
 
@@ -13,7 +13,7 @@ export interface Prediction {
   readonly quantile?: number;
   readonly value: number;
   readonly unit: 'ms' | 'ratio' | 'count' | '1/s';
-  /** Class or station, if there are several. */
+  /** The customer class or station that the value refers to, if there are several. */
   readonly of?: string;
   /** 95 % confidence interval, for values fitted to measurements. */
   readonly interval?: Interval;
@@ -30,7 +30,7 @@ export interface Theory {
   readonly source: string;
   /** Assumptions, in one line. */
   readonly assumes: string;
-  /** Reasons to doubt the result, for values fitted to measurements. */
+  /** Reasons why the result may be unreliable. */
   readonly warnings?: readonly string[];
   readonly predictions: readonly Prediction[];
 }
@@ -108,12 +108,12 @@ export function ofStation(
 /** The result for an overloaded station. */
 export function overload(load: number, servers: number): Unstable {
   const shown = Number(load.toPrecision(6));
-  const had = `${servers} ${servers === 1 ? 'server' : 'servers'}`;
-  const grows =
+  const available = `${servers} ${servers === 1 ? 'server' : 'servers'}`;
+  const state =
     load === servers
-      ? 'fully used, and the queue grows without bound'
-      : 'not enough, and the queue grows without bound';
+      ? 'fully used'
+      : 'overloaded';
   return {
-    unstable: `the offered load (arrival rate times service time) is ${shown}, which needs more than ${shown} servers: ${had} would be ${grows}`,
+    unstable: `the offered load (arrival rate times service time) is ${shown}, which needs more than ${shown} servers: ${available} would be ${state}, and the queue grows without bound`,
   };
 }

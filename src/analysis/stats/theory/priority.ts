@@ -2,7 +2,7 @@
  * Priority queues: more urgent classes are served first. A started service is completed (non-preemptive), or
  * interrupted and later resumed (preemptive).
  *
- * Sources: A. Cobham, "Priority assignment in waiting line problems", Operations Research 2 (1954), for one
+ * Sources: A. Cobham, "Priority assignment in waiting level problems", Operations Research 2 (1954), for one
  * server and for c with exponential service; Kleinrock, Queueing Systems vol. 2 (1976), §3.4 (eq. 3.31) and
  * §3.5 (eq. 3.39); Gross et al., Fundamentals of Queueing Theory (4th ed.), §3.4.
  */
@@ -33,13 +33,13 @@ export interface PriorityQueue {
  * times.
  */
 export function priorities({ classes, servers, preemptive }: PriorityQueue): Steady | undefined {
-  const lines = linesOf(classes);
-  const load = lines.reduce((sum, line) => sum + line.load, 0);
+  const levels = levelsOf(classes);
+  const load = levels.reduce((sum, level) => sum + level.load, 0);
   if (servers > 1 && !alikeExponential(classes)) return undefined;
   if (load >= servers) return overload(load, servers);
-  const waits = preemptive ? preemptiveWaits(lines, servers) : cobham(lines, servers);
-  const of = lines.flatMap((line, i) =>
-    line.classes.map((each) => ({ ...each, wait: waits[i]!(each.mean) })),
+  const waits = preemptive ? preemptiveWaits(levels, servers) : cobham(levels, servers);
+  const of = levels.flatMap((level, i) =>
+    level.classes.map((each) => ({ ...each, wait: waits[i]!(each.mean) })),
   );
   // Report the classes in the order of the input.
   const byName = classes.map((given) => of.find((each) => each.given === given)!);
@@ -50,7 +50,7 @@ export function priorities({ classes, servers, preemptive }: PriorityQueue): Ste
     source: preemptive
       ? 'Kleinrock, Queueing Systems vol. 2 (1976), §3.5'
       : 'Cobham, Operations Research 2 (1954); Kleinrock, Queueing Systems vol. 2 (1976), eq. 3.31',
-    assumes: `Poisson arrivals by class, the lowest priority number first, FIFO within a class${preemptive ? '; wait is all time not in service' : ''}`,
+    assumes: `Poisson arrivals by class, the lowest priority number first, FIFO within a class${preemptive ? '; the waiting time includes time spent preempted' : ''}`,
     predictions: [
       ...byName.flatMap(({ given, mean, wait }) =>
         ofStation({ arrivals: given.rate, service: mean, servers, wait }, undefined, given.name),
@@ -75,7 +75,7 @@ function together(classes: readonly Evaluated[], servers: number): readonly Pred
 }
 
 /** All classes of one priority. */
-interface Line {
+interface Level {
   readonly classes: readonly { readonly given: PriorityClass; readonly mean: number }[];
   readonly rate: number;
   readonly load: number;
@@ -83,7 +83,7 @@ interface Line {
   readonly squares: number;
 }
 
-function linesOf(classes: readonly PriorityClass[]): readonly Line[] {
+function levelsOf(classes: readonly PriorityClass[]): readonly Level[] {
   const numbers = [...new Set(classes.map(({ priority }) => priority))].toSorted((a, b) => a - b);
   return numbers.map((priority) => {
     const members = classes
@@ -107,9 +107,9 @@ function alikeExponential(classes: readonly PriorityClass[]): boolean {
 }
 
 /** For each priority, the total load of the higher priorities, without and with its own load. */
-function cumulative(lines: readonly Line[]): readonly { readonly before: number; readonly upTo: number }[] {
+function cumulative(levels: readonly Level[]): readonly { readonly before: number; readonly upTo: number }[] {
   let sum = 0;
-  return lines.map(({ load }) => {
+  return levels.map(({ load }) => {
     const before = sum;
     sum += load;
     return { before, upTo: sum };
@@ -118,15 +118,15 @@ function cumulative(lines: readonly Line[]): readonly { readonly before: number;
 
 type Wait = (mean: number) => number;
 
-/** W(k) = residual work / ((1 - sigma(k-1)) (1 - sigma(k))), the residual being that which an arrival finds. */
-function cobham(lines: readonly Line[], servers: number): readonly Wait[] {
-  const load = lines.reduce((sum, line) => sum + line.load, 0);
-  const rate = lines.reduce((sum, line) => sum + line.rate, 0);
+/** Cobham's formula: W(k) = R / ((1 - sigma(k-1)) (1 - sigma(k))), where R is the residual work that an arrival finds. */
+function cobham(levels: readonly Level[], servers: number): readonly Wait[] {
+  const load = levels.reduce((sum, level) => sum + level.load, 0);
+  const rate = levels.reduce((sum, level) => sum + level.rate, 0);
   const residual =
     servers === 1
-      ? lines.reduce((sum, { squares }) => sum + squares, 0) / 2
+      ? levels.reduce((sum, { squares }) => sum + squares, 0) / 2
       : (erlangC(servers, load) * (load / rate)) / servers;
-  return cumulative(lines).map(({ before, upTo }) => {
+  return cumulative(levels).map(({ before, upTo }) => {
     const wait = residual / ((1 - before / servers) * (1 - upTo / servers));
     return () => wait;
   });
@@ -137,19 +137,19 @@ function cobham(lines: readonly Line[], servers: number): readonly Wait[] {
  * sigma(k-1)) (1 - sigma(k))). With several, the classes up to k form an M/M/c, from which the higher classes are
  * subtracted.
  */
-function preemptiveWaits(lines: readonly Line[], servers: number): readonly Wait[] {
-  const loads = cumulative(lines);
+function preemptiveWaits(levels: readonly Level[], servers: number): readonly Wait[] {
+  const loads = cumulative(levels);
   if (servers > 1) {
     const queues = loads.map(({ upTo }) => (erlangC(servers, upTo) * upTo) / (servers - upTo));
-    return lines.map(
+    return levels.map(
       ({ rate }, k) =>
         () =>
           (queues[k]! - (queues[k - 1] ?? 0)) / rate,
     );
   }
   let squares = 0;
-  return lines.map((line, k) => {
-    squares += line.squares;
+  return levels.map((level, k) => {
+    squares += level.squares;
     const { before, upTo } = loads[k]!;
     const wait = squares / 2 / ((1 - before) * (1 - upTo));
     return (mean) => wait + (mean * before) / (1 - before);

@@ -20,11 +20,11 @@ export interface Retrial {
 export function retrial({ arrivals, service, retry, orbit }: Retrial): Steady {
   const load = arrivals * service;
   if (load >= 1) return overload(load, 1);
-  // Share of time that the first customer needs for retrials; the queue is stable below 1.
+  // The effective load if only the first waiting customer retries. That queue is stable if the value is below 1.
   const tries = load * (1 + arrivals * retry);
   if (orbit === 'first' && tries >= 1)
     return {
-      unstable: `one retry every ${retry} s does not empty the orbit: it grows without bound unless the time between retries is less than ${Number(((1 / load - 1) / arrivals).toPrecision(6))} s`,
+      unstable: `with one retry every ${retry} s, the number of customers waiting to retry grows without bound unless the time between retries is less than ${Number(((1 / load - 1) / arrivals).toPrecision(6))} s`,
     };
   const waiting =
     orbit === 'each'
@@ -38,7 +38,7 @@ export function retrial({ arrivals, service, retry, orbit }: Retrial): Steady {
         ? 'Falin & Templeton, Retrial Queues (1997), §1.2'
         : 'Fayolle, A simple telephone exchange with delayed feedbacks (1986)',
     assumes:
-      'Poisson arrivals, exponential service and times between retries, one server, no queue except the orbit',
+      'Poisson arrivals, exponential service and times between retries, one server, no queue (blocked customers retry later)',
     predictions: ofStation({ arrivals, service, wait: waiting / arrivals, waitProbability: load }),
   };
 }

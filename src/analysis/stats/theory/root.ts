@@ -46,9 +46,8 @@ function interpolate(a: number, fa: number, b: number, fb: number, c: number, fc
 }
 
 /**
- * The quantile at `q` of a time that is at least 0 and whose continuous tail is P(T > t) = `tail(t)`: the
- * least t with tail(t) <= 1 - q. Near exponential tails are nearly straight on the logarithmic scale that it
- * works on. `scale` is any time of the right order.
+ * Returns the quantile `q` of a non-negative time, given its continuous tail function `tail(t)` = P(T > t). The search
+ * uses the logarithm of the tail, which is nearly linear for typical tails. `scale` is a rough estimate of the result.
  */
 export function quantileOfTail(tail: (t: number) => number, q: number, scale: number): number {
   invariant(q > 0 && q < 1, 'a quantile lies between 0 and 1');

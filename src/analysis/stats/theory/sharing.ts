@@ -26,7 +26,7 @@ export interface Sharing {
   readonly servers: number;
 }
 
-/** `sizes`: service times in seconds for which to compute the mean sojourn time (one server only). */
+/** Predicts a processor-sharing queue. With one server, it also predicts the sojourn time for each service time in `sizes`. */
 export function processorSharing(
   { arrivals, service, servers }: Sharing,
   sizes: readonly { readonly name: string; readonly size: number }[] = [],

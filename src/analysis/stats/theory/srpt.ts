@@ -67,9 +67,9 @@ const HALVINGS = 45;
 const LAST = 37;
 
 /**
- * E[T(x)] = lambda m(x) / (1 - rho(x))² + the integral of dt / (1 - rho(t)) up to x, where m(x) is the integral
- * of t P(S > t) up to x, and rho(x) the load of services up to x. Averaged over x; the second term, with the
- * order of integrals exchanged, is that of P(S > t) / (1 - rho(t)).
+ * Averages the sojourn time of a job of size x over all sizes. That time is lambda m(x) / (1 - rho(x))² plus the integral
+ * of 1 / (1 - rho(t)) up to x. Here m(x) is the integral of t P(S > t) up to x, and rho(x) is the load of jobs up to
+ * size x. The average of the second term equals the integral of P(S > t) / (1 - rho(t)).
  */
 function meanSojourn(arrivals: number, service: Distribution): number {
   const at = quantile(service);
@@ -105,7 +105,7 @@ function meanSojourn(arrivals: number, service: Distribution): number {
   return waiting + residence + Math.max(0, time1 - longer) / (1 - arrivals * time1);
 }
 
-/** Panels that halve towards 0, because quantile functions may have an infinite slope there. */
+/** Integration intervals that get shorter towards 0, where quantile functions may have an infinite slope. */
 function panels(): readonly (readonly [number, number])[] {
   const edges = [0, ...Array.from({ length: HALVINGS }, (_, i) => PANEL * pow(0.5, HALVINGS - 1 - i))];
   for (let edge = 2 * PANEL; edge <= LAST; edge += PANEL) edges.push(edge);

@@ -24,14 +24,14 @@ export interface Way {
   readonly stops: readonly Stop[];
 }
 
-/** An exponential phase, which only a share of customers has. */
+/** An exponentially distributed delay that applies to the fraction `share` of the customers. */
 interface Phase {
   readonly share: number;
   /** Per second. */
   readonly rate: number;
 }
 
-/** Maximum number of stages in a mean time. */
+/** Limits the computing effort: the mean total time may be at most this many mean durations of the fastest phase. */
 const STAGES_MAX = 200_000;
 
 /** Quantile function in seconds; `undefined` if the times are not independent, or the computation would be too long. */

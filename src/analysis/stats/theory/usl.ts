@@ -1,6 +1,6 @@
 /**
- * The Universal Scalability Law: throughput by concurrency with contention (sigma) and coherence (kappa), X(N) = lambda
- * N / (1 + sigma (N - 1) + kappa N (N - 1)); as a function, and fitted to measurements.
+ * Evaluates the Universal Scalability Law and fits it to measurements. The law gives the throughput at concurrency N as
+ * X(N) = lambda N / (1 + sigma (N - 1) + kappa N (N - 1)), where sigma is contention and kappa is coherence cost.
  *
  * Sources: N. J. Gunther, Guerrilla Capacity Planning (2007), ch. 4-5; the fit is least squares of throughput
  * by K. Levenberg (1944) and D. W. Marquardt (1963), with no coefficient below zero.
@@ -55,7 +55,7 @@ const ROUNDING = 1e-24;
 /** Fits the law to measurements, which must include at least three points with positive throughput. */
 export function fitUsl(points: readonly Measurement[]): UslFit {
   invariant(points.length >= 3, 'three coefficients need three points');
-  // With bounds, the minimum is an unbounded minimum of some subset of coefficients, so all subsets are tried.
+  // No coefficient may be negative. So fit each subset of coefficients with the others at 0, and keep the best valid fit.
   const fits = SUBSETS.map((free) => ({ free, at: minimise(points, free) }))
     .filter(({ at }) => at.every((value) => value >= 0 && Number.isFinite(value)))
     .map((fit) => ({ ...fit, left: squares(points, fit.at) }));
@@ -236,7 +236,7 @@ function warningsOf(
   const warnings: string[] = [];
   if (rSquared < GOOD_FIT)
     warnings.push(
-      `the law explains ${Math.max(0, Math.round(rSquared * 100))} % of the variance in throughput, so these points do not follow it`,
+      `the law explains ${Math.max(0, Math.round(rSquared * 100))} % of the variance in throughput, so it does not fit these measurements`,
     );
   if (points.length < ENOUGH_POINTS)
     warnings.push(`${points.length} points are too few: measure at six or more concurrency levels`);

@@ -6,12 +6,12 @@
  * and its response (S). A write commits after the w smallest W + A. A read begins t after that, returns after the r
  * smallest R + S, and sees the write if one of those r replicas had it by then (§5.1).
  *
- * There is no closed form, so it is computed by Monte Carlo trials with fixed random streams. In each trial there is
- * one t from which on the read sees the write; its quantiles are t-visibility.
+ * There is no closed form, so the results come from Monte Carlo trials with a fixed seed. Each trial yields the smallest
+ * t at which the read sees the write. The quantiles of this t are called t-visibility.
  *
- * The values of t in the paper's table 4 are smaller by 3 to 15 %, because its authors drew 50,000 new trials for each
- * t in turn, and took the first t with 99.9 %; with random errors in each share, that is too early. Computed in the
- * same way, our trials reproduce their values (`test/analysis/stats/theory/wars-published.slow.test.ts`).
+ * The values in the paper's table 4 are 3 to 15 % smaller. Its authors ran new trials for each t and took the first t
+ * that reached 99.9 %, which sampling noise biases downwards. Applying their procedure reproduces their values (see
+ * `test/analysis/stats/theory/wars-published.slow.test.ts`).
  */
 
 import { countHolding } from '../../../kernel/collect.js';
@@ -31,8 +31,8 @@ export interface Wars {
   readonly read: Distribution;
   readonly response: Distribution;
   /**
-   * Added to each message between a coordinator and a replica at another site, where each coordinator is at the site of
-   * a random replica (the paper's WAN, §5.6); default 0.
+   * The extra delay of a message between two sites, as in the paper's WAN scenario (§5.6). Each replica has its own
+   * site, and each coordinator is placed at a random site. The default is 0.
    */
   readonly remote?: number;
   /** The number of Monte Carlo trials. Defaults to 100,000. */
@@ -88,11 +88,11 @@ export function wars({
   const requested = new Float64Array(n);
   const responded = new Float64Array(n);
   for (let i = 0; i < trials; i++) {
-    const besideWriter = Math.floor(writer() * n);
-    const besideReader = Math.floor(reader() * n);
+    const writerSite = Math.floor(writer() * n);
+    const readerSite = Math.floor(reader() * n);
     for (let node = 0; node < n; node++) {
-      const toWrite = node === besideWriter ? 0 : remote;
-      const toRead = node === besideReader ? 0 : remote;
+      const toWrite = node === writerSite ? 0 : remote;
+      const toRead = node === readerSite ? 0 : remote;
       arrives[node] = write() + toWrite;
       acknowledged[node] = arrives[node]! + ack() + toWrite;
       requested[node] = read() + toRead;
@@ -125,7 +125,7 @@ export function wars({
   };
 }
 
-/** The `rank`-th smallest value; reorders the array. */
+/** Returns the `rank`-th smallest value. Overwrites the smallest values of the array with `Infinity`. */
 function smallest(values: Float64Array, rank: number): number {
   let least = 0;
   for (let k = 0; k < rank; k++) {

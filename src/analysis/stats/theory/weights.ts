@@ -11,9 +11,9 @@ const LARGE = 1e250;
 const NEGLIGIBLE = 1e-40;
 
 /**
- * The steady state of a birth-death process on 0 .. `last`: p(n) birth(n) = p(n+1) death(n+1). Stops when the remaining
- * terms are negligible and decreasing, so the ratio of births to deaths must not rise again beyond that state; `last`
- * may then be Infinity. Source: Kleinrock, Queueing Systems vol. 1, eq. 3.11.
+ * The steady state of a birth-death process on the states 0 .. `last` (Kleinrock, Queueing Systems vol. 1, eq. 3.11).
+ * The computation stops when the terms are negligible and decreasing, so `last` may be Infinity. The caller must ensure
+ * that the ratio of births to deaths does not rise again after that point.
  */
 export function birthDeath(
   birth: (n: number) => number,

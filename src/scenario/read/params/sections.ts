@@ -26,9 +26,9 @@ import type { ParamSetting } from '../../scenario.js';
 
 type DelaysSetting = Extract<ParamSetting, { delays: unknown }>;
 
-const NAMED = 'a name of letters, digits, - and _, a letter first';
+const NAMED = 'a name that starts with a letter and has only letters, digits, - and _';
 
-/** Kinds whose value is a mapping or a list. */
+/** The kinds of parameter whose value is a mapping or a list. */
 export type SectionSpec = Extract<ParamSpec, { kind: 'delays' | 'routes' | 'names' | 'durations' | 'steps' }>;
 
 export const isSection = (spec: ParamSpec): spec is SectionSpec => SECTIONS.includes(spec.kind);
@@ -65,27 +65,27 @@ export function readSection(
 /** Reads `5ms`, or `{ read: 1ms, write: exponential(2ms), other: 5ms }`. */
 function readDelays(context: ParseContext, node: Node, path: string): DelaysSetting | undefined {
   if (node.kind !== 'map') {
-    const or = ', or a mapping with one for each operation';
+    const or = ', or a mapping from operations to delays';
     const other = readDelay(context, node, path, or);
     return other === undefined ? undefined : { delays: [], other };
   }
-  let sound =
+  let isValid =
     node.entries.filter(({ key, keyOffset }) => !isName(context, key, keyOffset, path)).length === 0;
   const delays = node.entries.flatMap(({ key, value }) => {
     const distribution = readDelay(context, value, join(path, key), '');
-    if (distribution === undefined) sound = false;
+    if (distribution === undefined) isValid = false;
     return distribution === undefined ? [] : [{ operation: key, distribution }];
   });
   const other = delays.find(({ operation }) => operation === OTHER);
   if (!node.entries.some(({ key }) => key === OTHER)) {
-    const expected = `${OTHER}, for the operations that are not named`;
+    const expected = `the key ${OTHER}, which sets the delay of all unlisted operations`;
     context.report(node, path, {
       expected,
       received: 'nothing',
-      hint: `add ${OTHER}: exponential(5ms), say`,
+      hint: `for example, add ${OTHER}: exponential(5ms)`,
     });
   }
-  return sound && other !== undefined
+  return isValid && other !== undefined
     ? { delays: delays.filter((each) => each !== other), other: other.distribution }
     : undefined;
 }
@@ -116,9 +116,9 @@ function readRoutes(
   };
   if (node.kind !== 'map') {
     const expected = 'node groups with their shares, such as { disk: 30%, cpu: 20% }';
-    const word = plain(node);
+    const name = plain(node);
     const hint =
-      typeof word === 'string' && known.includes(word) ? `did you mean { ${word}: 100% }?` : undefined;
+      typeof name === 'string' && known.includes(name) ? `did you mean { ${name}: 100% }?` : undefined;
     return refuse({ expected, received: received(node), hint });
   }
   const routes = node.entries.flatMap((entry) => {
@@ -137,7 +137,7 @@ function readRoutes(
   if (sum <= 1 + SHARE_TOLERANCE) return { routes };
   const shares = routes.map(({ share }) => notation('ratio', share)).join(' + ');
   return refuse({
-    expected: 'shares of at most 100% together; the rest goes nowhere',
+    expected: 'shares that sum to at most 100% (the remainder is not forwarded)',
     received: `${shares} = ${Number((sum * 100).toPrecision(6))}%`,
     hint: undefined,
   });
@@ -154,35 +154,35 @@ function readShare(context: ParseContext, { key, value }: Entry, path: string): 
   return undefined;
 }
 
-/** Reads `[gold, silver]`, or a single word. */
+/** Reads `[gold, silver]`, or a single name. */
 function readNames(context: ParseContext, node: Node, path: string): ParamSetting | undefined {
   const items = node.kind === 'list' ? node.items : [node];
   const seen = new Set<string>();
-  let sound = true;
+  let isValid = true;
   for (const [index, item] of items.entries()) {
-    const word = plain(item);
+    const name = plain(item);
     const where = node.kind === 'list' ? join(path, index) : path;
-    if (typeof word === 'string' && NAME.test(word) && !seen.has(word)) {
-      seen.add(word);
+    if (typeof name === 'string' && NAME.test(name) && !seen.has(name)) {
+      seen.add(name);
       continue;
     }
-    sound = false;
-    const again = typeof word === 'string' && seen.has(word);
-    const expected = node.kind === 'list' ? NAMED : `a list of words, such as [gold, silver]`;
+    isValid = false;
+    const again = typeof name === 'string' && seen.has(name);
+    const expected = node.kind === 'list' ? NAMED : `a list of names, such as [gold, silver]`;
     context.report(item, where, {
-      expected: again ? 'words that differ' : expected,
-      received: again ? `${word} a second time` : received(item),
+      expected: again ? 'unique names' : expected,
+      received: again ? `${name} a second time` : received(item),
       hint: undefined,
     });
   }
-  return sound ? { names: [...seen] } : undefined;
+  return isValid ? { names: [...seen] } : undefined;
 }
 
 /** Reads `5ms`, or `[0ms, 5ms, 20ms]`. */
 function readDurations(context: ParseContext, node: Node, path: string): ParamSetting | undefined {
   const items = node.kind === 'list' ? node.items : [node];
   const read: number[] = [];
-  let sound = true;
+  let isValid = true;
   for (const [index, item] of items.entries()) {
     const given = plain(item);
     const single = typeof given === 'string' || typeof given === 'number';
@@ -191,12 +191,12 @@ function readDurations(context: ParseContext, node: Node, path: string): ParamSe
       read.push(parsed.value);
       continue;
     }
-    sound = false;
+    isValid = false;
     const expected = `${expectedQuantity('duration')}, or a list of them`;
     const problem = { expected, received: received(item), hint: undefined };
     context.report(item, node.kind === 'list' ? join(path, index) : path, parsed?.problem ?? problem);
   }
-  return sound ? { durations: read } : undefined;
+  return isValid ? { durations: read } : undefined;
 }
 
 /** Reads `[compute 1ms, call db]`, or `{ read: [compute 1ms], other: [compute 5ms] }`. */
@@ -211,9 +211,9 @@ function readOperations(
     return other && { steps: [{ operation: OTHER, steps: other }] };
   }
   const steps = node.entries.flatMap(({ key, keyOffset, value }) => {
-    const sound = isName(context, key, keyOffset, path);
+    const isValid = isName(context, key, keyOffset, path);
     const read = readSteps(context, value, join(path, key), groups);
-    return sound && read !== undefined ? [{ operation: key, steps: read }] : [];
+    return isValid && read !== undefined ? [{ operation: key, steps: read }] : [];
   });
   return steps.length === node.entries.length ? { steps } : undefined;
 }
