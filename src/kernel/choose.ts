@@ -1,8 +1,8 @@
 /**
  * An interface for random choices, independent of the source of randomness.
  *
- * Hunts draw from a stream of their seed, property tests from fast-check's generator; both use the same code to generate
- * scenarios.
+ * Hunts use a seeded random stream, and property tests use fast-check's generator. This interface lets both share the
+ * code that generates scenarios.
  */
 import { invariant } from './invariant.js';
 import { exp, log } from './math.js';
@@ -29,7 +29,7 @@ export function oneOf<T>(choose: Choose, options: readonly T[]): T {
   return options[choose.integer(0, options.length - 1)]!;
 }
 
-/** True with this probability. */
+/** Returns true with the given probability. */
 export const chance = (choose: Choose, probability: number): boolean => choose.share() < probability;
 
 /** One of the options, with probability proportional to its weight. */

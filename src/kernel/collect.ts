@@ -1,6 +1,6 @@
 /** Helpers for lists: search, grouping, sums. */
 
-/** Binary search: the number of leading indices below `length` for which `holds` is true. */
+/** Uses binary search to find the first index for which the predicate is false. Returns `length` if there is none. */
 export function countHolding(length: number, holds: (index: number) => boolean): number {
   let low = 0;
   let high = length;
@@ -86,7 +86,7 @@ export interface Span {
   readonly to: number;
 }
 
-/** Sorts spans by start, and merges those that overlap or touch. */
+/** Merges spans that overlap or touch. The spans must be sorted by start. */
 export function joined(
   spans: Iterable<Span>,
   meets = (to: number, from: number): boolean => from <= to,

@@ -10,10 +10,10 @@ import type { Json } from './json.js';
 const LANE_1 = 0x85ebca6b;
 const LANE_2 = 0xc2b2ae35;
 const HIGH = 0x9e3779b1;
-/** Multiplying by this constant is exact, and faster than dividing by 2^32. */
+/** 2^-32. Multiplying by it is exact, and faster than dividing by 2^32. */
 const TWO_MINUS_32 = 1 / 4294967296;
 
-/** Bit patterns of doubles; used only within `number`. */
+/** Scratch space in which `Digest.number` reads the bits of a double. */
 const scratchDouble = new Float64Array(1);
 const scratchWords = new Int32Array(scratchDouble.buffer);
 
@@ -55,7 +55,7 @@ export class Digest {
     for (let i = 0; i < s.length; i++) this.word(s.charCodeAt(i));
   }
 
-  /** Adds a string that is often the same as the last one, such as the name of an operation, as one word. */
+  /** Adds a string by its 32-bit hash. The last hash is cached, which suits repeated strings such as operation names. */
   name(s: string): void {
     if (s !== this.lastName) this.hashName(s);
     this.word(this.lastHash);
@@ -103,7 +103,7 @@ export class Digest {
     }
   }
 
-  /** 32 bits of the state, without the cost of `hex`; enough to detect a difference. */
+  /** Returns a 32-bit summary of the state. It is cheaper than `hex`, and enough to detect that two runs differ. */
   glance(): number {
     return this.lane1 ^ Math.imul(this.lane2, HIGH);
   }
@@ -130,8 +130,8 @@ export function combineDigests(hexes: readonly string[]): string {
 }
 
 /**
- * A digest of several digests that does not depend on their order: their sum modulo 2^64. So digests of parts can be
- * added up. To make a position matter, include it in the part's digest.
+ * Combines digests regardless of their order, by adding them modulo 2^64. If a part's position matters, include the
+ * position in that part's digest.
  */
 export function sumDigests(hexes: readonly string[]): string {
   let sum = 0n;

@@ -1,8 +1,11 @@
-/** The kinds of errors that behaviour depends on. The text of an error is only for readers. */
+/** Machine-readable error codes. Code must branch on these, never on the text of an error. */
 
 /**
- * `timeout`: a caller stopped waiting. `refused`: a node was down. `aborted`: concurrency control rolled a transaction back;
- * `deadlock`: it did so to end a deadlock. `known-null`: the result is known to be null, so no other source need be tried.
+ * - `timeout`: the caller stopped waiting.
+ * - `refused`: the node was down.
+ * - `aborted`: concurrency control rolled the transaction back.
+ * - `deadlock`: the transaction was rolled back to resolve a deadlock.
+ * - `known-null`: the result is known to be null, so the caller need not try another source.
  */
 export type ErrorCode = 'timeout' | 'refused' | 'aborted' | 'deadlock' | 'known-null';
 

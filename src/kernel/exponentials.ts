@@ -1,5 +1,5 @@
 /**
- * Exponential durations, the most frequent draw in queues, computed in batches.
+ * Generates exponentially distributed durations in batches, for speed.
  *
  * A single draw is one long chain of dependent instructions. In a loop, the processor overlaps several draws (see the
  * row `customers` of `bench/beside.ts`). Batches start small, so that little work is wasted on a rarely used stream.
@@ -16,7 +16,7 @@ export class Exponentials {
   private left = 0;
   private uniform: Stream | undefined = undefined;
 
-  /** `mean` in ns. `stream` is called at the first draw; the stream is read ahead. */
+  /** `mean` is in nanoseconds. `stream` is called once, at the first draw, to create the random stream. */
   constructor(
     private readonly mean: number,
     private readonly stream: () => Stream,

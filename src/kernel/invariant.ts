@@ -1,7 +1,7 @@
 /**
  * Assertions: a failure means a bug in Foretell.
  *
- * Do not use them for users' errors, which are data, or for simulated failures, which are values.
+ * Do not use assertions for user errors or simulated failures. Return those as values.
  */
 
 /** Thrown for a bug in Foretell. The command line reports it and exits with code 70. */

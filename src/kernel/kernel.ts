@@ -18,7 +18,7 @@ export type EventHandler = (a: number, b: number, payload: unknown) => void;
 
 /** Describes a handler's events to observers. */
 export interface EventDescriber {
-  /** Returns the event's JSON data, which may differ between runs. If the data has a `kind`, that names the event. */
+  /** Returns the event's data as JSON, for comparing runs. A `kind` field in the data is used as the event's name. */
   readonly carries?: (a: number, b: number, payload: unknown) => unknown;
   /** A readable description. */
   readonly describe: (a: number, b: number, kind: string) => string;
@@ -35,10 +35,10 @@ export interface KernelOptions {
   readonly shuffleTies?: Stream | undefined;
 }
 
-/** Slots have 25 bits, so that slot * 2 + 1 fits in an int32, and slot and generation in a double. */
+/** The maximum number of pending events. With 25 bits, a slot index and its generation counter fit in one double. */
 const MAX_PENDING = 2 ** 25;
 const CANCELLED = 0;
-/** With shuffled ties, 32 bits are left for the sequence number and 20 for the random number. */
+/** If simultaneous events are shuffled, their sort key is 20 random bits followed by a 32-bit sequence number. */
 const SHUFFLE_RANGE = 2 ** 20;
 const SHUFFLE_SHIFT = 2 ** 32;
 
@@ -86,7 +86,7 @@ export class Kernel {
   /** Index of the first free slot; there always is one. */
   private free = 0;
 
-  /** An event that runs next, at this instant, without passing through the queue; `CANCELLED` if there is none. */
+  /** The handler of an event that bypasses the queue and runs next (see `postNow`), or `CANCELLED` if there is none. */
   private nextWhat = CANCELLED;
   private nextA = 0;
   private nextB = 0;
@@ -127,7 +127,7 @@ export class Kernel {
     else this.place(at, handler, a, b, payload);
   }
 
-  /** Like `post` for the present instant, in the same order, but skips the queue if no other event comes first. */
+  /** Posts an event for the current instant. For speed, it bypasses the queue if no other event is due first. */
   postNow(handler: number, a: number, b: number, payload: unknown): void {
     if (this.nextWhat !== CANCELLED || this.shuffle !== undefined || this.queue.mayHaveUntil(this.now)) {
       this.place(this.now, handler, a, b, payload);
@@ -192,8 +192,8 @@ export class Kernel {
   }
 
   /**
-   * Runs events up to and including `until`, at most `maxEvents` of them, or until {@link stop}. Returns why it ended;
-   * after `done`, `now` is `until`. After `maxEvents` events it always returns `event limit`, even if none is left.
+   * Runs events up to and including the time `until`, and returns the reason for stopping. It stops early after
+   * {@link stop} or after `maxEvents` events, even if that was the last event. If it returns `done`, `now` equals `until`.
    */
   run(until: Instant, maxEvents = Number.POSITIVE_INFINITY): 'done' | 'stopped' | 'event limit' {
     invariant(until >= this.now, 'virtual time does not go back');
@@ -208,7 +208,7 @@ export class Kernel {
     return 'done';
   }
 
-  /** Takes the next entry and runs its event, unless that was cancelled or moved. False if none is due by `until`. */
+  /** Runs the next event, unless it was cancelled or rescheduled. Returns false if no event is due by `until`. */
   private step(until: Instant): boolean {
     let { nextWhat: what, nextA: a, nextB: b, nextPayload: payload } = this;
     if (what !== CANCELLED) this.nextWhat = CANCELLED;

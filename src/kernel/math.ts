@@ -1,5 +1,5 @@
 /**
- * Deterministic transcendental functions, the only ones that Foretell uses.
+ * Deterministic transcendental functions. Foretell uses these instead of those of `Math`.
  *
  * ECMAScript does not define the last bits of Math.log, exp, pow and similar functions, and engine versions differ.
  * These implementations use only + - * /, square roots and the bits of a double, which the standard defines exactly, so

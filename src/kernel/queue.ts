@@ -18,7 +18,7 @@ export interface EventQueue {
    * grows with each push, but re-armed timers push older values and shuffled ties push arbitrary values.
    */
   push(at: Instant, seq: number, item: number): void;
-  /** False only if no entry has an instant of at most `limit`. */
+  /** Whether an entry may be due by `limit`. False positives are allowed, but false negatives are not. */
   mayHaveUntil(limit: Instant): boolean;
   /** Removes and returns the item with the least `(at, seq)` if its instant is at most `limit`, else -1. */
   popUntil(limit: Instant): number;

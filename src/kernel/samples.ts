@@ -1,4 +1,4 @@
-/** Round numbers: whole numbers with few digits, and smaller candidates for shrinking. */
+/** Helpers that round numbers and propose smaller values when a failing run is shrunk. */
 
 /** Number of significant digits of a whole number: 1 for 200, 3 for 137; 0 for 0. */
 export function digitsOf(n: number): number {
@@ -37,7 +37,7 @@ function unitOf(n: number, digits: number): number {
   return unit;
 }
 
-/** Candidates from 1 to `n - 1` as in a bisection, the smallest first. */
+/** Yields smaller counts to try in ascending order: 1, then about n/2, 3n/4 and so on up to `n - 1`. */
 export function* smallerCounts(n: number): Iterable<number> {
   if (n <= 1) return;
   yield 1;

@@ -1,4 +1,4 @@
-/** The one generator we take from seedrandom; its published types describe the package's main entry only. */
+/** Types for seedrandom's Alea generator. The published types cover only the package's main entry point. */
 declare module 'seedrandom/lib/alea.js' {
   /** Johannes Baagøe's Alea, seeded from a string by his hash Mash. */
   function alea(seed: string): { double(): number };

@@ -6,7 +6,7 @@
 
 /** Number of cells per sum. */
 export const SUM_CELLS = 2;
-/** 2^52: `low` stays below it, so that adding two such parts is exact. Smaller sums can be added directly. */
+/** 2^52. Adding two whole numbers below this limit is exact, so the low part of a sum is kept below it. */
 export const EXACT = 4_503_599_627_370_496;
 const HALF = 67_108_864; // 2^26
 

@@ -1,5 +1,5 @@
 /**
- * Errors caused by users: in commands and files, and in models, with the line in which they were thrown.
+ * Error types for user mistakes, and helpers that find the line of a model at which an error was thrown.
  *
  * Paths are shortened to file names, so that results are the same on every machine.
  */

@@ -1,5 +1,5 @@
 /**
- * A kernel that reports each event just before it runs, and the event that scheduled it.
+ * A tracing kernel. Before each event runs, it passes the event and its cause to a callback.
  *
  * Runs the same events with the same digest, but several times slower. It is a separate class, so that normal runs have no
  * overhead.
@@ -13,11 +13,11 @@ export interface WatchedEvent {
   readonly a: number;
   readonly b: number;
   readonly payload: unknown;
-  /** Number of the event that scheduled it or set its timer, from 1; 0 if there was none. */
+  /** The number of the event that caused this one, counted from 1. It is 0 if no event caused it. */
   readonly by: number;
 }
 
-/** Called after the event was added to the digest. */
+/** The tracing callback. It runs after the event is added to the digest, and before the event's handler. */
 export type EventWatch = (event: WatchedEvent, kernel: Kernel) => void;
 
 /** A payload with the number of the event that scheduled it. */

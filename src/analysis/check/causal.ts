@@ -7,9 +7,11 @@
  * causal consistency", POPL 2017. It is the weakest of the three models there, so its violations violate the others too
  * (causal memory and causal convergence). Real time does not matter.
  *
- * Exact for registers (read, write, cas) and lists (append, read) whose written values are unique; other operations are
- * ignored, which can hide violations but never causes a false one. An operation with an unknown outcome took effect if
- * a read saw its version. Time and memory are O(operations × sessions); beyond a limit the result is `inconclusive`.
+ * The check is exact for registers (read, write, cas) and lists (append, read) whose written values are unique. It
+ * ignores other operations, which can hide a violation but never causes a false one. An operation with an unknown
+ * outcome took effect if a read saw its value.
+ *
+ * Time and memory are O(operations × sessions). If the memory limit is exceeded, the result is `inconclusive`.
  */
 import type { Operation } from '../history/history.js';
 import { type Causes, explainFinding } from './causes/explain.js';
@@ -31,7 +33,7 @@ export function checkCausal(operations: readonly Operation[], options: Guarantee
     : evaluateRegisters(history, isChecked, object);
   if (found === 'too large')
     return undecided(
-      `the history has too many sessions and operations to check the causal order of ${checked} reads; all of them returned values that were written`,
+      `the history has too many sessions and operations to check the causal order of ${checked} reads. The checker verified only that each read returned a value that was written`,
     );
   if (found === 'nothing') return { verdict: 'pass', checked };
   return broken(checked, explainFinding(causes, found));
@@ -56,8 +58,8 @@ function evaluateRegisters(
 function evaluateLists(history: SessionHistory, of: (operation: number) => boolean): CheckOutcome {
   const responses = listResponsesOf(history);
   const { length, lists } = responses;
-  const beginnings = length.reduce((count, each, i) => count + (each !== NONE && of(i) ? 1 : 0), 0);
-  const checked = beginnings + lists.odd.filter(({ operation }) => of(operation)).length;
+  const prefixReads = length.reduce((count, each, i) => count + (each !== NONE && of(i) ? 1 : 0), 0);
+  const checked = prefixReads + lists.odd.filter(({ operation }) => of(operation)).length;
   const { found, lanes, links } = findInLists(responses, of);
   return { checked, found, causes: { history, object: 'list-append', lanes, links } };
 }

@@ -1,7 +1,7 @@
 /**
  * Checks recorded histories, given as text, for `foretell check`.
  *
- * Also reports how failed and incomplete operations were treated.
+ * Also reports checkOptions failed and incomplete operations were treated.
  */
 
 import {
@@ -76,8 +76,8 @@ interface CheckOutcome {
 }
 
 /**
- * Checks a history, given as text or already parsed. Rejects it if any event is invalid, because a verdict on the rest
- * would be about another history. Never throws because of the text or the options.
+ * Checks a history, given as text or already parsed, for linearizability. A history with an invalid event is rejected,
+ * because skipping the event could change the verdict. Invalid text or options never cause an exception.
  */
 export function checkHistory(text: string | ReadHistory, options: CheckHistoryOptions): CheckedHistory {
   return readAndEvaluate(text, options, (spec, history) => {
@@ -98,11 +98,11 @@ export type Guarantee =
 
 export type GuaranteeResult = SessionResult & {
   readonly observed?: string;
-  /** The reason why no operation tested the guarantee. Set only if the guarantee passes for that reason alone. */
+  /** Set if the guarantee passes only because no operation tested it. The text explains why. */
   readonly idle?: string;
 };
 
-/** Checks whether the history has a guarantee. */
+/** Checks whether the history satisfies a guarantee. */
 export function checkHistoryGuarantee(
   text: string | ReadHistory,
   guarantee: Guarantee,
@@ -112,30 +112,30 @@ export function checkHistoryGuarantee(
   // Session guarantees assume empty lists, so initial elements are added as appends.
   const elements = object === 'list-append' && isList(options.initial) ? options.initial : undefined;
   const initial = elements === undefined ? options.initial : undefined;
-  const how = { object, ...(initial === undefined ? {} : { initial }) };
+  const checkOptions = { object, ...(initial === undefined ? {} : { initial }) };
   return readAndEvaluate(text, options, (_, operations, events): GuaranteeResult => {
     const history =
       elements === undefined ? operations : [...heldBeforeAs(elements, operations), ...operations];
     switch (guarantee.kind) {
       case 'session': {
         const server = serversIn(events);
-        const result = checkSessionGuarantee(history, guarantee.name, { ...how, server });
+        const result = checkSessionGuarantee(history, guarantee.name, { ...checkOptions, server });
         const { verdict, checked } = result;
-        const idle = verdict === 'pass' && checked === 0 && isUsed(history);
+        const idle = verdict === 'pass' && checked === 0 && hasReadsAndWrites(history);
         return idle
           ? { ...result, idle: `no session performed operations to which ${guarantee.name} applies` }
           : result;
       }
       case 'consistency':
-        return checkConsistency(history, guarantee.name, how);
+        return checkConsistency(history, guarantee.name, checkOptions);
       case 'staleness':
-        return checkStaleness(history, guarantee.bound, how);
+        return checkStaleness(history, guarantee.bound, checkOptions);
     }
   });
 }
 
 /** Whether there are both reads and writes. */
-const isUsed = (history: readonly Operation[]): boolean =>
+const hasReadsAndWrites = (history: readonly Operation[]): boolean =>
   [true, false].every((reads) =>
     history.some(({ f, outcome }) => outcome === 'ok' && ['read', 'r'].includes(f) === reads),
   );
@@ -161,7 +161,7 @@ function readAndEvaluate<R extends CheckOutcome>(
   const all = problems.length > 0 ? problems : misfits(spec, counted);
   if (all.length > 0) return { kind: 'rejected', problems: all.slice(0, PROBLEMS_MAX) };
   if (spec.initial(options.initial) === ILLEGAL) {
-    const what = FIRST_STATES[name] ?? 'a list, such as [1, 2]';
+    const what = INITIAL_STATE_FORMS[name] ?? 'a list, such as [1, 2]';
     const received = JSON.stringify(options.initial ?? null);
     return rejected(`the initial state of ${name} to be ${what}`, received, '--initial');
   }
@@ -170,13 +170,18 @@ function readAndEvaluate<R extends CheckOutcome>(
     (one) => one.outcome === 'fail' && failed === 'observed' && spec.informativeWhenFailed?.(one) === true,
   );
   const informative = new Set(failObserved);
-  const explainSomething = known.filter((one) => one.outcome !== 'fail' || informative.has(one));
-  const isOpenBefore =
+  const relevant = known.filter((one) => one.outcome !== 'fail' || informative.has(one));
+  const isInitialUnknown =
     options.initialUnknown === true || (paired.beginsInTheMiddle && options.initial === undefined);
   const revealsState = GUARANTEE_OBJECTS.some((each) => each === name);
-  const before = isOpenBefore && revealsState ? heldBefore(name, known) : [];
+  const before = isInitialUnknown && revealsState ? heldBefore(name, known) : [];
   const evaluated = evaluate(spec, before.length === 0 ? known : [...before, ...known], read.events);
-  const reason = warningsOf(evaluated, { spec, known, paired, isOpenBefore: isOpenBefore && !revealsState });
+  const reason = warningsOf(evaluated, {
+    spec,
+    known,
+    paired,
+    isInitialUnknown: isInitialUnknown && !revealsState,
+  });
   const counts = {
     format: read.format,
     events: read.events.length,
@@ -184,10 +189,15 @@ function readAndEvaluate<R extends CheckOutcome>(
     ...paired.counts,
     failObserved: failObserved.length,
     keyed,
-    keys: keyed ? new Set(explainSomething.map(({ key }) => jsonKey(key ?? null))).size : 0,
+    keys: keyed ? new Set(relevant.map(({ key }) => jsonKey(key ?? null))).size : 0,
     unknownReads: paired.operations.length - known.length,
   };
-  const notes = [...read.notes, ...paired.notes, ...notesOnFirst(isOpenBefore, before), ...notesOn(counts)];
+  const notes = [
+    ...read.notes,
+    ...paired.notes,
+    ...notesOnFirst(isInitialUnknown, before),
+    ...notesOn(counts),
+  ];
   return { kind: 'checked', result: { ...evaluated, ...reason }, summary: { ...counts, notes } };
 }
 
@@ -199,19 +209,19 @@ interface SuspectOperations {
   readonly known: readonly Operation[];
   readonly paired: PairedHistory;
   /** Whether the initial state is unknown. */
-  readonly isOpenBefore: boolean;
+  readonly isInitialUnknown: boolean;
 }
 
-/** Warnings about a verdict that may mean less than it seems, or that is probably caused by the recorder. */
+/** Downgrades an unreliable verdict to `inconclusive`, or adds a warning if a recording error probably caused it. */
 function warningsOf(
   { verdict }: CheckOutcome,
-  { spec, known, paired, isOpenBefore }: SuspectOperations,
+  { spec, known, paired, isInitialUnknown }: SuspectOperations,
 ): Partial<Pick<CheckOutcome, 'verdict' | 'reason'>> {
   const counted = known.filter(({ outcome }) => outcome !== 'fail');
   if (verdict === 'pass' && counted.length > 0 && counted.every((one) => spec.isRead?.(one) === true))
     return { verdict: 'inconclusive', reason: NOTHING_WRITTEN };
   if (verdict !== 'fail') return {};
-  if (isOpenBefore) return { verdict: 'inconclusive', reason: BEGINS_IN_THE_MIDDLE };
+  if (isInitialUnknown) return { verdict: 'inconclusive', reason: BEGINS_IN_THE_MIDDLE };
   const reason = whyUnwritten(paired.operations);
   return reason === undefined ? {} : { reason };
 }
@@ -219,10 +229,10 @@ function warningsOf(
 export const NOTHING_WRITTEN = 'the history contains no writes, so there is nothing to check';
 
 const BEGINS_IN_THE_MIDDLE =
-  'the file starts in the middle of an operation, so the initial state is unknown, and no order explains the results from an empty state; set the initial state with --initial';
+  'no order of the operations explains the results from an empty initial state, but the file starts in the middle of an operation, so the initial state is unknown. Set it with --initial';
 
 /** The form of the initial state, for objects that restrict it. */
-const FIRST_STATES: { readonly [object: string]: string } = {
+const INITIAL_STATE_FORMS: { readonly [object: string]: string } = {
   'multi-register': 'a map from keys to values, such as {"x": 7}',
   counter: 'a number',
   mutex: 'true (locked) or false (unlocked)',

@@ -79,7 +79,7 @@ export function components({ nodes, first, target }: Successors, mark?: Uint8Arr
   return { count: size.length, of, size: Int32Array.from(size) };
 }
 
-/** Members of all components with more than one node, sorted by number. */
+/** Lists the nodes of each component that has more than one node, in ascending order. */
 export function cyclicMembers({ of, size }: Components): readonly (readonly number[])[] {
   const members = new Map<number, number[]>();
   for (const [n, component] of of.entries()) if (size[component]! > 1) pushTo(members, component, n);

@@ -64,12 +64,12 @@ export function checkStaleness(
 function whyNothing(operations: readonly Operation[], reads: number): string {
   const why =
     reads > 0
-      ? 'no read followed an acknowledged write of its key at the same target, so none could be stale'
-      : 'no read returned a value that identifies one write at the same target';
+      ? 'no read could be stale, because none followed an acknowledged write to the same key and target'
+      : 'no read returned a value that can be traced to exactly one write to the same target';
   const other = operations.find((each) => !isRead(each.f) && writtenBy(each) === undefined);
   return other === undefined
     ? why
-    : `${why}; staleness counts read, write, cas and append, but not ${other.f}`;
+    : `${why}. The staleness check supports read, write, cas and append, but not ${other.f}`;
 }
 
 /** Summarises staleness, for example `at most 340 ms and 2 versions behind; 4.2 % of 9,800 reads were stale`. */
@@ -86,12 +86,12 @@ function describeStaleness({ checked, stale }: Staleness): string {
 
 /** Explains one stale read: how far it was behind, and what it should have returned. */
 export function explainStale({ read, missed, time, versions }: StaleRead, object: string): string {
-  const vocabularyAtRead = vocabularyForOperation(object, read.invokedAt !== 0 || missed.invokedAt !== 0);
+  const describe = vocabularyForOperation(object, read.invokedAt !== 0 || missed.invokedAt !== 0);
   const behind = time === 0 ? '' : ` by ${formatDuration(time)}`;
   const count = formatCount(versions, 'version');
   const far = behind === '' ? ` by ${count}` : `${behind} (${count})`;
   return (
-    `${vocabularyAtRead(read)} is stale${far}: ${vocabularyAtRead(missed)} had been acknowledged ` +
+    `${describe(read)} is stale${far}: ${describe(missed)} had been acknowledged ` +
     'before the read began, and is newer than the value that the read returned.'
   );
 }

@@ -1,9 +1,10 @@
 /**
- * Convergence: within a time after the last write and the last fault, all replicas are equal and stay equal.
+ * Checks convergence: all replicas must become equal within a time limit after the last write and the last fault, and
+ * must then stay equal.
  *
- * Ignores members that are down, paused, partitioned or affected by a fault until the end of the run, and those without
- * a replica. A late request can take effect long after its client gave up, so the time limit starts at whichever is
- * later: the client's response or timeout, or the arrival of the last write.
+ * The check ignores members that have no replica, and members that are down, paused, partitioned or otherwise faulty at
+ * the end of the run. A delayed write can take effect long after its client timed out. The time limit therefore starts
+ * only when the last write has both arrived at a node and completed at its client.
  */
 
 import { firstFew } from '../../kernel/text.js';
@@ -38,40 +39,41 @@ export function evaluateConvergence(
     );
   }
   const members = contents.members.filter((each) => counts(each, record));
-  if (members.length < 2 || 2 * members.length <= contents.members.filter(holds).length)
+  if (members.length < 2 || 2 * members.length <= contents.members.filter(hasReplica).length)
     return nothingChecked(
       `only ${formatCount(members.length, 'member')} of ${group} could reach each other at the end`,
     );
   const snapshots = snapshotsFrom(at + within, contents, members, record.endedAt);
-  const apart = snapshots.find((snapshot) => differing(members, snapshot).length > 0);
+  const divergedAt = snapshots.find((snapshot) => differing(members, snapshot).length > 0);
   const compared = formatCount(members.length, 'member');
-  if (apart === undefined) {
+  if (divergedAt === undefined) {
     const value = equalSince(members) - at;
     const observed = `${compared} equal ${value <= 0 ? 'immediately' : `within ${formatDuration(value)}`}`;
     return evaluation('pass', observed, members.length, { value: Math.max(0, value) });
   }
-  const reason = explain(members, apart, { at, after, within });
-  return evaluation('fail', `${compared} not equal`, members.length, { reason, at: apart });
+  const reason = explain(members, divergedAt, { at, after, within });
+  return evaluation('fail', `${compared} not equal`, members.length, { reason, at: divergedAt });
 }
 
-/** Whether the member must agree with the others, because it is up and is not under a fault that lasts to the end. */
+/** Whether the member is compared with the others. It must be up and free of faults at the end of the run. */
 function counts(member: Member, { faults, endedAt }: ConvergenceEvidence['record']): boolean {
   const hit = faults.some(
-    (fault) => overAt(fault) >= endedAt && !BETWEEN.includes(fault.kind) && fault.nodes.includes(member.node),
+    (fault) =>
+      overAt(fault) >= endedAt && !LINK_FAULTS.includes(fault.kind) && fault.nodes.includes(member.node),
   );
-  return member.out === undefined && !hit && holds(member);
+  return member.out === undefined && !hit && hasReplica(member);
 }
 
 /** Faults that affect links rather than nodes. */
-const BETWEEN: readonly string[] = ['partition', 'hold'];
+const LINK_FAULTS: readonly string[] = ['partition', 'hold'];
 
-const holds = ({ last, out }: Member): boolean =>
+const hasReplica = ({ last, out }: Member): boolean =>
   out === 'down' || (last !== undefined && out !== 'no replica');
 
 /** Operations without side effects. */
 const READS: readonly string[] = ['read', 'r', 'get', 'peek'];
 
-/** The time after which only the nodes themselves change their contents. */
+/** Finds the time of the last write or the end of the last fault, whichever is later. */
 function settled(
   group: string,
   { scenario, record }: ConvergenceEvidence,
@@ -119,27 +121,27 @@ const equalSince = (members: readonly Member[]): Instant =>
 
 function explain(
   members: readonly Member[],
-  apart: Instant,
+  divergedAt: Instant,
   { at, after, within }: { at: Instant; after: string; within: Duration },
 ): string {
-  const odd = differing(members, apart);
-  const others = members.filter((each) => !odd.includes(each));
-  const [one, other] = [odd[0]!, others[0]!];
-  const names = odd.map(({ node }) => node);
+  const outliers = differing(members, divergedAt);
+  const others = members.filter((each) => !outliers.includes(each));
+  const [one, other] = [outliers[0]!, others[0]!];
+  const names = outliers.map(({ node }) => node);
   const who = firstFew(names, 3);
-  const since = one.series.findLast((each) => each.at <= apart)!;
+  const since = one.series.findLast((each) => each.at <= divergedAt)!;
   const now =
-    isStill(one, apart) && isStill(other, apart)
+    isUnchangedSince(one, divergedAt) && isUnchangedSince(other, divergedAt)
       ? ` ${difference(one, other)}`
       : ' Their contents changed later.';
   return (
-    `at ${formatInstant(apart)}, ${formatDuration(apart - at)} after ${after} (${formatInstant(at)}), ${who} still differed ` +
+    `at ${formatInstant(divergedAt)}, ${formatDuration(divergedAt - at)} after ${after} (${formatInstant(at)}), ${who} still differed ` +
     `from ${other.node}${others.length > 1 ? ` and ${formatCount(others.length - 1, 'other')}` : ''}; ` +
     `the limit is ${formatDuration(within)}. No change of ${one.node} was observed after ${formatInstant(since.at)}.${now}`
   );
 }
 
-const isStill = ({ series }: Member, at: Instant): boolean => series.at(-1)!.at <= at;
+const isUnchangedSince = ({ series }: Member, at: Instant): boolean => series.at(-1)!.at <= at;
 
 /** Describes the first difference between two contents. */
 function difference(one: Member, other: Member): string {

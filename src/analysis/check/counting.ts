@@ -1,7 +1,6 @@
 /**
- * Checkers that count operations and results, for queues, sets, counters and ids, and for two anomalies of reads over
- * several keys. Defined like the checkers of Jepsen and Maelstrom with the same names, so that they give the same
- * results.
+ * Checkers that count operations and results. They cover queues, sets, counters, unique ids and two anomalies of
+ * multi-key reads. Each gives the same results as the Jepsen or Maelstrom checker of the same name.
  *
  * These checkers need no search. They run in linear time and check a million operations in seconds.
  */
@@ -69,7 +68,7 @@ export function checkCounting(
     key: own[0]!.key!,
     result: checker.check(own, options),
   }));
-  return together(parts);
+  return combineResults(parts);
 }
 
 interface Part {
@@ -81,7 +80,7 @@ interface Part {
  * Combines the per-key results as Jepsen's independent checker does: `results` maps each key to its result, and
  * `failures` lists the keys that failed.
  */
-function together(parts: readonly Part[]): CountingResult {
+function combineResults(parts: readonly Part[]): CountingResult {
   const verdict = worst(parts.map(({ result }) => result.verdict));
   const undecided = parts.find(({ result }) => result.verdict === 'inconclusive');
   const named = ({ key, result }: Part): [string, CountingMap] => [nameOfJson(key), mapWithVerdict(result)];

@@ -17,7 +17,7 @@ const ORDER_SHOWN = 256;
 
 type Legal = Extract<Decision, { kind: 'legal' }>;
 
-/** The failure of a history that the specification found to be illegal. */
+/** Builds the failure report for a history that `spec.decide` rejected. */
 export function decidedFailure(
   spec: Specification,
   initial: State,
@@ -59,7 +59,7 @@ function earliest(spec: Specification, initial: State, operations: readonly Oper
     }
     return decision?.kind;
   };
-  // Try the last completion among the contradicting operations first, because it is the most likely answer.
+  // The history most likely becomes illegal when the last contradicting operation completes, so start there.
   const final = ends[high]!;
   const shown = whole
     .explain(operations, final)

@@ -27,8 +27,8 @@ export interface Evaluation {
   /** Rules that were never tested. */
   readonly untested: readonly string[];
   /**
-   * Set if the verdict is inconclusive only because the run had nothing to check or was too short. Both are acceptable
-   * with random faults.
+   * Set if the run had nothing to check or was too short, and the verdict is inconclusive for that reason alone. Random
+   * faults can cause either case, so neither counts as a failure.
    */
   readonly idle?: 'nothing to check' | 'too short';
 }
@@ -40,7 +40,7 @@ export interface CheckedClients {
   readonly target: string;
   /** Type of object behind each key: `cas-register`, `list-append`, … */
   readonly object: string;
-  /** Timeout of one attempt, and whether there are retries. */
+  /** The timeout of each attempt. `attempts` is the maximum number of attempts. */
   readonly timeout: Duration;
   readonly attempts: number;
   /** The operations that are transactions, by name. */

@@ -44,8 +44,8 @@ export function explainStuck(
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
   const best = stuck.prefixes[0];
   const answer = stuck.operation;
-  const missed = best === undefined ? undefined : lastChance(spec, best, answer);
-  // If the result was legal in an earlier state, failed operations are not needed to explain it.
+  const missed = best === undefined ? undefined : lastLegalPoint(spec, best, answer);
+  // Blame a failed operation only if the result was not legal in any earlier state.
   const isKnown = spec.needs !== undefined || stuck.since <= (operations[0]?.start ?? 0);
   const states = isKnown ? stuck.prefixes.map(({ state }) => state) : [];
   const own =
@@ -56,7 +56,10 @@ export function explainStuck(
     const window = [...new Set([...own.window, answer])].sort(byStart);
     return { window, explanation: explainContradiction(spec, key, operations, answer, own) };
   }
-  const shown = new Set<Operation>([stuck.operation, ...stuck.open.filter((open) => !isIdle(spec, open))]);
+  const shown = new Set<Operation>([
+    stuck.operation,
+    ...stuck.open.filter((open) => !isIncompleteRead(spec, open)),
+  ]);
   for (const { from, steps } of stuck.prefixes) {
     for (const operation of lastChanges(spec, from, steps)) shown.add(operation);
   }
@@ -68,8 +71,8 @@ export function explainStuck(
   const sentences = [
     opening(spec, key, stuck.operation, timed),
     statesSentence(spec, stuck),
-    chanceSentence(spec, operations, stuck, missed, timed),
-    openSentence(spec, operations, stuck, timed),
+    lastLegalSentence(spec, operations, stuck, missed, timed),
+    concurrentSentence(spec, operations, stuck, timed),
   ];
   return { window, explanation: sentences.filter((sentence) => sentence !== '').join(' ') };
 }
@@ -110,7 +113,7 @@ function lastChanges(spec: Specification, from: State, steps: Prefix['steps']): 
   return changes;
 }
 
-interface Chance {
+interface LastLegalPoint {
   /**
    * The operation that produced the last state in which the call was legal. Absent if the order starts in that state.
    */
@@ -122,7 +125,7 @@ interface Chance {
 }
 
 /** The last point of an order at which the call would have been legal. */
-function lastChance(spec: Specification, prefix: Prefix, call: Call): Chance | undefined {
+function lastLegalPoint(spec: Specification, prefix: Prefix, call: Call): LastLegalPoint | undefined {
   for (let at = prefix.steps.length - 1; at >= -1; at--) {
     const state = at === -1 ? prefix.from : prefix.steps[at]!.state;
     if (spec.step(state, call) === ILLEGAL) continue;
@@ -153,11 +156,11 @@ function statesSentence(spec: Specification, { prefixes, operation }: Stuck): st
   return `Every valid order of the earlier operations leaves the ${spec.name} as ${states.join(' or ')}${more}.${compared}`;
 }
 
-function chanceSentence(
+function lastLegalSentence(
   spec: Specification,
   operations: readonly Operation[],
   { operation, since }: Stuck,
-  missed: Chance | undefined,
+  missed: LastLegalPoint | undefined,
   timed: boolean,
 ): string {
   if (missed === undefined) {
@@ -177,22 +180,22 @@ function chanceSentence(
 }
 
 /** Whether the operation is an incomplete read, which needs no explanation. */
-const isIdle = (spec: Specification, operation: Operation): boolean =>
+const isIncompleteRead = (spec: Specification, operation: Operation): boolean =>
   operation.outcome === 'info' && spec.isRead?.(operation) === true;
 
-function openSentence(
+function concurrentSentence(
   spec: Specification,
   operations: readonly Operation[],
   { operation, open }: Stuck,
   timed: boolean,
 ): string {
-  const beside = open.filter((other) => other !== operation);
-  if (beside.length === 0) {
-    const isBeside = ({ id, start, end }: Operation) =>
+  const concurrent = open.filter((other) => other !== operation);
+  if (concurrent.length === 0) {
+    const isConcurrent = ({ id, start, end }: Operation) =>
       id !== operation.id && start < operation.end && end > operation.start;
-    return operations.some(isBeside) ? '' : 'No other operation was in progress at that time.';
+    return operations.some(isConcurrent) ? '' : 'No other operation was in progress at that time.';
   }
-  const others = beside.filter((other) => !isIdle(spec, other));
+  const others = concurrent.filter((other) => !isIncompleteRead(spec, other));
   if (others.length === 0) return 'The only concurrent operations were reads that never completed.';
   const unfinished = others.filter(({ outcome }) => outcome === 'info');
   const shown = others.slice(0, STATES_SHOWN).map((other) => {

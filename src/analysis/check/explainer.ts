@@ -8,12 +8,12 @@ type Record = Observed & Pick<RunRecord, 'orders'>;
 
 export interface Explainer {
   /**
-   * The recordings that `staleRead` and `versionSource` use. They are enabled whenever the version order is recorded.
+   * The data that `staleRead` and `versionSource` need. A run records it whenever it records the version order.
    */
   readonly needs?: readonly Recording[];
   /** Sentences that explain why the read was stale, each preceded by a space. Empty if the family was not involved. */
   staleRead?(stale: StaleRead, record: Record): string;
-  /** The node group, if any, whose version order also applies to the groups that forward requests to it. */
+  /** The node group that assigns versions, if any. Groups that forward requests to it share its version order. */
   versionSource?(record: Record): string | undefined;
   /** Builds lines for a report's timeline of the run, from the time series that the nodes recorded. */
   timeline?(series: RunDetail['series']): RunDetail['timeline'];

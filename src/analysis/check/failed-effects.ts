@@ -1,6 +1,6 @@
 /**
- * Explains results that are possible only if an operation that was reported as failed took effect: either its effect
- * was seen and then undone (a dirty read), or it should have been recorded as `info`.
+ * Explains results that show the effect of an operation that was reported as failed. Either the effect was seen and then
+ * undone (a dirty read), or the operation should have been recorded as `info`.
  */
 import { byStart } from '../../kernel/collect.js';
 import type { Operation } from '../history/history.js';
@@ -57,7 +57,7 @@ function failedBehind(
     });
   const found = begun.findLast(explains);
   if (found !== undefined || answer.output === null) return found;
-  // Elements that come out of a queue were added long before.
+  // A dequeued element may have been enqueued long before, so also match failed operations by value.
   const shown = jsonKey(answer.output);
   const isShown = ({ input }: Operation) => input !== null && jsonKey(input) === shown;
   return operations.some((one) => one !== answer && isShown(one)) ? undefined : begun.findLast(isShown);

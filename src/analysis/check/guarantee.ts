@@ -1,4 +1,4 @@
-/** Options and results of all checkers of guarantees. */
+/** The option and result types that all consistency checkers share. */
 import type { Json, Operation } from '../history/history.js';
 import type { Verdict } from '../verdict.js';
 import type { Explanation } from './evaluation.js';

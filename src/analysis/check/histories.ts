@@ -1,6 +1,6 @@
 /**
  * Checks expectations about the histories of one run: linearizability, consistency, session guarantees, staleness, and
- * counted objects.
+ * the counting checkers.
  *
  * All expectations consider every operation on the objects that a client group uses. The linearizability checker is an
  * argument; if a checker crashes, the result is `inconclusive`.
@@ -56,7 +56,7 @@ export function evaluateSessions(
   client: string,
   evidence: HistoryEvidence,
 ): Evaluation {
-  return evaluateSome(client, evidence, (operations, { object }, of) =>
+  return evaluateForGroup(client, evidence, (operations, { object }, of) =>
     checkSessionGuarantee(operations, guarantee, {
       ...{ object, of, server: incarnations(evidence.record.faults) },
     }),
@@ -69,7 +69,7 @@ export function evaluateConsistency(
   client: string,
   evidence: HistoryEvidence,
 ): Evaluation {
-  return evaluateSome(client, evidence, (operations, { object, target }, of) => {
+  return evaluateForGroup(client, evidence, (operations, { object, target }, of) => {
     const held = heldAtEnd(evidence.record.contents.find(({ group }) => group === target));
     return checkConsistency(operations, name, { object, of, ...(held !== undefined && { held }) });
   });
@@ -81,7 +81,7 @@ export function evaluateStaleness(
   client: string,
   evidence: HistoryEvidence,
 ): Evaluation {
-  return evaluateSome(client, evidence, (operations, { object, target }, of) => {
+  return evaluateForGroup(client, evidence, (operations, { object, target }, of) => {
     const order = orderOf(evidence, target);
     return checkStaleness(operations, bound, { object, of, ...(order !== undefined && { order }) });
   });
@@ -93,16 +93,16 @@ type Checker = (
   of: (operation: Operation) => boolean,
 ) => SessionResult & Partial<Pick<Evaluation, 'observed' | 'value'>>;
 
-function evaluateSome(client: string, evidence: HistoryEvidence, evaluate: Checker): Evaluation {
+function evaluateForGroup(client: string, evidence: HistoryEvidence, evaluate: Checker): Evaluation {
   return evaluateHistory(client, evidence, (group, history) => {
     const owners = new Map(history.map(({ operation, client: owner }) => [operation, owner]));
     const operations = history.map(operationOf);
     const result = evaluate(operations, group, (operation) => owners.get(operation) === client);
-    return { ...withPlaces(result, operations), observed: result.observed, value: result.value };
+    return { ...withIndices(result, operations), observed: result.observed, value: result.value };
   });
 }
 
-/** Checks all elements, amounts or ids of the objects that this group uses. */
+/** Runs a counting checker (see `counting.ts`) on the objects that a client group uses. */
 export function evaluateCounting(
   checker: ExpectedCountingChecker,
   client: string,
@@ -112,12 +112,12 @@ export function evaluateCounting(
     const operations = checker === 'pn-counter' ? withFinal(history, client) : history.map(operationOf);
     const result = checkCounting(operations, checker);
     const [failure] = result.failures;
-    return withPlaces({ ...result, ...(failure !== undefined && { failure }) }, operations);
+    return withIndices({ ...result, ...(failure !== undefined && { failure }) }, operations);
   });
 }
 
-/** An explanation with references to the operations in the run's history. */
-function withPlaces(
+/** Converts a result so that it refers to operations by their index in the history. */
+function withIndices(
   { verdict, checked, reason = '', failure }: SessionResult,
   operations: readonly Operation[],
 ): LinearizabilityOutcome {
@@ -149,7 +149,7 @@ function orderOf(evidence: HistoryEvidence, target: string): KnownOrder | undefi
   return (key) => byKey.get(jsonKey(key ?? null));
 }
 
-/** The explainers whose required recordings exist. These are made only when the version order is recorded. */
+/** Returns the families' explainers, or none if the run did not record the version order, which they need. */
 const explainers = ({ scenario, record }: HistoryEvidence) =>
   record.orders.length === 0 ? [] : explainersOf(scenario);
 

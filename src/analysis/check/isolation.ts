@@ -1,4 +1,4 @@
-/** Checks the transactions of a run by an isolation level, or by one anomaly. */
+/** Checks the transactions of a run against an isolation level, or for one specific anomaly. */
 import { formatCount } from '../format.js';
 import { type MicroOp, plainReads, type Transaction } from '../history/transaction.js';
 import { type Evaluation, evaluation, nothingChecked } from './evaluation.js';
@@ -26,7 +26,8 @@ export const evaluateLevel = (
 ): Evaluation => evaluate(client, evidence, { levels: [level] });
 
 /**
- * Fails if the anomaly or a special case of it occurs. A write is assumed to follow its transaction's read of the key.
+ * Fails if the anomaly, or a special case of it, occurs. The check assumes that a transaction's write of a key is ordered
+ * after the version that the transaction read.
  */
 export const evaluateAbsence = (
   anomaly: string,
@@ -53,8 +54,8 @@ function evaluate(
       options.levels?.[0] === 'repeatable-read' || options.anomalies?.[0]?.includes('-item') === true;
     const transactions = sent.map((each, id) => transactionOf(each, id, onItems));
     const lists = transactions.some(({ steps }) => steps.some((step) => step[0] === 'append'));
-    const odd = lists ? transactions.find(({ steps }) => steps.some(readsNoList)) : undefined;
-    if (odd !== undefined) return malformed(sent[odd.id]!, 'a list or null as the value of a read');
+    const invalid = lists ? transactions.find(({ steps }) => steps.some(readsNoList)) : undefined;
+    if (invalid !== undefined) return malformed(sent[invalid.id]!, 'a list or null as the value of a read');
     const mayBeDirty =
       options.levels?.[0]?.endsWith('read-uncommitted') ?? options.anomalies?.[0]?.startsWith('G0');
     const trusted = lists && mayBeDirty ? withSettledReads(transactions) : transactions;
@@ -83,7 +84,7 @@ function evaluate(
   });
 }
 
-/** A cycle through a row that a scan missed is a phantom: G2, not G2-item. */
+/** Reports a cycle as G2 instead of G2-item if it passes through a row that a scan missed (a phantom). */
 function namedByPredicates(anomaly: Anomaly, sent: readonly Sent[]): Anomaly {
   const isPhantom = anomaly.cycle?.some(
     ({ kind, from, key }) =>

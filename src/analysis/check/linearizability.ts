@@ -2,9 +2,9 @@
  * Linearizability: whether there is an order in which each operation takes effect at one instant between its invocation
  * and its completion (M. Herlihy and J. Wing, 1990).
  *
- * Histories over several keys are checked by key, which is equivalent (locality, ibid. §3.3). The searches take turns
- * and share a budget, so that a difficult key does not hide a simple violation. If a specification throws, the verdict
- * is `inconclusive`.
+ * Each key is checked separately, because a history is linearizable if and only if each key's history is (Herlihy and
+ * Wing, §3.3). The searches take turns and share a budget, so that a difficult key cannot hide a simple violation on
+ * another key. If a specification throws, the verdict is `inconclusive`.
  */
 import { filtered } from '../../kernel/collect.js';
 import { InvariantViolation } from '../../kernel/invariant.js';
@@ -23,9 +23,9 @@ import type { SearchOptions } from './search/walk.js';
 import { fitsInZones } from './zones.js';
 
 export interface LinearizabilityBudget {
-  /** Maximum number of steps of the specification, over all keys. */
+  /** The maximum number of calls to the specification's `step`, summed over all keys. */
   readonly steps: number;
-  /** Maximum number of configurations and states in memory, over all keys. */
+  /** The maximum number of search states to keep in memory, summed over all keys. */
   readonly entries: number;
 }
 
@@ -74,7 +74,7 @@ export function checkLinearizable(
   const counts = (one: Operation) =>
     one.outcome !== 'fail' || (options.failed === 'observed' && spec.informativeWhenFailed?.(one) === true);
   const failed = operations.filter((one) => !counts(one));
-  const progress: Progressing = { checked: 0, skipped: 0, partitions: [], steps: 0, entries: 0, failed };
+  const progress: CheckProgress = { checked: 0, skipped: 0, partitions: [], steps: 0, entries: 0, failed };
   try {
     progress.partitions = partition(filtered(operations, counts), options.partition);
     progress.checked = progress.partitions.reduce((sum, { operations: { length } }) => sum + length, 0);
@@ -87,7 +87,7 @@ export function checkLinearizable(
   }
 }
 
-interface Progressing {
+interface CheckProgress {
   checked: number;
   skipped: number;
   partitions: readonly Partition[];
@@ -100,7 +100,7 @@ interface Progressing {
 
 function searchAll(
   spec: Specification,
-  progress: Progressing,
+  progress: CheckProgress,
   options: LinearizabilityOptions,
 ): LinearizabilityResult {
   const initial = spec.initial(options.initial);
@@ -113,7 +113,7 @@ function searchAll(
   const budget = { ...BUDGET_DEFAULTS, ...options.budget };
   let waiting: readonly Partition[] = progress.partitions.filter(({ verdict }) => verdict === 'inconclusive');
   for (let slice = SLICE; waiting.length > 0; slice *= 2) {
-    const still: Partition[] = [];
+    const unfinished: Partition[] = [];
     for (const [index, part] of waiting.entries()) {
       part.search ??= createSearch(spec, initial, part.operations, options.search ?? SEARCH_DEFAULTS);
       const outcome = takeTurn(
@@ -135,16 +135,16 @@ function searchAll(
       if (outcome === 'found') {
         part.verdict = 'pass';
         part.search = undefined;
-      } else still.push(part);
-      const undecided = still.length + waiting.length - index - 1;
+      } else unfinished.push(part);
+      const undecided = unfinished.length + waiting.length - index - 1;
       const spent = spentBudget(progress, budget);
       if (undecided > 0 && spent !== undefined) {
         return result(progress, 'inconclusive', {
-          reason: ranOut(progress, spent, undecided, still.at(-1) ?? part),
+          reason: explainExhaustedBudget(progress, spent, undecided, unfinished.at(-1) ?? part),
         });
       }
     }
-    waiting = still;
+    waiting = unfinished;
   }
   return result(progress, 'pass', {});
 }
@@ -153,7 +153,7 @@ function searchAll(
 function decideAll(
   spec: Specification,
   initial: State,
-  { partitions, failed }: Progressing,
+  { partitions, failed }: CheckProgress,
 ): LinearizabilityFailure | undefined {
   for (const part of partitions) {
     if (fitsInZones(spec, initial, part.operations)) part.verdict = 'pass';
@@ -172,7 +172,7 @@ function decideAll(
 }
 
 /** Runs a search for one slice, and updates the totals. */
-function takeTurn(part: Partition, search: Search, slice: number, progress: Progressing): Progress {
+function takeTurn(part: Partition, search: Search, slice: number, progress: CheckProgress): Progress {
   const before = search.steps();
   const outcome = search.run(slice);
   part.steps = search.steps();
@@ -182,17 +182,23 @@ function takeTurn(part: Partition, search: Search, slice: number, progress: Prog
   return outcome;
 }
 
-function spentBudget({ steps, entries }: Progressing, budget: LinearizabilityBudget): string | undefined {
+function spentBudget({ steps, entries }: CheckProgress, budget: LinearizabilityBudget): string | undefined {
   if (steps > budget.steps) return `${budget.steps} steps`;
   return entries > budget.entries ? `${budget.entries} entries` : undefined;
 }
 
-function ranOut({ partitions }: Progressing, spent: string, undecided: number, part: Partition): string {
+function explainExhaustedBudget(
+  { partitions }: CheckProgress,
+  spent: string,
+  undecided: number,
+  part: Partition,
+): string {
   const where = part.key === undefined ? '' : ` on key ${showJson(part.key)}`;
   const reached = part.search?.explained();
-  const far = reached === undefined ? '' : `: explained ${reached.events} of ${reached.of} events${where}`;
-  const others = partitions.length > 1 ? `, ${undecided} of ${partitions.length} keys inconclusive` : '';
-  return `the budget of ${spent} ran out${far}${others}; no violation was found up to that point`;
+  const far =
+    reached === undefined ? '' : ` after checking ${reached.events} of ${reached.of} events${where}`;
+  const others = partitions.length > 1 ? ` (${undecided} of ${partitions.length} keys inconclusive)` : '';
+  return `the search budget of ${spent} ran out${far}${others}; no violation was found up to that point`;
 }
 
 function failureOf(
@@ -223,7 +229,7 @@ function failureOf(
 }
 
 function result(
-  { checked, skipped, partitions }: Progressing,
+  { checked, skipped, partitions }: CheckProgress,
   verdict: Verdict,
   more: { reason?: string; failure?: LinearizabilityFailure },
 ): LinearizabilityResult {

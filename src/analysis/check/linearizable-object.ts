@@ -5,21 +5,21 @@ import type { LinearizabilityCheck, LinearizabilityOutcome } from './evaluation.
 import { checkLinearizable } from './linearizability.js';
 import { specificationOf } from './objects/index.js';
 
-/** Checks operations by key, sorted by invocation, for the object type with that name. */
+/** Checks linearizability for the named object type. The operations must be sorted by invocation. */
 export const linearizableObject: LinearizabilityCheck = (operations, object) => {
   if (!isObjectName(object)) return unknown(`there is no object "${object}"`);
   const spec = specificationOf(object);
-  const stranger = operations.find(({ f }) => !spec.functions.includes(f));
-  if (stranger !== undefined) {
+  const unsupported = operations.find(({ f }) => !spec.functions.includes(f));
+  if (unsupported !== undefined) {
     const known = spec.functions.join(', ');
-    return unknown(`a ${object} has no operation ${stranger.f}, only ${known}${fitting(operations)}`);
+    return unknown(`a ${object} has no operation ${unsupported.f}, only ${known}${fitting(operations)}`);
   }
   const { verdict, checked, reason, failure } = checkLinearizable(operations, spec);
   const window = failure?.window.map(({ id }) => id) ?? [];
   return { verdict, checked, explanation: failure?.explanation ?? reason ?? '', window };
 };
 
-/** Object types that support all of these operations. */
+/** Builds a hint that lists the object types that support all of these operations. */
 function fitting(operations: readonly Operation[]): string {
   const functions = new Set(operations.map(({ f }) => f));
   const fit = OBJECT_NAMES.filter((name) =>

@@ -1,11 +1,12 @@
 /**
- * Lost updates: acknowledged writes that are missing in all later states.
+ * Finds lost updates: acknowledged writes that are missing from all later states. There are two cases:
  *
- * - Two compare-and-sets replaced the same version, so one overwrote the other without having seen it (H. Berenson et
- *   al., "A critique of ANSI SQL isolation levels", SIGMOD 1995, P4; here for single objects).
- * - An append, or a write that no other write can have overwritten, is missing from the final state. The final state is
- *   the contents of the replicas if they were recorded (`held`). Otherwise it is taken from the reads that began after
- *   all writes of their key completed; a lagging replica then looks like a lost update.
+ * - Two compare-and-sets replaced the same version, so one overwrote the other without having seen it. This is P4 in
+ *   H. Berenson et al., "A critique of ANSI SQL isolation levels", SIGMOD 1995.
+ * - The final state lacks an append, or lacks a write that no other write can have overwritten.
+ *
+ * The final state is the contents of the replicas, if they were recorded (`held`). Otherwise it is taken from the reads
+ * that began after all writes of their key completed. In that case, a lagging replica looks like a lost update.
  *
  * The check applies to registers (read, write, cas) and lists (append, read) whose written values are unique. It runs
  * in linear time and is sound: it reports nothing for a linearizable history. A write that never completed may take
@@ -32,23 +33,23 @@ export function checkLostUpdates(
   const { object, of = () => true, held } = options;
   const isOfLists = object === 'list-append';
   const history = readHistory(operations, options);
-  const evaluating: CheckContext = {
+  const context: CheckContext = {
     history,
     vocabulary: vocabularyFor({ history, object }),
     of: (i) => history.writes[i] === 1 && operations[i]!.outcome === 'ok' && of(operations[i]!),
   };
   const last = isOfLists ? operations.map((_, i) => i) : lastWrites(history);
   const lost = [
-    ...replacedTwice(evaluating),
-    ...(held === undefined ? missingFromResponses(last, evaluating) : goneForGood(last, held, evaluating)),
+    ...replacedTwice(context),
+    ...(held === undefined ? missingFromResponses(last, context) : missingFromReplicas(last, held, context)),
   ];
-  const checked = operations.filter((_, i) => evaluating.of(i)).length;
+  const checked = operations.filter((_, i) => context.of(i)).length;
   const [first] = lost;
   if (first === undefined) return { verdict: 'pass', checked };
   const more =
     lost.length === 1
       ? ''
-      : ` So ${lost.length === 2 ? 'is' : 'are'} ${formatCount(lost.length - 1, 'more update')}.`;
+      : ` ${formatCount(lost.length - 1, 'more update')} ${lost.length === 2 ? 'was' : 'were'} also lost.`;
   return broken(checked, { ...first, explanation: `${first.explanation}${more}` });
 }
 
@@ -78,13 +79,13 @@ function replacedTwice({ history, vocabulary, of }: CheckContext): Explanation[]
   return lost;
 }
 
-/** Values that no replica has at the end. */
-function goneForGood(
+/** Finds acknowledged writes whose value no replica has at the end of the run. */
+function missingFromReplicas(
   last: readonly number[],
   held: (value: Json) => boolean,
-  evaluating: CheckContext,
+  context: CheckContext,
 ): Explanation[] {
-  const { history, vocabulary, of } = evaluating;
+  const { history, vocabulary, of } = context;
   return last
     .filter((i) => of(i) && !held(writtenBy(history.operations[i]!)!))
     .map((i) => {
@@ -93,7 +94,7 @@ function goneForGood(
     });
 }
 
-/** Values missing in all reads that began after all writes of their key. */
+/** Finds acknowledged writes whose value is missing from every read that began after the key's last write. */
 function missingFromResponses(
   last: readonly number[],
   { history, vocabulary, of }: CheckContext,

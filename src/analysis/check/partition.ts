@@ -22,11 +22,11 @@ export interface Partition {
   verdict: Verdict;
   steps: number;
   entries: number;
-  /** Set if the partition is certainly illegal, possibly at an earlier completion than the one found so far. */
+  /** Set if a violation is already known. The search may still find an earlier one. */
   refuted?: Illegal;
 }
 
-/** Partitions in order of each key's first operation. */
+/** Groups operations by key. The partitions are sorted by their first operation. */
 export function partition(operations: readonly Operation[], byKey = true): Partition[] {
   const nameOf = ({ key }: Operation) => (byKey && key !== undefined ? jsonKey(key) : undefined);
   return mapped([...groupedBy(operations, nameOf).values()], (own) => ({

@@ -1,9 +1,9 @@
 /**
  * Progress: after the last fault, an operation succeeds at least once per interval while clients are active.
  *
- * This is the liveness that a majority without faults must provide. `metrics/outages.ts` defines outages; here, the
- * wait for the first success counts too. Operations that were invoked during faults are ignored, because their requests
- * may have been lost, unless the client retries.
+ * A system must provide this liveness whenever a majority of its nodes is healthy. Outages are defined as in
+ * `metrics/outages.ts`, except that the wait for the first success also counts. An operation that was invoked during a
+ * fault counts only if its client retries, because its request may have been lost.
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 import { formatCount, formatDuration, formatInstant } from '../format.js';
@@ -54,15 +54,15 @@ export function evaluateProgress(
     const since =
       healing.last === undefined ? '' : ` after the last fault had ended (${formatInstant(healing.at)})`;
     return nothingChecked(
-      `${client} sent requests for only ${formatDuration(left)}${since}, but the allowed wait is ${formatDuration(within)}`,
+      `${client} sent requests for only ${formatDuration(left)}${since}, which is shorter than the allowed wait of ${formatDuration(within)}`,
     );
   }
   return evaluation('pass', longestWait, requested.length, { value: wait });
 }
 
 /**
- * Treats the operation as if it had been invoked when the faults ended. Its wait is zero if it was not in progress
- * then.
+ * Moves the start of an operation that was invoked during a fault to the time of its first retry after the fault. If
+ * there is no such retry, the operation counts as not having waited.
  */
 function requestedAfter(
   operation: Operation,
@@ -90,14 +90,14 @@ function explain(
     failed === 0 ? '' : `${formatCount(failed)} failed`,
     lost === 0 ? '' : `${formatCount(lost)} got no response`,
   ].filter((text) => text !== '');
-  const came = outcomes.length === 0 ? '' : ` (${outcomes.join(', ')})`;
+  const breakdown = outcomes.length === 0 ? '' : ` (${outcomes.join(', ')})`;
   const since =
     healing.last === undefined
       ? 'No fault ended before this period'
       : `The last fault, ${healing.last}, had ended at ${formatInstant(healing.at)}`;
   return (
     `no operation succeeded for ${formatDuration(to - from)}, from ${formatInstant(from)} to ${formatInstant(to)}, ` +
-    `although ${group.name} sent ${formatCount(waiting.length, 'operation')} to ${group.target} in that time${came}. ` +
+    `although ${group.name} sent ${formatCount(waiting.length, 'operation')} to ${group.target} in that time${breakdown}. ` +
     `${since}. An operation was expected to succeed at least every ${formatDuration(within)}.`
   );
 }

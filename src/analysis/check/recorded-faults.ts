@@ -27,8 +27,9 @@ export const faultsBefore = (faults: readonly RecordedFault[], position: number)
   countHolding(faults.length, (i) => faults[i]!.position < position);
 
 /**
- * Names the server whose state a response shows. The name changes at each recorded fault, because the server may have
- * lost data. A node named in the invocation is the client's connection point, which need not be the node that responds.
+ * Creates a function that names the server that handled an operation. The name changes at each recorded fault, because
+ * the server may have lost data. If invocations name nodes, those are only the nodes that the clients connect to, so the
+ * server is unknown.
  */
 export function serversIn(events: readonly HistoryEvent[]): (operation: Operation) => string | undefined {
   if (events.some(({ type, extra }) => type === 'invoke' && extra?.node !== undefined))

@@ -1,9 +1,10 @@
 /**
  * Recovery: after its last fault or load peak, a run performs as well as the same run without faults and peaks.
  *
- * Compares the operations of both runs from a given time after the disturbance until the end. The run has recovered if
- * its success rate is not lower, and if no larger share of its operations exceeds 1.5 times the undisturbed p99 (failed
- * operations always exceed it). Both comparisons allow for random variation; see `stats/shares.ts`.
+ * The check compares the operations of both runs, from a given time after the disturbance until the end. The run has
+ * recovered if two conditions hold. First, its success rate is not lower. Second, its p99 latency is at most 1.5 times
+ * the undisturbed p99, with failed operations counting as infinitely slow. Both comparisons allow for random variation
+ * (see `stats/shares.ts`).
  *
  * With fewer than 500 operations in either run there is no p99, so the check can fail but cannot pass.
  */

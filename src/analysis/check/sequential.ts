@@ -3,16 +3,16 @@
  * real time does not matter (L. Lamport, "How to make a multiprocessor computer that correctly executes multiprocess
  * programs", 1979).
  *
- * All keys must be checked together, because the property is not local: two keys may have no common order. Deciding
- * it is NP-complete (P. Gibbons and E. Korach, 1997), so:
+ * All keys must be checked together, because two keys may each have a valid order but no common one. The problem is
+ * NP-complete (P. Gibbons and E. Korach, 1997), so the checker tries three methods in turn:
  *
- * 1. linearizable histories are sequentially consistent;
- * 2. if values are unique, constraints that follow from the reads are added until there is a contradiction or nothing
- * new (ibid. §4.2; for lists this is a decision);
- * 3. otherwise an order is searched within a budget; beyond it, the result is `inconclusive`.
+ * 1. It checks linearizability, which implies sequential consistency.
+ * 2. If values are unique, it derives ordering constraints from the reads and looks for a contradiction (Gibbons and
+ *    Korach, §4.2). For lists, this step always decides the result.
+ * 3. It searches for an order. If the search exceeds its budget, the result is `inconclusive`.
  *
- * Works for all objects. An operation with an unknown outcome may have taken effect at any time after its invocation, or not
- * at all; a failed one did not.
+ * The checker supports all object types. An operation with an unknown outcome may have taken effect at any time after
+ * its invocation, or not at all. A failed operation had no effect.
  */
 import { InvariantViolation } from '../../kernel/invariant.js';
 import type { Operation } from '../history/history.js';
@@ -78,9 +78,9 @@ function evaluate(
   if (first === ILLEGAL)
     return undecided(`${showJson(initial ?? null)} cannot be the initial value of a ${object}`);
   const isList = object === 'list-append';
-  const stranger = operations.find(({ f }) => !spec.functions.includes(f));
-  if (stranger !== undefined)
-    return undecided(`a ${object} has no operation ${stranger.f}, only ${spec.functions.join(', ')}`);
+  const unsupported = operations.find(({ f }) => !spec.functions.includes(f));
+  if (unsupported !== undefined)
+    return undecided(`a ${object} has no operation ${unsupported.f}, only ${spec.functions.join(', ')}`);
   const history = readHistory(operations, options);
   if (history.overlap !== undefined) return undecided(overlapping(history, history.overlap));
   const seen = isList && initial === undefined ? evaluateLists(history) : undefined;
@@ -104,7 +104,7 @@ function evaluate(
   if (found.kind === 'none') return broken(checked, explainDeadEnd(deadEnd, ordering));
   const what = known.length > 0 ? ', and the observed dependencies contain no contradiction' : '';
   return undecided(
-    `the budget of ${options.stepsMax ?? STEPS_MAX} steps ran out: the longest order explains ${deadEnd.explained} of ${deadEnd.of} operations${what}`,
+    `the search budget of ${options.stepsMax ?? STEPS_MAX} steps ran out. The longest order found explains ${deadEnd.explained} of ${deadEnd.of} operations${what}`,
   );
 }
 

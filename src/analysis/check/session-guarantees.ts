@@ -7,16 +7,18 @@
  *   ones;
  * - writes-follow-reads: a server that has a write also has every write that the writing session had seen before.
  *
- * For registers (read, write, cas) and lists (append, read) whose written values are unique; other operations are
- * ignored. An operation with an unknown outcome may or may not have taken effect, a failed one did not. A session is a
- * process of the history.
+ * The check applies to registers (read, write, cas) and lists (append, read) whose written values are unique. It ignores
+ * other operations. Each process of the history is one session. An operation with an unknown outcome may or may not have
+ * taken effect. The check takes linear time.
  *
- * Sound: no store that provides the guarantee can produce a violation, and linearizable histories have none. `order.ts`
- * determines the order of writes. For reads, a session's own writes to one key count as ordered: a session that writes
- * 1, then 2, and reads 1 has not seen its own write.
- * Not complete: a stale read is not found if nothing shows that it is stale (two sessions that wrote without having
- * read each other's values); writes-follow-reads considers only one preceding read; and for registers, the order of
- * writes is visible only if one server shows two of them (`servers.ts`). Linear time.
+ * Every reported violation is real. `order.ts` determines the order of writes. A session's own writes to one key count
+ * as ordered, so a session that writes 1, writes 2 and then reads 1 has missed its own write.
+ *
+ * The check can miss violations in three ways:
+ *
+ * - Nothing in the history proves that a read is stale, because the writers never read each other's values.
+ * - Writes-follow-reads considers only one preceding read.
+ * - For registers, the order of two writes is visible only if one server returns both (see `servers.ts`).
  */
 import type { GuaranteeName } from '../history/guarantee-names.js';
 import type { Operation } from '../history/history.js';
@@ -55,13 +57,16 @@ export function checkSessionGuarantee(
   const graph = createGraph(versionsOf(history) + operations.length);
   const ownOrder = guarantee === 'read-your-writes' || guarantee === 'monotonic-reads';
   const order = orderVersions(history, graph, { lists, known: options.order, ownOrder });
-  const wanting: Wanting = { history, order, graph, odd: lists?.odd ?? [], of: evaluatedOf };
-  const checked = wantOrder(guarantee, wanting);
+  const constraints: Wanting = { history, order, graph, odd: lists?.odd ?? [], of: evaluatedOf };
+  const checked = wantOrder(guarantee, constraints);
   const explaining = { history, guarantee, object };
   const circle = graph.contradiction((operation) => operations[operation]!.end);
   if (circle !== undefined) return broken(checked, explainCircle(explaining, circle));
   const missing = lists === undefined ? 'nothing' : findMissing(history, lists, guarantee, evaluatedOf);
-  if (missing === 'ran out') return undecided('too many reads are not prefixes of the longest read');
+  if (missing === 'ran out')
+    return undecided(
+      'the check exceeded its budget, because too many reads diverge from the longest read of their list',
+    );
   if (missing !== 'nothing') return broken(checked, explainMissing(explaining, missing));
   if (ownOrder) return { verdict: 'pass', checked };
   const gap = gapOfServer(history, order, guarantee, {

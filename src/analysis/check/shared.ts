@@ -7,7 +7,7 @@ import { when } from './explain.js';
 import { faultsBefore, type RecordedFault } from './recorded-faults.js';
 
 /** A node is named only if it served at least this share of the operations. */
-const MOSTLY = 0.9;
+const SHARE_MIN = 0.9;
 
 /**
  * Describes what one or more successful operations have in common, for example `all acknowledged by n3 between 21.7 s
@@ -21,14 +21,14 @@ export function whatTheyShare(operations: readonly Operation[], faults: readonly
   const span = first === last ? `at ${time(first)}` : `between ${time(first)} and ${time(last)}`;
   const begun = faults[faultsBefore(faults, first.end) - 1];
   const after = begun === undefined ? '' : `, after "${begun.text}" began`;
-  return `${byWhom(operations)} ${span}${after}`;
+  return `${describeNodes(operations)} ${span}${after}`;
 }
 
-function byWhom(operations: readonly Operation[]): string {
+function describeNodes(operations: readonly Operation[]): string {
   const counts = new Map<string | undefined, number>();
   for (const { node } of operations) counts.set(node, (counts.get(node) ?? 0) + 1);
   const [node, count] = [...counts].reduce((most, each) => (each[1] > most[1] ? each : most));
-  if (node === undefined || count < MOSTLY * operations.length) return 'acknowledged';
+  if (node === undefined || count < SHARE_MIN * operations.length) return 'acknowledged';
   if (count === operations.length) return `${count === 1 ? '' : 'all '}acknowledged by ${node}`;
   return `${count} of them acknowledged by ${node}, all`;
 }

@@ -1,15 +1,14 @@
 /**
  * Measures the staleness of reads, in time and in versions.
  *
- * A read is stale by every version that is newer than its result and was acknowledged before it began (P. Bailis et
- * al., "Probabilistically bounded staleness", VLDB 2012, §2: k-staleness and t-visibility; bounded staleness: D. Terry,
- * "Replicated data consistency explained through baseball", 2013). The time counts from the first of those
- * acknowledgements to the start of the read.
+ * A read misses a version if that version is newer than the read's result and was acknowledged before the read began.
+ * Staleness in versions is the number of missed versions. Staleness in time runs from the first missed acknowledgement
+ * to the start of the read. See P. Bailis et al., "Probabilistically bounded staleness", VLDB 2012, §2.
  *
  * The order of versions is known if it was recorded (`order`), and for lists each read shows it. Otherwise it is
- * inferred from real time: a write that began after a version was in place is newer. Recorded histories therefore give
- * a lower bound, and linearizable histories have no stale reads. The check applies to registers and lists whose written
- * values are unique, and takes O(operations × log(operations per key)) time.
+ * inferred from real time: a write is newer than every version that took effect before it began. The inferred order
+ * gives a lower bound on staleness. The check applies to registers and lists whose written
+ * values are unique. It takes O(operations × log(operations per key)) time.
  */
 import type { Duration } from '../../kernel/time.js';
 import type { Operation } from '../history/history.js';
@@ -71,7 +70,7 @@ export function measureStaleness(operations: readonly Operation[], options: Stal
   return { checked, couldBeStale, stale };
 }
 
-/** By key: its acknowledged writes with known positions. */
+/** For each key, indexes the acknowledged writes whose position in the version order is known. */
 function laterOf(
   { operations, key, keys, writes }: SessionHistory,
   place: Float64Array,

@@ -1,9 +1,9 @@
 /**
- * Finds anomalies of transactions over lists or registers that violate isolation levels.
+ * Checks a history of transactions on lists or registers against isolation levels.
  *
- * Looks for cycles of dependencies as defined by Adya (1999), which are inferred from reads as in Elle (Kingsbury and
- * Alvaro, VLDB 2020). Sound but not complete: reported anomalies are real, but a history may not show all. Whether a
- * cycle exists is decided in linear time; only the search for short examples has a budget.
+ * The checker infers dependencies from reads as Elle does (Kingsbury and Alvaro, VLDB 2020), and looks for the cycles
+ * that Adya (1999) defines. Every reported anomaly is real, but a history may not reveal all anomalies. Detecting a cycle
+ * takes linear time. Only the search for short example cycles has a budget.
  */
 import type { Json } from '../history/history.js';
 import type { Transaction } from '../history/transaction.js';
@@ -52,7 +52,7 @@ export interface TransactionOptions {
    * If the option is omitted, reads of values that were never written are not checked, as in Elle.
    */
   readonly initial?: Json;
-  /** Maximum number of edges examined for examples. */
+  /** The maximum number of edges to examine in the search for example cycles. */
   readonly steps?: number;
 }
 
@@ -129,7 +129,7 @@ export function checkTransactions(
   }
   const out = ruledOutBy(counts.keys());
   const first = weakest(out);
-  const unknowns = whatIsUnknown(edges, analysis, search.notSearched, levels, out);
+  const unknowns = inconclusiveReasons(edges, analysis, search.notSearched, levels, out);
   const bad = [...counts.keys()].filter((type) => forbidden.has(type));
   const verdict = bad.length > 0 ? 'fail' : unknowns.length > 0 ? 'inconclusive' : 'pass';
   return {
@@ -177,7 +177,7 @@ function linkOrders(
 /**
  * Lists why the verdict is inconclusive. An incomplete search counts only if a requested level may still be violated.
  */
-function whatIsUnknown(
+function inconclusiveReasons(
   { length, omitted }: Edges,
   { duplicateWrites }: Analysis,
   notSearched: readonly string[],
@@ -193,11 +193,11 @@ function whatIsUnknown(
   return unknowns.filter((each) => UNKNOWNS.has(each));
 }
 
-const BECAUSE: Readonly<Record<string, string>> = {
+const INCONCLUSIVE_REASONS: Readonly<Record<string, string>> = {
   'empty-transaction-graph': 'no transaction depends on another, so nothing could be checked',
   'duplicate-writes':
     'a value was written to the same key more than once, so reads of it do not identify a write',
-  'dependencies-omitted': 'there were too many anti-dependencies to keep them all',
+  'dependencies-omitted': 'the history has too many anti-dependencies, so some were not checked',
   'cycle-search-timeout': 'the search budget ran out before all kinds of cycles were checked',
 };
 
@@ -209,7 +209,8 @@ function reasonOf(
   anomalies: readonly Anomaly[],
 ): string | undefined {
   if (verdict === 'pass') return undefined;
-  if (verdict === 'inconclusive') return unknowns.map((each) => BECAUSE[each] ?? each).join('; ');
+  if (verdict === 'inconclusive')
+    return unknowns.map((each) => INCONCLUSIVE_REASONS[each] ?? each).join('; ');
   const worst = anomalies.find(({ type }) => bad.includes(type));
   const broken =
     levels.length === 0

@@ -6,8 +6,8 @@
  * new value, and so on. No other write can take effect inside a chain. The zone of a chain lies between its first
  * completion and its last invocation. If the completion comes first (a forward zone), the register contains values of
  * the chain throughout the zone. Otherwise (a backward zone), the whole chain can take effect at any instant in the
- * zone. A valid order exists if no two forward zones overlap and no backward zone lies inside a forward zone. O(n log
- * n).
+ * zone. A valid order exists if no two forward zones overlap and no backward zone lies inside a forward zone. The check
+ * takes O(n log n) time.
  */
 import { countHolding } from '../../kernel/collect.js';
 import type { Operation } from '../history/history.js';
@@ -65,8 +65,7 @@ function newValue(key: Key, written: Value['written'], expected: Key | undefined
 }
 
 /**
- * Returns whether every required value was written. An incomplete operation requires nothing unless its effect was
- * seen.
+ * Records the reads of each value. Returns false if an operation needs a value that was never written.
  */
 function addNeeds(
   values: ReadonlyMap<Key, Value>,

@@ -33,7 +33,7 @@ export const COUNTING_CHECKER_NAMES = [
 
 export type CountingCheckerName = (typeof COUNTING_CHECKER_NAMES)[number];
 
-const OF_BROKERS = ['enqueue', 'dequeue', 'drain', 'dead-letter', 'drop', 'remaining'];
+const BROKER_OPERATIONS = ['enqueue', 'dequeue', 'drain', 'dead-letter', 'drop', 'remaining'];
 
 /** The operations that each checker checks. */
 export const COUNTING_FUNCTIONS: { readonly [name in CountingCheckerName]: readonly string[] } = {
@@ -48,8 +48,8 @@ export const COUNTING_FUNCTIONS: { readonly [name in CountingCheckerName]: reado
   'causal-reverse': ['write', 'read'],
   comments: ['write', 'read'],
   bank: ['transfer', 'read'],
-  ...byDeliveryName(() => OF_BROKERS),
-  lag: OF_BROKERS,
+  ...byDeliveryName(() => BROKER_OPERATIONS),
+  lag: BROKER_OPERATIONS,
 };
 
 /** The checkers that a scenario can use. The other checkers need histories of whole transactions or lists. */

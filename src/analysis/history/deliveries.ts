@@ -1,4 +1,4 @@
-/** The history of messages: their publishes and deliveries, as producers and consumers saw them. Instants in ns. */
+/** Types that record how each message was published and delivered. Times are in nanoseconds. */
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
 
@@ -33,7 +33,7 @@ export interface Drop extends Moment {
   readonly why: string;
 }
 
-/** The fate of a dead letter: it was lost downstream, or it is `held` in a cycle that leads back to its consumers. */
+/** What happened to a dead letter later. It was lost, or it is `held` in a queue that leads back to its consumers. */
 export interface Onward {
   readonly fate: 'held' | 'dropped' | 'missing';
   /** The dead letter's last move between queues. */
@@ -49,7 +49,7 @@ export interface MessageHistory {
   readonly origin?: number;
   readonly publishes: readonly Transfer[];
   readonly deliveries: readonly Transfer[];
-  /** When the message became a dead letter that a queue holds or has confirmed. */
+  /** The moment at which a dead-letter queue accepted the message. */
   readonly dead: Moment | undefined;
   /** The confirmed publishes of the message as a dead letter, if there were any. */
   readonly moves?: readonly Transfer[] | undefined;
@@ -57,14 +57,14 @@ export interface MessageHistory {
   readonly dropped: Drop | undefined;
   /** Whether, at the end of the run, a broker still held the message or a request for it was in progress. */
   readonly held: boolean;
-  /** For a flow with a `source` group, the attempts to publish a write if no broker confirmed any of them. */
+  /** The attempts to publish a write of the flow's `source` group. Set only if no broker confirmed any attempt. */
   readonly unpublished?: readonly Transfer[];
 }
 
 /** The messages of one subscription. */
 export interface Flow {
   readonly broker: string;
-  /** Groups of the competing consumers. */
+  /** The node groups that compete for the messages of the subscription. */
   readonly consumers: readonly string[];
   /** The group whose writes count as the publishes, as in `at-least-once(billing) from db`. */
   readonly source: string | undefined;

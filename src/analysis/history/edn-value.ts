@@ -38,7 +38,7 @@ const TUPLE = /^jepsen\.independent[./]tuple$/;
 
 const COMMENT = /;[^\n]*/y;
 /** The characters of a symbol, keyword or number. */
-const WORD = /[^ ,\t-\r\xa0\ufeff"()[\]{};]*/y;
+const TOKEN = /[^ ,\t-\r\xa0\ufeff"()[\]{};]*/y;
 const STRING = /"[^"\\]*(?:\\[\s\S][^"\\]*)*"/y;
 /** Matches a character literal. The character after the backslash is always included, so `\(` and `\;` are valid. */
 const CHARACTER = /\\[\s\S][^ ,\t-\r\xa0\ufeff"()[\]{};]*/uy;
@@ -117,10 +117,11 @@ export function createEdnReader(text: string): EdnReader {
 
   function readKeyword(): string {
     const start = at++;
-    const token = take(WORD)!;
+    const token = take(TOKEN)!;
     const known = keywords.get(token);
     if (known !== undefined) return known;
-    if (token === '' || token === ':') fail(start, 'a keyword such as :read', 'a colon needs a name');
+    if (token === '' || token === ':')
+      fail(start, 'a keyword such as :read', 'write a name directly after the colon');
     keywords.set(token, token);
     return token;
   }
@@ -186,7 +187,7 @@ export function createEdnReader(text: string): EdnReader {
   function readTagged(depth: number): Json {
     const start = at++;
     if (text[at] === '{') return readItems('}', depth);
-    const tag = take(WORD)!;
+    const tag = take(TOKEN)!;
     if (tag === '') fail(start, 'a tag, a set or a discarded form after #');
     if (tag.startsWith('#')) return tag.slice(1); // ##Inf, ##-Inf, ##NaN are not valid in JSON, so their names are returned
     const value = read(depth + 1);
@@ -196,13 +197,13 @@ export function createEdnReader(text: string): EdnReader {
 
   function readAtom(): Json {
     const start = at;
-    const token = take(WORD)!;
+    const token = take(TOKEN)!;
     // Fast path for small non-negative integers, the most frequent tokens.
     if (/^\d{1,15}$/.test(token)) return Number(token);
     if (token === 'nil') return null;
     if (token === 'true' || token === 'false') return token === 'true';
     if (!/^[+-]?\d/.test(token)) return token;
-    const hint = 'integers, decimals, ratios such as 1/2, and the suffixes N and M';
+    const hint = 'the supported forms are integers, decimals, ratios such as 1/2, and the suffixes N and M';
     return numberIn(token) ?? fail(start, 'a number', hint);
   }
 

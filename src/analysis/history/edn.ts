@@ -1,7 +1,7 @@
 /**
- * Reads and writes Jepsen's EDN histories: maps, one after another or in a vector.
+ * Reads and writes Jepsen's EDN histories, which have one map per event.
  *
- * Never throws, whatever the text.
+ * Invalid text is reported as a list of problems and never causes an exception.
  */
 import { createEdnReader } from './edn-value.js';
 import { createEventCollector, type Fields, fieldsOf, type HistoryText } from './event-fields.js';
@@ -14,7 +14,7 @@ import type { TimeUnit } from './times.js';
  * another or in a vector or list. After an invalid map, continues at the next line that opens one, to report all
  * problems at once.
  *
- * @param unit of the times, if stated
+ * @param unit the unit of the `time` fields, if the user specified it
  */
 export function readEdnHistory(text: string, unit?: TimeUnit): HistoryText {
   const reader = createEdnReader(text);
@@ -57,7 +57,13 @@ export function readEdnHistory(text: string, unit?: TimeUnit): HistoryText {
     } else if (isMap(form)) {
       events++;
       collector.add(form, lines(at));
-    } else complain(at, 'a map such as {:type :invoke, :f :read, …}', excerpt(text, at), 'one map per event');
+    } else
+      complain(
+        at,
+        'a map such as {:type :invoke, :f :read, …}',
+        excerpt(text, at),
+        'write each event as one map',
+      );
   }
   return collector.finish(reader.tupleValues());
 }
@@ -93,7 +99,7 @@ export function writeEdnHistory(events: readonly HistoryEvent[]): string {
   return events.map((event) => `${writeEvent(event)}\n`).join('');
 }
 
-const PLAIN_WORD = /^[a-zA-Z*!_?<>=][\w*!?<>=.-]*$/;
+const KEYWORD_NAME = /^[a-zA-Z*!_?<>=][\w*!?<>=.-]*$/;
 
 function writeEvent(event: HistoryEvent): string {
   const parts = fieldsOf(event).map(([name, value]) => {
@@ -106,7 +112,7 @@ function writeEvent(event: HistoryEvent): string {
 
 /** Writes a map key as a keyword if it is a valid keyword, and otherwise as a string. Both parse to the same string. */
 function writeKey(key: string): string {
-  return PLAIN_WORD.test(key) ? `:${key}` : writeValue(key);
+  return KEYWORD_NAME.test(key) ? `:${key}` : writeValue(key);
 }
 
 function writeValue(value: Json): string {

@@ -1,5 +1,5 @@
 /**
- * Converts records with fields, from any format, to history events.
+ * Converts parsed EDN maps or JSON objects to history events.
  *
  * Uses Jepsen's names and meanings of fields.
  */
@@ -20,7 +20,7 @@ export interface HistoryText {
   readonly tuples: number;
   /** Notes on ambiguous events and how they were interpreted. */
   readonly notes: readonly string[];
-  /** Why durations in this history may be wrong. */
+  /** A warning that durations may be wrong, because the unit of the times is uncertain. */
   readonly timesWarning?: string;
 }
 
@@ -44,7 +44,7 @@ export interface EventCollector {
   finish(tuples: number): HistoryText;
 }
 
-/** @param unit of the times, if stated */
+/** @param unit the unit of the `time` fields, if the user specified it */
 export function createEventCollector(unit?: TimeUnit): EventCollector {
   const drafts: Draft[] = [];
   const problems: HistoryProblem[] = [];
@@ -110,7 +110,7 @@ function toEvents(drafts: readonly Draft[], complain: (problem: HistoryProblem) 
     const process = processes.of(fields);
     const f = noF ? 'txn' : fields.f;
     const time = timeIn(fields);
-    if (type === undefined) wrong('type', 'invoke, ok, fail or info', 'every event is one of these four');
+    if (type === undefined) wrong('type', 'invoke, ok, fail or info', '');
     if (process === undefined)
       wrong(
         'process',
@@ -119,7 +119,11 @@ function toEvents(drafts: readonly Draft[], complain: (problem: HistoryProblem) 
       );
     if (typeof f !== 'string') wrong('f', 'the name of an operation', 'such as read, write or cas');
     if (time === undefined)
-      wrong('time', 'a number, a date such as 2026-12-18T17:35:24.123Z, or absent', 'see --time-unit');
+      wrong(
+        'time',
+        'a number, a date such as 2026-12-18T17:35:24.123Z, or absent',
+        'use --time-unit to set the unit of numeric times',
+      );
     if (type === undefined || process === undefined || typeof f !== 'string' || time === undefined) continue;
     const index = typeof fields.index === 'number' ? fields.index : Number.NaN;
     const extra = extraOf(fields);

@@ -22,5 +22,5 @@ export interface StalenessBound {
   readonly inclusive: boolean;
 }
 
-/** Object types whose operations show which write they saw. */
+/** The object types for which a read can be traced to the write that it saw. */
 export const GUARANTEE_OBJECTS = ['register', 'cas-register', 'list-append'] as const;

@@ -1,4 +1,4 @@
-/** Notes on ambiguous events in a history and how they were interpreted: one sentence per kind. */
+/** Builds the notes that explain how ambiguous events in a history were interpreted. */
 import { formatCount } from '../format.js';
 import type { HistoryEvent } from './history.js';
 
@@ -13,11 +13,11 @@ const SENTENCES = {
   'repeated invocation': (n: number) =>
     `${formatCount(n, 'line')} ${n === 1 ? 'repeats' : 'repeat'} an invocation and ${n === 1 ? 'was' : 'were'} left out`,
   'several open': (n: number) =>
-    `${formatCount(n, 'invocation')} occurred while the same process had an operation in progress: completions were matched by operation and value; give each concurrent client its own process`,
+    `${formatCount(n, 'invocation')} occurred while the same process had an operation in progress, so completions were matched by operation and value. Give each concurrent client its own process`,
   'other answer': (n: number) =>
     `${formatCount(n, 'completion')} ${n === 1 ? 'does' : 'do'} not match the invocation`,
   'went on after info': (n: number) =>
-    `a process continued after an info event ${formatCount(n, 'time')}: its unfinished operation is treated as concurrent with the later ones`,
+    `a process continued after an info event ${formatCount(n, 'time')}, so its unfinished operation is treated as concurrent with the later ones`,
 } as const;
 
 export type HistoryWarning = keyof typeof SENTENCES;

@@ -1,8 +1,8 @@
 /**
  * Histories: the operations of clients and their results, as Jepsen records them.
  *
- * `fail` means that the operation did not take effect; `info` that its outcome is unknown, and that it may take effect
- * at any time after its invocation.
+ * `fail` means that the operation did not take effect. `info` means that its outcome is unknown: it may take effect at
+ * any time after its invocation, or never.
  */
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Json } from '../../kernel/json.js';

@@ -1,6 +1,6 @@
 /**
- * Finds the first syntax error in a JSON text. `JSON.parse` reports it in words that differ between Node versions, so
- * texts that it rejects are parsed again.
+ * Finds the first syntax error in a JSON text. The messages of `JSON.parse` differ between Node versions, so this module
+ * parses a rejected text again to produce a stable message.
  */
 import { type JSONVisitor, printParseErrorCode, visit } from 'jsonc-parser';
 
@@ -49,7 +49,7 @@ export function findJsonFault(text: string): JsonFault | undefined {
     },
     onError(code, offset) {
       const inString = expected === VALUE && IN_A_STRING.includes(printParseErrorCode(code));
-      stop(offset, inString ? 'a string that is closed on its line' : expected);
+      stop(offset, inString ? 'a valid string with a closing quote on the same line' : expected);
     },
   };
   try {

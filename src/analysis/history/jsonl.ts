@@ -1,7 +1,7 @@
 /**
  * Reads and writes histories as JSON lines: one object per line, or one array.
  *
- * Never throws, whatever the text.
+ * Invalid text is reported as a list of problems and never causes an exception.
  */
 import { createLineCounter } from './edn.js';
 import {
@@ -20,7 +20,7 @@ import type { TimeUnit } from './times.js';
  * Reads a history: objects such as `{"type":"invoke","f":"read","value":null,"process":0,"time":5,"index":0}`, one per
  * line or in an array. Ignores blank lines.
  *
- * @param unit of the times, if stated
+ * @param unit the unit of the `time` fields, if the user specified it
  */
 export function readJsonlHistory(text: string, unit?: TimeUnit): HistoryText {
   const collector = createEventCollector(unit);
@@ -67,7 +67,7 @@ function readArray(text: string, open: number, collector: EventCollector): void 
     if (piece.trim() !== '' || depth === 1) readPiece(piece, lines(begin), columnOf(begin), collector);
     from = at + 1;
     if (depth === 0) {
-      complainOfRest(text, from, lines, columnOf, collector);
+      reportTrailingText(text, from, lines, columnOf, collector);
       return;
     }
   }
@@ -80,11 +80,11 @@ function readArray(text: string, open: number, collector: EventCollector): void 
     line: lines(text.length),
     expected: 'a closing ] for the array of events',
     received: 'the end of the text',
-    hint: 'was the file cut off?',
+    hint: 'the file may be truncated',
   });
 }
 
-function complainOfRest(
+function reportTrailingText(
   text: string,
   from: number,
   lines: (offset: number) => number,
@@ -127,7 +127,9 @@ function readPiece(piece: string, line: number, column: number, collector: Event
       column: before.length === 1 ? column + inLine : inLine + 1,
       expected: fault.expected,
       received: excerpt(piece, fault.offset),
-      hint: piece.includes('{:') ? 'this looks like EDN: is the format right?' : 'one JSON object per event',
+      hint: piece.includes('{:')
+        ? 'the file looks like EDN, not JSON'
+        : 'write each event as one JSON object',
     });
     return;
   }
@@ -142,7 +144,7 @@ function readPiece(piece: string, line: number, column: number, collector: Event
     column,
     expected,
     received,
-    hint: 'one JSON object per event',
+    hint: 'write each event as one JSON object',
   });
 }
 

@@ -2,10 +2,10 @@
  * Pairs invocations with completions in recorded histories, where completions may be late, duplicated or lack an
  * invocation.
  *
- * A completion belongs to the open invocation of its process with the same operation. Otherwise it is a late completion
- * of an `info` operation, a duplicate, or its invocation is missing. In the last case the operation may have begun at
- * any time since the process's previous completion, so a missing line never causes a false violation. In a history with
- * only completions, each event is both invocation and completion.
+ * A completion belongs to its process's pending invocation of the same operation. If there is none, one of three cases
+ * applies: it is the late completion of an `info` operation, it is a duplicate, or its invocation is missing. A missing
+ * invocation is placed just after the process's previous completion, so that it never causes a false violation. In a
+ * history with only completions, each event is both invocation and completion.
  */
 import { byStart } from '../../kernel/collect.js';
 import type { HistoryEvent, Json } from './history.js';
@@ -101,7 +101,7 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
       pair.completion = event;
       pair.end = endOf(event);
       if (event.type === 'info') session.unknown.push(pair);
-      // A duplicate completion has the same value, or belongs to the same request.
+      // Remember both events, because a duplicate completion may repeat the value of either.
       if (pair.invocation !== undefined) completions.push(pair.invocation);
       if (invoked !== undefined) completions.push(event);
     } else if (session.open.length > 0) {
@@ -141,7 +141,10 @@ function invoke(event: HistoryEvent, { open, last }: Session, warnings: HistoryW
   return pair;
 }
 
-/** Whether two events are duplicates. Without times, events whose values contain `null` (such as reads) are never duplicates. */
+/**
+ * Whether two events are duplicates. In a history without times, events whose values contain `null` never count as
+ * duplicates, because two reads would look the same.
+ */
 const isSameLine = (one: HistoryEvent, other: HistoryEvent): boolean =>
   one.time === other.time &&
   one.f === other.f &&

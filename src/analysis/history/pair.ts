@@ -106,7 +106,7 @@ function split(event: HistoryEvent, keyed: boolean): Keyed | undefined {
 function noKey(event: HistoryEvent): HistoryProblem {
   return {
     index: event.index,
-    expected: 'a value [key, value], or a field key',
+    expected: 'a [key, value] pair as the value, or a "key" field',
     received: JSON.stringify(event.value),
     hint: 'every operation of this model applies to one key',
   };

@@ -1,11 +1,11 @@
 /**
- * Problems in a history file, as data.
+ * Describes errors in a history file.
  *
  * A problem means that an event is missing or cannot be ordered, so no verdict would be reliable. Ambiguous events that
  * can still be interpreted produce notes instead.
  */
 export interface HistoryProblem {
-  /** Line in the text, from 1; absent if the history is not from a text. */
+  /** The line number, starting at 1. It is absent if the history was not parsed from text. */
   readonly line?: number;
   /** Column in that line, from 1. */
   readonly column?: number;

@@ -15,8 +15,8 @@ export interface Ordered {
 }
 
 /**
- * @param events in the order of their lines; `index` is `NaN` if not recorded
- * @param isTimed per event, whether its time was recorded
+ * @param events the events in file order, with `NaN` for a missing `index`
+ * @param isTimed whether each event has a recorded time
  */
 export function inRealTime(events: readonly HistoryEvent[], isTimed: readonly boolean[]): Ordered {
   const indices = new Set(events.map(({ index }) => index));
@@ -36,7 +36,7 @@ export function inRealTime(events: readonly HistoryEvent[], isTimed: readonly bo
     const notes = isFalling
       ? [
           ...unused,
-          'some events have no time, so the order of the lines is used, although some times decrease from one line to the next',
+          'the lines are not in time order, but they were not sorted, because some events have no time',
         ]
       : unused;
     return { events: events.map((event, index) => ({ ...event, index })), notes };
@@ -45,7 +45,7 @@ export function inRealTime(events: readonly HistoryEvent[], isTimed: readonly bo
 }
 
 const SORTED =
-  'the lines are not in time order and were sorted by time: the clocks of all clients must agree, or else each event needs an index';
+  'the lines are not in time order and were sorted by time. This assumes that all client clocks agree. If they do not, add an index to each event';
 
 function byIndex(events: readonly HistoryEvent[], isTimed: readonly boolean[]): Ordered {
   const isRising = events.every(({ index }, at) => at === 0 || index > events[at - 1]!.index);

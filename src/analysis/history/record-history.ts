@@ -30,7 +30,7 @@ export const historyEdn = (record: Pick<RunRecord, 'clients'>): string =>
 
 interface Placed {
   readonly event: HistoryEvent;
-  /** Position among events at the same instant. Timeouts are last, because their order does not matter. */
+  /** Position among events at the same instant. Timeouts come last. */
   readonly position: number;
 }
 

@@ -2,7 +2,7 @@
  * Converts recorded times to nanoseconds. A time may be a number or text, may count from 1970 or from the start of a
  * test, and may be in seconds, milliseconds, microseconds or nanoseconds.
  *
- * A missing unit is inferred from the magnitude: about 1.7e9 seconds have passed since 1970, longer than any test.
+ * If the unit is not stated, it is inferred. A Unix timestamp and its unit can be recognised by their magnitude.
  * Times since the start of a test are assumed to be nanoseconds, as in Jepsen, or seconds if they are fractional.
  */
 import { formatDuration } from '../format.js';
@@ -31,7 +31,7 @@ export interface Times {
   /** The times in nanoseconds, with 0 for a missing time. Times since 1970 are made relative to the first time. */
   readonly at: readonly number[];
   readonly notes: readonly string[];
-  /** Why the inferred unit is doubtful. */
+  /** A warning that the inferred unit may be wrong. */
   readonly warning?: string;
 }
 
@@ -57,16 +57,16 @@ function dateOf(text: string): RawTime | undefined {
   return { value: seconds * 1e9, digits: `${seconds}${fraction.padEnd(9, '0')}`, unit: 'ns' };
 }
 
-/** The years 2008 to 2036 in seconds: numbers in between may be times since 1970. */
+/** The range of plausible Unix timestamps in seconds, from 2008 to 2036. */
 const EPOCH = { from: 1.2e9, to: 2.1e9 };
-/** Maximum length of a test per unit. Nanoseconds have a shorter limit, so that they are not mistaken for seconds. */
+/** For each unit, the longest span of Unix timestamps, in seconds. Times that span more are taken to be relative. */
 const TEST_SECONDS: { readonly [unit in TimeUnit]: number } = { s: 1e5, ms: 3e6, us: 3e7, ns: 3e7 };
 
 const isEpoch = (seconds: number): boolean => seconds >= EPOCH.from && seconds < EPOCH.to;
 const epochUnitOf = (value: number): TimeUnit | undefined =>
   TIME_UNITS.find((unit) => isEpoch(value / PER_SECOND[unit]));
 
-/** @param stated unit of all numbers, if stated */
+/** @param stated the unit of all numeric times, if the user specified it */
 export function readTimes(raws: readonly (RawTime | undefined)[], stated: TimeUnit | undefined): Times {
   const open = raws.filter((raw) => raw !== undefined && raw.unit === undefined && stated === undefined);
   const since1970 = areSince1970(open as readonly RawTime[]);
@@ -95,7 +95,7 @@ export function readTimes(raws: readonly (RawTime | undefined)[], stated: TimeUn
       notes: [`times were interpreted as ${units.map((unit) => NAMES[unit]).join(' and ')} since 1970`],
     };
   }
-  return fractions ? { at, ...guessed('seconds, as they have fractions') } : { at, notes: [] };
+  return fractions ? { at, ...guessed('seconds, because they have fractional parts') } : { at, notes: [] };
 }
 
 const guessed = (what: string) => {
@@ -128,9 +128,9 @@ function split({ value, digits }: RawTime, unit: TimeUnit): { seconds: number; n
 }
 
 /** Minimum latency over a network, in ns. */
-const QUICKEST = 2000;
+const LATENCY_MIN = 2000;
 
-/** Warns that integer times may not be nanoseconds if half of all operations would then be faster than any network. */
+/** Warns if reading the times as nanoseconds makes the median latency implausibly short. */
 export function warnOfNanoseconds(events: readonly HistoryEvent[]): Pick<Times, 'notes' | 'warning'> {
   const invoked = new Map<number | string, number>();
   const took: number[] = [];
@@ -139,6 +139,6 @@ export function warnOfNanoseconds(events: readonly HistoryEvent[]): Pick<Times, 
     else if (type === 'ok' && invoked.has(process)) took.push(time - invoked.get(process)!);
   }
   const median = took.sort((a, b) => a - b)[took.length >> 1];
-  if (median === undefined || median >= QUICKEST || took.at(-1) === 0) return { notes: [] };
+  if (median === undefined || median >= LATENCY_MIN || took.at(-1) === 0) return { notes: [] };
   return guessed(`nanoseconds, which makes the median latency only ${formatDuration(median)}`);
 }

@@ -29,7 +29,7 @@ export interface Transaction {
   readonly start: number;
   /** Position of its completion; `Infinity` for `info`. */
   readonly end: number;
-  /** Index of the transaction's most informative event, which messages refer to. */
+  /** The event index that messages use for this transaction. This is usually its completion. */
   readonly index: number;
   readonly steps: readonly MicroOp[];
   /** Its position in the true commit order, if recorded (field `rank`). */
@@ -111,7 +111,7 @@ function whatIsWrong(
 ): Pick<HistoryProblem, 'expected' | 'received' | 'hint'> | undefined {
   const expected = `a list of [f, key, value], where f is r or ${writeFunction}`;
   if (!Array.isArray(value)) {
-    return { expected, received: show(value), hint: 'is this a history of transactions?' };
+    return { expected, received: show(value), hint: 'the history may not consist of transactions' };
   }
   for (const step of value as readonly Json[]) {
     if (!Array.isArray(step) || step.length < 2 || step.length > 3) {
@@ -124,11 +124,15 @@ function whatIsWrong(
     const [f, , reported = null] = step as readonly Json[];
     if (f !== 'r' && f !== writeFunction) {
       const other = typeof f === 'string' ? MODEL_OF.get(f) : undefined;
-      const hint = other === undefined ? '' : `is the history for --object ${other}?`;
+      const hint = other === undefined ? '' : `try --object ${other}`;
       return { expected, received: show(f ?? null), hint };
     }
     if (f === writeFunction && reported === null) {
-      return { expected: `a value for ${f}`, received: 'null', hint: 'null is the state before any write' };
+      return {
+        expected: `a value for ${f}`,
+        received: 'null',
+        hint: 'null cannot be written, because it denotes the initial state',
+      };
     }
     if (
       f === 'r' &&

@@ -13,7 +13,7 @@ type Rank = readonly number[];
 /** The versions that a group's nodes reported. Most runs never read them, so {@link orderedVersions} sorts them later. */
 export interface OrderRecord {
   readonly group: string;
-  /** For each report: key, value, length of the rank, and the numbers of the rank. */
+  /** The reports in a flat array. Each consists of a key, a value, the length of the rank, and the rank's numbers. */
   readonly reports: Json[];
 }
 

@@ -21,8 +21,7 @@ const EXPONENT_MAX = 1023;
 
 /**
  * 2^k for every k for which it is representable, at index `k - EXPONENT_MIN`.
- * Multiplying by an entry is faster than changing an exponent in memory, because reading a double back has to wait for
- * both stores.
+ * Multiplying by a table entry is faster than editing the exponent bits of a double in memory.
  */
 const powersOfTwo = new Float64Array(EXPONENT_MAX - EXPONENT_MIN + 1);
 for (let k = 0, up = 1; k <= EXPONENT_MAX; k++, up *= 2) powersOfTwo[k - EXPONENT_MIN] = up;

@@ -1,5 +1,5 @@
 /**
- * Error function: erf(x) and erfc(x), within about 2 ulp, the same bits on every engine.
+ * The error functions erf(x) and erfc(x). Results are accurate to about 2 ulp and identical on every engine.
  *
  * Method and coefficients are fdlibm's (https://www.netlib.org/fdlibm), whose notice reads:
  *
@@ -7,7 +7,7 @@
  * Permission to use, copy, modify, and distribute this software is freely granted, provided that this notice
  * is preserved.
  *
- * Rational minimax forms on four ranges of |x|: around 0, around 1, and two in 1/x² times exp(-x²).
+ * The code uses a separate rational minimax approximation for each of four ranges of |x|.
  */
 import { head } from './bits.js';
 import { exp } from './exp.js';
@@ -108,7 +108,7 @@ function farRatio(s: number): number {
   return r / q;
 }
 
-/** erfc(x) for 1.25 <= x < 28. exp(-x²) is taken in two factors, the first with an exact square. */
+/** erfc(x) for 1.25 <= x < 28. For accuracy, exp(-x²) is split into two factors. */
 function tail(x: number): number {
   const s = 1 / (x * x);
   const ratio = x < 2.857142857142857 ? middleRatio(s) : farRatio(s);

@@ -1,5 +1,5 @@
 /**
- * Exponential: exp(x) and expm1(x), within 1 ulp, the same bits on every engine.
+ * The exponential functions exp(x) and expm1(x). Results are accurate to 1 ulp and identical on every engine.
  *
  * Method and coefficients are fdlibm's (https://www.netlib.org/fdlibm), whose notice reads:
  *

@@ -1,12 +1,12 @@
 /**
  * The gamma function for positive arguments, its logarithm, and the regularised incomplete gamma functions.
  *
- * Arguments are positive: a non-positive one gives NaN.
+ * A non-positive argument gives NaN.
  *
- * The logarithm takes Stirling's series from x = 16 up (Abramowitz & Stegun 6.1.41) and steps down to it
- * below. P and Q are a power series left of the transition and a continued fraction (modified Lentz) right of
- * it (A & S 6.5.29, 6.5.31); their common factor x^a e^-x / Γ(a+1) is taken in the saddle-point form of
- * C. Loader, "Fast and accurate computation of binomial probabilities" (2000), which loses nothing for large a.
+ * For x >= 16, gamma uses Stirling's series (Abramowitz & Stegun 6.1.41). Smaller arguments are first shifted into that
+ * range. P and Q use a power series for x < a + 1, and otherwise a continued fraction (A & S 6.5.29, 6.5.31). Their
+ * common factor x^a e^-x / Γ(a+1) stays accurate for large a, by the method of C. Loader, "Fast and accurate computation
+ * of binomial probabilities" (2000).
  */
 import { invariant } from '../invariant.js';
 import { exp } from './exp.js';
@@ -56,7 +56,7 @@ export function gamma(x: number): number {
   return stirlingGamma(top) / product;
 }
 
-/** sqrt(2 pi) x^(x - 1/2) e^-x e^error, the power in two halves so that it does not overflow before e^-x. */
+/** Stirling's formula for Γ(x). The power x^(x - 1/2) is applied in two halves to avoid overflow. */
 function stirlingGamma(x: number): number {
   const half = pow(x, (x - 0.5) / 2);
   return SQRT_2PI * (half * exp(-x)) * half * exp(stirlingError(x));

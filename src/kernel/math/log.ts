@@ -1,5 +1,5 @@
 /**
- * Natural logarithm: log(x) and log1p(x), within 1 ulp, the same bits on every engine.
+ * The natural logarithms log(x) and log1p(x). Results are accurate to 1 ulp and identical on every engine.
  *
  * Method and coefficients are fdlibm's (https://www.netlib.org/fdlibm), whose notice reads:
  *
@@ -8,7 +8,7 @@
  * is preserved.
  *
  * With x = 2^k (1 + f) and s = f / (2 + f), log(1 + f) = f - f²/2 + s (f²/2 + R(s²)), where R is a minimax
- * polynomial. k ln 2 comes in two parts so that the large one is exact.
+ * polynomial. The term k ln 2 is split into two parts, so that the larger part is exact.
  */
 import { highWord, powerOfTwo } from './bits.js';
 
@@ -39,7 +39,7 @@ export function log(x: number): number {
     high = highWord(x);
   }
   if (high >= 0x7ff00000) return x;
-  // Adding 1 - sqrt(1/2) to the exponent's scale makes the fraction's range [sqrt(1/2), sqrt(2)).
+  // Choose the exponent so that the mantissa lies in [sqrt(1/2), sqrt(2)).
   const e = (high + 0x95f62) >> 20;
   k += e - 1023;
   const f = x * powerOfTwo(1023 - e) - 1;

@@ -1,5 +1,6 @@
 /**
- * Power: pow(x, y), within 1 ulp, the same bits on every engine, with the special cases of ECMAScript's `**`.
+ * The power function pow(x, y). Results are accurate to 1 ulp and identical on every engine. Special cases follow
+ * ECMAScript's `**`.
  *
  * Method and coefficients are fdlibm's (https://www.netlib.org/fdlibm), whose notice reads:
  *
@@ -17,7 +18,7 @@ const TWO_53 = 9007199254740992;
 /** Beyond this exponent, x^y overflows or underflows for every x except 1, because |log2 x| is at least 1.6e-16. */
 const HUGE_POWER = 2048 * TWO_53;
 
-// 2 / (3 ln 2) and ln 2, each as a sum of a short double and the rest.
+// 2 / (3 ln 2) and ln 2, each split into its leading bits and a remainder for extra precision.
 const TWO_THIRDS_LOG2E = 0.9617966939259756;
 const TWO_THIRDS_LOG2E_HIGH = 0.9617967009544373;
 const TWO_THIRDS_LOG2E_LOW = -7.028461650952758e-9;
@@ -56,7 +57,7 @@ export function pow(x: number, y: number): number {
 function positivePower(x: number, y: number): number {
   if (y >= HUGE_POWER || y <= -HUGE_POWER) return x > 1 === y > 0 ? Infinity : 0;
 
-  // x = 2^k m, with m within sqrt(3)/2 .. sqrt(3/2) of the anchor 1, or sqrt(3/2) .. sqrt(3) around 3/2.
+  // Write x as 2^k m, with m between sqrt(3)/2 and sqrt(3). The logarithm is expanded around `anchor`, 1 or 3/2.
   let k = 0;
   let high = highWord(x);
   if (high < 0x00100000) {

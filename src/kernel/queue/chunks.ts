@@ -1,5 +1,5 @@
 /**
- * Fixed-size blocks of queue entries, which buckets link together, allocated from one pool.
+ * A pool of chunks, which are fixed-size blocks of queue entries. Each bucket of the ladder queue is a list of chunks.
  *
  * Buckets write and read consecutive memory, which is essential for speed with a million pending events. Chunk 0 is
  * never allocated, so that 0 can mean "none".

@@ -10,12 +10,11 @@ import { LargeQueue } from './large.js';
 /** Maximum length of the list. */
 const LISTED_MAX = 512;
 
-/** Up to this length, the list is searched from its start. The large queue is converted back to a list at this size. */
+/** A list of up to this many entries is searched from its start. A ladder queue this small reverts to a list. */
 const FEW = 16;
 
 /**
- * Each insertion's search steps beyond `FEW` are added up. When the sum reaches this number, the list becomes a large
- * queue.
+ * The list is converted to a ladder queue when insertions have taken this many search steps beyond `FEW` steps each.
  */
 const EXCESS_MAX = 1024;
 
@@ -39,8 +38,8 @@ class FastQueue implements FastEventQueue {
   private first = new Listed();
   private free = new Listed();
   /**
-   * The most recently inserted entry for each power of two of the delay. With constant delays, the next entry belongs
-   * directly after it.
+   * Insertion hints: the most recent entry for each order of magnitude (base 2) of the delay. If delays are constant, a
+   * new entry belongs directly after its hint.
    */
   private readonly latest = new Array<Listed>(33).fill(this.first);
   private excess = 0;

@@ -1,9 +1,9 @@
 /**
- * The ladder: unsorted entries in time buckets, which are split into narrower ones only when they are reached.
+ * A ladder queue. It keeps entries unsorted in time buckets, and splits or sorts a bucket only when it is due.
  *
- * Rungs are nested: each finer one covers the current bucket of the next coarser one, and the last bucket of the
- * coarsest extends to the end of time. The ladder holds entries from `frontier` on; earlier ones are in the bottom (a
- * sorted run and a heap), which is refilled with one bucket whenever it is empty.
+ * A rung is an array of buckets. Each finer rung subdivides the current bucket of the rung above it. The ladder holds
+ * the entries from the time `frontier` on. Earlier entries are in the "bottom", which consists of a sorted ring buffer
+ * and a heap. Whenever the bottom is empty, it is refilled from the next bucket.
  *
  * After Tang, Goh, Thng, "Ladder queue: an O(1) priority queue structure for large-scale discrete event simulation",
  * ACM TOMACS 15(3), 2005. Differences: widths are powers of two, outliers stay together in a last bucket, buckets are
@@ -43,7 +43,7 @@ export class Ladder {
     this.append(rung, rung.bucketOf(at), at, seq, item);
   }
 
-  /** Fills an empty bottom with the earliest entries and moves the frontier behind them; false if there are none. */
+  /** Moves the earliest bucket to `run` and `heap`, and advances the frontier. Returns false if the ladder is empty. */
   refill(run: EntryRun, heap: EntryHeap): boolean {
     run.clear();
     while (this.depth > 0) {
@@ -71,8 +71,8 @@ export class Ladder {
   }
 
   /**
-   * Moves the entries of a large bottom to the ladder, and the frontier back to the earliest. Does nothing if all
-   * entries are at one instant, because buckets would not separate them.
+   * Moves all entries of `run` and `heap` back into the ladder, and moves the frontier back to the earliest entry. Does
+   * nothing if all entries are at one instant, because buckets would not separate them.
    */
   absorb(run: EntryRun, heap: EntryHeap): void {
     const spread = this.spread;

@@ -1,6 +1,6 @@
 /**
- * The event queue for many pending events: a ladder queue on typed arrays with a sorted run and a heap at its bottom, and
- * a ring buffer for the present instant. Its methods are those of `EventQueue`.
+ * The event queue for many pending events. Distant events are in a ladder queue (`ladder.ts`). Near events are in a
+ * sorted ring buffer, or in a heap if they arrive out of order. Events for the current instant have their own buffer.
  */
 import type { Instant } from '../time.js';
 import { EntryHeap } from './heap.js';

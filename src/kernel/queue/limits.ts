@@ -1,7 +1,7 @@
 /** The maximum size of event queues. */
 
 /**
- * 67 million entries per part of a queue; more would indicate a leak. Three doubles per entry can still be
- * indexed by an int32.
+ * The maximum number of entries in each part of a queue, about 67 million. More entries would indicate a leak. The limit
+ * also keeps array indices within an int32.
  */
 export const ENTRIES_MAX = 2 ** 26;

@@ -71,11 +71,11 @@ export class Rung {
   }
 
   /**
-   * Sets up an empty rung over `[spread.min, end)`. It covers four times the mean distance from the minimum, which
-   * includes at least three quarters of the entries (Markov), and leaves outliers to the last bucket instead of
-   * widening the others. With at least sixteen buckets and widths rounded up to a power of two, each is at least eight
-   * times narrower than the span of the entries, or has minimal width: so rungs nest at most 18 deep over the 53 bits
-   * of an instant.
+   * Sets up an empty rung over `[spread.min, end)`.
+   *
+   * The regular buckets cover four times the entries' mean distance from the minimum. By Markov's inequality, that
+   * includes at least three quarters of the entries. Outliers go to the last bucket. Each bucket is at most an eighth as
+   * wide as the span of the entries, so rungs nest at most 18 deep for 53-bit instants.
    */
   layOut(spread: Spread, end: number): void {
     let buckets = BUCKETS_MIN;

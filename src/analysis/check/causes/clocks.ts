@@ -1,4 +1,4 @@
-/** Many vector clocks of the same size, stored in a few large blocks, because one array each would be slow. */
+/** Many vector clocks of the same size, stored in a few large blocks, because allocating an array per clock is slow. */
 
 export interface Clocks {
   /** Total number of counters in all clocks. */

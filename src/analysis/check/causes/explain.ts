@@ -11,7 +11,7 @@ export interface Causes {
   readonly history: SessionHistory;
   readonly object: string;
   readonly lanes: Lanes;
-  /** Links from each write to the operations that saw it, plus the links that the consistency model implies. */
+  /** Links from each write to the operations that saw it, plus the ordering that the consistency model implies. */
   readonly links: readonly Link[];
 }
 
@@ -36,7 +36,7 @@ function explainUnheardOf(
   const write = failedWriteSeen(read, { operations, key, failedWrite });
   if (write === NONE) return `${vocabulary.answered(read)} returned a value that was never written.`;
   const undone = operations[write]!.end > operations[read]!.end;
-  const what = undone ? 'a dirty read' : 'the write was reported as failed, but it took effect';
+  const what = undone ? 'this is a dirty read' : 'the write was reported as failed, but it took effect';
   return `${vocabulary.answered(read)} returned ${vocabulary.value(write)}, but ${vocabulary.answered(write).replace(/,$/, '')}: ${what}.`;
 }
 

@@ -1,6 +1,6 @@
-/** Contradictions in the causal order; `explain.ts` explains them. Numbers are operations or versions. */
+/** The kinds of causal consistency violation. Each number is the index of an operation or of a version. */
 export type Finding =
-  /** A cycle of operations, each before the next. */
+  /** The causal order has a cycle: each of these operations precedes the next. */
   | { readonly kind: 'circle'; readonly nodes: readonly number[] }
   /** A read returned a value that was never written. */
   | { readonly kind: 'unheard of'; readonly read: number }
@@ -10,7 +10,7 @@ export type Finding =
   | { readonly kind: 'lacking'; readonly read: number; readonly version: number }
   /** A read lists two elements in the opposite order to their causal order. */
   | { readonly kind: 'order'; readonly read: number; readonly first: number; readonly then: number }
-  /** Two reads, neither of which is a prefix of the other. */
+  /** Two reads returned lists of which neither is a prefix of the other. */
   | { readonly kind: 'apart'; readonly read: number; readonly other: number }
   /** A read has an element twice. */
   | { readonly kind: 'twice'; readonly read: number; readonly version: number };

@@ -1,5 +1,5 @@
 /**
- * Arranges operations in lanes: sequences of operations of one session that certainly took effect.
+ * Arranges operations in lanes. A lane is a sequence of operations that belong to one session and certainly took effect.
  *
  * An operation with an unknown outcome counts only if another operation saw its result. It may have taken effect at any
  * time after its invocation, so it is not ordered before the rest of its session. It therefore ends its lane, and the
@@ -23,8 +23,8 @@ export interface Lanes {
   readonly place: Int32Array;
   readonly lanes: readonly (readonly number[])[];
   /**
-   * The first lane that belongs to no session. Vector clocks have no counter for such lanes, but propagate through
-   * them.
+   * The index of the first auxiliary lane. Auxiliary lanes belong to no session, so vector clocks have no counter for
+   * them, but causality still passes through them.
    */
   readonly silentFrom: number;
   /** Links that mark where a lane branches off from the middle of another lane. */

@@ -12,7 +12,7 @@ import { happenedIn, type Lanes, type Link, lanesOf, withSilentLanes } from './l
 import { type Past, pastOf } from './past.js';
 import { countWithin, type Written, writtenIn } from './written.js';
 
-/** Maximum total length of the reads that are not a prefix of their key's longest read. */
+/** The checker stops if the reads that diverge from their key's longest read have more elements than this in total. */
 const ODD_MAX = 2_000_000;
 
 export interface ListResponses {
@@ -46,7 +46,7 @@ export function listResponsesOf(history: SessionHistory): ListResponses {
   return { history, lists, lanes, written: writtenIn(history, lanes), length, rank };
 }
 
-/** Checks the reads for which `of` is true. */
+/** Finds a causal consistency violation among the reads that the predicate `of` selects. */
 export function findInLists(
   responses: ListResponses,
   of: (operation: number) => boolean,
@@ -167,7 +167,7 @@ function disorder(
   past: Past,
   { lane, place }: Lanes,
 ): Finding | undefined {
-  /** For each lane, its earliest element among the elements that come later in the read. */
+  /** For each lane, the element that was appended first, among the elements scanned so far. */
   const earliest = new Map<number, number>();
   for (let i = elements.length - 1; i >= 0; i--) {
     const first = elements[i]!;

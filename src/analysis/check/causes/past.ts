@@ -1,8 +1,8 @@
 /**
  * Computes the causal past of each operation from lanes and links, and finds cycles.
  *
- * Each operation has a vector clock (F. Mattern, 1988; C. Fidge, 1988). Consecutive operations of a lane share a clock
- * if they receive no new information. Time and memory are O(operations with new information × lanes).
+ * Each operation has a vector clock (F. Mattern, 1988; C. Fidge, 1988). An operation that has no new dependency on
+ * another lane shares the clock of its predecessor. Time and memory are O(distinct clocks × lanes).
  */
 import { sortByNode } from '../components.js';
 import { NONE } from '../sessions/history.js';
@@ -13,13 +13,13 @@ export interface Past {
   readonly kind: 'past';
   /** Whether `a` is in the past of `b`; both must have taken effect. */
   before(a: number, b: number): boolean;
-  /** A faster test that is true only if `a` is certainly not in the past of `b`. */
+  /** A fast pre-check for `before`. If it returns true, `a` is not in the causal past of `b`. */
   cannotBeBefore(a: number, b: number): boolean;
   /** How many leading operations of a lane are in the past of `b`. */
   reach(b: number, lane: number): number;
 }
 
-/** A cycle of operations, each before the next. */
+/** A cycle in the causal order: each operation precedes the next. */
 export interface Circle {
   readonly kind: 'circle';
   readonly nodes: readonly number[];
@@ -29,7 +29,7 @@ export interface TooLarge {
   readonly kind: 'too large';
 }
 
-/** Maximum total number of counters, about 500 MB. */
+/** The maximum number of counters in all vector clocks together. They take about 500 MB. */
 export const CLOCKS_MAX = 128_000_000;
 
 /** Computes the causal past of each operation. Ignores links from or to operations that did not take effect. */
@@ -110,8 +110,8 @@ function walkForwards({ nodes, lane, place, lanes }: Lanes, _: Incoming, visit: 
 type Visit = (node: number, previous: number) => boolean;
 
 /**
- * Visits operations in topological order: each lane advances until it waits for another one. Lanes that never advance
- * wait in a cycle. `visit` returns whether to continue.
+ * Visits operations in topological order. Each lane advances until it must wait for an operation of another lane. If no
+ * lane can advance, the lanes wait for each other, and the function returns that cycle.
  */
 function walkLanes(
   { nodes, lane, lanes }: Lanes,

@@ -42,7 +42,7 @@ export function registersOf(history: SessionHistory): Registers {
   return { history, lanes, seen, links, written: writtenIn(history, lanes) };
 }
 
-/** Checks the reads for which `of` is true. A causal cycle is reported regardless of `of`. */
+/** Finds a violation among the reads that the predicate `of` selects. A causal cycle is always reported. */
 export function findInRegisters(
   registers: Registers,
   of: (operation: number) => boolean,

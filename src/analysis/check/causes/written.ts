@@ -1,4 +1,4 @@
-/** The writes to each key, by lane. */
+/** Indexes the writes of a history by key and by lane (see `lanes.ts`). */
 import { countHolding } from '../../../kernel/collect.js';
 import { NONE, type SessionHistory } from '../sessions/history.js';
 import type { Lanes } from './lanes.js';

@@ -1,5 +1,5 @@
 /**
- * Represents the initial state of a store as operations before all others.
+ * Represents the initial state of a store as synthetic writes that precede the history.
  *
  * If the initial state is unknown, it is inferred from values that were read before any write of them began. This
  * yields one value for each register, and the leading elements of each list.
@@ -65,7 +65,7 @@ function firstValue(operations: readonly Operation[]): readonly Json[] {
   return first === undefined ? [] : [first.value];
 }
 
-/** The longest prefix of a read whose elements were never appended. */
+/** Infers the initial list: the longest run of leading elements that were read but never appended. */
 function beginning(operations: readonly Operation[]): readonly Json[] {
   const appended = new Set(operations.filter(({ f }) => f === 'append').map(({ input }) => jsonKey(input)));
   let longest: readonly Json[] = [];

@@ -11,16 +11,16 @@ import type { Specification } from '../objects/specification.js';
 import { isList, showJson } from '../objects/value.js';
 
 export function misfits(spec: Specification, operations: readonly Operation[]): HistoryProblem[] {
-  const strangers = operations.filter(({ f }) => !spec.functions.includes(f));
-  const [stranger] = strangers;
-  if (stranger !== undefined) {
-    const names = [...new Set(strangers.map(({ f }) => f))].join(', ');
-    const count = strangers.length === 1 ? '' : ` (${formatCount(strangers.length)} times)`;
+  const unsupported = operations.filter(({ f }) => !spec.functions.includes(f));
+  const [firstUnsupported] = unsupported;
+  if (firstUnsupported !== undefined) {
+    const names = [...new Set(unsupported.map(({ f }) => f))].join(', ');
+    const count = unsupported.length === 1 ? '' : ` (${formatCount(unsupported.length)} times)`;
     const [fitting, ...others] = fittingModels(operations);
     const or = others.length === 0 ? '' : ` (or ${others.join(', ')})`;
     return [
       {
-        index: stranger.start,
+        index: firstUnsupported.start,
         expected: `operations of ${spec.name}: ${spec.functions.join(', ')}`,
         received: `${names}${count}`,
         hint:
@@ -36,14 +36,14 @@ export function misfits(spec: Specification, operations: readonly Operation[]): 
 /** Operations whose values are invalid for a model or a checker. */
 export const malformed = (
   operations: readonly Operation[],
-  wantedOf: (operation: Operation) => string | undefined,
-  evaluate: 'model' | 'checker',
+  expectedFormOf: (operation: Operation) => string | undefined,
+  subject: 'model' | 'checker',
 ): HistoryProblem[] =>
   operations.flatMap((operation): HistoryProblem[] => {
-    const wanted = wantedOf(operation);
+    const wanted = expectedFormOf(operation);
     if (wanted === undefined) return [];
     const { f, start, input, output } = operation;
-    const hint = `is the history keyed, or for another ${evaluate}?`;
+    const hint = `use --keyed if the values are [key, value] pairs, or choose another ${subject}`;
     return [{ index: start, expected: `${f} to have ${wanted}`, received: showJson([input, output]), hint }];
   });
 

@@ -4,8 +4,8 @@ import { isRead } from '../sessions/history.js';
 
 /**
  * The meaning of a read that returned `null`. With `value`, the read saw `null`. With `unknown`, its result is not
- * known, as in Jepsen's models. `auto` means `value`, unless `null` cannot be a state because the given initial state
- * differs from it and it is never written.
+ * known, as in Jepsen's models. `auto` chooses `unknown` if the initial state is not `null` and no operation writes
+ * `null`. Otherwise it chooses `value`.
  */
 export type NullReads = 'value' | 'unknown' | 'auto';
 

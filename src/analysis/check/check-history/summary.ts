@@ -1,12 +1,12 @@
-/** Summarises how a history was interpreted: counts, and notes. */
+/** Builds the notes that explain to the user how a history was interpreted. */
 
 import { formatCount } from '../../format.js';
 import type { Operation } from '../../history/history.js';
 import type { HistorySummary } from '../../results/check-result.js';
 
 /** Notes on the initial state, if it was not given. */
-export function notesOnFirst(isOpenBefore: boolean, before: readonly Operation[]): string[] {
-  if (!isOpenBefore) return [];
+export function notesOnFirst(isInitialUnknown: boolean, before: readonly Operation[]): string[] {
+  if (!isInitialUnknown) return [];
   const values = before
     .slice(0, 3)
     .map(({ key, input }) => JSON.stringify(key === undefined ? input : [key, input]));
@@ -36,7 +36,7 @@ export function notesOn(counts: Omit<HistorySummary, 'notes'>): string[] {
     );
   if (unknownReads > 0)
     notes.push(
-      `${were(unknownReads, 'read')} skipped for returning null, which is not the initial value and was never written`,
+      `${were(unknownReads, 'read')} skipped because the result was null, which is neither the initial value nor a written value`,
     );
   if (skippedEvents > 0)
     notes.push(`${were(skippedEvents, 'event')} skipped for coming from non-client processes`);

@@ -11,7 +11,7 @@ const READS: ReadonlySet<string> = new Set(['read', 'r', 'get', 'dequeue', 'pop'
 
 const nameOf = ({ key }: Operation, value: Json) => `${jsonKey(key ?? null)} ${jsonKey(value)}`;
 
-/** A sentence about the first such read; `undefined` if there is none. */
+/** Explains the first read whose value matches a write except in type. Returns `undefined` if there is none. */
 export function whyUnwritten(operations: readonly Operation[]): string | undefined {
   const written = new Set<string>();
   for (const operation of operations) {

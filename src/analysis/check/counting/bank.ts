@@ -28,10 +28,10 @@ export const bank: CountingChecker = {
     const expected = expectedOf(reads, options);
     const errors = reads.flatMap((read) => errorOf(read, expected, options.negativeBalances ?? false) ?? []);
     const groups = [...groupedBy(errors, ({ type }) => type).values()];
-    const unsure = errors.length === 0 && expected.guessed;
+    const isTotalUnknown = errors.length === 0 && expected.guessed;
     return {
-      verdict: errors.length > 0 ? 'fail' : unsure || reads.length === 0 ? 'inconclusive' : 'pass',
-      ...(unsure && { reason: unsureOf(expected, reads) }),
+      verdict: errors.length > 0 ? 'fail' : isTotalUnknown || reads.length === 0 ? 'inconclusive' : 'pass',
+      ...(isTotalUnknown && { reason: explainUnknownTotal(expected, reads) }),
       ...(reads.length === 0 && { reason: 'no read succeeded' }),
       checked: reads.length,
       map: {
@@ -45,8 +45,8 @@ export const bank: CountingChecker = {
   },
 };
 
-const unsureOf = ({ total }: Expected, { length }: readonly Operation[]): string =>
-  `${length === 1 ? 'the only read shows' : `each of ${length} reads shows`} a total of ${total}; if that is the initial total, pass --total-amount ${total}`;
+const explainUnknownTotal = ({ total }: Expected, { length }: readonly Operation[]): string =>
+  `${length === 1 ? 'the only read shows' : `each of ${length} reads shows`} a total of ${total}, but the initial total is unknown. If that total is correct, pass --total-amount ${total}`;
 
 /** The first problem of a read. */
 function errorOf(op: Operation, { accounts, total }: Expected, negative: boolean): BankError | undefined {

@@ -3,8 +3,8 @@
  * acknowledged before that write began. Each value is written once, and a read returns all values. Strictly
  * serializable histories have no violations.
  *
- * The writes acknowledged before a write began are a prefix of the list of acknowledgements, so for each read only its
- * latest write matters. Linear time, except for the list of missing values, which is limited.
+ * For each read, it is enough to check the write that began last among the writes that the read saw. The check takes
+ * linear time. Listing the missing values could take longer, so that list has a size limit.
  */
 import { byStart } from '../../../kernel/collect.js';
 import type { Json, Operation } from '../../history/history.js';
@@ -73,7 +73,10 @@ export const causalReverse: CountingChecker = {
   },
 };
 
-/** For each numbered value, finds its last write, the number of values acknowledged before that write, and its rank. */
+/**
+ * Indexes the writes by value. For each value, `before` counts the values that were acknowledged before its write
+ * began, and `rank` is its own position among the acknowledgements.
+ */
 function orderOf(operations: readonly Operation[]) {
   const values = createNumbering();
   const writes: Operation[] = [];
@@ -108,7 +111,7 @@ function explainWrong({ read, latest, missing }: Wrong, operations: readonly Ope
     .filter(({ f, outcome, input }) => f === 'write' && outcome === 'ok' && jsonKey(input) === key)
     .reduce((a, b) => (b.end < a.end ? b : a));
   const [later, lacking] = [showJson(latest.input), showJson(first)];
-  const more = missing.length > 1 ? `, nor ${missing.length - 1} more` : '';
+  const more = missing.length > 1 ? ` (and ${missing.length - 1} more missing)` : '';
   const explanation = `process ${read.process} read ${later} (event ${read.end}) but not ${lacking}${more}, although ${lacking} had been acknowledged (event ${earlier.end}) before the write of ${later} began (event ${latest.start})`;
   return { explanation, window: [earlier, latest, read].sort(byStart) };
 }

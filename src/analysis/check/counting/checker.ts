@@ -1,7 +1,7 @@
 /**
  * The interface of counting checkers.
  *
- * Results have two forms: Jepsen's map, and explanations with operations.
+ * Each result contains both a map in Jepsen's format and explanations for the user.
  */
 import type { Json, Operation } from '../../history/history.js';
 import type { Verdict } from '../../verdict.js';
@@ -75,13 +75,13 @@ export const explainSome = <T>(
 /** Groups items with the same problem, and explains the first of each group with a count of the rest. */
 export function reportOnce<T>(
   list: readonly T[],
-  complaint: (item: T) => string | number,
+  problemOf: (item: T) => string | number,
   explain: (item: T) => Explanation,
 ): readonly Explanation[] {
   const counts = new Map<string | number, { readonly first: T; count: number }>();
   for (const item of list) {
-    const known = counts.get(complaint(item));
-    if (known === undefined) counts.set(complaint(item), { first: item, count: 1 });
+    const known = counts.get(problemOf(item));
+    if (known === undefined) counts.set(problemOf(item), { first: item, count: 1 });
     else known.count++;
   }
   return explainSome([...counts.values()], ({ first, count }) => {

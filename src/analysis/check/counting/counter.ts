@@ -1,8 +1,9 @@
 /**
  * `counter`: each read must be at least the sum of the additions acknowledged before it began, and at most the sum of
- * the additions that began before it ended. This matches Jepsen, whose counters only grow. Subtractions count in
- * reverse: they reduce the lower bound if they began before the read ended, and the upper bound if they were
- * acknowledged before it began. Linear time.
+ * the additions that began before it ended. This matches Jepsen, whose counters only grow.
+ *
+ * A subtraction reduces the lower bound if it began before the read ended. It reduces the upper bound if it was
+ * acknowledged before the read began. The check takes linear time.
  */
 import { byStart } from '../../../kernel/collect.js';
 import type { Operation } from '../../history/history.js';

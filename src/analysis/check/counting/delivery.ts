@@ -19,7 +19,7 @@ import { malformedDrain, takenBy } from './queue.js';
 export const delivery = (name: DeliveryName | 'lag'): CountingChecker => ({
   malformed: malformedDrain,
   knowsKeys: true,
-  hint: 'a run with an expectation about delivery writes such histories to the folder messages, next to history.jsonl',
+  hint: 'a run with a delivery expectation writes a suitable history to the messages folder, next to history.jsonl',
   check(operations, options): CountingResult {
     const { lagMax = Infinity } = options;
     const end = operations.reduce((last, each) => Math.max(last, each.completedAt ?? each.invokedAt), 0);
@@ -34,7 +34,7 @@ export const delivery = (name: DeliveryName | 'lag'): CountingChecker => ({
       map: { error: reason },
       failures: [],
     });
-    if (name === 'lag' && lagMax === Infinity) return unknown('lag needs a bound');
+    if (name === 'lag' && lagMax === Infinity) return unknown('the lag check requires a time limit');
     if (name === 'lag' && end === 0) return unknown('the history has no timestamps');
     if (name === 'duplicates-flagged' && operations.every((each) => flagOf(each, options) === undefined))
       return unknown('no dequeue has the field redelivered');
@@ -104,7 +104,10 @@ function valuesOf(operation: Operation): readonly Json[] {
   return isListing(operation) && isList(output) ? output : takenBy(operation);
 }
 
-/** The last position at which the queue's contents are known: it was drained or listed, or a last dequeue found nothing. */
+/**
+ * Finds the last position in the history at which the queue's contents are known. They are known after a `drain`, a
+ * `remaining`, or a final `dequeue` that found the queue empty.
+ */
 function emptiedAt(operations: readonly Operation[]): number {
   if (operations.some(({ f, outcome }) => f === 'drain' && outcome === 'info')) return -1;
   const last = operations.findLast(({ f }) => f === 'dequeue');

@@ -76,8 +76,8 @@ function fieldsIn({ events }: HistoryText): NonNullable<CountingOptions['fieldOf
 function misfits(name: CountingCheckerName, operations: readonly Operation[]): HistoryProblem[] {
   const checker = countingCheckerOf(name);
   const known = operations.filter(({ f }) => COUNTING_FUNCTIONS[name].includes(f));
-  const [stranger] = operations;
-  if (known.length === 0 && stranger !== undefined) return [noneKnown(name, stranger)];
+  const [first] = operations;
+  if (known.length === 0 && first !== undefined) return [noneKnown(name, first)];
   return malformed(known, (each) => checker.malformed?.(each), 'checker');
 }
 
@@ -87,6 +87,6 @@ function noneKnown(name: CountingCheckerName, { f, start }: Operation): HistoryP
     index: start,
     expected,
     received: f,
-    hint: countingCheckerOf(name).hint ?? 'is the history for another checker?',
+    hint: countingCheckerOf(name).hint ?? 'choose a checker that supports the operations of this history',
   };
 }

@@ -1,11 +1,11 @@
 /**
- * `long-fork`: reads of the same keys, each written once, must form a single growing sequence. If one read has x and
- * not y, and another y and not x, two writes were seen in opposite orders, which snapshot isolation forbids and
- * parallel snapshot isolation allows. As in Jepsen.
+ * `long-fork`, as in Jepsen: all reads must see the writes in the same order. Each key is written once. If one read sees
+ * x but not y, and another sees y but not x, the two writes were seen in opposite orders. Snapshot isolation forbids
+ * this anomaly, and parallel snapshot isolation allows it.
  *
- * Reads form a single sequence if each read contains the next smaller read, so sorting is enough to decide. Only
- * listing the conflicting pairs needs a search, which is bounded. The result is `inconclusive` if a key is written
- * twice or seen with two values, or if reads have different numbers of keys.
+ * The checker sorts the reads by the number of writes that they saw, and tests that each read includes the previous one.
+ * The result is `inconclusive` if a key is written twice or seen with two values, or if reads have different numbers of
+ * keys.
  */
 import type { Json, Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
@@ -45,10 +45,10 @@ export const longFork: CountingChecker = {
       return unknown(`key ${showJson(again)} is written more than once`, ['multiple-writes', again]);
     const groups = groupsOf(reads, options.groupSize);
     if (groups.kind === 'illegal') {
-      const { msg, operations: accused } = groups;
-      const event = ['event', 'events'][Math.min(1, accused.length - 1)];
-      const reason = `${msg} (${event} ${accused.map(({ end }) => end).join(' and ')})`;
-      return unknown(reason, { type: 'illegal-history', msg, ops: accused.map(eventOf) });
+      const { msg, operations: offending } = groups;
+      const event = ['event', 'events'][Math.min(1, offending.length - 1)];
+      const reason = `${msg} (${event} ${offending.map(({ end }) => end).join(' and ')})`;
+      return unknown(reason, { type: 'illegal-history', msg, ops: offending.map(eventOf) });
     }
     const forks = groups.groups.flatMap(forksOf);
     if (forks.length === 0) return { verdict: 'pass', checked, map: counts, failures: [] };
@@ -76,7 +76,7 @@ function writtenTwice(operations: readonly Operation[]): Json | undefined {
   return undefined;
 }
 
-/** The key that only the first read saw, and the one that only the second saw. */
+/** Returns a key that only the first read saw, and a key that only the second read saw. */
 function keysOf([a, b]: readonly [Read, Read]): readonly Json[] {
   const only = (here: Read, there: Read) =>
     here.keys.find((_, i) => here.seen[i] === '1' && there.seen[i] === '0')!;

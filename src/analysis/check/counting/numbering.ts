@@ -12,7 +12,7 @@ export interface Numbering {
 
 export function createNumbering(): Numbering {
   const known = new Map<string | number, number>();
-  /** Holds the numbers of integers that lie close together, as in most tests. An array is much faster than a map. */
+  /** A fast path for small non-negative integers, which most histories use. An array is much faster than a map. */
   const small: (number | undefined)[] = [];
   const values: Json[] = [];
   const isSmall = (value: Json): value is number =>

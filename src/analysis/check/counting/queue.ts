@@ -49,7 +49,7 @@ export function malformedDrain({ f, outcome, output }: Operation): string | unde
   return isWrong ? 'a list of the removed values' : undefined;
 }
 
-/** Explains an element that was dequeued more often than enqueued, with all its operations until then. */
+/** Explains an element that was dequeued more often than enqueued. The evidence is every earlier operation on it. */
 function fromNowhere(value: Json, by: Operation, operations: readonly Operation[]): Explanation {
   const key = jsonKey(value);
   const isIt = (other: Json) => jsonKey(other) === key;

@@ -2,9 +2,9 @@
  * `set-full`: uses the reads to classify the outcome of every attempted addition, as Jepsen does.
  *
  * An element is *known* when its `add` was acknowledged or a read first contained it, whichever is earlier. It is
- * - *stable* if the last read with it began after the last one without it;
- * - *lost* if the last read without it began after it was known, and after the last one with it;
- * - *never read* otherwise: a read that overlaps the `add` may have come before it.
+ * - *stable* if the last read that contains it began after the last read that lacks it;
+ * - *lost* if the last read that lacks it began after it was known, and after the last read that contains it;
+ * - *never read* otherwise. A read that overlaps the `add` proves nothing, because it may have taken effect first.
  *
  * A stable element is *stale* if it is missing from a read that began after it was known; `linearizable` forbids that.
  * Latencies are whole milliseconds, as in Jepsen. Sets with removals cannot be checked. A read with a duplicate element
@@ -52,7 +52,7 @@ export const setFull: CountingChecker = {
     return {
       verdict: isWrong ? 'fail' : stable.length === 0 ? 'inconclusive' : 'pass',
       ...(stable.length === 0 && {
-        reason: 'no element was stable, that is, present in all reads from some point on',
+        reason: 'no added element appeared in the final reads',
       }),
       checked: stable.length + lost.length,
       map: {
@@ -89,7 +89,7 @@ function outcomeOf(element: Element): Outcome {
   const lacks = lastWithout?.start ?? -1;
   const isLate = known !== undefined && lacks > known.end;
   const outcome = has > lacks ? 'stable' : isLate && lacks > has ? 'lost' : 'never-read';
-  // The outcome holds from just after the start of the last read with the opposite result, or from 0 if there is none.
+  // The element became stable (or lost) just after the last read that lacked (or contained) it began.
   const since = outcome === 'stable' ? lastWithout : outcome === 'lost' ? lastWith : undefined;
   const at = since === undefined ? 0 : since.invokedAt + 1;
   const latencyMs = Math.floor(Math.max(0, at - (known?.completedAt ?? 0)) / 1e6);

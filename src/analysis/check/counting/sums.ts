@@ -1,6 +1,6 @@
 /**
- * Subset sums: all values that a number can have if each of several amounts is added or not, as ranges of whole
- * numbers. Adjacent ranges are merged, so that many small amounts give a single range.
+ * Computes all subset sums of a list of amounts, as ranges of integers. Adjacent ranges are merged, so many small
+ * amounts give a single range.
  */
 import { countHolding } from '../../../kernel/collect.js';
 

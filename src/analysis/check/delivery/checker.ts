@@ -6,7 +6,7 @@ import { showJson } from '../objects/value.js';
 export interface Setting {
   /** Formats a moment, for example as `at 1.2 s` or `at event 17`. */
   when(moment: Moment): string;
-  /** The fault between two moments that most likely hit these nodes. */
+  /** Describes the fault that most likely affected these nodes between the two moments. */
   fault(from: Moment, to: Moment | undefined, nodes: readonly string[]): string | undefined;
   /** The earliest position at which an acknowledged delivery may have taken effect. */
   earliest(delivery: Transfer): number;

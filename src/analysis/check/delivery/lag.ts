@@ -1,6 +1,6 @@
 /**
- * Lag: the time from publishing a message to its acknowledgement. A message that is still waiting counts with its age.
- * A message that the broker has given up on counts as slower than any bound.
+ * Checks lag, the time from publishing a message to its acknowledgement. The lag of a message that is still waiting is
+ * its age. A message that the broker has given up on exceeds every limit.
  */
 import type { Duration, Instant } from '../../../kernel/time.js';
 import { formatDuration, formatInstant } from '../../format.js';

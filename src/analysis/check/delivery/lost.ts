@@ -26,7 +26,7 @@ export const atLeastOnce: DeliveryChecker = {
       ...(unexpected.length > 0 && { offence: 'lost or never published' }),
       violations: [
         ...lost.map((each) => loss(each, setting)),
-        ...unexpected.map((each) => stranger(each, setting)),
+        ...unexpected.map((each) => unpublishedDelivery(each, setting)),
       ],
     };
   },
@@ -41,7 +41,8 @@ function loss(message: MessageHistory, setting: Setting): Violation {
   const isReturned = !unpublished && !onward && last?.answered !== undefined;
   const nodes =
     last === undefined ? [unpublished ? producer : broker] : isReturned ? [last.from] : [last.to, last.from];
-  // A broker may lose a message long after a consumer has returned it; a producer loses it when it gives up.
+  // A broker may lose a message at any time after a consumer returned it, so that time range has no end. A producer
+  // loses a message when its last attempt fails.
   const suspects: Violation['suspects'] = dropped
     ? undefined
     : [moment, unpublished && last?.answered, nodes];
@@ -61,7 +62,7 @@ function loss(message: MessageHistory, setting: Setting): Violation {
   return { messages: [message], moment, suspects, explain };
 }
 
-function stranger(message: MessageHistory, { when }: Setting): Violation {
+function unpublishedDelivery(message: MessageHistory, { when }: Setting): Violation {
   const { to, sent } = message.deliveries[0]!;
   return {
     messages: [message],

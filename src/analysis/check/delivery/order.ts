@@ -1,6 +1,6 @@
 /**
- * `in-order`: if a message was confirmed before another one of its key was published, it is acknowledged first.
- * Concurrent publishes have no order. Only the first acknowledgement counts; repeats and losses have their own checkers.
+ * `in-order`: if message A was confirmed before message B with the same key was published, A must be acknowledged first.
+ * Concurrent publishes have no order. Only the first acknowledgement counts. Other checkers find duplicates and losses.
  */
 import { groupedBy } from '../../../kernel/collect.js';
 import { firstOk, type MessageHistory, type Transfer } from '../../history/deliveries.js';
@@ -33,8 +33,8 @@ export const inOrder: DeliveryChecker = {
     let checked = 0;
     for (const own of groupedBy(all, ({ message }) => jsonKey(message.key ?? null)).values()) {
       const later = own.toSorted((a, b) => a.published - b.published);
-      // Scan backwards in time. `fastest` is the first acknowledged message among those published after the current
-      // confirmation.
+      // Scan the confirmations backwards in time. Of the messages published after the current confirmation, `fastest`
+      // was acknowledged first.
       let fastest: Done | undefined;
       for (const one of own.toSorted((a, b) => b.confirmed - a.confirmed)) {
         while (later.length > 0 && later.at(-1)!.published > one.confirmed) {

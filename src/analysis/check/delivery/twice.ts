@@ -11,7 +11,7 @@ interface Repeat {
   readonly second: Transfer;
   /** Text that continues the sentence about the second delivery. */
   readonly detail?: string;
-  /** The change that a retry repeated within one delivery. */
+  /** The side effect that was applied twice because the consumer retried a call during a single delivery. */
   readonly retried?: string;
 }
 

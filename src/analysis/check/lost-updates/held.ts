@@ -1,4 +1,4 @@
-/** Searches the replicas' final contents for single values. */
+/** Tests whether a value occurs anywhere in the replicas' final contents. */
 import type { Json } from '../../history/history.js';
 import type { ContentsRecord } from '../../run-record.js';
 import { jsonKey } from '../objects/value.js';
@@ -10,8 +10,8 @@ import { jsonKey } from '../objects/value.js';
 export function heldAtEnd(contents: ContentsRecord | undefined): ((value: Json) => boolean) | undefined {
   if (contents === undefined) return undefined;
   const { members } = contents;
-  const isBlind = members.some(({ last, out }) => last === undefined && out !== 'no replica');
-  if (isBlind || members.every(({ last }) => last === undefined)) return undefined;
+  const isIncomplete = members.some(({ last, out }) => last === undefined && out !== 'no replica');
+  if (isIncomplete || members.every(({ last }) => last === undefined)) return undefined;
   const held = new Set<string | number>();
   for (const { last } of members) if (last !== undefined) collect(last, held);
   return (value) => held.has(jsonKey(value));

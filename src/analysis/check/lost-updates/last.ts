@@ -1,4 +1,4 @@
-/** Finds the last write of each key, and the reads after all writes, by real time. */
+/** Finds the last write of each key in real time, and the reads that follow it. */
 import type { Operation } from '../../history/history.js';
 import { isRead, NONE, type SessionHistory } from '../sessions/history.js';
 

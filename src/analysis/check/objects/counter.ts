@@ -1,4 +1,4 @@
-/** A counter: `add` takes an amount, `inc` and `dec` an optional one, `read` returns the sum. */
+/** A counter. `add` adds an amount, `inc` and `dec` change it by 1 or a given amount, and `read` returns the sum. */
 import { type Call, ILLEGAL, type Specification } from './specification.js';
 import { showJson } from './value.js';
 

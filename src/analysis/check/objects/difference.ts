@@ -17,12 +17,12 @@ export function differenceOf(
 ): Difference {
   const [held, shown] = [new Set(state.map(jsonKey)), new Set(response.map(jsonKey))];
   const lacking = state.filter((value) => !shown.has(jsonKey(value)));
-  const strange = response.filter((value) => !held.has(jsonKey(value)));
+  const unexpected = response.filter((value) => !held.has(jsonKey(value)));
   const parts = [
     ...(lacking.length > 0 ? [`lacks ${showList(lacking)}`] : []),
-    ...(strange.length > 0 ? [`also contains ${showList(strange)}`] : []),
+    ...(unexpected.length > 0 ? [`also contains ${showList(unexpected)}`] : []),
   ];
-  const size = lacking.length + strange.length;
+  const size = lacking.length + unexpected.length;
   if (size > 0 || !ordered) return { size, text: parts.join(' and ') };
   const at = response.findIndex((value, i) => state[i] === undefined || jsonKey(value) !== jsonKey(state[i]));
   if (at === -1) return { size: 1, text: 'is shorter' };

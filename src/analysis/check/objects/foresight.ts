@@ -48,7 +48,7 @@ function seenUntil(
  * Prunes the search for objects that only grow, where every later read must contain the current contents.
  *
  * @param reads successful reads, sorted by invocation
- * @param has whether the state of one read can follow another state
+ * @param has whether `state` can grow into `seen`, the result of a read
  */
 export function foreseeGrowth(
   reads: readonly Operation[],

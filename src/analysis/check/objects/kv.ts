@@ -60,7 +60,7 @@ function foresee(operations: readonly Operation[]): Foresight<Json> {
   const replacedUntil = new Map<number, number>();
   let characters = 0;
 
-  /** The last position at which a `put` may write the beginning of the value that this `get` returned. */
+  /** The last position in the history at which a `put` can write a prefix of this `get`'s result. */
   function replacedUntilFor(index: number): number {
     let until = replacedUntil.get(index);
     if (until === undefined) {
@@ -77,7 +77,7 @@ function foresee(operations: readonly Operation[]): Foresight<Json> {
   }
 
   /** Whether the result of any read before the next overwrite starts with `text`. */
-  function isBeginning(text: string, position: number): boolean {
+  function isPrefixOfRead(text: string, position: number): boolean {
     const next = firstAfter(gets, position);
     const until = gets[next]?.end ?? -1;
     for (let index = firstEndingAfter(latestEnds, position); index < gets.length; index++) {
@@ -89,7 +89,7 @@ function foresee(operations: readonly Operation[]): Foresight<Json> {
   }
 
   return {
-    fade: (state, position) => (state === LOST || isBeginning(textOf(state), position) ? state : LOST),
+    fade: (state, position) => (state === LOST || isPrefixOfRead(textOf(state), position) ? state : LOST),
     viable(state, position) {
       if (position >= lastStart || characters > CHARACTERS_MAX) return true;
       const index = firstAfter(gets, position);
@@ -97,7 +97,7 @@ function foresee(operations: readonly Operation[]): Foresight<Json> {
       return (state !== LOST && text.startsWith(textOf(state))) || replacedUntilFor(index) >= position;
     },
     matters(call) {
-      // Everything that was written and then read is part of the value read.
+      // A read can have observed this write only if its result contains the written text.
       const part = textOf(call.input);
       for (let index = gets.length - 1; index >= 0; index--) {
         characters += seen[index]!.length;

@@ -1,8 +1,8 @@
 /**
- * Registers by key, read and written in transactions, as in Knossos' multi-register.
+ * A set of registers that are read and written in transactions, as in Knossos' multi-register.
  *
- * A value is a list of `[f, key, value]`, where `f` is one of `read`, `r`, `write`, `w`; or, for the operations `read`
- * and `write`, a map from keys to values. A read within a transaction sees its earlier writes.
+ * A transaction is a list of `[f, key, value]`, where `f` is `read`, `r`, `write` or `w`. The operations `read` and
+ * `write` also accept a map from keys to values. A read sees the earlier writes of its own transaction.
  */
 import type { Json } from '../../history/history.js';
 import { type Call, ILLEGAL, type Specification } from './specification.js';
@@ -61,7 +61,7 @@ export function multiRegister(nullReads: 'value' | 'unknown' = 'value'): Specifi
       return { size: wrong.length, text: `shows ${shown.slice(0, KEYS_SHOWN).join(', ')}` };
     },
     malformed: (call) =>
-      accessesOf(call) === undefined ? 'a list of [f, key, value] with f read or write' : undefined,
+      accessesOf(call) === undefined ? 'a list of [f, key, value] in which f is read or write' : undefined,
     isRead: (call) => accesses(call).every((access) => !access.write),
   };
 }

@@ -59,7 +59,8 @@ function explain([one, other]: readonly [Hold, Hold]): Contradiction {
   const first = releases.sort(byStart)[0];
   const { key, process } = other.acquire;
   const what = `Process ${one.acquire.process} and process ${process} both held the lock${key === undefined ? '' : ` ${showJson(key)}`}, `;
-  const until = first === undefined ? [' on; neither released it'] : [' to ', { invocationOf: first }];
+  const until =
+    first === undefined ? [' onwards, and neither released it'] : [' to ', { invocationOf: first }];
   return {
     window: [one.acquire, other.acquire, ...releases].sort(byStart),
     because: [what, 'from ', { completionOf: other.acquire }, ...until, '.'],

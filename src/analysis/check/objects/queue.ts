@@ -1,6 +1,6 @@
 /**
- * Queues: `enqueue` takes an element; `dequeue` returns the oldest one (`queue`) or any (`unordered-queue`), or `null`
- * if the queue is empty.
+ * Specifications of queues. `dequeue` returns the oldest element of a `queue`, and any element of an `unordered-queue`.
+ * It returns `null` if the queue is empty.
  */
 import type { Operation } from '../../history/history.js';
 import { decideQueue } from './queue/decide.js';

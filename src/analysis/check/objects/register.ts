@@ -1,8 +1,8 @@
 /**
  * Registers: read and write, and compare-and-set.
  *
- * `read` returns the value; `write` sets it; `cas` takes `[expected, new]`. As in Knossos' models, except that a read
- * with the result `null` is a read of the value `null` (see check-history.ts for recorded histories).
+ * `read` returns the value, `write` sets it, and `cas` takes `[expected, new]`. Unlike in Knossos, a read that returns
+ * `null` saw the value `null`. For recorded histories, see `check-history/null-reads.ts`.
  */
 import type { Json, Operation } from '../../history/history.js';
 import { type Call, type Foresight, ILLEGAL, type Specification } from './specification.js';

@@ -1,6 +1,6 @@
 /**
  * A set. `add` and `remove` take an element, and `read` returns all elements. `contains` returns whether an element is
- * present: its value is `[element, answer]`, or only the answer if the invocation names the element.
+ * present: its result is `[element, boolean]`, or only the boolean if the invocation names the element.
  */
 import { countHolding } from '../../../kernel/collect.js';
 import type { Json, Operation } from '../../history/history.js';
@@ -64,7 +64,7 @@ function step(
     if (call.outcome !== 'ok') return state;
     const response = isList(call.output) ? call.output[1] : call.output;
     const element = isList(call.input) && isList(call.output) ? (call.input[0] as Json) : call.input;
-    return isThere(state, codes.code(element)) === (response === true) ? state : ILLEGAL;
+    return hasElement(state, codes.code(element)) === (response === true) ? state : ILLEGAL;
   }
   if (state === LOST) return LOST;
   const element = codes.code(call.input);
@@ -74,7 +74,7 @@ function step(
   return there ? state.slice(0, at) + state.slice(at + 2) : state;
 }
 
-const isThere = (state: string, element: string) => state.startsWith(element, placeOf(state, element));
+const hasElement = (state: string, element: string) => state.startsWith(element, placeOf(state, element));
 
 /** Position of an element, or where it would be inserted. */
 const placeOf = (state: string, element: string): number =>
@@ -86,7 +86,7 @@ function describeCall(call: Call): string {
   return `${call.f} ${showJson(call.input)}${response}`;
 }
 
-/** Without removals, every later read contains all current elements. */
+/** Prunes the search if the history has no removals, because every later read must then contain all current elements. */
 function foresee(
   operations: readonly Operation[],
   codes: ValueCodes,

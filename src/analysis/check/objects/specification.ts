@@ -33,7 +33,7 @@ export interface Specification<S = State> {
   key(state: S): string | number;
   describeState(state: S): string;
   describeCall(call: Call): string;
-  /** Describes how an illegal result differs from the expected result, for results that are too long to show. */
+  /** Describes how an illegal result differs from the expected result. Used for results that are too long to show. */
   difference?(state: S, call: Call): Difference | undefined;
   /** Explains in terms of the object why a completion is impossible. Returning `undefined` selects the generic text. */
   explain?(operations: readonly Operation[], stuckAt: Operation): Contradiction | undefined;
@@ -48,8 +48,8 @@ export interface Specification<S = State> {
   /** Whether the call is legal in every state. This includes every call for which `isBlind` is true. */
   isTotal?(call: Call): boolean;
   /**
-   * For objects whose state is a single value: the key of the only state in which a call is legal (the value of a read,
-   * the expected value of a `cas`). Requires {@link leaves}.
+   * Returns the key of the only state in which the call is legal, such as the result of a read or the expected value of
+   * a `cas`. Only objects whose state is a single value implement this method. It requires {@link leaves}.
    */
   needs?(call: Call): string | number | undefined;
   /** The key of the state after a legal call; `undefined` if it depends on the state before. */
@@ -74,8 +74,8 @@ export type Decision<S = State> =
        */
       explain(history: readonly Operation[], stuckAt: Operation): Contradiction;
       /**
-       * A completion at which the history is certainly illegal, set if prefixes cannot be checked. A short search may
-       * find an earlier illegal completion.
+       * A completion by which the history is certainly illegal. It is set if `decide` cannot check prefixes of the
+       * history. A short search may then find an earlier illegal completion.
        */
       readonly latest?: Operation;
     };
@@ -108,7 +108,7 @@ export type ExplanationPart =
   | { readonly invocationOf: Operation }
   | { readonly completionOf: Operation };
 
-/** Information from later operations. Every part is optional. */
+/** Optional hooks that prune the search by looking ahead at later operations. */
 export interface Foresight<S = State> {
   /** Whether operations that start after `position` may still be possible from `state`. */
   viable?(state: S, position: number): boolean;
@@ -118,13 +118,13 @@ export interface Foresight<S = State> {
    */
   fade?(state: S, position: number): S;
   /**
-   * Returns the indices of the open calls that must take effect to make an open read legal, or `undefined` if no calls
-   * can. Only for objects whose changes commute, and only if no other set of calls would make the read legal.
+   * Returns the indices of the in-progress calls that must take effect to make `read` legal, or `undefined` if that is
+   * impossible. Implement this only if the object's changes commute and the set of calls is unique.
    */
   reach?(state: S, read: Call, open: readonly Operation[]): readonly number[] | undefined;
   /**
-   * The last position at which an operation can observe whether this `info` operation took effect; -1 if none ever can.
-   * After that, it can be omitted.
+   * Returns the last position at which any operation can observe the effect of this incomplete operation, or -1 if there
+   * is none. After that position, the search ignores the incomplete operation.
    */
   matters?(operation: Operation): number;
 }

@@ -1,4 +1,4 @@
-/** Equality, keys and text of JSON values. */
+/** Compares, hashes and formats JSON values. */
 
 import { listed } from '../../../kernel/text.js';
 import type { Json } from '../../history/history.js';
@@ -69,8 +69,8 @@ export function bothEnds(items: readonly Json[], separator: string): string {
 export const showList = (items: readonly Json[]): string => listed(items.map(showJson), LISTED_MAX);
 
 /**
- * Assigns a code of two characters to every distinct value, so that a list is a string, which is fast to compare, cut
- * and use as a key.
+ * Encodes each distinct value as two characters. A list of values then becomes a string, which is fast to compare, to
+ * slice and to use as a map key.
  */
 export interface ValueCodes {
   code(value: Json): string;

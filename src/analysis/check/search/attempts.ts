@@ -1,6 +1,6 @@
 /**
- * Short depth-first attempts to find a valid order without visiting all configurations. A correct history usually has
- * many valid orders. Attempts use little time and memory, and if one fails, the full search continues.
+ * Short depth-first attempts to find a valid order without an exhaustive search. They often succeed, because a correct
+ * history usually has many valid orders. If an attempt fails, the exhaustive search continues.
  */
 import type { Configuration } from './configuration.js';
 import { createDive, type Dive } from './dive.js';
@@ -10,7 +10,7 @@ import type { Space } from './space.js';
 export interface Attempts {
   /**
    * Continues the current attempt or, if worthwhile, starts a new attempt at event `at` from the configurations in
-   * `front`. The tables of the search space are restored unless the result is `running` or `found`.
+   * `front`. A failed attempt leaves the search space as it found it.
    */
   run(at: number, front: readonly Configuration[]): 'none' | 'running' | 'found' | 'failed';
   /** The event that the present attempt has reached. */
@@ -18,7 +18,7 @@ export interface Attempts {
   entries(): number;
 }
 
-const STEPS_AT_ONCE = 1000;
+const STEPS_PER_SLICE = 1000;
 /** An attempt fails if it averages more steps per event than this. */
 const STEPS_PER_EVENT = 16;
 /** Maximum number of events over which an attempt backtracks. */
@@ -26,30 +26,30 @@ const EVENTS_BACK = 1024;
 /** A new attempt starts only while attempts have used less than this share of all steps. */
 const SHARE_MAX = 0.2;
 
-/** Creates the attempts of one search. An attempt starts only if more than `from` configurations are possible. */
+/** Creates the attempts of one search. An attempt starts only if the search has more than `from` candidates. */
 export function createAttempts(space: Space, schedule: Schedule, from: number): Attempts {
   let dive: Dive | undefined;
   /** Steps used by the current attempt, and by all attempts. */
   let own = 0;
   let total = 0;
   // Attempts run only if states are single values, which are few and small enough for the full search to keep.
-  const isWorthIt = (front: readonly Configuration[]) =>
+  const shouldAttempt = (front: readonly Configuration[]) =>
     space.values !== undefined && front.length > from && total <= SHARE_MAX * space.states.steps();
   return {
     run(at, front) {
       if (dive === undefined) {
-        if (!isWorthIt(front)) return 'none';
+        if (!shouldAttempt(front)) return 'none';
         dive = createDive(space, schedule, at, front, false);
         own = 0;
       }
       const before = space.states.steps();
-      const outcome = dive.run(STEPS_AT_ONCE);
+      const outcome = dive.run(STEPS_PER_SLICE);
       const steps = space.states.steps() - before;
       own += steps;
       total += steps;
       if (outcome === 'found') return 'found';
       const reached = dive.deepest().at;
-      if (outcome === 'exhausted' || own > STEPS_AT_ONCE + STEPS_PER_EVENT * (reached - dive.since)) {
+      if (outcome === 'exhausted' || own > STEPS_PER_SLICE + STEPS_PER_EVENT * (reached - dive.since)) {
         dive.leave();
         dive = undefined;
         return 'failed';

@@ -1,15 +1,16 @@
 /**
- * Configurations of the search: possible situations at one point of the history, and which of them are redundant.
+ * Defines configurations, the nodes of the linearizability search (G. Lowe, "Testing for linearizability", 2017).
  *
- * A configuration consists of a state and, for every open operation, whether it has taken effect (`done`), may be
- * omitted (`optional`: incomplete, or hidden by a later overwrite), or must still take effect.
+ * A configuration is one way to linearize the history up to some event. It holds the object's state and a status for
+ * each operation in progress. The operation has taken effect (`done`), may be omitted (`optional`), or must still take
+ * effect. An operation is optional if it never completes, or if an overwrite may have hidden its effect.
  */
 
-/** Operations that have taken effect, newest first; kept only if an explanation may be needed. */
+/** A linked list of the operations that have taken effect, newest first. It is recorded only for explanations. */
 export interface Path {
   /**
-   * Index of the operation in the partition. At the start of a path it is `-1 - n`, which denotes the n-th initial
-   * state.
+   * The index of the operation in the partition. The root of a path has the value `-1 - n` instead, where `n` is the
+   * index of its initial state.
    */
   readonly operation: number;
   /** Whether the operation took effect unobserved, just before the last overwrite. */
@@ -22,7 +23,7 @@ export interface Configuration {
   /** Two 32-bit words for every 32 slots of open operations: first the `done` flags, then the `optional` flags. */
   readonly bits: Int32Array;
   readonly path: Path | undefined;
-  /** The operation that produced this configuration in the current event without enabling another operation, or -1. */
+  /** The operation applied last, if it made no pending read legal. Otherwise -1. Used to prune equivalent orders. */
   readonly idleBy: number;
   /** The state before the operation `idleBy`. */
   readonly idleFrom: number;
@@ -77,7 +78,7 @@ function covers(a: Int32Array, b: Int32Array, reads: Int32Array): boolean {
   return true;
 }
 
-/** A set of configurations in which no configuration is redundant. */
+/** The search frontier. It drops a configuration if another one allows all the same continuations. */
 export interface Front {
   /** Adds a configuration unless it is redundant; removes those that it makes redundant. */
   add(configuration: Configuration): boolean;

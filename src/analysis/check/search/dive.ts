@@ -1,5 +1,5 @@
 /**
- * Depth-first search, for parts of a history with too many possible configurations.
+ * Depth-first search, for parts of a history that have too many candidate orders for breadth-first search.
  *
  * The search tries the most likely order first, and remembers failed configurations when it backtracks. Finding a valid
  * order may be quick, but proving that none exists requires visiting all configurations.
@@ -20,13 +20,13 @@ export interface DeadEnds {
 export interface Dive {
   run(steps: number): 'running' | 'found' | 'exhausted';
   entries(): number;
-  /** The furthest events that could not be explained, or the end of the history once an order has been found. */
+  /** The furthest event that the search has reached, and its configurations at that event. */
   deepest(): DeadEnds;
   /** Discards the search state before an event. This drops alternatives, so `exhausted` is no longer a proof. */
   forget(before: number): void;
-  /** Restores the tables of the search space to their state at the start of the dive. */
+  /** Restores the tables of the search space to their state at the start of the depth-first search. */
   leave(): void;
-  /** The event at which the dive began, and the states at that event. */
+  /** The event at which the depth-first search began, and the states at that event. */
   readonly since: number;
   readonly begins: readonly State[];
 }

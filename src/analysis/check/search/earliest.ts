@@ -1,5 +1,5 @@
 /**
- * Finds the earliest illegal completion, ignoring later events.
+ * Finds the first completion at which a history stops being linearizable.
  *
  * The search looks ahead at later events, so it may fail long before the contradiction shows. This module cuts the
  * history at the point of failure and then bisects, to find the shortest prefix that no order explains.
@@ -41,7 +41,7 @@ export function earliestStuck(
     return outcome !== 'running';
   };
   narrow();
-  // The orders that explain everything up to an earlier completion, and the operations open then.
+  // If bisection found a valid prefix, report its orders and the operations in progress at the next completion.
   if (explained === undefined) return first;
   const operation = ends[high]!;
   return { ...first, operation, ...explained.prefixes(), open: openAt(operations, operation.end) };
@@ -49,7 +49,7 @@ export function earliestStuck(
   /** Bisects between `low` and `high`, as long as there are steps left. */
   function narrow(): void {
     for (let index = 0, distance = 1; index < high; index += distance, distance *= 4) {
-      // If there are no suspects, the illegal completion is probably nearby.
+      // Probe at growing distances, because the illegal completion is probably near the point where the search failed.
       if (!isSettledAt(index)) return;
       if (first.suspects.length > 0) break;
     }
@@ -66,7 +66,7 @@ export function earliestStuck(
   }
 }
 
-/** The history as known at a position, without later completions. */
+/** Truncates the history at a position. Operations that complete later become incomplete. */
 export function cutAt(operations: readonly Operation[], position: number): Operation[] {
   const known: Operation[] = [];
   for (const operation of operations) {

@@ -1,4 +1,4 @@
-/** The operations that are open at an event, as sets with one bit per slot. */
+/** Tracks the open operations (invoked but not yet completed) in bit sets. `schedule.ts` assigns each one a bit. */
 import type { Operation } from '../../history/history.js';
 import type { Specification } from '../objects/specification.js';
 import { INVOKE, type Schedule } from './schedule.js';
@@ -16,7 +16,7 @@ export interface Open {
   count: number;
 }
 
-/** Properties of each operation from the specification. */
+/** The specification's classification of each operation, cached by index. */
 export interface Kinds {
   readonly isRead: readonly boolean[];
   readonly isBlind: readonly boolean[];
@@ -63,7 +63,7 @@ export function moveOver({ open, kinds, schedule, values }: Tables, event: numbe
   if (left !== -1) open.leaving[left]! += opens ? 1 : -1;
 }
 
-/** The operations of a set that have not taken effect, by the bits of a configuration. */
+/** Lists the operations in `set` that `bits` does not mark as done. */
 export function pendingIn({ bySlot }: Open, set: Int32Array, bits: Int32Array): number[] {
   const found: number[] = [];
   for (let word = 0; word < set.length; word++)

@@ -1,6 +1,6 @@
 /**
- * Prunes the search. An always-legal operation that is open during an overwrite may be omitted, because it can take
- * effect unobserved just before the overwrite.
+ * Prunes the search around overwrites. If an operation is legal in every state and overlaps an overwrite, it can take
+ * effect just before the overwrite, where no read observes it. The search may therefore omit it.
  */
 import { isSet, setDone } from './configuration.js';
 import { type Open, pendingIn } from './open.js';
@@ -12,8 +12,8 @@ export function hideBehindOverwrite({ totals }: Open, bits: Int32Array): void {
 }
 
 /**
- * Just before an overwrite, another open overwrite can take effect unobserved, together with all open reads of its
- * value. Done only if no other operation could use that value, so that no solution is lost.
+ * Places other in-progress overwrites, each with the pending reads of its value, just before the current overwrite. This
+ * is done only if no other operation could use that value, so that no valid order is missed.
  */
 export function hideBlocks(
   { open, schedule, values, kinds }: Space,

@@ -23,7 +23,7 @@ export interface Stuck {
   readonly since: number;
   /** The longest valid orders of the earlier operations, one for each resulting state. */
   readonly prefixes: readonly Prefix[];
-  /** Later operations that may be impossible and made the search fail, sorted by completion. */
+  /** Later operations that may have made the search fail through look-ahead, sorted by completion. */
   readonly suspects: readonly Operation[];
   /** The operations that were open at the illegal completion, including `operation` itself. */
   readonly open: readonly Operation[];
@@ -32,7 +32,7 @@ export interface Stuck {
 /** Maximum number of orders. */
 const PREFIXES_MAX = 8;
 
-/** The longest order for each state of the given configurations. */
+/** Returns the longest valid order for each object state that the search reached. */
 export function prefixesOf(
   spec: Specification,
   operations: readonly Operation[],

@@ -26,8 +26,8 @@ export interface Schedule {
 }
 
 /**
- * Creates the events of operations, which must be sorted by invocation. `retireAt` returns the position from which on
- * an incomplete operation cannot be observed any more (`Infinity`: never).
+ * Creates the events of operations, which must be sorted by invocation. `retireAt` returns the last position at which an
+ * incomplete operation can be observed, or `Infinity` if there is no such limit.
  */
 export function scheduleOf(
   operations: readonly Operation[],

@@ -1,9 +1,10 @@
 /**
  * Searches for an order of one partition's operations that explains all results.
  *
- * Processes the history event by event with all possible configurations (W. Wing and C. Gong 1993; G. Lowe 2017), so
- * that memory depends on the concurrency and not on the length. If there are too many, switches to depth-first search
- * (dive.ts). Runs in slices, so that partitions can share a budget.
+ * The search processes the history event by event and tracks every way to linearize it so far (J. Wing and C. Gong
+ * 1993; G. Lowe 2017). Its memory use therefore depends on the concurrency, not on the length of the history. If there
+ * are too many candidates, it switches to depth-first search (`dive.ts`). It runs in slices, so that partitions can
+ * share a budget.
  */
 import type { Operation } from '../../history/history.js';
 import type { Foresight, Specification, State } from '../objects/specification.js';
@@ -20,17 +21,17 @@ export const SEARCH_DEFAULTS: SearchOptions = { frontMax: 1024, attemptFrom: 32 
 export type Progress = 'running' | 'found' | 'exhausted';
 
 export interface Search {
-  /** Continues for about `steps` steps of the specification. */
+  /** Continues the search for about `steps` calls to the specification's `step`. */
   run(steps: number): Progress;
   /** Number of steps so far. */
   steps(): number;
-  /** Number of configurations and states in memory. */
+  /** The memory in use, as a number of stored search states. */
   entries(): number;
   /** Number of events explained so far and in total, and the position in the history. */
   explained(): { readonly events: number; readonly of: number; readonly position: number };
   /** The longest orders found, and the position at which they begin. */
   prefixes(): { readonly since: number; readonly prefixes: readonly Prefix[] };
-  /** Why no order explains the history. Only after `run` returned `exhausted`. */
+  /** Describes where the search failed. Call this only after `run` has returned `exhausted`. */
   stuck(): Stuck;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The search space of one partition: its tables, and how events change configurations. `successors.ts` computes the
- * steps within an event.
+ * The lookup tables for the search of one partition, and the updates that an invocation or a completion makes to a
+ * configuration (see `configuration.ts`).
  */
 import type { Operation } from '../../history/history.js';
 import type { Foresight, Specification } from '../objects/specification.js';
@@ -66,7 +66,7 @@ export function released(space: Space, from: Configuration, event: number): Conf
   return { state, bits, path, idleBy: -1, idleFrom: -1 };
 }
 
-/** Operations after `position` that need the state of these configurations, sorted by completion. */
+/** Finds later operations that require one of the object states in `configurations`, sorted by completion. */
 export function suspectsIn(
   { operations, states, values }: Space,
   configurations: readonly Configuration[],

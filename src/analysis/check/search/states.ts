@@ -1,4 +1,4 @@
-/** Numbers the states found by a search, so that configurations are small and fast to compare. */
+/** Numbers the states found by a search, because numbers are small and fast to compare. */
 import type { Operation } from '../../history/history.js';
 import { type Foresight, ILLEGAL, type Specification, type State } from '../objects/specification.js';
 import type { Values } from './values.js';
@@ -12,7 +12,7 @@ export interface States {
   after(id: number, operation: Operation): number;
   /** The equivalent state for operations after a position; see `Foresight.fade`. */
   faded(id: number, position: number): number;
-  /** Number of steps of the specification so far. */
+  /** The number of calls to the specification's `step` so far. */
   steps(): number;
   /** The memory used, measured in multiples of the size of one configuration. */
   weight(): number;

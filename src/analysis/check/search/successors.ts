@@ -3,11 +3,11 @@
  *
  * Four rules limit the number of successors without losing solutions:
  *
- * - An operation takes effect only if one that is about to complete needs it (just-in-time linearization: G. Lowe,
+ * - An operation takes effect only when a completing operation needs it (just-in-time linearization: G. Lowe,
  *   Testing for linearizability, 2017).
  * - A read takes effect as soon as it is legal, because it changes nothing.
  * - Operations that can take effect unobserved before an overwrite are not tried (`overwrites.ts`).
- * - Of two orders of commuting operations, and of two equal open operations, only one is tried.
+ * - If two operations commute or are identical, only one of their two orders is tried.
  */
 import { type Configuration, isDone, isOptional, type Path, setDone } from './configuration.js';
 import { pendingIn } from './open.js';
@@ -49,13 +49,13 @@ export function successorsOf(
   return found;
 }
 
-/** The state after an operation; -1 if it is illegal, or need not be tried. */
+/** Returns the state after an operation, or -1 if the operation is illegal or a pruning rule skips it. */
 function stateBy(space: Space, from: Configuration, index: number, moment: Moment): number {
   const { kinds, foresight, states } = space;
   const { candidates, position } = moment;
   if (kinds.isBlind[index] && from.idleBy !== -1 && kinds.isTotal[from.idleBy]) return -1;
-  if (candidates.length > 1 && isBeaten(space, from, index, candidates)) return -1;
-  if (mustStay(space, from, index, moment)) return -1;
+  if (candidates.length > 1 && hasPreferredTwin(space, from, index, candidates)) return -1;
+  if (destroysNeededValue(space, from, index, moment)) return -1;
   const state = stepAt(space, from.state, index, position);
   if (state === -1 || (from.idleBy !== -1 && isOutOfOrder(space, from, index, state, moment))) return -1;
   return foresight.viable?.(states.at(state), position) === false ? -1 : state;
@@ -110,7 +110,7 @@ function stepAt({ states, operations }: Space, state: number, index: number, pos
 }
 
 /** Whether to skip this operation in favour of an equal open operation that is mandatory or completes earlier. */
-function isBeaten(
+function hasPreferredTwin(
   { operations, schedule, alike }: Space,
   configuration: Configuration,
   index: number,
@@ -126,8 +126,8 @@ function isBeaten(
   return false;
 }
 
-/** Whether the state must be kept, because it is still needed and no other operation restores it. */
-function mustStay(
+/** Whether the operation would overwrite a value that a later operation needs and that no other write restores. */
+function destroysNeededValue(
   { values, states }: Space,
   from: Configuration,
   index: number,
@@ -149,13 +149,13 @@ function isOutOfOrder(
   state: number,
   { target, position }: Moment,
 ): boolean {
-  // For two equal operations, `isBeaten` determines the order.
+  // For two equal operations, `hasPreferredTwin` determines the order.
   if ((index !== target && index > from.idleBy) || space.alike(index, from.idleBy)) return false;
   const swapped = stepAt(space, from.idleFrom, index, position);
   return swapped !== -1 && stepAt(space, swapped, from.idleBy, position) === state;
 }
 
-/** If the specification knows the operations that each open read needs, applies them all at once. */
+/** For each pending read, applies in one step all the writes that `Foresight.reach` says the read needs. */
 function reachReads(space: Space, from: Configuration, moment: Moment): Configuration[] {
   const { operations, schedule, open, states, foresight, kinds } = space;
   const { candidates, position } = moment;

@@ -12,7 +12,7 @@ export interface Values {
   readonly need: Int32Array;
   /** Per operation: the resulting value, or -1. */
   readonly leave: Int32Array;
-  /** The number of a value by its state's key, or -1 if no operation needs it or results in it. */
+  /** Returns the number of the value with this state key, or -1 if no operation needs or produces the value. */
   idOf(key: string | number): number;
   /** Whether a completed operation that starts after `position` needs a value. */
   isNeededAfter(value: number, position: number): boolean;
@@ -22,7 +22,7 @@ export interface Values {
   isLeftAfter(value: number, position: number): boolean;
 }
 
-/** Needed and resulting values of all operations, by number; -1 for none. */
+/** For each operation, the number of the value that it needs and of the value that it produces, or -1. */
 export interface Numbered {
   readonly need: Int32Array;
   readonly leave: Int32Array;

@@ -1,4 +1,4 @@
-/** Processes the events of a partition with all configurations at once. */
+/** The breadth-first linearizability search. It advances all candidate orders together, one event at a time. */
 import type { Operation } from '../../history/history.js';
 import { type Foresight, ILLEGAL, type Specification, type State } from '../objects/specification.js';
 import { type Configuration, createFront, isDone, isOptional } from './configuration.js';
@@ -8,13 +8,13 @@ import { createSpace, invoked, released } from './space.js';
 import { successorsOf } from './successors.js';
 
 export interface SearchOptions {
-  /** Maximum number of configurations per event before switching to depth-first search. */
+  /** The maximum size of the search frontier. Above it, the search switches to depth-first. */
   readonly frontMax: number;
-  /** The number of configurations above which a short depth-first attempt is worthwhile. */
+  /** The frontier size above which the search first tries a short depth-first attempt. */
   readonly attemptFrom: number;
 }
 
-/** All configurations just before an event, to resume a search there. */
+/** A snapshot of the search frontier just before an event. A search can resume from it. */
 export interface Checkpoint {
   readonly at: number;
   readonly configurations: readonly { readonly state: State; readonly bits: Int32Array }[];
@@ -37,7 +37,7 @@ export function createWalk(
   let alone = 0;
   let deadEnds: Configuration[] = [];
 
-  /** Fast path for sequential parts: one configuration, and only one open operation. */
+  /** A fast path for stretches of the history in which no operations overlap. */
   function runAlone(): boolean {
     const only = front[0];
     if (record || only === undefined || front.length > 1 || space.open.count > 0) return false;
@@ -79,7 +79,7 @@ export function createWalk(
     return after.list();
   }
 
-  /** All configurations in which the operation that completes now has taken effect, or is optional. */
+  /** Computes the frontier after a completion. The completing operation must have taken effect or be optional. */
   function complete(): Configuration[] | 'crowded' {
     const target = schedule.operation[at]!;
     const slot = schedule.slot[target]!;

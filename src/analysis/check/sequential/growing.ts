@@ -1,6 +1,6 @@
 /**
- * Speeds up the search for lists with equal elements: rejects appends that deviate from the longest read of their
- * key, because elements are never removed.
+ * Speeds up the search for lists with duplicate elements. Elements are never removed, so the search can reject any
+ * append that deviates from the longest read of its key.
  */
 import type { Json, Operation } from '../../history/history.js';
 import { ILLEGAL, type Specification, type State } from '../objects/specification.js';
@@ -26,28 +26,35 @@ export function growingStep(
   }
   const { step } = spec;
   if ([...longest.values()].reduce((sum, { length }) => sum + length, 0) > ELEMENTS_MAX) return step;
-  /** For each key, the states that lead to the longest read, by length. */
-  const ways = new Map(
-    [...longest].map(([name, list]) => [name, { way: wayTo(list, spec, initial), length: list.length }]),
+  /** For each key, maps every prefix of the longest read to its length. */
+  const prefixesByKey = new Map(
+    [...longest].map(([name, list]) => [
+      name,
+      { prefixes: prefixesOf(list, spec, initial), length: list.length },
+    ]),
   );
   return (state, call) => {
     const next = step(state, call);
-    const known = ways.get(call.key === undefined ? undefined : jsonKey(call.key));
+    const known = prefixesByKey.get(call.key === undefined ? undefined : jsonKey(call.key));
     if (next === ILLEGAL || call.f !== 'append' || known === undefined) return next;
-    const before = known.way.get(spec.key(state));
+    const before = known.prefixes.get(spec.key(state));
     if (before === undefined || before === known.length) return next;
-    return known.way.has(spec.key(next)) ? next : ILLEGAL;
+    return known.prefixes.has(spec.key(next)) ? next : ILLEGAL;
   };
 }
 
-function wayTo(list: readonly Json[], spec: Specification, initial: State): Map<string | number, number> {
-  const way = new Map([[spec.key(initial), 0]]);
+function prefixesOf(
+  list: readonly Json[],
+  spec: Specification,
+  initial: State,
+): Map<string | number, number> {
+  const prefixes = new Map([[spec.key(initial), 0]]);
   let state = initial;
   for (const [i, input] of list.entries()) {
     const next = spec.step(state, { f: 'append', input, output: null, outcome: 'ok' });
     if (next === ILLEGAL) break;
     state = next;
-    way.set(spec.key(state), i + 1);
+    prefixes.set(spec.key(state), i + 1);
   }
-  return way;
+  return prefixes;
 }

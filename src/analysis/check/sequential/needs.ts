@@ -16,7 +16,7 @@ export interface Needs {
   isRefused(node: number): boolean;
   /** Whether the operation would overwrite a value that another operation needs and no write restores. */
   isWasteful(node: number): boolean;
-  /** Whether neither the operation's value nor the current value is needed by any operation. */
+  /** Whether the write is unobservable: no operation needs either the old value or the new value. */
   isUnseen(node: number): boolean;
 }
 
@@ -40,14 +40,14 @@ export function createNeeds({ operations, spec, initial, key, keys, lanes }: Sea
   /** For each value, the number of remaining operations that need it, could use it, or result in it. */
   const must = new Int32Array(ids.size);
   const could = new Int32Array(ids.size);
-  const bring = new Int32Array(ids.size);
+  const producers = new Int32Array(ids.size);
   const count = (node: number, by: 1 | -1) => {
     const [wanted, left] = [need[node]!, leave[node]!];
     if (wanted !== NONE) {
       could[wanted]! += by;
       if (operations[node]!.outcome === 'ok') must[wanted]! += by;
     }
-    if (left !== NONE) bring[left]! += by;
+    if (left !== NONE) producers[left]! += by;
   };
   for (const node of lanes.lanes.flat()) count(node, 1);
   return {
@@ -64,7 +64,7 @@ export function createNeeds({ operations, spec, initial, key, keys, lanes }: Sea
     isWasteful(node) {
       const now = current[key[node]!]!;
       const own = need[node] === now && operations[node]!.outcome === 'ok' ? 1 : 0;
-      return leave[node] !== now && must[now]! > own && bring[now] === 0;
+      return leave[node] !== now && must[now]! > own && producers[now] === 0;
     },
     isUnseen(node) {
       const [now, left] = [current[key[node]!]!, leave[node]!];

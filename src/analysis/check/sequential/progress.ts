@@ -1,4 +1,4 @@
-/** The position of each lane in a partial order, which can advance and go back. */
+/** Tracks how many operations of each session the search has ordered so far, with support for backtracking. */
 import type { Lanes, Link } from '../causes/lanes.js';
 import { sortByNode } from '../components.js';
 import { NONE } from '../sessions/history.js';

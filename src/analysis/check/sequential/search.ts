@@ -20,7 +20,7 @@ export interface Ordering {
   /** Key of each operation by number, and the number of keys. */
   readonly key: Int32Array;
   readonly keys: number;
-  /** Required and optional operations. Operations with an unknown outcome are optional. */
+  /** The operations to order, grouped by session. Operations with an unknown outcome are optional. */
   readonly lanes: Lanes;
   readonly links: readonly Link[];
 }
@@ -39,9 +39,9 @@ export type Found =
   | { readonly kind: 'none'; readonly deadEnd: DeadEnd }
   | { readonly kind: 'ran out'; readonly deadEnd: DeadEnd };
 
-/** Maximum number of characters for remembering failures. */
+/** The size limit of the cache of failed search states, in characters. */
 const REMEMBERED_MAX = 100_000_000;
-/** Number of lanes or keys that can be examined in the time of one step of a specification. */
+/** For the budget, examining this many lanes or keys costs as much as one call to the specification's `step`. */
 const LOOKUPS_PER_STEP = 16;
 
 interface Choice {
@@ -94,7 +94,7 @@ export function searchOrder(ordering: Ordering, stepsMax: number): Found {
     }
   }
 
-  /** Takes legal reads and unobserved writes, which never block others. */
+  /** Appends all legal reads and unobserved writes to the order. They cannot make another operation illegal. */
   function takeFree(): void {
     for (let changed = true; changed; ) {
       changed = false;

@@ -1,4 +1,4 @@
-/** Explains violations of session guarantees: the session, the reads it received, and what it should have seen. */
+/** Explains violations of session guarantees: what a session read, and what it should have read. */
 import type { GuaranteeName } from '../../history/guarantee-names.js';
 import type { Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
@@ -60,11 +60,11 @@ export function vocabularyFor({ history, object }: Pick<Explaining, 'history' | 
   const on = (i: number) =>
     operations[i]!.key === undefined ? '' : ` on key ${showJson(operations[i]!.key!)}`;
   const name = (i: number) => `${nameOf(model, operations[i]!)}${on(i)}`;
-  const vocabularyAtResponse = vocabularyForOperation(object, timed);
+  const describeCompletion = vocabularyForOperation(object, timed);
   return {
     name,
     on,
-    answered: (i) => vocabularyAtResponse(operations[i]!),
+    answered: (i) => describeCompletion(operations[i]!),
     value: (version) =>
       version >= operations.length ? 'the initial value' : showJson(writtenBy(operations[version]!)!),
     process: (i) => `process ${operations[i]!.process}`,
@@ -129,7 +129,7 @@ function joined(circle: readonly Edge[], history: SessionHistory): Edge[] {
   const isRead = (node: number) => node >= versionsOf(history);
   if (!circle.some(({ from, to }) => isRead(from) || isRead(to))) return [...circle];
   const steps: Edge[] = [];
-  // Starts where a version leads to a read, so that every step ends at a version.
+  // Start at a version rather than at a read, so that every step ends at a version.
   const at = circle.findIndex(({ from }) => !isRead(from));
   let open: Edge | undefined;
   for (const edge of [...circle.slice(at), ...circle.slice(0, at)]) {

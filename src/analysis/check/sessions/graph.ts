@@ -1,5 +1,5 @@
 /**
- * A graph of which version must come before which, with reasons; finds the shortest contradiction.
+ * A graph of ordering constraints between versions. A cycle in it is a contradiction.
  *
  * Nodes are numbers. An edge has two nodes, a reason, and the operation that is the evidence for it. Finding a
  * contradiction takes time linear in the number of edges.

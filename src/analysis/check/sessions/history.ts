@@ -1,14 +1,14 @@
 /**
  * A history prepared for session guarantees: sessions, keys, and the version that each operation saw.
  *
- * A version is the result of one write to one key. Its number is that of the operation; initial values have numbers of
- * their own. Values must be unique: a value that several operations may have written, or that is also the initial one,
- * cannot be matched and is ignored.
+ * A version is the result of one write to one key, and is identified by the index of that write. Initial values get the
+ * numbers after the last operation. A value is ignored if it does not identify one version, because it was written
+ * several times or equals the initial value.
  */
 import type { Json, Operation } from '../../history/history.js';
 import { isList, jsonKey } from '../objects/value.js';
 
-/** No version, or an unknown one. */
+/** Marks a version or operation that is absent or unknown. */
 export const NONE = -1;
 
 export interface SessionHistory {
@@ -19,31 +19,31 @@ export interface SessionHistory {
   /** The first operation on each key. */
   readonly opening: readonly number[];
   /**
-   * By operation: its session and its key, numbered by first appearance. Failed operations have key {@link NONE},
-   * except writes whose value was read: they are treated as if their outcome were unknown.
+   * The session and the key of each operation, numbered by first appearance. The key of a failed operation is
+   * {@link NONE}. As an exception, a failed write whose value was read is treated as having an unknown outcome.
    */
   readonly session: Int32Array;
   readonly key: Int32Array;
   /** For each operation, a number that identifies its (session, key) pair. `slots` is the count of such pairs. */
   readonly slot: Int32Array;
   readonly slots: number;
-  /** By operation: 1 if it writes a version. */
+  /** For each operation, 1 if it writes a version. */
   readonly writes: Uint8Array;
   /** For each operation, the version that its session saw. For a list, this is the version of the last element. */
   readonly saw: Int32Array;
-  /** By operation: 1 if some read contains the version that it wrote. */
+  /** For each operation, 1 if some read contains the version that it wrote. */
   readonly seen: Uint8Array;
-  /** For a compare-and-set, completed or not: the version that it replaces. */
+  /** For each compare-and-set, the version that it replaces. This includes incomplete operations. */
   readonly replaces: Int32Array;
   /** An operation that overlaps another one of its session, which is not allowed. */
   readonly overlap: number | undefined;
   /** The initial version of a key. */
   first(key: number): number;
-  /** The version with that value; {@link NONE} if no operation or several wrote it. */
+  /** Returns the version that has this value, or {@link NONE} unless exactly one operation wrote the value. */
   find(key: number, value: Json): number;
-  /** Whether the value is not the initial one and no write of it can have taken effect. */
+  /** Whether reading this value is impossible, because neither the initial state nor an effective write produced it. */
   isUnheardOf(key: number, value: Json): boolean;
-  /** The failed write of that value, if there is no other write; else {@link NONE}. */
+  /** Returns the failed write of this value if it is the value's only write, and otherwise {@link NONE}. */
   failedWrite(key: number, value: Json): number;
 }
 
@@ -62,7 +62,7 @@ export function readHistory(
   const writes = new Uint8Array(count);
   const sessions = new Map<number | string, number>();
   const keys = new Map<string | number | undefined, number>();
-  /** By key: the operation that wrote each value, or {@link NONE} if there are several. */
+  /** For each key, the operation that wrote each value, or {@link NONE} if there are several. */
   const writers: Map<string | number, number>[] = [];
   const undone = failedAndSeen(operations);
   const over: number[] = [];
@@ -111,7 +111,7 @@ export function readHistory(
   return { operations, ...counts, session, key, slot, writes, saw, seen, replaces, ...values };
 }
 
-/** Failed writes whose value was read, although no other operation wrote it. */
+/** Finds failed writes whose value was read, although no other operation wrote it. */
 function failedAndSeen(operations: readonly Operation[]): ReadonlySet<number> {
   const failed = new Map<string, number>();
   const found = new Set<number>();

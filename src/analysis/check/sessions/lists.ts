@@ -1,8 +1,8 @@
 /**
  * Compares the reads of each list with the longest one.
  *
- * As long as every read is a prefix of the longest one, its last element identifies it, and a list can be checked like a
- * register. Other reads (from a replica that merged differently) are kept with all their elements.
+ * A read that is a prefix of the longest read is identified by its last element, so it can be checked like the read of a
+ * register. A read diverges if its replica merged the appends in another order. Divergent reads keep all their elements.
  */
 import type { Json } from '../../history/history.js';
 import { isList, sameJson } from '../objects/value.js';
@@ -15,7 +15,7 @@ export interface Odd {
 }
 
 export interface Lists {
-  /** By key: the elements of the longest read, and its operation. */
+  /** The longest read of each key. */
   readonly longest: readonly (Odd | undefined)[];
   /** The reads that are not a prefix of the longest read, sorted by invocation. */
   readonly odd: readonly Odd[];
@@ -50,7 +50,7 @@ export function readLists(history: SessionHistory): Lists {
 const begins = (whole: readonly Json[], part: readonly Json[]): boolean =>
   whole === part || part.every((item, i) => item === whole[i] || sameJson(item, whole[i]!));
 
-/** A prefix of the longest read, as versions. */
+/** Lists the versions in a read that is a prefix of its key's longest read. */
 export function beginning({ operations, key }: SessionHistory, { longest }: Lists, response: number): Odd {
   const { output } = operations[response]!;
   const length = isList(output) ? output.length : 0;

@@ -1,9 +1,9 @@
 /**
  * Finds elements that are missing in reads of lists.
  *
- * A read must contain everything that its session had written or seen and, for each of its elements, everything that
- * the element's session had written or seen before. `order.ts` handles prefixes of the longest read; this file handles
- * the other reads, and elements missing in the longest ones.
+ * A read must contain everything that its session had written or seen. If it contains an element, it must also contain
+ * everything that the element's writer had written or seen earlier. `order.ts` covers reads that are prefixes of the
+ * longest read. This file covers the other reads, and elements that the longest read itself lacks.
  */
 import type { GuaranteeName } from '../../history/guarantee-names.js';
 import { isRead, NONE, type SessionHistory } from './history.js';

@@ -1,11 +1,13 @@
 /**
  * The order in which the versions of a key took effect, as far as it is known.
  *
- * A recorded order (from a simulator) is given as a list of values per key. Otherwise the order is inferred. A
- * compare-and-set comes right after the version that it replaced. List elements are ordered as in the longest read,
- * followed by unread elements. For registers, a session's writes are in session order and come after the versions that
- * the session had read. Writes of sessions that have not read each other's values are unordered regardless of their
- * times, because replicas may merge them in either order.
+ * A simulated run can record the order, as a list of values per key. Otherwise the order is inferred:
+ *
+ * - A compare-and-set directly follows the version that it replaced.
+ * - List elements are ordered as in the longest read. Elements that were never read come last.
+ * - A write to a register follows the versions that its session had written or read.
+ *
+ * Real time does not order writes, because replicas may merge concurrent versions in either order.
  */
 import { pushTo } from '../../../kernel/collect.js';
 import type { Json } from '../../history/history.js';
@@ -16,20 +18,20 @@ import type { Lists } from './lists.js';
 /** The values written to a key in the order in which they took effect; `undefined` if unknown. */
 export type KnownOrder = (key: Json | undefined) => readonly Json[] | undefined;
 
-/** How the order of a key is known; 0 if its versions are not totally ordered. */
+/** The source of a key's version order: the longest read, or a recording. 0 means that there is no total order. */
 const LISTED = 1;
 const KNOWN = 2;
 
 export interface VersionOrder {
   /** The position of each version if all versions of its key are ordered, otherwise 0. */
   readonly rank: Float64Array;
-  /** Adds the next versions that are known to come after this one. */
+  /** Appends the known direct successors of `version` to `found`. */
   addAfter(version: number, found: number[]): void;
 }
 
 /**
- * Adds the known order to the graph. `ownOrder`: whether the order of a session's own writes counts as known, which a
- * guarantee about that order must not assume.
+ * Adds the known version order to the graph. If `ownOrder` is set, each session's writes count as ordered. It must be
+ * unset when checking a guarantee about that very order.
  */
 export function orderVersions(
   history: SessionHistory,
@@ -125,7 +127,7 @@ function addOwnOrder(history: SessionHistory, graph: Graph, ordered: Uint8Array)
   }
 }
 
-/** By write: the next acknowledged write of its session to the same key. */
+/** For each write, finds its session's next acknowledged write to the same key. */
 function nextOwnWrites(history: SessionHistory, ordered: Uint8Array): Int32Array {
   const { operations, key, slot, slots, writes } = history;
   const next = new Int32Array(operations.length).fill(NONE);

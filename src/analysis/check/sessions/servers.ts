@@ -1,11 +1,13 @@
 /**
- * Finds servers that show a write without an earlier one that they must have.
+ * Finds a server that returns a write but lacks an earlier write on which that write depends.
  *
- * For monotonic writes and writes-follow-reads, a server that has a write must also have the earlier writes that its
- * session had written or seen (Terry et al., §3.3 and §3.4). A read shows one key, so this needs two reads of the
- * same server to one session: the first shows the later write, the second, for any key, a version from before the
- * earlier write. Reads without the name of the server are ignored, because a session may move to a lagging replica,
- * which only violates monotonic reads.
+ * Under monotonic writes and writes-follow-reads, a server that has a write must also have everything that the writer
+ * had written or seen before (Terry et al., §3.3 and §3.4). A read returns only one key, so detecting a violation takes
+ * two reads by one session from the same server. The first read returns the later write. The second returns a version
+ * that is older than the earlier write.
+ *
+ * Reads from an unknown server are ignored. Their session may have moved to a lagging replica, which violates only
+ * monotonic reads.
  */
 import type { GuaranteeName } from '../../history/guarantee-names.js';
 import { NONE, pairsOf, type SessionHistory } from './history.js';
@@ -20,12 +22,12 @@ export interface Gap {
   /** The earlier write. */
   readonly earlier: number;
   /**
-   * The read in which the later write's session saw the earlier write, or the earlier write if that session made it.
+   * The operation that creates the dependency: the writer's read of the earlier write, or the earlier write itself.
    */
   readonly because: number;
 }
 
-/** Maximum number of later versions to examine, and maximum number of sessions that wrote or read such a version. */
+/** Limits on the search: the number of newer versions to examine per read, and of sessions to examine per version. */
 const LATER_MAX = 32;
 const SESSIONS_MAX = 32;
 
@@ -44,7 +46,7 @@ export function gapOfServer(
   const known: Known = { links, order, history, of };
   const observer = observersOf(history, server);
   const { slot, slots } = pairsOf(observer, key, keys);
-  /** By server and observing session, and by writing session: the read that shows its latest write. */
+  /** For each server, reading session and writing session, the read that returned the writer's latest write. */
   const showed = new Map<number, number>();
   /** For each server and observing session, the latest write that the server showed to the session. */
   const latest = new Int32Array(operations.length).fill(NONE);
@@ -91,11 +93,11 @@ function observersOf(
   return observer;
 }
 
-/** Which writes must come before others. */
+/** The dependencies between writes that the guarantee imposes. */
 interface Links {
-  /** By write: the operation of its session that wrote or saw the previous version of the same key. */
+  /** For each write, the earlier operation in which its session wrote or read the same key. */
   readonly before: Int32Array;
-  /** For each session, the first operation after which all writes of the session must follow this version. */
+  /** Returns each session's first operation that wrote or read this version. Its later writes depend on the version. */
   because(version: number): readonly number[];
   /** Like `because`, for all versions of a key after the initial one. */
   fromAny(first: number): readonly number[];
@@ -122,9 +124,9 @@ function linksOf(history: SessionHistory, guarantee: GuaranteeName): Links {
     if (writes[i] === 1) before[i] = last[at]!;
     if (operations[i]!.outcome !== 'ok') continue;
     const version = earlierBy(i);
-    // The initial value requires nothing of other reads.
+    // Every server has the initial value, so it creates no dependency.
     if (version === NONE || version >= operations.length) continue;
-    // Only a session's own write links to itself.
+    // Skip a write's link to itself, because `because` handles that case.
     if (version !== i) link(from, version, i);
     if (last[at] === NONE) link(fromAny, history.first(key[i]!), i);
     last[at] = i;
@@ -144,7 +146,7 @@ interface Known {
 }
 
 /**
- * Finds a gap in which the server showed a write to a key, and then a version of that key that must precede the write.
+ * Detects a violation on a single key: the server returned a write, and later returned the version on which it depends.
  */
 function sameKey(
   i: number,
@@ -163,8 +165,8 @@ function sameKey(
 }
 
 /**
- * Finds a gap in which the server showed a write whose session had seen a later version of this key. `latest` is the
- * last write that the server showed, and operations invoked after it cannot precede it.
+ * Detects a violation across keys: the server returned a write, but read `i` returns an older version of its own key than
+ * that write depends on. `latest` is the last write that the server returned, so later operations can be skipped.
  */
 function otherKey(
   i: number,

@@ -1,7 +1,8 @@
 /**
- * Adds the order that each guarantee requires (D. Terry et al., "Session Guarantees for Weakly Consistent Replicated
- * Data", PDIS 1994, §3; as relations: P. Viotti and M. Vukolić, "Consistency in Non-Transactional Distributed Storage
- * Systems", 2016, §3.2.2).
+ * Adds the ordering constraints of each session guarantee to the version graph.
+ *
+ * The definitions are from D. Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994, §3,
+ * and P. Viotti and M. Vukolić, "Consistency in Non-Transactional Distributed Storage Systems", 2016, §3.2.2.
  *
  * A read returns the latest version that its server has. A write that the read must have seen is therefore either that
  * version or an earlier version. This module adds those constraints to the graph, and counts the operations that they
@@ -29,29 +30,29 @@ export interface Wanting {
 export const versionsOf = ({ operations, keys }: SessionHistory): number => operations.length + keys;
 
 /** Adds the required edges; returns the number of operations checked. */
-export function wantOrder(guarantee: GuaranteeName, wanting: Wanting): number {
+export function wantOrder(guarantee: GuaranteeName, constraints: Wanting): number {
   switch (guarantee) {
     case 'read-your-writes':
-      return wantOwnWrites(wanting);
+      return requireOwnWrites(constraints);
     case 'monotonic-reads':
-      return wantEarlierReads(wanting);
+      return requireEarlierReads(constraints);
     case 'monotonic-writes':
-      return wantWritesInOrder(wanting);
+      return requireWritesInOrder(constraints);
     case 'writes-follow-reads':
-      return wantReadsBeforeWrites(wanting);
+      return requireReadsBeforeWrites(constraints);
   }
 }
 
 /** Requires `earlier` to be the version that was read, or to precede it. */
-function want({ graph, history }: Wanting, earlier: number, reported: number, by: number): void {
+function requireBefore({ graph, history }: Wanting, earlier: number, reported: number, by: number): void {
   if (earlier === reported) return;
   graph.add(earlier, reported, 'wanted', by);
   if (reported >= history.operations.length) graph.add(reported, earlier, 'first', by);
 }
 
 /** Requires each read to see the earlier acknowledged writes of its session. */
-function wantOwnWrites(wanting: Wanting): number {
-  const { history, order, of } = wanting;
+function requireOwnWrites(constraints: Wanting): number {
+  const { history, order, of } = constraints;
   const { operations, slot, writes, saw } = history;
   const own = new Int32Array(history.slots).fill(NONE);
   let checked = 0;
@@ -61,7 +62,7 @@ function wantOwnWrites(wanting: Wanting): number {
     const written = own[at]!;
     if (written !== NONE && saw[i] !== NONE && of(i)) {
       checked++;
-      want(wanting, written, saw[i]!, i);
+      requireBefore(constraints, written, saw[i]!, i);
     }
     // If the version order is known, keep the session's highest-ranked write. Otherwise keep its most recent write.
     if (writes[i] === 1 && (written === NONE || order.rank[i]! >= order.rank[written]!)) own[at] = i;
@@ -70,8 +71,8 @@ function wantOwnWrites(wanting: Wanting): number {
 }
 
 /** Requires each read to see everything that its session has seen before. */
-function wantEarlierReads(wanting: Wanting): number {
-  const { history, of } = wanting;
+function requireEarlierReads(constraints: Wanting): number {
+  const { history, of } = constraints;
   const { slot, saw } = history;
   const last = new Int32Array(history.slots).fill(NONE);
   let checked = 0;
@@ -80,7 +81,7 @@ function wantEarlierReads(wanting: Wanting): number {
     const before = last[slot[i]!]!;
     if (before !== NONE && of(i)) {
       checked++;
-      want(wanting, before, saw[i]!, i);
+      requireBefore(constraints, before, saw[i]!, i);
     }
     last[slot[i]!] = saw[i]!;
   }
@@ -88,7 +89,7 @@ function wantEarlierReads(wanting: Wanting): number {
 }
 
 /** Requires the writes of a session, to any keys, to take effect in session order. */
-function wantWritesInOrder({ history, graph, of }: Wanting): number {
+function requireWritesInOrder({ history, graph, of }: Wanting): number {
   const { operations, session, writes, seen } = history;
   const last = new Int32Array(history.sessions).fill(NONE);
   let checked = 0;
@@ -105,7 +106,7 @@ function wantWritesInOrder({ history, graph, of }: Wanting): number {
 }
 
 /** Requires each write to take effect after all versions, of any key, that its session had seen. */
-function wantReadsBeforeWrites({ history, graph, odd, of }: Wanting): number {
+function requireReadsBeforeWrites({ history, graph, odd, of }: Wanting): number {
   const { operations, session, writes, saw, seen } = history;
   const reads = versionsOf(history);
   const last = new Int32Array(history.sessions).fill(NONE);

@@ -1,4 +1,4 @@
-/** Describes the most stale read of a violation, with the node that served it and its fault. */
+/** Describes the most stale read of a violation, the node that served it, and any fault on that node. */
 import type { Instant } from '../../../kernel/time.js';
 import { formatCount, formatDuration, formatInstant } from '../../format.js';
 import { GUARANTEE_OBJECTS } from '../../history/guarantee-names.js';
@@ -58,7 +58,7 @@ function faultOn(
     (fault) => fault.from <= (read.completedAt ?? read.invokedAt) && overAt(fault) >= missed.invokedAt,
   );
   const own = during.findLast(({ nodes }) => node !== undefined && nodes.includes(node));
-  if (own !== undefined) return `, ${befell(own, read.invokedAt)}`;
+  if (own !== undefined) return `, ${describeFault(own, read.invokedAt)}`;
   const other = during.at(-1);
   return other === undefined ? '' : `, while ${other.text} was active (since ${formatInstant(other.from)})`;
 }
@@ -72,7 +72,7 @@ const DESCRIPTIONS: ReadonlyMap<string, string> = new Map([
   ['delay', 'delayed'],
 ]);
 
-function befell({ kind, text, from, to }: FaultRecord, at: Instant): string {
+function describeFault({ kind, text, from, to }: FaultRecord, at: Instant): string {
   const description = DESCRIPTIONS.get(kind) ?? `under ${text}`;
   const until =
     to < at ? `from ${formatInstant(from)} to ${formatInstant(to)}` : `since ${formatInstant(from)}`;

@@ -1,6 +1,6 @@
 /**
- * Indexes the acknowledged writes of one key by their position in the version order. Finds the first acknowledged write
- * after a position, and counts the writes acknowledged before an event with a Fenwick tree (P. Fenwick, 1994).
+ * Indexes the acknowledged writes of one key by their position in the version order, to find the writes that a read
+ * missed. A Fenwick tree (P. Fenwick, 1994) counts them.
  */
 import { countHolding } from '../../../kernel/collect.js';
 import type { Operation } from '../../history/history.js';

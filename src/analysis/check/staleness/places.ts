@@ -1,13 +1,13 @@
 /**
- * Assigns positions to versions and reads, such that a version with a higher position than a read is certainly newer
- * than the read's result. An unknown position is `NaN`.
+ * Assigns each write and each read a position in the version order, or `NaN` if it is unknown. If a write has a higher
+ * position than a read, it is certainly newer than the read's result.
  */
 import { NONE, type SessionHistory } from '../sessions/history.js';
 import type { Lists } from '../sessions/lists.js';
 import type { KnownOrder } from '../sessions/order.js';
 
 export interface Places {
-  /** By operation: the position of the version that it wrote. */
+  /** For each operation, the position of the version that it wrote. */
   readonly write: Float64Array;
   /** For each operation, the position of the version that it read. Newer versions have higher positions. */
   readonly shown: Float64Array;
@@ -38,7 +38,7 @@ export function placesOf(
   return { write, shown };
 }
 
-/** For keys with a known order: the position of each version, from 0. */
+/** Numbers the versions of each key from 0, if the key's version order was recorded. */
 function ranksOf(
   history: SessionHistory,
   order: KnownOrder | undefined,
@@ -50,8 +50,7 @@ function ranksOf(
 }
 
 /**
- * For each version, the first event after which it was certainly in place: its acknowledgement, or a read that
- * contains it.
+ * For each version, finds the first event that proves that it took effect: its acknowledgement, or a read that returns it.
  */
 function inPlaceOf({ operations, saw }: SessionHistory): Float64Array {
   const inPlace = Float64Array.from(operations, ({ end }) => end);

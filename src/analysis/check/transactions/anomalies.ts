@@ -1,5 +1,5 @@
 /**
- * Types of anomalies, which of them are special cases of others, and which isolation levels forbid them.
+ * Defines the hierarchy of anomaly types, and the anomalies that each isolation level forbids.
  *
  * Sources: Adya's thesis (1999) for G0 to G2 and lost updates; Cerone et al. (CONCUR 2015) for internal consistency;
  * Cerone and Gotsman, "Analysing Snapshot Isolation" (PODC 2016) for G-nonadjacent; Kingsbury and Alvaro, "Elle" (VLDB

@@ -34,10 +34,10 @@ export function explainSteps({ links }: FoundCycle, history: History): readonly 
   });
 }
 
-/** Explains a cycle in the form "T1 < T2, because …; T2 < T1, because …: each comes before the other". */
+/** Explains a cycle in the form "T1 < T2, because …; T2 < T1, because …. This is a cycle". */
 export function explainCycle(cycle: FoundCycle, steps: readonly CycleStep[]): string {
   if (steps.length === 0) {
-    return `there is a cycle among ${cycle.componentSize} transactions; its exact path was not searched for`;
+    return `there is a cycle among ${cycle.componentSize} transactions, but the search did not determine its exact path`;
   }
   const sentences = steps.map(({ because }, at) => {
     const next = at + 1 === steps.length ? 1 : at + 2;
@@ -45,7 +45,7 @@ export function explainCycle(cycle: FoundCycle, steps: readonly CycleStep[]): st
   });
   const skewed = cycle.type === 'G2-item' && steps.length === 2 && steps.every(({ kind }) => kind === 'rw');
   const keys = new Set(steps.map(({ key }) => JSON.stringify(key)));
-  return `${sentences.join('; ')}: a cycle${skewed && keys.size === 2 ? ' (write skew)' : ''}`;
+  return `${sentences.join('; ')}. This is a cycle${skewed && keys.size === 2 ? ' (write skew)' : ''}`;
 }
 
 function kindOf(kind: number): CycleStep['kind'] {

@@ -1,4 +1,4 @@
-/** Anomalies as found in a history, before they are explained. */
+/** Collects the anomalies that the transaction checker finds, other than cycles. */
 import type { Json } from '../../history/history.js';
 import type { Write, WriteIndex } from './writes.js';
 
@@ -15,7 +15,7 @@ export interface Finding {
   readonly expected?: Json;
 }
 
-/** Result of analysing the objects of a history, besides findings and dependencies. */
+/** The result of analysing a history's reads and writes. Anomalies and dependencies are collected separately. */
 export interface Analysis {
   readonly index: WriteIndex;
   /** Whether a value was written more than once. */
@@ -47,7 +47,8 @@ export function createFindings(): FindingCollector {
 }
 
 /**
- * Reports problems of a read, as phrases that continue `it read x as 3, `. `by` is the transaction whose write it saw.
+ * Creates a function that reports an anomaly of one read. `why` completes the sentence `it read x as 3, …`, and `by` is the
+ * transaction that wrote the value.
  */
 export function readReporter(
   out: FindingCollector,

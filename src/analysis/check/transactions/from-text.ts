@@ -42,9 +42,9 @@ export function checkTransactionHistory(
   const all = [...history.problems, ...oneOfEach(problems)];
   if (all.length > 0) return { kind: 'rejected', problems: all };
   // If the recording starts in the middle, the earlier state is unknown.
-  const { initial = beginsInTheMiddle ? undefined : null, initialUnknown = false, ...asked } = options;
+  const { initial = beginsInTheMiddle ? undefined : null, initialUnknown = false, ...checkOptions } = options;
   const isKnown = !initialUnknown && initial !== undefined;
-  const evaluated = checkByLevels(transactions, { ...asked, ...(isKnown && { initial }) });
+  const evaluated = checkByLevels(transactions, { ...checkOptions, ...(isKnown && { initial }) });
   const isWritten = transactions.some(({ steps }) => steps.some(([f]) => f !== 'r'));
   const isEmpty = !isWritten && evaluated.verdict !== 'fail';
   const result = isEmpty
@@ -53,13 +53,13 @@ export function checkTransactionHistory(
   const first = isKnown
     ? []
     : ['the initial state of the store is unknown, so values that were never written may be initial values'];
-  const refused = 'G1a' in result.counts ? [FAILED_BUT_SEEN] : [];
+  const failureNotes = 'G1a' in result.counts ? [FAILED_BUT_SEEN] : [];
   return {
     kind: 'checked',
     result,
     transactions,
     skippedEvents,
-    notes: [...history.notes, ...notes, ...first, ...refused],
+    notes: [...history.notes, ...notes, ...first, ...failureNotes],
   };
 }
 

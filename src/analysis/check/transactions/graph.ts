@@ -79,7 +79,7 @@ export interface Graph extends Successors {
   readonly edge: Int32Array;
 }
 
-/** The field that determines which edges may be used. */
+/** Selects whether a search filters edges by all their dependency kinds, or only by the primary kind. */
 export type Marks = 'kinds' | 'kind';
 
 /**
@@ -133,7 +133,7 @@ export function buildGraph(nodes: number, edges: Edges, priority: readonly numbe
   };
 }
 
-/** The edges within a set of nodes. */
+/** Extracts the subgraph that a set of nodes induces. */
 export function within(graph: Graph, members: readonly number[], numberOf: Int32Array): Graph {
   for (const [at, n] of members.entries()) numberOf[n] = at;
   const chosen: number[] = [];

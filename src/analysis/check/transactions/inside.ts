@@ -1,6 +1,6 @@
 /**
- * Finds anomalies within a single transaction: it does not see its own reads or writes (internal consistency, INT in
- * Cerone et al. 2015), or sees its own later writes.
+ * Finds anomalies within a single transaction. A read may contradict the transaction's earlier reads or writes (INT in
+ * Cerone et al. 2015), or may return a value that the transaction writes only later.
  */
 import type { Json } from '../../history/history.js';
 import type { MicroOp, Transaction } from '../../history/transaction.js';
@@ -13,7 +13,7 @@ interface Known {
   readonly endOnly: boolean;
 }
 
-/** @param isSure whether no other transaction wrote that value of that key */
+/** @param isCertain whether exactly one transaction wrote this value to this key */
 export function findInside(
   transactions: readonly Transaction[],
   isCertain: (key: Json, value: Json) => boolean,

@@ -9,7 +9,7 @@
  */
 
 /** Maps each level to the levels that it directly implies. Each entry is listed after the levels that it names. */
-const PROMISES = {
+const IMPLIES = {
   'read-uncommitted': [],
   'read-committed': ['read-uncommitted'],
   'monotonic-view': ['read-committed'],
@@ -43,10 +43,10 @@ const PROMISES = {
   'strong-serializable': ['strong-session-serializable', 'strong-snapshot-isolation'],
 } as const satisfies Record<string, readonly string[]>;
 
-export type IsolationLevel = keyof typeof PROMISES;
+export type IsolationLevel = keyof typeof IMPLIES;
 
 /** All levels, weakest first. */
-export const LEVELS = Object.keys(PROMISES) as readonly IsolationLevel[];
+export const LEVELS = Object.keys(IMPLIES) as readonly IsolationLevel[];
 
 /** Alternative names of the levels. The PL numbers come from Adya. */
 const ALIASES: Readonly<Record<string, IsolationLevel>> = {
@@ -86,7 +86,7 @@ export function levelOf(name: string): IsolationLevel | undefined {
 export function withWeaker(levels: Iterable<IsolationLevel>): ReadonlySet<IsolationLevel> {
   const found = new Set(levels);
   for (const level of LEVELS.toReversed()) {
-    if (found.has(level)) for (const weaker of PROMISES[level]) found.add(weaker);
+    if (found.has(level)) for (const weaker of IMPLIES[level]) found.add(weaker);
   }
   return found;
 }
@@ -95,7 +95,7 @@ export function withWeaker(levels: Iterable<IsolationLevel>): ReadonlySet<Isolat
 export function withStronger(levels: Iterable<IsolationLevel>): ReadonlySet<IsolationLevel> {
   const found = new Set(levels);
   for (const level of LEVELS) {
-    if (PROMISES[level].some((weaker) => found.has(weaker))) found.add(level);
+    if (IMPLIES[level].some((weaker) => found.has(weaker))) found.add(level);
   }
   return found;
 }

@@ -1,6 +1,6 @@
 /**
- * Finds reads of lists that cannot be committed versions, or that cannot come from a single append-only list. Also
- * finds committed versions that follow failed versions.
+ * Finds invalid reads of lists: reads of uncommitted, duplicate or never appended elements, and reads with incompatible
+ * orders. Also finds committed appends that follow failed appends.
  */
 import type { Json } from '../../history/history.js';
 import { type FindingCollector, isCertain, readReporter, show } from './findings.js';

@@ -1,8 +1,8 @@
 /**
  * Lost updates: two transactions that read the same version of a key and both wrote it.
  *
- * Adya (1999, §3.2.1) defines the anomaly only by an example. Whichever write came later overwrote a version that it
- * had not seen, so the check does not need the version order.
+ * Adya (1999, §3.2.1) defines the anomaly only by an example. The check needs no version order: in either order, the
+ * second write overwrote a version that its transaction had not seen.
  */
 import type { Json } from '../../history/history.js';
 import type { Transaction } from '../../history/transaction.js';

@@ -50,10 +50,10 @@ export function evaluateSent(
   sent.sort((a, b) => a.operation.start - b.operation.start);
   const committed = sent.filter(({ operation }) => operation.outcome === 'ok');
   if (committed.length === 0) return nothingChecked(`no transaction committed at ${target}`);
-  const odd = committed.find(({ operation }) => !isWellFormed(operation));
-  return odd === undefined
+  const invalid = committed.find(({ operation }) => !isWellFormed(operation));
+  return invalid === undefined
     ? evaluate(sent)
-    : malformed(odd, 'all its micro-operations in order, reads with their values');
+    : malformed(invalid, 'the same micro-operations in the same order, with a value for each read');
 }
 
 export function malformed(sent: Sent, expected: string): Evaluation {

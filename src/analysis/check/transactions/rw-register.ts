@@ -2,8 +2,8 @@
  * Dependencies between transactions that read and write registers.
  *
  * A read identifies with certainty which write it saw. The order of writes depends on the version order, which
- * `versions.ts` derives from assumptions about the store. Only two accesses of a transaction to a key relate to other
- * transactions: its first read, if that precedes its own writes, and its last write.
+ * `versions.ts` derives from assumptions about the store. For each key, only two accesses of a transaction create
+ * dependencies: its last write, and its first read if that precedes its own writes.
  */
 import { pushTo } from '../../../kernel/collect.js';
 import type { Json } from '../../history/history.js';

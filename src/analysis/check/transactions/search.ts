@@ -37,7 +37,7 @@ const ORDERS = PROCESS | REALTIME;
 /** The search budget for one type of anomaly in one component. */
 const STEPS_PER_SEARCH = 5_000_000;
 
-/** The searches, from the most severe anomaly to the mildest. `plain` gives the kinds allowed for non-closing edges. */
+/** The searches, from the most severe anomaly to the mildest. A cycle has one `closing` edge and otherwise `plain` edges. */
 const SEARCHES = [
   { name: 'G0', closing: WW, plain: WW, alternate: false },
   { name: 'G1c', closing: WR, plain: WW | WR, alternate: false },
@@ -102,7 +102,7 @@ function searchPart(
   }
 }
 
-/** The edges that must be acyclic at a level: their kinds, and whether anti-dependencies may be adjacent. */
+/** The cycles that a level forbids: those of `plain` edges, plus non-adjacent anti-dependencies if `alternate`. */
 interface Existence {
   readonly level: IsolationLevel;
   readonly name: string;
@@ -181,8 +181,8 @@ export function typeOf(links: readonly { readonly kind: number }[]): string {
 }
 
 /**
- * Converts a cycle of edges to links of the whole graph. `origin`: the graph from which an alternating graph was
- * derived.
+ * Converts a cycle's edges to links between nodes of the whole graph. If `graph` was built by `alternating`, `origin` is
+ * the graph that it was built from.
  */
 function linksOf(graph: Graph, cycle: readonly number[], origin?: Graph, allowed?: number): Link[] {
   return cycle.map((e, at) => {

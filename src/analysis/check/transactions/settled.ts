@@ -1,5 +1,5 @@
 /**
- * The part of each list that shows the order of commits even if reads are dirty.
+ * Truncates list reads to their committed part, for isolation levels that allow dirty reads.
  *
  * A dirty read may end in appends that were rolled back without their client's knowledge. Treating them as committed
  * could produce a false write cycle (G0).
@@ -14,7 +14,7 @@ export function withSettledReads(transactions: readonly Transaction[]): readonly
     const [f, key, list] = step;
     if (f !== 'r' || !Array.isArray(list)) return step;
     const last = list.findLastIndex((value, at) => {
-      if (list.indexOf(value) < at) return false; // a second execution, which may yet roll back
+      if (list.indexOf(value) < at) return false; // a repeated append may still be rolled back
       const write = index.keyOf(key).writes.get(identityOf(value));
       return write === undefined || (write.outcome === 'ok' && transactions[write.transaction]!.end < start);
     });

@@ -8,7 +8,7 @@
 import type { Transaction } from '../../history/transaction.js';
 import { type EdgeCollector, PROCESS, REALTIME } from './graph.js';
 
-/** With more edges than this, time nodes are used. */
+/** The maximum number of direct real-time edges. Above it, transactions are linked through auxiliary time nodes. */
 const DIRECT_EDGES_MAX = 1_500_000;
 
 /** Links each committed transaction of a process to the next one. */
@@ -31,7 +31,7 @@ export const endOf = ({ end, start }: Transaction): number => (end === Infinity 
 
 type Moment = { readonly at: number; readonly id: number; readonly completes: boolean };
 
-/** Starts of all transactions that did not fail, and ends of committed ones, sorted. */
+/** Lists, in time order, the start of each transaction that did not fail and the end of each committed transaction. */
 export function momentsOf(transactions: readonly Transaction[]): readonly Moment[] {
   const moments = transactions.flatMap(({ id, outcome, start, end }): Moment[] => {
     if (outcome === 'fail') return [];

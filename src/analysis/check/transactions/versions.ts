@@ -28,13 +28,13 @@ export interface Access {
   written: number | undefined;
 }
 
-/** By key: pairs of versions of which the first came before the second; -1 is the initial state. */
+/** For each key, the pairs of versions whose order is known. Version -1 is the initial state. */
 export type VersionPairs = readonly (readonly [before: number, after: number])[][];
 
 type Pair = readonly [number, number];
 type Source = (accesses: readonly Access[]) => Pair[];
 
-/** @param accesses by key, sorted by invocation */
+/** @param accesses the accesses to each key, sorted by invocation */
 export function versionPairs(
   transactions: readonly Transaction[],
   index: WriteIndex,
@@ -77,7 +77,7 @@ const replaced: Source = (accesses) =>
     read === undefined || read === -1 || written === undefined ? [] : [[read, written]],
   );
 
-/** The order between the last version of one transaction and the first of the next. */
+/** Orders the last version that one transaction accessed before the first version that the next one accessed. */
 function step(before: Access, after: Access): Pair[] {
   const left = before.written ?? before.read;
   const met = after.read ?? after.written;

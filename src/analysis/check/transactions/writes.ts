@@ -41,7 +41,7 @@ export interface WriteIndex {
   /** Value of each version, by number. */
   readonly versions: readonly Json[];
   keyOf(key: Json): KeyWrites;
-  /** Assigns a number to a version without a write, when it is first read. */
+  /** Returns the version number of a value that was read but never written, and assigns one if necessary. */
   unwritten(key: KeyWrites, value: Json): number;
 }
 

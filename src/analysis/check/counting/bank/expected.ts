@@ -4,7 +4,7 @@ import { isList } from '../../objects/value.js';
 import type { CountingOptions } from '../checker.js';
 
 /** The defaults of `jepsen.tests.bank`. */
-const JEPSENS = { accounts: ['0', '1', '2', '3', '4', '5', '6', '7'], total: 100 };
+const JEPSEN_DEFAULTS = { accounts: ['0', '1', '2', '3', '4', '5', '6', '7'], total: 100 };
 
 export interface Expected {
   readonly accounts: ReadonlySet<string>;
@@ -34,12 +34,15 @@ export function expectedOf(
     ),
   );
   const usual = shown === undefined ? [] : (JSON.parse(shown) as readonly string[]);
-  const isJepsens = usual.every((account) => JEPSENS.accounts.includes(account));
+  const hasDefaultAccounts = usual.every((account) => JEPSEN_DEFAULTS.accounts.includes(account));
   const totals = reads.map(totalOf);
-  const isUsual = isJepsens && (usual.length === JEPSENS.accounts.length || totals.includes(JEPSENS.total));
-  const total = totalAmount ?? (isUsual ? JEPSENS.total : (mostOften(totals) ?? JEPSENS.total));
+  const isUsual =
+    hasDefaultAccounts &&
+    (usual.length === JEPSEN_DEFAULTS.accounts.length || totals.includes(JEPSEN_DEFAULTS.total));
+  const total =
+    totalAmount ?? (isUsual ? JEPSEN_DEFAULTS.total : (mostOften(totals) ?? JEPSEN_DEFAULTS.total));
   return {
-    accounts: new Set(accounts ?? (isJepsens ? JEPSENS.accounts : usual)),
+    accounts: new Set(accounts ?? (hasDefaultAccounts ? JEPSEN_DEFAULTS.accounts : usual)),
     total,
     guessed: totalAmount === undefined && !isUsual && totals.every((each) => each === total),
   };

@@ -12,7 +12,7 @@ export interface BankError {
   readonly op: Operation;
   /** The severity of the error. A larger number is worse. */
   readonly badness: number;
-  /** The entry in Jepsen's result. */
+  /** The details of the error, in the format of Jepsen's result map. */
   readonly what: CountingMap;
 }
 

@@ -1,4 +1,4 @@
-/** Reads of a group of keys as bit strings, and whether they form a growing sequence. */
+/** Encodes multi-key reads as bit strings, and finds pairs of reads that saw writes in opposite orders. */
 import { groupedBy, pushTo } from '../../../../kernel/collect.js';
 import type { Json, Operation } from '../../../history/history.js';
 import { compareJson, jsonKey } from '../../objects/value.js';
@@ -15,7 +15,7 @@ export type Groups =
   | { readonly kind: 'groups'; readonly groups: readonly (readonly Read[])[] }
   | { readonly kind: 'illegal'; readonly msg: string; readonly operations: readonly Operation[] };
 
-/** Maximum number of pairs listed, and of pairs compared to find them. */
+/** Limits on the number of conflicting pairs to list, and on the comparisons made to find them. */
 const FORKS_MAX = 1000;
 const COMPARISONS_MAX = 5_000_000;
 

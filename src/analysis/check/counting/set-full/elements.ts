@@ -34,8 +34,8 @@ interface Draft extends Element {
   streak: number;
 }
 
-/** An element with duplicates in a read: its occurrences in the current read, and the worst read. */
-interface Again {
+/** Tracks a duplicated element: its count in the current read, and the read with the highest count. */
+interface DuplicateCount {
   readonly value: Json;
   count: number;
   read: Operation;
@@ -54,12 +54,12 @@ export function lookUp(operations: readonly Operation[]): LookedUp {
   const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok').reverse();
   /** For each element, the rank of the read in which the scan most recently found it. */
   const metIn: number[] = [];
-  const again = new Map<number, Again>();
+  const duplicates = new Map<number, DuplicateCount>();
   for (const [rank, read] of reads.entries()) {
     for (const value of listOf(read.output)) {
       const number = numbering.of(value);
       if (metIn[number] === rank) {
-        noteAgain(again, number, value, rank, read);
+        recordDuplicate(duplicates, number, value, rank, read);
         continue;
       }
       metIn[number] = rank;
@@ -72,7 +72,10 @@ export function lookUp(operations: readonly Operation[]): LookedUp {
   }
   const longest = reads.filter(outlasting());
   for (const draft of drafts) draft.lastWithout = lastWithout(draft, reads, longest);
-  return { elements: drafts, duplicated: [...again.values()].sort((a, b) => compareJson(a.value, b.value)) };
+  return {
+    elements: drafts,
+    duplicated: [...duplicates.values()].sort((a, b) => compareJson(a.value, b.value)),
+  };
 }
 
 const NOTHING = { known: undefined, lastWith: undefined, lastWithout: undefined, streak: 0 };
@@ -94,17 +97,17 @@ function draftsOf(operations: readonly Operation[], numbering: Numbering): Draft
 }
 
 /** Records a duplicate in the current read. */
-function noteAgain(
-  again: Map<number, Again>,
+function recordDuplicate(
+  duplicates: Map<number, DuplicateCount>,
   number: number,
   value: Json,
   rank: number,
   read: Operation,
 ): void {
-  let noted = again.get(number);
+  let noted = duplicates.get(number);
   if (noted === undefined) {
     noted = { value, count: 1, read, rank, times: 1 };
-    again.set(number, noted);
+    duplicates.set(number, noted);
   }
   noted.times = (noted.rank === rank ? noted.times : 1) + 1;
   noted.rank = rank;
@@ -138,6 +141,6 @@ function lastWithout(
   const next = reads[streak];
   if (next === undefined || next.end >= add.start) return next;
   if (streak > 0) return undefined;
-  const beside = longest.find(({ end }) => end >= add.start);
-  return beside === lastWith ? undefined : beside;
+  const overlapping = longest.find(({ end }) => end >= add.start);
+  return overlapping === lastWith ? undefined : overlapping;
 }

@@ -1,4 +1,4 @@
-/** Explains the outcome of an element, with the operations that show it. */
+/** Explains why an element of a set counts as lost, stale or duplicated. */
 import { byStart } from '../../../../kernel/collect.js';
 import type { Operation } from '../../../history/history.js';
 import type { Explanation } from '../../evaluation.js';

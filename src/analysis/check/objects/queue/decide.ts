@@ -1,8 +1,8 @@
 /**
  * Checks a queue without a search, if each `dequeue` can be paired with its `enqueue`.
  *
- * Combines the pairs (pairing.ts), the violations (patterns.ts), a valid order (order.ts), and the explanations
- * (explain.ts).
+ * `pairing.ts` pairs the operations, and `patterns.ts` searches the pairs for violations. `explain.ts` explains a
+ * violation. If there is none, `order.ts` constructs a valid order.
  */
 import type { Json, Operation } from '../../../history/history.js';
 import type { Decision, Illegal, LegalEnd } from '../specification.js';
@@ -14,8 +14,8 @@ import { overtaken, type Pattern, tooOften } from './patterns.js';
 /**
  * Checks operations, which must be sorted by invocation. Returns `undefined` if a search is necessary.
  *
- * @param patterns violations of a FIFO or of an unordered queue
- * @param stateOf the state of a queue with these values, oldest first
+ * @param patterns the violations to search for: `FIFO` or `UNORDERED`
+ * @param stateOf builds the queue's state from its values, oldest first
  */
 export function decideQueue<S>(
   operations: readonly Operation[],

@@ -13,7 +13,7 @@ import { explainLost } from './lost.js';
 import { type Item, isPutting, isTaking, type Pairing } from './pairing.js';
 import type { Violation } from './patterns.js';
 
-/** Maximum number of values shown that could have been taken instead. */
+/** The maximum number of other values to list that an unfinished dequeue may have removed. */
 const RIVALS_SHOWN = 16;
 const HELD_SHOWN = 4;
 
@@ -32,8 +32,8 @@ export function explainViolation(
     return isShown ? lost : { ...lost, window: [...lost.window, ...window] };
   }
   if (window.some(({ id }) => id === stuckAt.id)) return description;
-  // The result of the operation itself is not part of the reason.
-  const late = [' Before it completed, ', { nameOf: stuckAt }, ' might have taken it.'];
+  // `stuckAt` matters only because it completed without removing the value, so say that.
+  const late = [' Before it completed, ', { nameOf: stuckAt }, ' could still have removed the value.'];
   return { window: [...window, stuckAt], because: [...because, ...late] };
 }
 
@@ -98,7 +98,7 @@ function overtaken(
     { nameOf: dequeue },
     ' completed ',
   ];
-  const left = whyLeft(first, pairing, history);
+  const left = explainStillQueued(first, pairing, history);
   return {
     window: [...operationsOf(first), ...operationsOf(second), ...left.window],
     because: [
@@ -129,9 +129,10 @@ function inFront(first: Item, second: Item): ExplanationPart[] {
 }
 
 /** Explains why a value cannot have been dequeued in time. */
-function whyLeft(item: Item, pairing: Pairing, history: readonly Operation[]): Contradiction {
+function explainStillQueued(item: Item, pairing: Pairing, history: readonly Operation[]): Contradiction {
   const { rank, rivals, takers } = rivalsOf(item, pairing);
-  if (rank > 0) return { window: [...rivals.flatMap(operationsOf), ...takers], because: [crowd(rank), '.'] };
+  if (rank > 0)
+    return { window: [...rivals.flatMap(operationsOf), ...takers], because: [tooFewDequeues(rank), '.'] };
   if (rank === -1 && item.dequeue !== undefined) {
     const invoked: ExplanationPart[] = [
       ' dequeued it, but was invoked only ',
@@ -164,7 +165,7 @@ function neverEmpty(dequeue: Operation, held: readonly Item[], pairing: Pairing)
     if (item.dequeue === undefined)
       because.push(rank === 0 ? ', and no unfinished dequeue can have removed it by then' : '');
     else because.push(' until ', { nameOf: item.dequeue }, ' was invoked ', { invocationOf: item.dequeue });
-    if (rank > 0) because.push(`, or another value was, because ${crowd(rank)}`);
+    if (rank > 0) because.push(`, or another value was, because ${tooFewDequeues(rank)}`);
   }
   const more = held.length - HELD_SHOWN;
   because.push(more > 0 ? `; and ${more} more values, each enqueued before the previous one left.` : '.');
@@ -175,14 +176,14 @@ function neverEmpty(dequeue: Operation, held: readonly Item[], pairing: Pairing)
  * Finds the values without a known dequeue that were certainly in the queue before `item`, and the incomplete dequeues
  * that are assumed to have taken them. `rank` is -1 if `item` has a known dequeue.
  */
-function rivalsOf(item: Item, { untold, unfinished }: Pairing) {
-  const rank = untold.indexOf(item);
+function rivalsOf(item: Item, { unclaimed, unfinished }: Pairing) {
+  const rank = unclaimed.indexOf(item);
   const shown = Math.max(0, Math.min(rank, RIVALS_SHOWN));
-  return { rank, rivals: untold.slice(0, shown), takers: unfinished.slice(0, shown) };
+  return { rank, rivals: unclaimed.slice(0, shown), takers: unfinished.slice(0, shown) };
 }
 
-const crowd = (rank: number) =>
-  `the ${rank === 1 ? 'only unfinished dequeue' : `${rank} unfinished dequeues`} cannot have removed both it and the ${rank === 1 ? 'value' : `${rank} values`} enqueued no later`;
+const tooFewDequeues = (rank: number) =>
+  `the ${rank === 1 ? 'only unfinished dequeue' : `${rank} unfinished dequeues`} cannot have removed both this value and the ${rank === 1 ? 'value' : `${rank} values`} ahead of it`;
 
 function operationsOf({ enqueue, dequeue }: Item): Operation[] {
   return [enqueue, dequeue].filter((operation) => operation !== undefined);

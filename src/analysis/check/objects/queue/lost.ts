@@ -5,7 +5,7 @@ import { whatTheyShare } from '../../shared.js';
 import type { Contradiction } from '../specification.js';
 import { jsonKey, showJson } from '../value.js';
 
-/** Explains the loss with the given `dequeue` if possible; `undefined` if nothing was lost. */
+/** Explains a lost value, preferably with `stuckAt` as the evidence. Returns `undefined` if nothing was lost. */
 export function explainLost(history: readonly Operation[], stuckAt: Operation): Contradiction | undefined {
   const taken = new Map<string | number, Operation>();
   for (const one of history)
@@ -36,7 +36,7 @@ export function explainLost(history: readonly Operation[], stuckAt: Operation): 
     window: [first, behind, by].sort(byStart),
     because: [
       `${count} confirmed and never seen again${maybe}, ${whatTheyShare(lost, [])}. `,
-      many ? 'The first comes from ' : 'It comes from ',
+      many ? 'The first was added by ' : 'It was added by ',
       { nameOf: first },
       `; ${showJson(behind.input)}, which was enqueued after it, was dequeued by `,
       { nameOf: by },

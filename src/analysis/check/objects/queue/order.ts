@@ -5,10 +5,10 @@
  * enqueued before that moment are enqueued and dequeued before it, all others after it. For an unordered queue this is
  * sufficient.
  *
- * In a FIFO queue, between two such moments, value `a` must precede `b` if its enqueue or dequeue ended before that of
- * `b` began. If span `p` is before `q` and `r` before `s`, then `p` is before `s` or `r` before `q` (real time is an
- * interval order), so any cycle contains a cycle of two values, which is an overtaking. With the values in such an
- * order, each enqueue and dequeue takes place as early as the previous ones allow.
+ * A FIFO queue also needs an order of the values between two such moments. Value `a` must precede value `b` if the
+ * enqueue of `a` ended before the enqueue of `b` began, and likewise for their dequeues. Real time is an interval order,
+ * so any cycle in these constraints contains a cycle of two values. Such a cycle is an overtaking, which `patterns.ts`
+ * has ruled out. The values can therefore be sorted, and each operation is then placed as early as possible.
  */
 import { invariant } from '../../../../kernel/invariant.js';
 import type { Operation } from '../../../history/history.js';
@@ -38,7 +38,7 @@ export function orderValues({ items, empties }: Pairing, isFifo: boolean): reado
   const sections = sectionsOf(items, moments);
   let enqueued = -Infinity;
   let dequeued = -Infinity;
-  for (const index of isFifo ? lineUp(items, sections, moments.length) : items.keys()) {
+  for (const index of isFifo ? sortValues(items, sections, moments.length) : items.keys()) {
     const [item, section] = [items[index]!, sections[index]!];
     if (!isFifo) enqueued = dequeued = -Infinity;
     enqueued = Math.max(enqueued, item.enqueueStart, moments[section - 1] ?? -Infinity);
@@ -88,11 +88,11 @@ function sectionsOf(items: readonly Item[], moments: readonly number[]): readonl
 }
 
 /** Indices of the values in an order that respects real time. */
-function lineUp(items: readonly Item[], sections: readonly number[], moments: number): readonly number[] {
-  /** For each section, values that no remaining value must precede. */
+function sortValues(items: readonly Item[], sections: readonly number[], moments: number): readonly number[] {
+  /** For each section, the values whose predecessors have all been placed. */
   const ready: number[][] = Array.from({ length: moments + 1 }, () => []);
   const waitsFor = new Uint8Array(items.length).fill(2);
-  const gone = new Uint8Array(items.length);
+  const isPlaced = new Uint8Array(items.length);
   const release = (index: number) => {
     waitsFor[index] = waitsFor[index]! - 1;
     if (waitsFor[index] === 0) (ready[sections[index]!] as number[]).push(index);
@@ -100,35 +100,35 @@ function lineUp(items: readonly Item[], sections: readonly number[], moments: nu
   const gates = [
     createGate(
       items,
-      gone,
+      isPlaced,
       release,
       ({ enqueueStart }) => enqueueStart,
       ({ enqueueEnd }) => enqueueEnd,
     ),
     createGate(
       items,
-      gone,
+      isPlaced,
       release,
       ({ dequeueStart }) => dequeueStart,
       ({ dequeueEnd }) => dequeueEnd,
     ),
   ];
-  const line: number[] = [];
-  for (let section = 0; line.length < items.length; ) {
+  const sortedIndices: number[] = [];
+  for (let section = 0; sortedIndices.length < items.length; ) {
     for (const gate of gates) gate();
     while (ready[section]?.length === 0) section++;
     const index = ready[section]?.pop();
     invariant(index !== undefined, 'one of the values must be free to go next');
-    gone[index] = 1;
-    line.push(index);
+    isPlaced[index] = 1;
+    sortedIndices.push(index);
   }
-  return line;
+  return sortedIndices;
 }
 
-/** Releases values whose span begins before all spans of the remaining values have ended. */
+/** Creates a function that releases each value whose interval starts before any unplaced value's interval ends. */
 function createGate(
   items: readonly Item[],
-  gone: Uint8Array,
+  isPlaced: Uint8Array,
   release: (index: number) => void,
   start: (item: Item) => number,
   end: (item: Item) => number,
@@ -142,7 +142,7 @@ function createGate(
   let started = 0;
   let ended = 0;
   return () => {
-    while (gone[byEnd[ended]!] === 1) ended++;
+    while (isPlaced[byEnd[ended]!] === 1) ended++;
     const first = end(items[byEnd[ended]!]!);
     while (started < byStart.length && start(items[byStart[started]!]!) <= first) {
       release(byStart[started++]!);

@@ -1,19 +1,16 @@
 /**
  * Pairs the enqueue of each value with its dequeue.
  *
- * Decides which incomplete operations took effect, so that other modules see only values with known spans. This never
- * changes the verdict:
+ * This module also decides which incomplete operations took effect, so that other modules see only values with known
+ * time spans. The following rules never change the verdict:
  *
- * - An incomplete `enqueue` whose value was dequeued took effect before that dequeue ended, so its span ends there. One
- *   whose value has no known dequeue is dropped: any valid order stays valid without it (and without the incomplete
- *   `dequeue` that took the value, if any).
- * - A value without a known dequeue may have been taken by an incomplete one at any time after its invocation;
- *   otherwise it stays, which is equivalent to being taken after the end of the history. The k-th incomplete `dequeue`,
- *   by invocation, takes the k-th of these values, by completion of its enqueue. No other assignment is better: whenever
- *   one of the values must be gone by some time, so must all that were enqueued earlier, so only the number of incomplete
- *   dequeues invoked by that time matters.
- * - For equal values, the k-th `enqueue` by invocation is paired with the k-th `dequeue` by completion: a value was
- *   dequeued too often if and only if one of these pairs is impossible.
+ * - If the value of an incomplete `enqueue` was dequeued, the enqueue took effect before that dequeue ended. Otherwise
+ *   the enqueue is dropped, because a valid order stays valid without it.
+ * - A value without a known dequeue either stays in the queue or was removed by an incomplete `dequeue`. The k-th
+ *   incomplete `dequeue` (by invocation) is assigned the k-th such value (by completion of its enqueue). This
+ *   assignment is optimal, because values that were enqueued earlier must also be removed earlier.
+ * - If a value occurs several times, its k-th `enqueue` (by invocation) is paired with its k-th `dequeue` (by
+ *   completion). The value was dequeued too often if and only if one of these pairs is impossible.
  */
 import { pushTo } from '../../../../kernel/collect.js';
 import type { Json, Operation } from '../../../history/history.js';
@@ -37,7 +34,7 @@ export interface Pairing {
   /** The values, sorted by the completion of their enqueues. */
   readonly items: readonly Item[];
   /** The items without a known dequeue, in the same order as `items`. */
-  readonly untold: readonly Item[];
+  readonly unclaimed: readonly Item[];
   /** Incomplete dequeues, sorted by invocation. */
   readonly unfinished: readonly Operation[];
   /** Dequeues that found the queue empty, sorted by invocation. */
@@ -49,7 +46,7 @@ export interface Pairing {
   readonly initial: readonly Json[];
 }
 
-/** The enqueue of a value. It has no operation if the value was already in the queue before position `at`. */
+/** How a value entered the queue, at position `at`. For initial values, `enqueue` is `undefined`. */
 interface Source {
   readonly value: Json;
   readonly enqueue: Operation | undefined;
@@ -83,12 +80,12 @@ export function pairValues(operations: readonly Operation[], initial: readonly J
     else if (source.enqueue?.outcome !== 'info') kept.push(source);
   }
   const strays = [...taken].flatMap(([key, takes]) => takes.slice(found.get(key) ?? 0));
-  const untold = kept
+  const unclaimed = kept
     .sort((a, b) => endOf(a) - endOf(b))
     .map((source, rank) => itemOf(source, unfinished[rank]));
-  for (const item of untold) items.push(item);
+  for (const item of unclaimed) items.push(item);
   items.sort((a, b) => a.enqueueEnd - b.enqueueEnd);
-  return { items, untold, unfinished, empties, strays, clear, initial };
+  return { items, unclaimed, unfinished, empties, strays, clear, initial };
 }
 
 /** Initial values count as enqueued one by one before everything else. */

@@ -2,11 +2,9 @@
  * Finds the violations of a queue with unique values. A history without such violations is linearizable. In an
  * unordered queue, overtaking is not a violation.
  *
- * The violations are those of T. Henzinger, A. Sezgin and V. Vafeiadis, "Aspect-Oriented Linearizability Proofs"
- * (CONCUR 2013: VFresh and VRepet combined, VOrd, VWit), in the form of A. Bouajjani, M. Emmi, C. Enea and J. Hamza,
- * "On Reducing Linearizability to State Reachability" (ICALP 2015), where VWit means that the spans in which values are
- * certainly in the queue cover the `dequeue`. order.ts shows that these are sufficient, by constructing an order if
- * there are none. O(n log n) in total.
+ * The violations are VFresh, VRepet, VOrd and VWit from T. Henzinger, A. Sezgin and V. Vafeiadis, "Aspect-Oriented
+ * Linearizability Proofs" (CONCUR 2013). They are detected as in A. Bouajjani, M. Emmi, C. Enea and J. Hamza, "On
+ * Reducing Linearizability to State Reachability" (ICALP 2015). The check takes O(n log n) time.
  */
 import { greatest, joined, type Span } from '../../../../kernel/collect.js';
 import { invariant } from '../../../../kernel/invariant.js';
@@ -26,7 +24,10 @@ export type Pattern = (pairing: Pairing) => Violation | undefined;
 export const FIFO: readonly Pattern[] = [tooOften, overtaken, neverEmpty];
 export const UNORDERED: readonly Pattern[] = [tooOften, neverEmpty];
 
-/** Finds the earliest-ending dequeue of a value removed more often than it was added. Also valid for duplicate values and stacks. */
+/**
+ * Finds the first dequeue that removed a value more often than it was added. This test also works for duplicate values
+ * and for stacks.
+ */
 export function tooOften({ items, strays }: Pairing) {
   const early = items.filter(({ enqueueStart, dequeueEnd }) => dequeueEnd < enqueueStart);
   const dequeue = greatest([...strays, ...early.map((item) => item.dequeue!)], ({ end }) => -end);
@@ -65,7 +66,7 @@ function neverEmpty({ items, empties }: Pairing): Violation | undefined {
 }
 
 /**
- * Disjoint spans, ends excluded, in which the queue is not empty in any order. Items must be sorted by completion of
+ * Finds the open intervals in which the queue certainly contains a value. Items must be sorted by the completion of
  * their enqueues.
  */
 export function occupiedSpans(items: readonly Item[]): readonly Span[] {
@@ -76,7 +77,7 @@ export function occupiedSpans(items: readonly Item[]): readonly Span[] {
   );
 }
 
-/** The smallest set of values that cover the whole `dequeue`. */
+/** Finds the fewest values that together keep the queue non-empty throughout a `dequeue`. */
 function coverOf({ start, end }: Operation, items: readonly Item[]): readonly Item[] {
   const held: Item[] = [];
   let until = start;
