@@ -144,7 +144,7 @@ export function tooShort(within: Duration, checked: number): Evaluation {
 
 export const settingOf = ({ faults }: DeliveryRecord): Setting => ({
   when: ({ at }) => `at ${formatInstant(at)}`,
-  earliest: ({ answered }) => answered!.position,
+  earliest: ({ response }) => response!.position,
   fault(from, to, nodes) {
     const fault = culprit(faults, from, to, nodes);
     const hit = nodes.find((node) => fault?.nodes.includes(node));

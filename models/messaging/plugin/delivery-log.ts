@@ -73,17 +73,17 @@ export function deliveryLog(flows: readonly Flow[], end: number): readonly Deliv
             node: event === 'delivered' ? transfer!.to : undefined,
             redelivered: transfer?.redelivered === true,
             outcome: why ?? transfer?.error ?? transfer?.status,
-            answered_s: transfer?.answered && transfer.answered.at / SECOND,
+            answered_s: transfer?.response && transfer.response.at / SECOND,
           },
         ]);
       const publish = firstOk(publishes) ?? publishes.at(-1);
       if (publish !== undefined)
         add(publish.status === 'ok' ? 'confirmed' : 'unconfirmed', publish.sent, publish);
       for (const delivery of deliveries) if (delivery.receipts > 0) add('delivered', delivery.sent, delivery);
-      for (const death of moves?.map(({ answered }) => answered) ?? [dead])
+      for (const death of moves?.map(({ response }) => response) ?? [dead])
         if (death !== undefined) add('dead letter', death);
       if (dropped !== undefined) add('dropped', dropped, undefined, dropped.why);
-      const gone = firstOk(deliveries)?.answered ?? dead ?? dropped;
+      const gone = firstOk(deliveries)?.response ?? dead ?? dropped;
       const isLeft = held || (gone !== undefined && gone.at > end);
       if (isLeft && publish !== undefined && publish.sent.at <= end)
         add('left', { at: end, position: Number.MAX_SAFE_INTEGER });

@@ -30,12 +30,12 @@ export function flowEvents(
     const { key = null, publishes, deliveries, dead, dropped } = message;
     const value = i + 1;
     const attempts = publishes.filter(({ status }, n) => n === 0 || status !== 'redirect');
-    for (const { from, to, sent, answered = sent, status = 'unknown', receipts } of attempts) {
+    for (const { from, to, sent, response = sent, status = 'unknown', receipts } of attempts) {
       const type = status === 'ok' ? 'ok' : status === 'unknown' && receipts > 0 ? 'info' : 'fail';
       for (let copy = 0; copy < Math.max(1, receipts); copy++)
-        operation(from, 'enqueue', sent, answered, { type, value, extra: { key, node: to } });
+        operation(from, 'enqueue', sent, response, { type, value, extra: { key, node: to } });
     }
-    for (const { from, to, sent, answered = sent, status, receipts, redelivered, effects } of deliveries)
+    for (const { from, to, sent, response = sent, status, receipts, redelivered, effects } of deliveries)
       for (let copy = 0; copy < receipts; copy++) {
         // A duplicate created by the network does not count as a redelivery by the broker, or as new work for a store.
         const extra = {
@@ -44,7 +44,7 @@ export function flowEvents(
           acknowledged: status === undefined ? 'never' : status === 'ok',
           ...(effects && { effects: copy > 0 ? [] : effects }),
         };
-        operation(to, 'dequeue', sent, answered, { type: 'ok', value, extra });
+        operation(to, 'dequeue', sent, response, { type: 'ok', value, extra });
       }
     const fate = fateOf(message);
     const gone = dead ?? dropped;

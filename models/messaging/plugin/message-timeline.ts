@@ -53,18 +53,18 @@ function lifeOf(message: MessageHistory, end: Moment): Step[] {
 }
 
 function transfer(one: Transfer, name: string, sends: string, accepts: string): Step[] {
-  const { from, to, sent, receipts, answered, status, error, effects = [] } = one;
+  const { from, to, sent, receipts, response, status, error, effects = [] } = one;
   const parts = [
     `${from} ${sends} ${name} to ${to}`,
     receipts > 1 && 'the network duplicates it',
     effects.length > 0 && `it leads to ${effects.join(', ')}`,
-    answered === undefined && (receipts === 0 ? 'it never arrives' : 'it never receives a response'),
+    response === undefined && (receipts === 0 ? 'it never arrives' : 'it never receives a response'),
   ];
   const verb = { ok: accepts, no: 'rejects', redirect: 'redirects', fail: 'fails on', unknown: 'fails on' }[
     status ?? 'fail'
   ];
   return [
     ...step(sent, parts.filter(Boolean).join('; ')),
-    ...step(answered, `${to} ${verb} ${name}${error ? ` (${error})` : ''}`),
+    ...step(response, `${to} ${verb} ${name}${error ? ` (${error})` : ''}`),
   ];
 }

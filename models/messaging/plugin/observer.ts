@@ -69,7 +69,7 @@ class Deliveries implements Observation<readonly Flow[]> {
   finish(faults: readonly FaultRecord[]): readonly Flow[] {
     const calmSince = faults.reduce((last, { to, settledAt = to }) => Math.max(last, to, settledAt), 0);
     const inProgress = [...this.open.values()].filter(({ transfer, receiver, incarnation }) => {
-      if (transfer.answered !== undefined) return false;
+      if (transfer.response !== undefined) return false;
       if (transfer.receipts > 0) return receiver.incarnation === incarnation;
       return this.run.now() - Math.max(transfer.sent.at, calmSince) < this.transitMax;
     });
@@ -96,7 +96,7 @@ class Deliveries implements Observation<readonly Flow[]> {
       to: receiver.name,
       sent: this.now(),
       receipts: 0,
-      answered: undefined,
+      response: undefined,
       status: undefined,
       error: undefined,
       redelivered: delivery?.redelivered === true,
@@ -133,7 +133,7 @@ class Deliveries implements Observation<readonly Flow[]> {
     // responses.
     if (twice !== true && status !== 'unknown') this.open.delete(id);
     if (transfer.status === 'ok') return;
-    transfer.answered = this.now();
+    transfer.response = this.now();
     transfer.status = status;
     transfer.error = error;
     if (status === 'ok' && effect?.of.includes(effect.name) === false) effect.of.push(effect.name);

@@ -18,7 +18,7 @@ import { type Causes, explainFinding } from './causes/explain.js';
 import type { Finding, NotFound } from './causes/finding.js';
 import { findInLists, listResponsesOf } from './causes/lists.js';
 import { findInRegisters, registersOf } from './causes/registers.js';
-import { broken, type GuaranteeOptions, type SessionResult, undecided } from './guarantee.js';
+import { type GuaranteeOptions, type SessionResult, undecided, violated } from './guarantee.js';
 import { NONE, overlapping, readHistory, type SessionHistory } from './sessions/history.js';
 
 /** Checks operations, which must be sorted by invocation. */
@@ -36,7 +36,7 @@ export function checkCausal(operations: readonly Operation[], options: Guarantee
       `the history has too many sessions and operations to check the causal order of ${checked} reads. The checker verified only that each read returned a value that was written`,
     );
   if (found === 'nothing') return { verdict: 'pass', checked };
-  return broken(checked, explainFinding(causes, found));
+  return violated(checked, explainFinding(causes, found));
 }
 
 interface CheckOutcome {
@@ -59,7 +59,7 @@ function evaluateLists(history: SessionHistory, of: (operation: number) => boole
   const responses = listResponsesOf(history);
   const { length, lists } = responses;
   const prefixReads = length.reduce((count, each, i) => count + (each !== NONE && of(i) ? 1 : 0), 0);
-  const checked = prefixReads + lists.odd.filter(({ operation }) => of(operation)).length;
+  const checked = prefixReads + lists.divergent.filter(({ operation }) => of(operation)).length;
   const { found, lanes, links } = findInLists(responses, of);
   return { checked, found, causes: { history, object: 'list-append', lanes, links } };
 }

@@ -17,11 +17,11 @@ import { type HistoryProblem, PROBLEMS_MAX } from '../history/problem.js';
 import { type ReadHistory, type ReadOptions, readHistory } from '../history/read-history.js';
 import type { HistorySummary } from '../results/check-result.js';
 import type { Verdict } from '../verdict.js';
-import { heldBefore, heldBeforeAs } from './check-history/held-before.js';
+import { inferInitialWrites, initialAppends } from './check-history/initial-state.js';
 import { isKeyed } from './check-history/keyed.js';
 import { misfits, oneOfEach } from './check-history/misfits.js';
 import { isUnknownRead, type NullReads, nullReadsOf } from './check-history/null-reads.js';
-import { notesOn, notesOnFirst } from './check-history/summary.js';
+import { notesOn, notesOnInitialState } from './check-history/summary.js';
 import { whyUnwritten } from './check-history/unwritten.js';
 import { checkConsistency, checkStaleness } from './consistency.js';
 import type { SessionResult } from './guarantee.js';
@@ -41,7 +41,7 @@ export interface CheckHistoryOptions extends ReadOptions {
   readonly model: string;
   /** The initial state, which applies to every key. */
   readonly initial?: Json;
-  /** Whether the initial state is unknown; see `check-history/held-before.ts`. */
+  /** Whether the initial state is unknown; see `check-history/initial-state.ts`. */
   readonly initialUnknown?: boolean;
   readonly failed?: FailedMeaning;
   /**
@@ -115,7 +115,7 @@ export function checkHistoryGuarantee(
   const checkOptions = { object, ...(initial === undefined ? {} : { initial }) };
   return readAndEvaluate(text, options, (_, operations, events): GuaranteeResult => {
     const history =
-      elements === undefined ? operations : [...heldBeforeAs(elements, operations), ...operations];
+      elements === undefined ? operations : [...initialAppends(elements, operations), ...operations];
     switch (guarantee.kind) {
       case 'session': {
         const server = serversIn(events);
@@ -174,7 +174,7 @@ function readAndEvaluate<R extends CheckOutcome>(
   const isInitialUnknown =
     options.initialUnknown === true || (paired.beginsInTheMiddle && options.initial === undefined);
   const revealsState = GUARANTEE_OBJECTS.some((each) => each === name);
-  const before = isInitialUnknown && revealsState ? heldBefore(name, known) : [];
+  const before = isInitialUnknown && revealsState ? inferInitialWrites(name, known) : [];
   const evaluated = evaluate(spec, before.length === 0 ? known : [...before, ...known], read.events);
   const reason = warningsOf(evaluated, {
     spec,
@@ -195,7 +195,7 @@ function readAndEvaluate<R extends CheckOutcome>(
   const notes = [
     ...read.notes,
     ...paired.notes,
-    ...notesOnFirst(isInitialUnknown, before),
+    ...notesOnInitialState(isInitialUnknown, before),
     ...notesOn(counts),
   ];
   return { kind: 'checked', result: { ...evaluated, ...reason }, summary: { ...counts, notes } };

@@ -7,7 +7,7 @@ import { checkCausal } from './causal.js';
 import type { SessionResult } from './guarantee.js';
 import { checkLostUpdates, type LostUpdatesOptions } from './lost-updates.js';
 import { checkSequential } from './sequential.js';
-import { vocabularyForOperation } from './sessions/explain.js';
+import { completionDescriber } from './sessions/explain.js';
 import { isRead, writtenBy } from './sessions/history.js';
 import { measureStaleness, type Staleness, type StalenessOptions, type StaleRead } from './staleness.js';
 
@@ -86,7 +86,7 @@ function describeStaleness({ checked, stale }: Staleness): string {
 
 /** Explains one stale read: how far it was behind, and what it should have returned. */
 export function explainStale({ read, missed, time, versions }: StaleRead, object: string): string {
-  const describe = vocabularyForOperation(object, read.invokedAt !== 0 || missed.invokedAt !== 0);
+  const describe = completionDescriber(object, read.invokedAt !== 0 || missed.invokedAt !== 0);
   const behind = time === 0 ? '' : ` by ${formatDuration(time)}`;
   const count = formatCount(versions, 'version');
   const far = behind === '' ? ` by ${count}` : `${behind} (${count})`;

@@ -27,7 +27,7 @@ export function decidedFailure(
 ): LinearizabilityFailure {
   const { stuckAt, illegal, legal } = earliest(spec, initial, operations, whole);
   const { state, ...prefix } = longestPrefix(spec, initial, legal);
-  const unexplained = { states: [state], answer: stuckAt, operations, failed };
+  const unexplained = { states: [state], stuckAt: stuckAt, operations, failed };
   const description = explainFailedEffect(spec, unexplained) ?? illegal.explain(operations, stuckAt);
   const ids = new Set(description.window.map(({ id }) => id).concat(stuckAt.id));
   return {

@@ -43,18 +43,18 @@ export function explainStuck(
 ): Explanation {
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
   const best = stuck.prefixes[0];
-  const answer = stuck.operation;
-  const missed = best === undefined ? undefined : lastLegalPoint(spec, best, answer);
+  const stuckAt = stuck.operation;
+  const missed = best === undefined ? undefined : lastLegalPoint(spec, best, stuckAt);
   // Blame a failed operation only if the result was not legal in any earlier state.
   const isKnown = spec.needs !== undefined || stuck.since <= (operations[0]?.start ?? 0);
   const states = isKnown ? stuck.prefixes.map(({ state }) => state) : [];
   const own =
-    spec.explain?.(operations, answer) ??
-    (missed === undefined ? explainFailedEffect(spec, { states, answer, operations, failed }) : undefined) ??
-    (refuted?.latest?.id === answer.id ? refuted.explain(operations, answer) : undefined);
+    spec.explain?.(operations, stuckAt) ??
+    (missed === undefined ? explainFailedEffect(spec, { states, stuckAt, operations, failed }) : undefined) ??
+    (refuted?.latest?.id === stuckAt.id ? refuted.explain(operations, stuckAt) : undefined);
   if (own !== undefined) {
-    const window = [...new Set([...own.window, answer])].sort(byStart);
-    return { window, explanation: explainContradiction(spec, key, operations, answer, own) };
+    const window = [...new Set([...own.window, stuckAt])].sort(byStart);
+    return { window, explanation: explainContradiction(spec, key, operations, stuckAt, own) };
   }
   const shown = new Set<Operation>([
     stuck.operation,

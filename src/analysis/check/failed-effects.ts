@@ -13,7 +13,7 @@ const TRIED_MAX = 1000;
 interface Unexplained {
   /** The states that are possible after all operations that completed before the unexplained result. */
   readonly states: readonly State[];
-  readonly answer: Operation;
+  readonly stuckAt: Operation;
   /** Operations that did not fail. */
   readonly operations: readonly Operation[];
   readonly failed: readonly Operation[];
@@ -24,13 +24,13 @@ interface Unexplained {
  * result, or if another explanation is possible.
  */
 export function explainFailedEffect(spec: Specification, all: Unexplained): Contradiction | undefined {
-  const { answer, operations } = all;
-  const needed = spec.needs?.(answer);
-  if (needed !== undefined && operations.some((one) => one !== answer && spec.leaves?.(one) === needed))
+  const { stuckAt, operations } = all;
+  const needed = spec.needs?.(stuckAt);
+  if (needed !== undefined && operations.some((one) => one !== stuckAt && spec.leaves?.(one) === needed))
     return undefined;
   const cause = failedBehind(spec, all);
   if (cause === undefined) return undefined;
-  const isUndone = cause.end > answer.end;
+  const isUndone = cause.end > stuckAt.end;
   const because = isUndone
     ? [', which failed ', { completionOf: cause }, ': a dirty read.']
     : [
@@ -39,28 +39,28 @@ export function explainFailedEffect(spec: Specification, all: Unexplained): Cont
         '. The operation therefore took effect. An operation that may have taken effect must be recorded as info, not as fail.',
       ];
   return {
-    window: [cause, answer].sort(byStart),
+    window: [cause, stuckAt].sort(byStart),
     because: ['It shows the effect of ', { nameOf: cause }, ...because],
   };
 }
 
 function failedBehind(
   spec: Specification,
-  { states, answer, operations, failed }: Unexplained,
+  { states, stuckAt, operations, failed }: Unexplained,
 ): Operation | undefined {
-  const key = keyOf(answer);
-  const begun = failed.filter((one) => one.start < answer.end && keyOf(one) === key).slice(-TRIED_MAX);
+  const key = keyOf(stuckAt);
+  const begun = failed.filter((one) => one.start < stuckAt.end && keyOf(one) === key).slice(-TRIED_MAX);
   const explains = (each: Operation) =>
     states.some((state) => {
       const after = spec.step(state, { ...each, outcome: 'info' });
-      return after !== ILLEGAL && spec.step(after, answer) !== ILLEGAL;
+      return after !== ILLEGAL && spec.step(after, stuckAt) !== ILLEGAL;
     });
   const found = begun.findLast(explains);
-  if (found !== undefined || answer.output === null) return found;
+  if (found !== undefined || stuckAt.output === null) return found;
   // A dequeued element may have been enqueued long before, so also match failed operations by value.
-  const shown = jsonKey(answer.output);
+  const shown = jsonKey(stuckAt.output);
   const isShown = ({ input }: Operation) => input !== null && jsonKey(input) === shown;
-  return operations.some((one) => one !== answer && isShown(one)) ? undefined : begun.findLast(isShown);
+  return operations.some((one) => one !== stuckAt && isShown(one)) ? undefined : begun.findLast(isShown);
 }
 
 const keyOf = ({ key }: Operation) => (key === undefined ? undefined : jsonKey(key));

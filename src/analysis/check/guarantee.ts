@@ -23,7 +23,7 @@ export interface SessionResult {
 
 export const undecided = (reason: string): SessionResult => ({ verdict: 'inconclusive', reason, checked: 0 });
 
-export const broken = (checked: number, failure: Explanation): SessionResult => ({
+export const violated = (checked: number, failure: Explanation): SessionResult => ({
   verdict: 'fail',
   checked: Math.max(1, checked),
   failure,

@@ -15,10 +15,10 @@
 import { formatCount } from '../format.js';
 import type { Json, Operation } from '../history/history.js';
 import type { Explanation } from './evaluation.js';
-import { broken, type GuaranteeOptions, type SessionResult } from './guarantee.js';
+import { type GuaranteeOptions, type SessionResult, violated } from './guarantee.js';
 import { lastWrites, readsAfterAll } from './lost-updates/last.js';
 import { isList } from './objects/value.js';
-import { capital, told, type Vocabulary, vocabularyFor } from './sessions/explain.js';
+import { capital, createDescriber, type Describer, explanationWith } from './sessions/explain.js';
 import { isRead, NONE, readHistory, type SessionHistory, writtenBy } from './sessions/history.js';
 
 export interface LostUpdatesOptions extends GuaranteeOptions {
@@ -35,7 +35,7 @@ export function checkLostUpdates(
   const history = readHistory(operations, options);
   const context: CheckContext = {
     history,
-    vocabulary: vocabularyFor({ history, object }),
+    describe: createDescriber({ history, object }),
     of: (i) => history.writes[i] === 1 && operations[i]!.outcome === 'ok' && of(operations[i]!),
   };
   const last = isOfLists ? operations.map((_, i) => i) : lastWrites(history);
@@ -50,17 +50,17 @@ export function checkLostUpdates(
     lost.length === 1
       ? ''
       : ` ${formatCount(lost.length - 1, 'more update')} ${lost.length === 2 ? 'was' : 'were'} also lost.`;
-  return broken(checked, { ...first, explanation: `${first.explanation}${more}` });
+  return violated(checked, { ...first, explanation: `${first.explanation}${more}` });
 }
 
 interface CheckContext {
   readonly history: SessionHistory;
-  readonly vocabulary: Vocabulary;
+  readonly describe: Describer;
   /** Whether the operation is an acknowledged write to be checked. */
   of(operation: number): boolean;
 }
 
-function replacedTwice({ history, vocabulary, of }: CheckContext): Explanation[] {
+function replacedTwice({ history, describe, of }: CheckContext): Explanation[] {
   const { operations, writes, replaces } = history;
   const by = new Map<number, number>();
   const lost: Explanation[] = [];
@@ -71,9 +71,9 @@ function replacedTwice({ history, vocabulary, of }: CheckContext): Explanation[]
     if (other === undefined) by.set(version, i);
     else if (of(i) || of(other)) {
       const text =
-        `${vocabulary.answered(i)} and ${vocabulary.answered(other)} both replaced ${vocabulary.value(version)}. ` +
+        `${describe.completion(i)} and ${describe.completion(other)} both replaced ${describe.value(version)}. ` +
         'The earlier update is lost, because the later one had not seen it.';
-      lost.push(told({ history }, capital(text), [version, other, i]));
+      lost.push(explanationWith({ history }, capital(text), [version, other, i]));
     }
   }
   return lost;
@@ -85,19 +85,19 @@ function missingFromReplicas(
   held: (value: Json) => boolean,
   context: CheckContext,
 ): Explanation[] {
-  const { history, vocabulary, of } = context;
+  const { history, describe, of } = context;
   return last
     .filter((i) => of(i) && !held(writtenBy(history.operations[i]!)!))
     .map((i) => {
-      const text = `${vocabulary.answered(i)} is lost: no write can have overwritten it, and no replica has it at the end.`;
-      return told({ history }, capital(text), [i]);
+      const text = `${describe.completion(i)} is lost: no write can have overwritten it, and no replica has it at the end.`;
+      return explanationWith({ history }, capital(text), [i]);
     });
 }
 
 /** Finds acknowledged writes whose value is missing from every read that began after the key's last write. */
 function missingFromResponses(
   last: readonly number[],
-  { history, vocabulary, of }: CheckContext,
+  { history, describe, of }: CheckContext,
 ): Explanation[] {
   const { operations, key } = history;
   const responses = readsAfterAll(history, ({ f }) => isRead(f));
@@ -110,9 +110,9 @@ function missingFromResponses(
     .map((i) => {
       const read = responses[key[i]!]!.at(-1)!;
       const text =
-        `${vocabulary.answered(i)} is lost: no write can have overwritten it, yet it is missing from every read that began ` +
-        `after all writes${vocabulary.on(i)}. The last such read is ${vocabulary.answered(read).replace(/,$/, '')}.`;
-      return told({ history }, capital(text), [i, read]);
+        `${describe.completion(i)} is lost: no write can have overwritten it, yet it is missing from every read that began ` +
+        `after all writes${describe.on(i)}. The last such read is ${describe.completion(read).replace(/,$/, '')}.`;
+      return explanationWith({ history }, capital(text), [i, read]);
     });
 }
 

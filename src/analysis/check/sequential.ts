@@ -20,10 +20,10 @@ import { isObjectName, type ObjectName } from '../history/object-names.js';
 import { explainFinding } from './causes/explain.js';
 import { type Link, lanesOf } from './causes/lanes.js';
 import { listResponsesOf, wrongElements } from './causes/lists.js';
-import { circleIn, pastOf } from './causes/past.js';
+import { findCycle, pastOf } from './causes/past.js';
 import { findInRegisters, forcedBy, type Registers, registersOf } from './causes/registers.js';
 import type { Explanation } from './evaluation.js';
-import { broken, type GuaranteeOptions, type SessionResult, undecided } from './guarantee.js';
+import { type GuaranteeOptions, type SessionResult, undecided, violated } from './guarantee.js';
 import { checkLinearizable } from './linearizability.js';
 import { specificationOf } from './objects/index.js';
 import { ILLEGAL, type Specification } from './objects/specification.js';
@@ -85,14 +85,14 @@ function evaluate(
   if (history.overlap !== undefined) return undecided(overlapping(history, history.overlap));
   const seen = isList && initial === undefined ? evaluateLists(history) : undefined;
   if (seen === 'pass') return { verdict: 'pass', checked };
-  if (seen !== undefined) return broken(checked, seen);
+  if (seen !== undefined) return violated(checked, seen);
   const linearizable = checkLinearizable(operations, spec, {
     budget: { steps: LINEARIZABLE_STEPS },
     ...(initial === undefined ? {} : { initial }),
   });
   if (linearizable.verdict === 'pass') return { verdict: 'pass', checked };
   const known = REGISTERS.includes(object) ? evaluateRegisters(history, object) : [];
-  if ('explanation' in known) return broken(checked, known);
+  if ('explanation' in known) return violated(checked, known);
   const ordering = {
     ...{ operations, spec, initial: first, key: history.key, keys: history.keys, links: known },
     lanes: lanesOf(history, wantedIn(operations, spec)),
@@ -101,7 +101,7 @@ function evaluate(
   const found = searchOrder(ordering, options.stepsMax ?? STEPS_MAX);
   if (found.kind === 'found') return { verdict: 'pass', checked };
   const { deadEnd } = found;
-  if (found.kind === 'none') return broken(checked, explainDeadEnd(deadEnd, ordering));
+  if (found.kind === 'none') return violated(checked, explainDeadEnd(deadEnd, ordering));
   const what = known.length > 0 ? ', and the observed dependencies contain no contradiction' : '';
   return undecided(
     `the search budget of ${options.stepsMax ?? STEPS_MAX} steps ran out. The longest order found explains ${deadEnd.explained} of ${deadEnd.of} operations${what}`,
@@ -136,20 +136,20 @@ function evaluateLists(history: SessionHistory): 'pass' | Explanation | undefine
   const { lists, lanes } = responses;
   const wrong = wrongElements(responses, () => true);
   if (wrong !== undefined) return explainFinding({ history, object, lanes, links: [] }, wrong);
-  const [odd] = lists.odd;
-  if (odd !== undefined) {
-    const other = lists.longest[history.key[odd.operation]!]!.operation;
+  const [divergent] = lists.divergent;
+  if (divergent !== undefined) {
+    const other = lists.longest[history.key[divergent.operation]!]!.operation;
     return explainFinding(
       { history, object, lanes, links: [] },
-      { kind: 'apart', read: odd.operation, other },
+      { kind: 'apart', read: divergent.operation, other },
     );
   }
   const known = linksOfLists(responses);
   if (known === undefined) return undefined;
-  const circle = circleIn(known.lanes, known.links);
-  if (circle === undefined) return 'pass';
-  const nodes = circle.filter((node) => node < history.operations.length);
-  return explainFinding({ history, object, ...known }, { kind: 'circle', nodes });
+  const cycle = findCycle(known.lanes, known.links);
+  if (cycle === undefined) return 'pass';
+  const nodes = cycle.filter((node) => node < history.operations.length);
+  return explainFinding({ history, object, ...known }, { kind: 'cycle', nodes });
 }
 
 /**

@@ -22,15 +22,15 @@
  */
 import type { GuaranteeName } from '../history/guarantee-names.js';
 import type { Operation } from '../history/history.js';
-import { broken, type GuaranteeOptions, type SessionResult, undecided } from './guarantee.js';
-import { explainCircle, explainGap, explainMissing } from './sessions/explain.js';
+import { type GuaranteeOptions, type SessionResult, undecided, violated } from './guarantee.js';
+import { addConstraints, type ConstraintContext, versionsOf } from './sessions/constraints.js';
+import { explainCycle, explainGap, explainMissing } from './sessions/explain.js';
 import { createGraph } from './sessions/graph.js';
 import { overlapping, readHistory } from './sessions/history.js';
 import { readLists } from './sessions/lists.js';
 import { findMissing } from './sessions/missing.js';
 import { type KnownOrder, orderVersions } from './sessions/order.js';
 import { gapOfServer } from './sessions/servers.js';
-import { versionsOf, type Wanting, wantOrder } from './sessions/wanted.js';
 
 export interface SessionOptions extends GuaranteeOptions {
   /** The order in which the writes of a key took effect, if known. Otherwise the order is inferred from the history. */
@@ -57,21 +57,27 @@ export function checkSessionGuarantee(
   const graph = createGraph(versionsOf(history) + operations.length);
   const ownOrder = guarantee === 'read-your-writes' || guarantee === 'monotonic-reads';
   const order = orderVersions(history, graph, { lists, known: options.order, ownOrder });
-  const constraints: Wanting = { history, order, graph, odd: lists?.odd ?? [], of: evaluatedOf };
-  const checked = wantOrder(guarantee, constraints);
+  const constraints: ConstraintContext = {
+    history,
+    order,
+    graph,
+    divergent: lists?.divergent ?? [],
+    of: evaluatedOf,
+  };
+  const checked = addConstraints(guarantee, constraints);
   const explaining = { history, guarantee, object };
-  const circle = graph.contradiction((operation) => operations[operation]!.end);
-  if (circle !== undefined) return broken(checked, explainCircle(explaining, circle));
+  const cycle = graph.contradiction((operation) => operations[operation]!.end);
+  if (cycle !== undefined) return violated(checked, explainCycle(explaining, cycle));
   const missing = lists === undefined ? 'nothing' : findMissing(history, lists, guarantee, evaluatedOf);
   if (missing === 'ran out')
     return undecided(
       'the check exceeded its budget, because too many reads diverge from the longest read of their list',
     );
-  if (missing !== 'nothing') return broken(checked, explainMissing(explaining, missing));
+  if (missing !== 'nothing') return violated(checked, explainMissing(explaining, missing));
   if (ownOrder) return { verdict: 'pass', checked };
   const gap = gapOfServer(history, order, guarantee, {
     server: (i) => server(operations[i]!),
     of: evaluatedOf,
   });
-  return gap === undefined ? { verdict: 'pass', checked } : broken(checked, explainGap(explaining, gap));
+  return gap === undefined ? { verdict: 'pass', checked } : violated(checked, explainGap(explaining, gap));
 }

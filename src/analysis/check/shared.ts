@@ -13,7 +13,10 @@ const SHARE_MIN = 0.9;
  * Describes what one or more successful operations have in common, for example `all acknowledged by n3 between 21.7 s
  * and 30.7 s, after "freeze n1" began`.
  */
-export function whatTheyShare(operations: readonly Operation[], faults: readonly RecordedFault[]): string {
+export function describeCommonCause(
+  operations: readonly Operation[],
+  faults: readonly RecordedFault[],
+): string {
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
   const byEnd = [...operations].sort((a, b) => a.end - b.end);
   const [first, last] = [byEnd[0]!, byEnd.at(-1)!];

@@ -16,7 +16,7 @@ import type { GuaranteeOptions } from './guarantee.js';
 import { NONE, readHistory, type SessionHistory } from './sessions/history.js';
 import { readLists } from './sessions/lists.js';
 import type { KnownOrder } from './sessions/order.js';
-import { countLater, createLater, type Later } from './staleness/later.js';
+import { countMissed, indexByPosition, type WritesByPosition } from './staleness/later.js';
 import { placesOf } from './staleness/places.js';
 
 export interface StalenessOptions extends GuaranteeOptions {
@@ -47,7 +47,7 @@ export function measureStaleness(operations: readonly Operation[], options: Stal
   const isList = object === 'list-append';
   const history = readHistory(operations, options);
   const places = placesOf(history, isList ? readLists(history) : undefined, order);
-  const later = laterOf(history, places.write);
+  const later = indexWritesByKey(history, places.write);
   const late: { read: number; missed: number; after: number }[] = [];
   let checked = 0;
   let couldBeStale = false;
@@ -61,7 +61,7 @@ export function measureStaleness(operations: readonly Operation[], options: Stal
     const missed = own.firstAfter(after);
     if (missed !== NONE && operations[missed]!.end < operation.start) late.push({ read, missed, after });
   });
-  const versions = countLater(late, history, later);
+  const versions = countMissed(late, history, later);
   const stale = late.map(({ read, missed }, i): StaleRead => {
     const [one, other] = [operations[read]!, operations[missed]!];
     const time = Math.max(0, one.invokedAt - (other.completedAt ?? one.invokedAt));
@@ -71,12 +71,12 @@ export function measureStaleness(operations: readonly Operation[], options: Stal
 }
 
 /** For each key, indexes the acknowledged writes whose position in the version order is known. */
-function laterOf(
+function indexWritesByKey(
   { operations, key, keys, writes }: SessionHistory,
   place: Float64Array,
-): readonly (Later | undefined)[] {
+): readonly (WritesByPosition | undefined)[] {
   const own: number[][] = Array.from({ length: keys }, () => []);
   for (let i = 0; i < operations.length; i++)
     if (writes[i] === 1 && operations[i]!.outcome === 'ok' && !Number.isNaN(place[i]!)) own[key[i]!]!.push(i);
-  return own.map((each) => (each.length === 0 ? undefined : createLater(each, place, operations)));
+  return own.map((each) => (each.length === 0 ? undefined : indexByPosition(each, place, operations)));
 }

@@ -212,9 +212,9 @@ function reasonOf(
   if (verdict === 'inconclusive')
     return unknowns.map((each) => INCONCLUSIVE_REASONS[each] ?? each).join('; ');
   const worst = anomalies.find(({ type }) => bad.includes(type));
-  const broken =
+  const violated =
     levels.length === 0
       ? ''
       : `, which ${levels.join(' and ')} ${levels.length === 1 ? 'forbids' : 'forbid'}`;
-  return `${worst?.type ?? bad[0]}${broken}: ${worst?.explanation ?? ''}`;
+  return `${worst?.type ?? bad[0]}${violated}: ${worst?.explanation ?? ''}`;
 }

@@ -17,7 +17,7 @@ export interface Transfer {
   /** How many copies of the message arrived: 0 if it was lost or refused, 2 if the network duplicated it. */
   readonly receipts: number;
   /** When the receiver responded. The response itself may have been lost. */
-  readonly answered: Moment | undefined;
+  readonly response: Moment | undefined;
   readonly status: 'ok' | 'no' | 'fail' | 'unknown' | 'redirect' | undefined;
   readonly error: string | undefined;
   readonly redelivered: boolean;
@@ -77,7 +77,7 @@ export interface Flow {
 export function firstOk(transfers: readonly Transfer[]): Transfer | undefined {
   let first: Transfer | undefined;
   for (const each of transfers)
-    if (each.status === 'ok' && (first === undefined || each.answered!.position < first.answered!.position))
+    if (each.status === 'ok' && (first === undefined || each.response!.position < first.response!.position))
       first = each;
   return first;
 }
@@ -114,6 +114,6 @@ export const waitsOf = (messages: readonly MessageHistory[]): readonly Wait[] =>
   messages.flatMap((message) => {
     const { publishes, deliveries, dead, dropped } = message;
     const from = firstOk(publishes)?.sent.at;
-    const to = fateOf(message) === 'held' ? Infinity : (firstOk(deliveries)?.answered ?? dead ?? dropped)?.at;
+    const to = fateOf(message) === 'held' ? Infinity : (firstOk(deliveries)?.response ?? dead ?? dropped)?.at;
     return from === undefined || to === undefined ? [] : [{ message, from, to: Math.max(from, to) }];
   });

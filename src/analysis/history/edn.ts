@@ -23,9 +23,9 @@ export function readEdnHistory(text: string, unit?: TimeUnit): HistoryText {
   let inVector = false;
   let errors = 0;
   let events = 0;
-  const complain = (offset: number, expected: string, received: string, hint: string) => {
+  const addProblem = (offset: number, expected: string, received: string, hint: string) => {
     errors++;
-    if (errors <= PROBLEMS_MAX) collector.complain({ ...placeOf(text, offset), expected, received, hint });
+    if (errors <= PROBLEMS_MAX) collector.addProblem({ ...placeOf(text, offset), expected, received, hint });
   };
   const first = reader.skip();
   const open = text[first];
@@ -49,7 +49,7 @@ export function readEdnHistory(text: string, unit?: TimeUnit): HistoryText {
         collector.cutOff(lines(at));
         break;
       }
-      complain(offset, expected, excerpt(text, offset), hint);
+      addProblem(offset, expected, excerpt(text, offset), hint);
       // After a thousand invalid maps, the text is probably not a history.
       const next = errors > 1000 ? -1 : nextMap(text, at + 1);
       if (next === -1) break;
@@ -58,7 +58,7 @@ export function readEdnHistory(text: string, unit?: TimeUnit): HistoryText {
       events++;
       collector.add(form, lines(at));
     } else
-      complain(
+      addProblem(
         at,
         'a map such as {:type :invoke, :f :read, …}',
         excerpt(text, at),

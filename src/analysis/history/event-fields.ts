@@ -38,7 +38,7 @@ const KNOWN: ReadonlySet<string> = new Set([
 /** Collects records in order, and converts them to events. */
 export interface EventCollector {
   add(fields: Fields, line: number): void;
-  complain(problem: HistoryProblem): void;
+  addProblem(problem: HistoryProblem): void;
   /** Reports that the text ends within an event. */
   cutOff(line: number): void;
   finish(tuples: number): HistoryText;
@@ -49,19 +49,19 @@ export function createEventCollector(unit?: TimeUnit): EventCollector {
   const drafts: Draft[] = [];
   const problems: HistoryProblem[] = [];
   const notes: string[] = [];
-  const complain = (problem: HistoryProblem) => {
+  const addProblem = (problem: HistoryProblem) => {
     if (problems.length < PROBLEMS_MAX) problems.push(problem);
   };
   return {
     add: (fields, line) => {
       drafts.push({ fields, line });
     },
-    complain,
+    addProblem,
     cutOff: (line) => {
       notes.push(`the file ends in the middle of an event (line ${line}), which was left out`);
     },
     finish(tuples) {
-      const read = toEvents(drafts, complain);
+      const read = toEvents(drafts, addProblem);
       problems.sort((a, b) => (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0));
       const times = readTimes(read.times, unit);
       const timed = read.events.map((event, at) => ({ ...event, time: times.at[at]! }));
@@ -92,14 +92,14 @@ interface ReadEvents {
 /**
  * Converts records to events. If no record has an `f` field, they are treated as transactions, as in Elle's examples.
  */
-function toEvents(drafts: readonly Draft[], complain: (problem: HistoryProblem) => void): ReadEvents {
+function toEvents(drafts: readonly Draft[], addProblem: (problem: HistoryProblem) => void): ReadEvents {
   const processes = readProcesses(drafts.map(({ fields }) => fields));
   const noF = drafts.every(({ fields }) => (fields.f ?? null) === null);
   const events: HistoryEvent[] = [];
   const times: (RawTime | undefined)[] = [];
   for (const [position, { fields, line }] of drafts.entries()) {
     const wrong = (name: string, expected: string, hint: string) =>
-      complain({
+      addProblem({
         line,
         index: position,
         expected: `${name} to be ${expected}`,

@@ -4,9 +4,9 @@ import type { HistoryEvent } from './history.js';
 
 /** For each kind of ambiguity, builds a sentence that counts the `n` affected events and names the first of them. */
 const SENTENCES = {
-  'late answer': (n: number) =>
+  'late completion': (n: number) =>
     `${formatCount(n, 'operation')} completed after an info event: the completion is used and the info event is ignored`,
-  'repeated answer': (n: number) =>
+  'repeated completion': (n: number) =>
     `${formatCount(n, 'completion')} without an open invocation ${n === 1 ? 'repeats' : 'repeat'} an earlier completion of the same process and ${n === 1 ? 'was' : 'were'} left out`,
   'no invocation': (n: number) =>
     `${formatCount(n, 'completion')} ${n === 1 ? 'has' : 'have'} no invocation in the file: the operation may have begun at any time after the previous operation of its process`,
@@ -14,9 +14,9 @@ const SENTENCES = {
     `${formatCount(n, 'line')} ${n === 1 ? 'repeats' : 'repeat'} an invocation and ${n === 1 ? 'was' : 'were'} left out`,
   'several open': (n: number) =>
     `${formatCount(n, 'invocation')} occurred while the same process had an operation in progress, so completions were matched by operation and value. Give each concurrent client its own process`,
-  'other answer': (n: number) =>
+  'mismatched completion': (n: number) =>
     `${formatCount(n, 'completion')} ${n === 1 ? 'does' : 'do'} not match the invocation`,
-  'went on after info': (n: number) =>
+  'continued after info': (n: number) =>
     `a process continued after an info event ${formatCount(n, 'time')}, so its unfinished operation is treated as concurrent with the later ones`,
 } as const;
 

@@ -76,7 +76,7 @@ function readArray(text: string, open: number, collector: EventCollector): void 
     collector.cutOff(lines(from));
     return;
   }
-  collector.complain({
+  collector.addProblem({
     line: lines(text.length),
     expected: 'a closing ] for the array of events',
     received: 'the end of the text',
@@ -96,7 +96,7 @@ function reportTrailingText(
   const at = from + rest;
   const place = { line: lines(at), column: columnOf(at) };
   const received = excerpt(text, at);
-  collector.complain({
+  collector.addProblem({
     ...place,
     expected: 'nothing after the array',
     received,
@@ -122,7 +122,7 @@ function readPiece(piece: string, line: number, column: number, collector: Event
     const fault = findJsonFault(piece) ?? { offset: 0, expected: 'a JSON object' };
     const before = piece.slice(0, fault.offset).split('\n');
     const inLine = before.at(-1)?.length ?? 0;
-    collector.complain({
+    collector.addProblem({
       line: line + before.length - 1,
       column: before.length === 1 ? column + inLine : inLine + 1,
       expected: fault.expected,
@@ -139,7 +139,7 @@ function readPiece(piece: string, line: number, column: number, collector: Event
   }
   const received = excerpt(trimmed.trimStart(), 0);
   const expected = 'an object such as {"type":"invoke","f":"read",…}';
-  collector.complain({
+  collector.addProblem({
     line,
     column,
     expected,

@@ -93,7 +93,7 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
     }
     const invoked = takeInvocation(session, event, warnings);
     if (invoked === undefined && isRepeated(session, event)) {
-      warnings.add('repeated answer', event);
+      warnings.add('repeated completion', event);
       continue;
     }
     const pair = invoked ?? takeAlike(session, event, warnings);
@@ -135,7 +135,7 @@ function invoke(event: HistoryEvent, { open, last }: Session, warnings: HistoryW
     return undefined;
   }
   if (open.length > 0) warnings.add('several open', event);
-  else if (last?.type === 'info') warnings.add('went on after info', event);
+  else if (last?.type === 'info') warnings.add('continued after info', event);
   const pair = { invocation: event, completion: undefined, start: event.index, end: Infinity };
   open.push(pair);
   return pair;
@@ -168,7 +168,7 @@ function takeInvocation(
   }
   const late = event.type === 'info' ? -1 : unknown.findLastIndex(invoked);
   if (late !== -1) {
-    warnings.add('late answer', event);
+    warnings.add('late completion', event);
     return unknown.splice(late, 1)[0];
   }
   return undefined;
@@ -181,7 +181,7 @@ function takeAlike({ open }: Session, event: HistoryEvent, warnings: HistoryWarn
   const [pair] = open.splice(at, 1) as [Draft];
   const show = (value: Json) => `${event.f} ${excerptOf(value)}`;
   warnings.add(
-    'other answer',
+    'mismatched completion',
     event,
     `invoked ${show(pair.invocation!.value)}, completed ${show(event.value)}`,
   );

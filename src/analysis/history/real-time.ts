@@ -59,9 +59,9 @@ function byIndex(events: readonly HistoryEvent[], isTimed: readonly boolean[]): 
     latest = Math.max(latest, time);
   }
   // Small inversions are normal, because a recorder reads the clock just before it writes the line.
-  const isOdd = fall > 0 && fall > (latest - first) / 20;
+  const isSuspicious = fall > 0 && fall > (latest - first) / 20;
   const why = `times decrease by up to ${formatDuration(fall)} from one index to the next; the order of the indices is used`;
-  return { events: ordered, notes: isOdd ? [...notes, why] : notes };
+  return { events: ordered, notes: isSuspicious ? [...notes, why] : notes };
 }
 
 function byTime(events: readonly HistoryEvent[], times: readonly number[]): readonly HistoryEvent[] {

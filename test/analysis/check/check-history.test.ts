@@ -241,7 +241,7 @@ describe('reads that returned null', () => {
       summary: { unknownReads: 1 },
     });
     if (checked.kind === 'checked')
-      expect(checked.summary.notes.join()).toContain('1 read was skipped for returning null');
+      expect(checked.summary.notes.join()).toContain('1 read was skipped because the result was null');
   });
 });
 
@@ -318,7 +318,7 @@ describe('the details of a verdict', () => {
 
   it('rejects malformed input and lists every problem', () => {
     expect(verdictOf('{"type":"ok"', { model: 'register' })).toMatchInlineSnapshot(
-      `"line 1, column 13: expected a comma or }, found the end of the text (one JSON object per event)"`,
+      `"line 1, column 13: expected a comma or }, found the end of the text (write each event as one JSON object)"`,
     );
     expect(verdictOf(edn(':process 0 :type :ok :f :dequeue'), { model: 'register' })).toMatchInlineSnapshot(
       `"event 0: expected operations of register: read, write, found dequeue (the history looks like --object queue (or unordered-queue))"`,
@@ -326,7 +326,7 @@ describe('the details of a verdict', () => {
     expect(
       verdictOf(edn(':process 0 :type :ok :f :cas :value 5'), { model: 'cas-register' }),
     ).toMatchInlineSnapshot(
-      `"event 0: expected cas to have a value [expected, new], found [5,5] (is the history keyed, or for another model?)"`,
+      `"event 0: expected cas to have a value [expected, new], found [5,5] (use --keyed if the values are [key, value] pairs, or choose another model)"`,
     );
     expect(verdictOf('', { model: 'regsiter' })).toMatchInlineSnapshot(
       `"expected one of the models register, cas-register, multi-register, kv, mutex, set, queue, unordered-queue, list-append, stack, counter, found regsiter"`,

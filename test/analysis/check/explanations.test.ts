@@ -159,7 +159,7 @@ describe('many losses with one cause', () => {
   test('for a queue, the number of losses is reported before any ordering error', () => {
     const lines = [...puts('enqueue'), ...done(1, 'dequeue', null, 1), ...done(1, 'dequeue', null, 5)];
     expect(told('queue', lines)).toMatch(
-      /^3 values were confirmed and never seen again, all acknowledged by n3 between 4 s and 8 s\. The first comes from "enqueue 2"/,
+      /^3 values were confirmed and never seen again, all acknowledged by n3 between 4 s and 8 s\. The first was added by "enqueue 2"/,
     );
   });
 });

@@ -81,7 +81,7 @@ describe('sequential', () => {
     expect(result.verdict).toBe('fail');
     const searched = checkSequential(history('Z w x 0', ...lines), { object: 'cas-register', stepsMax: 30 });
     expect(searched.verdict === 'inconclusive' ? searched.reason : searched.verdict).toMatch(
-      /^the budget of 30 steps ran out: the longest order explains \d+ of 41 operations|pass/,
+      /^the search budget of 30 steps ran out\. The longest order found explains \d+ of 41 operations|pass/,
     );
   });
 });

@@ -64,7 +64,8 @@ describe('without faults', () => {
     expect(evaluated(asking(0, 50))).toMatchObject({
       verdict: 'fail',
       checked: 0,
-      reason: 'nothing was checked: app sent requests for only 41.0 ms, but the allowed wait is 100 ms',
+      reason:
+        'nothing was checked: app sent requests for only 41.0 ms, which is shorter than the allowed wait of 100 ms',
     });
   });
 });

@@ -5,7 +5,7 @@ import { findJsonFault } from '../../../src/analysis/history/json-fault.js';
 test.each([
   ['{type: 1}', 1, 'a name in double quotes'],
   ['{"a" 1}', 5, 'a colon'],
-  ['{"a": "b', 6, 'a string that is closed on its line'],
+  ['{"a": "b', 6, 'a valid string with a closing quote on the same line'],
   ['[1,]', 3, 'a JSON value'],
   ['[1 // one', 3, 'a comma or ]'],
   ['{} x', 3, 'nothing more'],

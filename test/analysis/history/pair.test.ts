@@ -177,7 +177,7 @@ describe('imperfectly recorded responses', () => {
       ['write', 1, 'ok', 0, 3],
       ['write', 2, 'ok', 1, 2],
     ]);
-    expect(notes).toContain('give each concurrent client its own process');
+    expect(notes).toContain('Give each concurrent client its own process');
     // The responses cannot be matched to the clients, so either operation may have begun first.
     const reads = paired(
       ['invoke', 0, 'read'],

@@ -57,7 +57,7 @@ test('lists of single operations are still read as before', () => {
 
 test('usage errors are reported with exit code 64', () => {
   for (const [args, says] of [
-    [['registers.edn', '--object', 'list-append'], /is the history for --object rw-register\?/],
+    [['registers.edn', '--object', 'list-append'], /try --object rw-register/],
     [['skew.jsonl', '--object', 'list-append', '--expect', 'serialisable'], /did you mean serializable/],
     [['skew.jsonl', '--object', 'list-append', '--anomalies', 'G7'], /no anomaly "G7"; did you mean G0/],
     [['registers.edn', '--object', 'rw-register', '--assume', 'wfr'], /wfr-keys/],

@@ -182,7 +182,7 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
 
 test('staleness checks nothing unless a read follows a write', () => {
   const reads = [1000, 2000];
-  expect(run({ reads }).accusation()).toMatch(/^nothing was checked: no read followed/);
+  expect(run({ reads }).accusation()).toMatch(/^nothing was checked: no read could be stale/);
   expect(run({ reads, writes: [3000] }).accusation()).toMatch(/^nothing was checked/);
   expect(run({ reads, writes: [1500] }).accusation()).toBeUndefined();
   const writer = { operations: { transfer: '100%' } };

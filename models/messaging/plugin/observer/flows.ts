@@ -64,7 +64,7 @@ function ofBroker(
         origin,
         publishes,
         deliveries,
-        dead: dead.has(entry) ? (last.answered ?? last.sent) : moved?.answered,
+        dead: dead.has(entry) ? (last.response ?? last.sent) : moved?.response,
         moves: moved && moves.filter(({ status }) => status === 'ok'),
         dropped,
         held: held.has(entry) || [...deliveries, ...moves].some(isUnderWay),

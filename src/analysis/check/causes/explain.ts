@@ -2,7 +2,13 @@
 import { pushTo } from '../../../kernel/collect.js';
 import type { Explanation } from '../evaluation.js';
 import { isList } from '../objects/value.js';
-import { capital, inOneSentence, told, type Vocabulary, vocabularyFor } from '../sessions/explain.js';
+import {
+  capital,
+  createDescriber,
+  type Describer,
+  explanationWith,
+  inOneSentence,
+} from '../sessions/explain.js';
 import { NONE, type SessionHistory } from '../sessions/history.js';
 import type { Finding } from './finding.js';
 import type { Lanes, Link } from './lanes.js';
@@ -17,27 +23,27 @@ export interface Causes {
 
 export function explainFinding(causes: Causes, finding: Finding): Explanation {
   const { history } = causes;
-  const vocabulary = vocabularyFor(causes);
-  const { sentence, chains } = explanationOf(finding, causes, vocabulary);
-  const steps = chains.flatMap((chain) => stepsOf(chain, causes, vocabulary));
+  const describe = createDescriber(causes);
+  const { sentence, chains } = explanationOf(finding, causes, describe);
+  const steps = chains.flatMap((chain) => stepsOf(chain, causes, describe));
   const involved =
     'nodes' in finding
       ? chains.flat()
       : [finding.read, ...versionsIn(finding, history), ...chains.flat()].filter((i) => i !== NONE);
-  return told({ history }, `${capital(sentence)}${inOneSentence(steps)}`, involved);
+  return explanationWith({ history }, `${capital(sentence)}${inOneSentence(steps)}`, involved);
 }
 
 /** Explains a value that was never written, or whose write failed. */
-function explainUnheardOf(
+function explainUnwritten(
   read: number,
   { operations, key, failedWrite }: SessionHistory,
-  vocabulary: Vocabulary,
+  describe: Describer,
 ): string {
   const write = failedWriteSeen(read, { operations, key, failedWrite });
-  if (write === NONE) return `${vocabulary.answered(read)} returned a value that was never written.`;
+  if (write === NONE) return `${describe.completion(read)} returned a value that was never written.`;
   const undone = operations[write]!.end > operations[read]!.end;
   const what = undone ? 'this is a dirty read' : 'the write was reported as failed, but it took effect';
-  return `${vocabulary.answered(read)} returned ${vocabulary.value(write)}, but ${vocabulary.answered(write).replace(/,$/, '')}: ${what}.`;
+  return `${describe.completion(read)} returned ${describe.value(write)}, but ${describe.completion(write).replace(/,$/, '')}: ${what}.`;
 }
 
 /** The failed write whose value a read returned; {@link NONE} if there is none. */
@@ -52,11 +58,11 @@ function failedWriteSeen(
 }
 
 function versionsIn(
-  finding: Exclude<Finding, { kind: 'circle' }>,
+  finding: Exclude<Finding, { kind: 'cycle' }>,
   history: SessionHistory,
 ): readonly number[] {
   switch (finding.kind) {
-    case 'unheard of':
+    case 'unwritten':
       return [failedWriteSeen(finding.read, history)];
     case 'overwritten':
       return [finding.version, finding.by];
@@ -73,48 +79,48 @@ function versionsIn(
 function explanationOf(
   finding: Finding,
   causes: Causes,
-  vocabulary: Vocabulary,
+  describe: Describer,
 ): { readonly sentence: string; readonly chains: readonly (readonly number[])[] } {
   switch (finding.kind) {
-    case 'circle': {
+    case 'cycle': {
       const { nodes } = finding;
       return {
         sentence: 'the reads form a causal cycle.',
         chains: [[...nodes, nodes[0]!]],
       };
     }
-    case 'unheard of':
-      return { sentence: explainUnheardOf(finding.read, causes.history, vocabulary), chains: [] };
+    case 'unwritten':
+      return { sentence: explainUnwritten(finding.read, causes.history, describe), chains: [] };
     case 'overwritten': {
       const { read, version, by } = finding;
       const from = version < causes.history.operations.length ? pathTo(by, version, causes) : [by];
       return {
-        sentence: `${vocabulary.answered(read)} returned ${vocabulary.value(version)}, although the newer value ${vocabulary.value(by)} is in its causal past.`,
+        sentence: `${describe.completion(read)} returned ${describe.value(version)}, although the newer value ${describe.value(by)} is in its causal past.`,
         chains: [from, pathTo(read, by, causes)],
       };
     }
     case 'lacking': {
       const { read, version } = finding;
       return {
-        sentence: `${vocabulary.answered(read)} lacks ${vocabulary.value(version)}, which is in its causal past.`,
+        sentence: `${describe.completion(read)} lacks ${describe.value(version)}, which is in its causal past.`,
         chains: [pathTo(read, version, causes)],
       };
     }
     case 'order': {
       const { read, first, then } = finding;
       return {
-        sentence: `${vocabulary.answered(read)} returned ${vocabulary.value(first)} before ${vocabulary.value(then)}, although ${vocabulary.value(then)} causally precedes ${vocabulary.value(first)}.`,
+        sentence: `${describe.completion(read)} returned ${describe.value(first)} before ${describe.value(then)}, although ${describe.value(then)} causally precedes ${describe.value(first)}.`,
         chains: [pathTo(first, then, causes)],
       };
     }
     case 'apart':
       return {
-        sentence: `${vocabulary.answered(finding.read)} and ${vocabulary.answered(finding.other).replace(/,$/, '')} are incompatible: neither list is a prefix of the other.`,
+        sentence: `${describe.completion(finding.read)} and ${describe.completion(finding.other).replace(/,$/, '')} are incompatible: neither list is a prefix of the other.`,
         chains: [],
       };
     case 'twice':
       return {
-        sentence: `${vocabulary.answered(finding.read)} returned ${vocabulary.value(finding.version)} twice.`,
+        sentence: `${describe.completion(finding.read)} returned ${describe.value(finding.version)} twice.`,
         chains: [],
       };
   }
@@ -144,7 +150,7 @@ function pathTo(effect: number, cause: number, { lanes, links }: Causes): readon
 }
 
 /** Combines consecutive operations of one session into one step. */
-function stepsOf(chain: readonly number[], { history, links }: Causes, vocabulary: Vocabulary): string[] {
+function stepsOf(chain: readonly number[], { history, links }: Causes, describe: Describer): string[] {
   const { operations, session } = history;
   const nodes = chain.filter((node) => node < operations.length);
   const within = new Set(nodes);
@@ -160,10 +166,10 @@ function stepsOf(chain: readonly number[], { history, links }: Causes, vocabular
     const from = nodes[i - 1]!;
     while (isOwn(from, nodes[i]!) && i + 1 < nodes.length && isOwn(nodes[i]!, nodes[i + 1]!)) i++;
     const to = nodes[i]!;
-    if (isOwn(from, to)) steps.push(`${vocabulary.name(from)} came before ${vocabulary.name(to)}`);
+    if (isOwn(from, to)) steps.push(`${describe.name(from)} came before ${describe.name(to)}`);
     else if (forced.has(`${from} ${to}`) || history.writes[from] === 0)
-      steps.push(`${vocabulary.name(from)} must be before ${vocabulary.name(to)}`);
-    else steps.push(`${vocabulary.name(to)} saw ${vocabulary.value(from)}`);
+      steps.push(`${describe.name(from)} must be before ${describe.name(to)}`);
+    else steps.push(`${describe.name(to)} saw ${describe.value(from)}`);
   }
   return steps;
 }

@@ -1,9 +1,9 @@
 /** The kinds of causal consistency violation. Each number is the index of an operation or of a version. */
 export type Finding =
   /** The causal order has a cycle: each of these operations precedes the next. */
-  | { readonly kind: 'circle'; readonly nodes: readonly number[] }
+  | { readonly kind: 'cycle'; readonly nodes: readonly number[] }
   /** A read returned a value that was never written. */
-  | { readonly kind: 'unheard of'; readonly read: number }
+  | { readonly kind: 'unwritten'; readonly read: number }
   /** A read returned a version although a later version is in the read's causal past. */
   | { readonly kind: 'overwritten'; readonly read: number; readonly version: number; readonly by: number }
   /** A read lacks an element whose append is in the read's causal past. */

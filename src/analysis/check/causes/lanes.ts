@@ -26,7 +26,7 @@ export interface Lanes {
    * The index of the first auxiliary lane. Auxiliary lanes belong to no session, so vector clocks have no counter for
    * them, but causality still passes through them.
    */
-  readonly silentFrom: number;
+  readonly auxiliaryFrom: number;
   /** Links that mark where a lane branches off from the middle of another lane. */
   readonly branches: readonly Link[];
 }
@@ -53,11 +53,11 @@ export function lanesOf(history: SessionHistory, happened: Uint8Array): Lanes {
     if (operations[i]!.outcome === 'ok') responded[s] = i;
     else open[s] = NONE;
   }
-  return { nodes, lane, place, lanes, silentFrom: lanes.length, branches };
+  return { nodes, lane, place, lanes, auxiliaryFrom: lanes.length, branches };
 }
 
 /** Adds lanes of auxiliary nodes, which are numbered from `nodes` on. `lengths` has the node count of each new lane. */
-export function withSilentLanes(all: Lanes, lengths: readonly number[]): Lanes {
+export function withAuxiliaryLanes(all: Lanes, lengths: readonly number[]): Lanes {
   const nodes = all.nodes + lengths.reduce((sum, length) => sum + length, 0);
   const lane = new Int32Array(nodes);
   const place = new Int32Array(nodes);

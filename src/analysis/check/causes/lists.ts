@@ -6,14 +6,14 @@
  * of a list shows the order of the appends in its causal past.
  */
 import { isRead, NONE, type SessionHistory } from '../sessions/history.js';
-import { type Lists, type Odd, readLists } from '../sessions/lists.js';
+import { type ListRead, type Lists, readLists } from '../sessions/lists.js';
 import type { Finding, NotFound } from './finding.js';
-import { happenedIn, type Lanes, type Link, lanesOf, withSilentLanes } from './lanes.js';
+import { happenedIn, type Lanes, type Link, lanesOf, withAuxiliaryLanes } from './lanes.js';
 import { type Past, pastOf } from './past.js';
 import { countWithin, type Written, writtenIn } from './written.js';
 
 /** The checker stops if the reads that diverge from their key's longest read have more elements than this in total. */
-const ODD_MAX = 2_000_000;
+const DIVERGENT_ELEMENTS_MAX = 2_000_000;
 
 export interface ListResponses {
   readonly history: SessionHistory;
@@ -37,9 +37,9 @@ export function listResponsesOf(history: SessionHistory): ListResponses {
       if (element !== NONE) rank[element] = Math.min(rank[element]!, i + 1);
     });
   const length = new Int32Array(operations.length).fill(NONE);
-  const odd = new Set(lists.odd.map(({ operation }) => operation));
+  const divergent = new Set(lists.divergent.map(({ operation }) => operation));
   operations.forEach(({ outcome, output }, i) => {
-    if (outcome !== 'ok' || key[i] === NONE || writes[i] === 1 || odd.has(i)) return;
+    if (outcome !== 'ok' || key[i] === NONE || writes[i] === 1 || divergent.has(i)) return;
     if (lists.longest[key[i]!] !== undefined && isRead(operations[i]!.f))
       length[i] = Array.isArray(output) ? output.length : 0;
   });
@@ -53,8 +53,9 @@ export function findInLists(
 ): { readonly found: Finding | NotFound; readonly lanes: Lanes; readonly links: readonly Link[] } {
   const wrong = wrongElements(responses, of);
   if (wrong !== undefined) return { found: wrong, lanes: responses.lanes, links: [] };
-  const oddElements = responses.lists.odd.reduce((sum, { elements }) => sum + elements.length, 0);
-  if (oddElements > ODD_MAX) return { found: 'too large', lanes: responses.lanes, links: [] };
+  const divergentElements = responses.lists.divergent.reduce((sum, { elements }) => sum + elements.length, 0);
+  if (divergentElements > DIVERGENT_ELEMENTS_MAX)
+    return { found: 'too large', lanes: responses.lanes, links: [] };
   const causes = knownCauses(responses);
   return { ...causes, found: findInCauses(responses, causes, of) };
 }
@@ -67,11 +68,11 @@ function findInCauses(
   const { history, lists } = responses;
   const past = pastOf(lanes, links);
   if (past.kind === 'too large') return 'too large';
-  if (past.kind === 'circle')
-    return { kind: 'circle', nodes: past.nodes.filter((node) => node < history.operations.length) };
+  if (past.kind === 'cycle')
+    return { kind: 'cycle', nodes: past.nodes.filter((node) => node < history.operations.length) };
   return (
     lackingIn(responses, past, of) ??
-    [...lists.longest, ...lists.odd].reduce<Finding | undefined>(
+    [...lists.longest, ...lists.divergent].reduce<Finding | undefined>(
       (found, response) =>
         found ?? (response && of(response.operation) ? disorder(response, past, lanes) : undefined),
       undefined,
@@ -86,12 +87,12 @@ export function wrongElements(
   of: (operation: number) => boolean,
 ): Finding | undefined {
   const { operations, key } = history;
-  for (const response of [...lists.longest, ...lists.odd]) {
+  for (const response of [...lists.longest, ...lists.divergent]) {
     if (response === undefined || !of(response.operation)) continue;
     const { operation: read, elements } = response;
     const values = operations[read]!.output;
     const list = Array.isArray(values) ? values : [];
-    if (list.some((value) => history.isUnheardOf(key[read]!, value))) return { kind: 'unheard of', read };
+    if (list.some((value) => history.isUnwritten(key[read]!, value))) return { kind: 'unwritten', read };
     const version = elements.find((element, i) => element !== NONE && elements.indexOf(element) < i);
     if (new Set(elements).size < elements.length && version !== undefined)
       return { kind: 'twice', read, version };
@@ -122,9 +123,9 @@ function knownCauses({ history, lists, lanes, length }: ListResponses): { lanes:
   });
   for (let i = 0; i < operations.length; i++)
     if (length[i]! > 0) links.push({ from: nodeOf.get(length[i]! * keys + key[i]!)!, to: i });
-  for (const { operation, elements } of lists.odd)
+  for (const { operation, elements } of lists.divergent)
     for (const element of elements) links.push({ from: element, to: operation });
-  const silent = withSilentLanes(
+  const silent = withAuxiliaryLanes(
     lanes,
     distinct.map((ends) => ends.length),
   );
@@ -143,7 +144,7 @@ function lackingIn(
       return operations.map((each) => (most = Math.max(most, rank[each]!)));
     }),
   );
-  const shown = new Map(lists.odd.map(({ operation, elements }) => [operation, new Set(elements)]));
+  const shown = new Map(lists.divergent.map(({ operation, elements }) => [operation, new Set(elements)]));
   for (let read = 0; read < length.length; read++) {
     const all = shown.get(read);
     if ((length[read] === NONE && all === undefined) || !of(read)) continue;
@@ -163,7 +164,7 @@ function lackingIn(
 
 /** Finds two elements that a read lists in the opposite order to their causal order. */
 function disorder(
-  { operation: read, elements }: Odd,
+  { operation: read, elements }: ListRead,
   past: Past,
   { lane, place }: Lanes,
 ): Finding | undefined {

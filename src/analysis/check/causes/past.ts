@@ -20,8 +20,8 @@ export interface Past {
 }
 
 /** A cycle in the causal order: each operation precedes the next. */
-export interface Circle {
-  readonly kind: 'circle';
+export interface Cycle {
+  readonly kind: 'cycle';
   readonly nodes: readonly number[];
 }
 
@@ -37,8 +37,8 @@ export function pastOf(
   lanes: Lanes,
   links: readonly Link[],
   clocksMax = CLOCKS_MAX,
-): Past | Circle | TooLarge {
-  const { lane, place, silentFrom: width } = lanes;
+): Past | Cycle | TooLarge {
+  const { lane, place, auxiliaryFrom: width } = lanes;
   const incoming = incomingOf(lanes, links);
   const clocks = createClocks(width, lanes.nodes);
   const clockOf = new Int32Array(lanes.nodes);
@@ -63,11 +63,11 @@ export function pastOf(
     return clocks.held() <= clocksMax;
   });
   if (walk === 'stopped') return { kind: 'too large' };
-  return walk === 'done' ? { kind: 'past', before, cannotBeBefore, reach } : { kind: 'circle', nodes: walk };
+  return walk === 'done' ? { kind: 'past', before, cannotBeBefore, reach } : { kind: 'cycle', nodes: walk };
 }
 
 /** Finds a cycle formed by the lanes and links, in linear time and without vector clocks. */
-export function circleIn(lanes: Lanes, links: readonly Link[]): readonly number[] | undefined {
+export function findCycle(lanes: Lanes, links: readonly Link[]): readonly number[] | undefined {
   const walk = walkLanes(lanes, incomingOf(lanes, links), () => true);
   return typeof walk === 'string' ? undefined : walk;
 }
@@ -148,10 +148,10 @@ function walkLanes(
     }
   }
   const stuck = lanes.findIndex((own, l) => next[l]! < own.length);
-  return stuck === NONE ? 'done' : circleFrom(stuck);
+  return stuck === NONE ? 'done' : cycleFrom(stuck);
 
   /** Follows the wait-for relation between lanes until a lane repeats. */
-  function circleFrom(first: number): readonly number[] {
+  function cycleFrom(first: number): readonly number[] {
     const seen: number[] = [];
     let l = first;
     while (!seen.includes(l)) {

@@ -48,10 +48,10 @@ export function findInRegisters(
   of: (operation: number) => boolean,
 ): Finding | NotFound {
   const { history, lanes, seen, links, written } = registers;
-  const unheard = unheardOf(history, of);
-  if (unheard !== NONE) return { kind: 'unheard of', read: unheard };
+  const unwrittenRead = findUnwrittenRead(history, of);
+  if (unwrittenRead !== NONE) return { kind: 'unwritten', read: unwrittenRead };
   const past = pastOf(lanes, links);
-  if (past.kind !== 'past') return past.kind === 'circle' ? past : 'too large';
+  if (past.kind !== 'past') return past.kind === 'cycle' ? past : 'too large';
   for (const { read, version } of seen) {
     if (!of(read)) continue;
     const by = overwriterOf(read, version, { history, past, written });
@@ -61,11 +61,11 @@ export function findInRegisters(
 }
 
 /** Finds a read of a value that was never written. Returns {@link NONE} if there is no such read. */
-export function unheardOf(history: SessionHistory, of: (operation: number) => boolean): number {
+export function findUnwrittenRead(history: SessionHistory, of: (operation: number) => boolean): number {
   const { operations, key } = history;
   return operations.findIndex((operation, i) => {
     const shown = key[i] === NONE ? undefined : seenBy(operation);
-    return shown !== undefined && history.isUnheardOf(key[i]!, shown) && of(i);
+    return shown !== undefined && history.isUnwritten(key[i]!, shown) && of(i);
   });
 }
 

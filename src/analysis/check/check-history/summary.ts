@@ -5,7 +5,7 @@ import type { Operation } from '../../history/history.js';
 import type { HistorySummary } from '../../results/check-result.js';
 
 /** Notes on the initial state, if it was not given. */
-export function notesOnFirst(isInitialUnknown: boolean, before: readonly Operation[]): string[] {
+export function notesOnInitialState(isInitialUnknown: boolean, before: readonly Operation[]): string[] {
   if (!isInitialUnknown) return [];
   const values = before
     .slice(0, 3)

@@ -31,7 +31,7 @@ export const common = (a: Bag, b: Bag): Bag => combine(a, b, (here, there) => Ma
 export const minus = (a: Bag, b: Bag): Bag => combine(a, b, (here, there) => here - there);
 
 /** The values of the first multiset that do not occur in the second. */
-export const strangers = (a: Bag, b: Bag): Bag => combine(a, b, (here, there) => (there > 0 ? 0 : here));
+export const absentFrom = (a: Bag, b: Bag): Bag => combine(a, b, (here, there) => (there > 0 ? 0 : here));
 
 function combine(a: Bag, b: Bag, count: (here: number, there: number) => number): Bag {
   const result: Bag = new Map();

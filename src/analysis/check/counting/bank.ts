@@ -8,7 +8,13 @@ import type { Json, Operation } from '../../history/history.js';
 import { isList } from '../objects/value.js';
 import { balancesOf, type Expected, expectedOf, totalOf } from './bank/expected.js';
 import { type BankError, explainError } from './bank/explain.js';
-import { type CountingChecker, type CountingMap, type CountingResult, eventOf, someOf } from './checker.js';
+import {
+  type CountingChecker,
+  type CountingMap,
+  type CountingResult,
+  eventOf,
+  sampleFailures,
+} from './checker.js';
 
 export const bank: CountingChecker = {
   malformed({ f, outcome, output }) {
@@ -40,7 +46,7 @@ export const bank: CountingChecker = {
         'first-error': errors[0] === undefined ? null : shown(errors[0]),
         errors: Object.fromEntries(groups.map((group) => [group[0]!.type, summaryOf(group, expected)])),
       },
-      failures: someOf(groups.map((group) => explainError(group, expected, operations))),
+      failures: sampleFailures(groups.map((group) => explainError(group, expected, operations))),
     };
   },
 };

@@ -56,7 +56,7 @@ export interface CountingChecker {
 export const FAILURES_MAX = 10;
 
 /** Selects example failures from each kind in turn, so that every kind is shown. */
-export function someOf(...kinds: readonly (readonly Explanation[])[]): readonly Explanation[] {
+export function sampleFailures(...kinds: readonly (readonly Explanation[])[]): readonly Explanation[] {
   const some: Explanation[] = [];
   for (let at = 0; at < FAILURES_MAX && kinds.some((kind) => at < kind.length); at++)
     for (const kind of kinds) {

@@ -76,7 +76,7 @@ function messagesOf(
         .sort((a, b) => receipt(a) - receipt(b));
       const [dead, drop] = ['dead-letter', 'drop'].map((name) => {
         const by = all.find(({ f }) => f === name);
-        return by && transferOf(by, options).answered;
+        return by && transferOf(by, options).response;
       });
       const isGone =
         drop !== undefined || puts.some((put) => put.outcome === 'ok' && put.end < emptied.get(keyOf(put))!);
@@ -144,7 +144,7 @@ function transferOf(operation: Operation, options: CountingOptions): Transfer {
     to: f === 'enqueue' ? node : client,
     sent: { at: f === 'enqueue' || ack !== undefined ? invokedAt : completedAt, position: start },
     receipts: 1,
-    answered: isOpen ? undefined : { at: completedAt, position: end },
+    response: isOpen ? undefined : { at: completedAt, position: end },
     status: isOpen ? undefined : ack === false ? 'fail' : outcome,
     error: undefined,
     // A drain has no per-message `redelivered` flag, so all its messages count as flagged.
@@ -159,7 +159,7 @@ function settingOf(operations: readonly Operation[], options: CountingOptions): 
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
   return {
     when: ({ at, position }) => when(at, position, timed),
-    earliest: ({ sent, answered }) => (acks.has(answered!.position) ? answered! : sent).position,
+    earliest: ({ sent, response }) => (acks.has(response!.position) ? response! : sent).position,
     // The history does not record which events begin or end a fault, so the text names the fault events on both sides.
     fault(from, to) {
       const count = faultsBefore(faults, from.position);

@@ -6,7 +6,13 @@
 import { byStart } from '../../../kernel/collect.js';
 import type { Operation } from '../../history/history.js';
 import { amountOf } from '../objects/counter.js';
-import { type CountingChecker, type CountingResult, eventOf, explainSome, someOf } from './checker.js';
+import {
+  type CountingChecker,
+  type CountingResult,
+  eventOf,
+  explainSome,
+  sampleFailures,
+} from './checker.js';
 import { malformedAmount } from './counter.js';
 import { holds, sumsOf } from './sums.js';
 
@@ -32,7 +38,7 @@ export const pnCounter: CountingChecker = {
       verdict: errors.length === 0 ? 'pass' : 'fail',
       checked,
       map: { errors: errors.map(eventOf), 'final-reads': values, acceptable },
-      failures: someOf(
+      failures: sampleFailures(
         explainSome(errors, (read: Operation) => {
           const sums = acceptable.map(([from, to]) => (from === to ? `${from}` : `${from} to ${to}`));
           const some = sums.length > 8 ? [...sums.slice(0, 8), '…'] : sums;

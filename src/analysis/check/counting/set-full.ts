@@ -18,12 +18,12 @@ import {
   type CountingResult,
   eventOf,
   explainSome,
-  someOf,
+  sampleFailures,
 } from './checker.js';
 import { malformedRead, REMOVED } from './set.js';
 import { type Element, lookUp } from './set-full/elements.js';
 import { explainDuplicate, explainLost, explainStale } from './set-full/explain.js';
-import { explainTogether } from './together.js';
+import { explainGroup } from './together.js';
 
 interface Outcome {
   readonly element: Element;
@@ -70,8 +70,8 @@ export const setFull: CountingChecker = {
         'duplicated-count': duplicated.length,
         duplicated: Object.fromEntries(duplicated.map(({ value, count }) => [nameOfJson(value), count])),
       },
-      failures: someOf(
-        explainTogether(
+      failures: sampleFailures(
+        explainGroup(
           lost.map(({ element }) => element),
           { fate: 'were lost', promised: ({ known }) => known!, explain: explainLost },
           options,

@@ -7,8 +7,8 @@ import type { Json, Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
 import { isMalformedRead } from '../objects/list-append.js';
 import { jsonKey, listOf, showJson } from '../objects/value.js';
-import { type CountingChecker, type CountingResult, explainSome, someOf, sorted } from './checker.js';
-import { explainTogether } from './together.js';
+import { type CountingChecker, type CountingResult, explainSome, sampleFailures, sorted } from './checker.js';
+import { explainGroup } from './together.js';
 
 export const REMOVED = 'the checker cannot distinguish a removed element from a lost one';
 
@@ -55,8 +55,8 @@ export const set: CountingChecker = {
         unexpected,
         recovered,
       },
-      failures: someOf(
-        explainTogether(
+      failures: sampleFailures(
+        explainGroup(
           lost,
           {
             fate: `are not in the last read`,

@@ -4,7 +4,7 @@
 import { formatCount } from '../../format.js';
 import type { Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
-import { whatTheyShare } from '../shared.js';
+import { describeCommonCause } from '../shared.js';
 import type { CountingOptions } from './checker.js';
 
 interface Explaining<T> {
@@ -15,7 +15,7 @@ interface Explaining<T> {
   explain(item: T): Explanation;
 }
 
-export function explainTogether<T>(
+export function explainGroup<T>(
   items: readonly T[],
   { fate, promised, explain }: Explaining<T>,
   { faults = [] }: CountingOptions,
@@ -25,7 +25,7 @@ export function explainTogether<T>(
   if (other === undefined) return [explain(one)];
   const first = items.reduce((a, b) => (promised(b).end < promised(a).end ? b : a));
   const { explanation, window } = explain(first);
-  const shared = whatTheyShare(items.map(promised), faults);
+  const shared = describeCommonCause(items.map(promised), faults);
   return [
     {
       explanation: `${formatCount(items.length, 'element')} ${fate}, ${shared}. The first: ${explanation}`,

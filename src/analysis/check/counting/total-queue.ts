@@ -5,10 +5,16 @@
 import type { Json, Operation } from '../../history/history.js';
 import type { Explanation } from '../evaluation.js';
 import { jsonKey, showJson } from '../objects/value.js';
-import { bagOf, common, entriesOf, minus, sizeOf, strangers, valuesOf } from './bag.js';
-import { type CountingChecker, type CountingResult, eventOf, explainSome, someOf } from './checker.js';
+import { absentFrom, bagOf, common, entriesOf, minus, sizeOf, valuesOf } from './bag.js';
+import {
+  type CountingChecker,
+  type CountingResult,
+  eventOf,
+  explainSome,
+  sampleFailures,
+} from './checker.js';
 import { malformedDrain, takenBy } from './queue.js';
-import { explainTogether } from './together.js';
+import { explainGroup } from './together.js';
 
 export const totalQueue: CountingChecker = {
   malformed: malformedDrain,
@@ -28,7 +34,7 @@ export const totalQueue: CountingChecker = {
     const enqueues = bagOf(puts.filter(({ outcome }) => outcome === 'ok').map(({ input }) => input));
     const dequeues = bagOf(operations.flatMap(takenBy));
     const ok = common(dequeues, attempts);
-    const unexpected = strangers(dequeues, attempts);
+    const unexpected = absentFrom(dequeues, attempts);
     const duplicated = minus(minus(dequeues, attempts), unexpected);
     const lost = minus(enqueues, dequeues);
     const recovered = minus(ok, enqueues);
@@ -48,8 +54,8 @@ export const totalQueue: CountingChecker = {
         duplicated: valuesOf(duplicated),
         recovered: valuesOf(recovered),
       },
-      failures: someOf(
-        explainTogether(
+      failures: sampleFailures(
+        explainGroup(
           entriesOf(lost),
           {
             fate: 'were confirmed and never seen again',

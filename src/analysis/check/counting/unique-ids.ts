@@ -2,7 +2,7 @@
 import type { Json, Operation } from '../../history/history.js';
 import { compareJson, jsonKey, nameOfJson, showJson } from '../objects/value.js';
 import { bagOf, entriesOf } from './bag.js';
-import { type CountingChecker, type CountingResult, explainSome, someOf } from './checker.js';
+import { type CountingChecker, type CountingResult, explainSome, sampleFailures } from './checker.js';
 
 /** Maximum number of duplicate ids shown. Jepsen uses the same limit. */
 const SHOWN_MAX = 48;
@@ -24,7 +24,9 @@ export const uniqueIds: CountingChecker = {
         duplicated: Object.fromEntries(worst.map(({ value, count }) => [nameOfJson(value), count])),
         range: rangeOf(ids),
       },
-      failures: someOf(explainSome(worst, ({ value, count }) => explainTwice(value, count, succeeded))),
+      failures: sampleFailures(
+        explainSome(worst, ({ value, count }) => explainTwice(value, count, succeeded)),
+      ),
     };
   },
 };

@@ -45,9 +45,9 @@ export const faultSentence = (fault: string | undefined): string =>
   fault === undefined ? '' : ` The likely cause: ${fault}.`;
 
 /** Describes the outcome of a delivery, as a phrase that follows the consumer's name. */
-export function outcomeOf({ receipts, status, answered, error }: Transfer, { when }: Setting): string {
+export function outcomeOf({ receipts, status, response, error }: Transfer, { when }: Setting): string {
   if (receipts === 0) return error === undefined ? 'never received it' : `never received it (${error})`;
-  if (answered === undefined) return 'received it and never responded';
-  if (status === 'ok') return `acknowledged it ${when(answered)}`;
-  return `${status === 'no' ? 'rejected it' : 'failed'} ${when(answered)}${error ? ` (${error})` : ''}`;
+  if (response === undefined) return 'received it and never responded';
+  if (status === 'ok') return `acknowledged it ${when(response)}`;
+  return `${status === 'no' ? 'rejected it' : 'failed'} ${when(response)}${error ? ` (${error})` : ''}`;
 }

@@ -29,7 +29,7 @@ export function describeWait(wait: Wait, setting: Setting): string {
   const { message, from } = wait;
   const { publishes, deliveries } = message;
   const nodes = [...publishes, ...deliveries].map((each) => each.to);
-  const fault = setting.fault(publishes[0]!.sent, deliveries.at(-1)?.answered, nodes);
+  const fault = setting.fault(publishes[0]!.sent, deliveries.at(-1)?.response, nodes);
   return `${nameOf(message)} was published at ${formatInstant(from)} and ${endOf(wait)}.${faultSentence(fault)}`;
 }
 

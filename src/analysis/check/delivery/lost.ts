@@ -35,17 +35,17 @@ export const atLeastOnce: DeliveryChecker = {
 function loss(message: MessageHistory, setting: Setting): Violation {
   const { publishes, deliveries, onward, unpublished } = message;
   const { dropped } = onward ?? message;
-  const { from: producer, to: broker, answered } = firstOk(publishes)!;
+  const { from: producer, to: broker, response } = firstOk(publishes)!;
   const last = onward?.last ?? deliveries.at(-1) ?? unpublished?.at(-1);
-  const moment = dropped ?? last?.sent ?? answered!;
-  const isReturned = !unpublished && !onward && last?.answered !== undefined;
+  const moment = dropped ?? last?.sent ?? response!;
+  const isReturned = !unpublished && !onward && last?.response !== undefined;
   const nodes =
     last === undefined ? [unpublished ? producer : broker] : isReturned ? [last.from] : [last.to, last.from];
   // A broker may lose a message at any time after a consumer returned it, so that time range has no end. A producer
   // loses a message when its last attempt fails.
   const suspects: Violation['suspects'] = dropped
     ? undefined
-    : [moment, unpublished && last?.answered, nodes];
+    : [moment, unpublished && last?.response, nodes];
   const cause = () => {
     if (dropped !== undefined) return `${dropped.node} dropped it ${setting.when(dropped)}: ${dropped.why}`;
     if (onward !== undefined)
@@ -57,7 +57,7 @@ function loss(message: MessageHistory, setting: Setting): Violation {
     return `it was last sent ${setting.when(last.sent)}, to ${last.to}, which ${outcomeOf(last, setting)}. No broker has it any more`;
   };
   const explain = () =>
-    `${broker} confirmed ${nameOf(message)} to ${producer} ${setting.when(answered!)}, but ${cause()}.` +
+    `${broker} confirmed ${nameOf(message)} to ${producer} ${setting.when(response!)}, but ${cause()}.` +
     faultSentence(suspects && setting.fault(...suspects));
   return { messages: [message], moment, suspects, explain };
 }

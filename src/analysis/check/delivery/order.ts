@@ -60,9 +60,9 @@ function doneOf(message: MessageHistory, setting: Setting): Done[] {
       message,
       ack,
       published: publishes[0]!.sent.position,
-      confirmed: firstOk(publishes)?.answered?.position ?? Number.MAX_SAFE_INTEGER,
+      confirmed: firstOk(publishes)?.response?.position ?? Number.MAX_SAFE_INTEGER,
       earliest: acks.reduce((least, each) => Math.min(least, setting.earliest(each)), Infinity),
-      latest: ack.answered!.position,
+      latest: ack.response!.position,
     },
   ];
 }
@@ -71,7 +71,7 @@ function overtaken({ message, ack }: Done, by: Done, setting: Setting): Violatio
   const { when } = setting;
   const explain = () => {
     const first = message.deliveries[0]!;
-    const confirmed = firstOk(message.publishes)!.answered!;
+    const confirmed = firstOk(message.publishes)!.response!;
     const overlap =
       ack.sent.position < by.latest
         ? 'Both were processed concurrently'
@@ -82,9 +82,9 @@ function overtaken({ message, ack }: Done, by: Done, setting: Setting): Violatio
         : `The earlier one was first sent to ${first.to}, which ${outcomeOf(first, setting)}`;
     return (
       `${nameOf(message)} was confirmed ${when(confirmed)}, before ${nameOf(by.message)} was published. But ` +
-      `${by.ack.to} acknowledged the later one ${when(by.ack.answered!)}, and ${ack.to} the earlier one ${when(ack.answered!)}. ` +
-      `${cause}.${faultSentence(setting.fault(confirmed, ack.answered, [first.to, first.from]))}`
+      `${by.ack.to} acknowledged the later one ${when(by.ack.response!)}, and ${ack.to} the earlier one ${when(ack.response!)}. ` +
+      `${cause}.${faultSentence(setting.fault(confirmed, ack.response, [first.to, first.from]))}`
     );
   };
-  return { messages: [message, by.message], moment: ack.answered!, explain };
+  return { messages: [message, by.message], moment: ack.response!, explain };
 }

@@ -81,7 +81,7 @@ function repeats(
       checked++;
       const repeat = find(received, message);
       if (repeat === undefined) return [];
-      const moment = repeat.second.answered ?? repeat.second.sent;
+      const moment = repeat.second.response ?? repeat.second.sent;
       return [{ messages: [message], moment, explain: () => explain(message, repeat, setting) }];
     });
     return { checked, violations };
@@ -113,10 +113,10 @@ function causeOf({ publishes, dead }: MessageHistory, { first, second }: Repeat,
     return `${again.from} had published it again ${setting.when(again.sent)}${fault === undefined ? ', probably after a timeout' : ''}.${faultSentence(fault)}`;
   }
   const fault = faultSentence(
-    setting.fault(first.sent, second.answered ?? second.sent, [first.to, first.from]),
+    setting.fault(first.sent, second.response ?? second.sent, [first.to, first.from]),
   );
   const outcome = `The first time, ${first.to} ${outcomeOf(first, setting)}`;
-  const isLate = (first.answered?.position ?? Infinity) > second.sent.position;
+  const isLate = (first.response?.position ?? Infinity) > second.sent.position;
   if (fault !== '') return `${outcome}.${fault}`;
   if (isLate) return `${outcome}, but the broker had already timed out.`;
   return first.status === 'ok'

@@ -5,8 +5,8 @@
  * store.
  */
 import type { Json, Operation } from '../../history/history.js';
-import { firstAfter, firstEndingAfter, latestEndsOf } from './foresight.js';
-import { type Call, type Foresight, ILLEGAL, type Specification } from './specification.js';
+import { firstAfter, firstEndingAfter, latestEndsOf } from './lookahead.js';
+import { type Call, ILLEGAL, type Lookahead, type Specification } from './specification.js';
 import { jsonKey, sameJson, showJson } from './value.js';
 
 /** A map from keys to strings; other values can be stored too, and are converted to text by `append`. */
@@ -25,7 +25,7 @@ export function kv(): Specification<Json> {
     isRead: isGet,
     isBlind: isPut,
     isTotal: (call) => call.f === 'append',
-    foresee,
+    lookAhead,
   };
 }
 
@@ -51,7 +51,7 @@ function textOf(value: Json): string {
 /** Maximum number of characters to scan. */
 const CHARACTERS_MAX = 20_000_000;
 
-function foresee(operations: readonly Operation[]): Foresight<Json> {
+function lookAhead(operations: readonly Operation[]): Lookahead<Json> {
   const gets = operations.filter((call) => isGet(call) && call.outcome === 'ok');
   const puts = operations.filter(isPut);
   const latestEnds = latestEndsOf(gets);

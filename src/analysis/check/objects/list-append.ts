@@ -1,6 +1,6 @@
 /** An append-only list: `append` takes an element, `read` returns all elements in order. */
 import { differenceOf } from './difference.js';
-import { foreseeGrowth, LOST } from './foresight.js';
+import { LOST, lookAheadForGrowth } from './lookahead.js';
 import { type Call, ILLEGAL, type Specification } from './specification.js';
 import { createValueCodes, isList, listOf, showJson } from './value.js';
 
@@ -27,9 +27,9 @@ export function listAppend(): Specification<string> {
       state === LOST ? undefined : differenceOf(codes.values(state), listOf(call.output), true),
     malformed: (call) => (isMalformedRead(call) ? 'a list as the result of a read' : undefined),
     isRead: (call) => call.f !== 'append',
-    foresee: (operations) => {
+    lookAhead: (operations) => {
       const reads = operations.filter((call) => call.f !== 'append' && call.outcome === 'ok');
-      return foreseeGrowth(reads, codes, responseOf, (seen, state) => seen.startsWith(state));
+      return lookAheadForGrowth(reads, codes, responseOf, (seen, state) => seen.startsWith(state));
     },
   };
 }

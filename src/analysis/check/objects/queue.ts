@@ -5,7 +5,7 @@
 import type { Operation } from '../../history/history.js';
 import { decideQueue } from './queue/decide.js';
 import { FIFO, UNORDERED } from './queue/patterns.js';
-import { type Call, type Foresight, ILLEGAL, type Specification } from './specification.js';
+import { type Call, ILLEGAL, type Lookahead, type Specification } from './specification.js';
 import { createValueCodes, isList, jsonKey, showJson } from './value.js';
 
 const FUNCTIONS = ['enqueue', 'dequeue'];
@@ -67,7 +67,7 @@ export function unorderedQueue(): Specification<Bags> {
       others.length === 0
         ? decideQueue(operations, codes.values(bag), UNORDERED, (values) => [sorted(codes.codes(values))])
         : undefined,
-    foresee: (operations) => foreseeBag(operations),
+    lookAhead: (operations) => lookAheadForBag(operations),
   };
 }
 
@@ -75,7 +75,7 @@ export function unorderedQueue(): Specification<Bags> {
  * Determines how long incomplete operations matter. An incomplete `enqueue` matters only for dequeues of its element.
  * An incomplete `dequeue` matters only for operations that find the queue empty.
  */
-function foreseeBag(operations: readonly Operation[]): Foresight<Bags> {
+function lookAheadForBag(operations: readonly Operation[]): Lookahead<Bags> {
   const takenUntil = new Map<string | number, number>();
   let emptyUntil = -1;
   for (const call of operations) {

@@ -5,7 +5,7 @@
  * `null` saw the value `null`. For recorded histories, see `check-history/null-reads.ts`.
  */
 import type { Json, Operation } from '../../history/history.js';
-import { type Call, type Foresight, ILLEGAL, type Specification } from './specification.js';
+import { type Call, ILLEGAL, type Lookahead, type Specification } from './specification.js';
 import { isList, jsonKey, sameJson, showJson } from './value.js';
 
 /** A register with `read` and `write`. Initially `null` by default. */
@@ -42,7 +42,7 @@ function registerLike(name: string, functions: readonly string[]): Specification
       if (call.f === 'write') return jsonKey(call.input);
       return call.f === 'cas' ? jsonKey((pairOf(call) as readonly [Json, Json])[1]) : undefined;
     },
-    foresee,
+    lookAhead,
   };
 }
 
@@ -70,7 +70,7 @@ function describeCall(call: Call): string {
 const FADED: Json = { faded: true };
 
 /** An incomplete `write` or `cas` matters only while a later operation may need its value. */
-function foresee(operations: readonly Operation[]): Foresight<Json> {
+function lookAhead(operations: readonly Operation[]): Lookahead<Json> {
   const neededUntil = new Map<string | number, number>();
   let anyUntil = -1;
   const need = (value: Json, until: number): boolean => {

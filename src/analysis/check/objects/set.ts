@@ -5,9 +5,9 @@
 import { countHolding } from '../../../kernel/collect.js';
 import type { Json, Operation } from '../../history/history.js';
 import { differenceOf } from './difference.js';
-import { foreseeGrowth, LOST } from './foresight.js';
 import { isMalformedRead } from './list-append.js';
-import { type Call, type Foresight, ILLEGAL, type Specification } from './specification.js';
+import { LOST, lookAheadForGrowth } from './lookahead.js';
+import { type Call, ILLEGAL, type Lookahead, type Specification } from './specification.js';
 import {
   bothEnds,
   compareJson,
@@ -49,7 +49,7 @@ export function set(): Specification<string> {
         : undefined,
     malformed: (call) => (isMalformedRead(call) ? 'a list of elements as the result of a read' : undefined),
     isRead: (call) => call.f === 'read' || call.f === 'contains',
-    foresee: (operations) => foresee(operations, codes, setOf),
+    lookAhead: (operations) => lookAhead(operations, codes, setOf),
   };
 }
 
@@ -87,16 +87,16 @@ function describeCall(call: Call): string {
 }
 
 /** Prunes the search if the history has no removals, because every later read must then contain all current elements. */
-function foresee(
+function lookAhead(
   operations: readonly Operation[],
   codes: ValueCodes,
   setOf: (list: Json) => string,
-): Foresight<string> {
+): Lookahead<string> {
   if (operations.some((call) => call.f === 'remove' || call.f === 'contains')) return {};
   const reads = operations.filter((call) => call.f === 'read' && call.outcome === 'ok');
   const responseOf = (read: Operation) => setOf(read.output);
   return {
-    ...foreseeGrowth(reads, codes, responseOf, (seen, state) => missing(state, seen) !== undefined),
+    ...lookAheadForGrowth(reads, codes, responseOf, (seen, state) => missing(state, seen) !== undefined),
     reach(state, read, open) {
       const goal = setOf(read.output);
       const elements = state === LOST ? undefined : missing(state, goal);

@@ -55,7 +55,7 @@ export interface Specification<S = State> {
   /** The key of the state after a legal call; `undefined` if it depends on the state before. */
   leaves?(call: Call): string | number | undefined;
   /** Analyses all calls in advance, to prune the search. */
-  foresee?(operations: readonly Operation[]): Foresight<S>;
+  lookAhead?(operations: readonly Operation[]): Lookahead<S>;
   /**
    * Decides the whole history exactly and without a search, or returns `undefined` if it cannot. If it decides a
    * history, it must also be able to decide every prefix, with later completions treated as incomplete. Operations are
@@ -109,7 +109,7 @@ export type ExplanationPart =
   | { readonly completionOf: Operation };
 
 /** Optional hooks that prune the search by looking ahead at later operations. */
-export interface Foresight<S = State> {
+export interface Lookahead<S = State> {
   /** Whether operations that start after `position` may still be possible from `state`. */
   viable?(state: S, position: number): boolean;
   /**

@@ -6,7 +6,10 @@ import type { Values } from './values.js';
 type EqualityTest = (a: number, b: number) => boolean;
 
 /** Creates a test of whether two state-changing operations are the same call. */
-export function createAlikeness(operations: readonly Operation[], values: Values | undefined): EqualityTest {
+export function createEqualityTest(
+  operations: readonly Operation[],
+  values: Values | undefined,
+): EqualityTest {
   return values === undefined ? byCalls(operations) : byValues(operations, values);
 }
 

@@ -3,7 +3,7 @@
  * history usually has many valid orders. If an attempt fails, the exhaustive search continues.
  */
 import type { Configuration } from './configuration.js';
-import { createDive, type Dive } from './dive.js';
+import { createDepthFirstSearch, type DepthFirstSearch } from './depth-first.js';
 import type { Schedule } from './schedule.js';
 import type { Space } from './space.js';
 
@@ -28,7 +28,7 @@ const SHARE_MAX = 0.2;
 
 /** Creates the attempts of one search. An attempt starts only if the search has more than `from` candidates. */
 export function createAttempts(space: Space, schedule: Schedule, from: number): Attempts {
-  let dive: Dive | undefined;
+  let depthFirst: DepthFirstSearch | undefined;
   /** Steps used by the current attempt, and by all attempts. */
   let own = 0;
   let total = 0;
@@ -37,27 +37,27 @@ export function createAttempts(space: Space, schedule: Schedule, from: number): 
     space.values !== undefined && front.length > from && total <= SHARE_MAX * space.states.steps();
   return {
     run(at, front) {
-      if (dive === undefined) {
+      if (depthFirst === undefined) {
         if (!shouldAttempt(front)) return 'none';
-        dive = createDive(space, schedule, at, front, false);
+        depthFirst = createDepthFirstSearch(space, schedule, at, front, false);
         own = 0;
       }
       const before = space.states.steps();
-      const outcome = dive.run(STEPS_PER_SLICE);
+      const outcome = depthFirst.run(STEPS_PER_SLICE);
       const steps = space.states.steps() - before;
       own += steps;
       total += steps;
       if (outcome === 'found') return 'found';
-      const reached = dive.deepest().at;
-      if (outcome === 'exhausted' || own > STEPS_PER_SLICE + STEPS_PER_EVENT * (reached - dive.since)) {
-        dive.leave();
-        dive = undefined;
+      const reached = depthFirst.deepest().at;
+      if (outcome === 'exhausted' || own > STEPS_PER_SLICE + STEPS_PER_EVENT * (reached - depthFirst.since)) {
+        depthFirst.leave();
+        depthFirst = undefined;
         return 'failed';
       }
-      dive.forget(reached - EVENTS_BACK);
+      depthFirst.forget(reached - EVENTS_BACK);
       return 'running';
     },
-    reached: () => dive?.deepest().at,
-    entries: () => dive?.entries() ?? 0,
+    reached: () => depthFirst?.deepest().at,
+    entries: () => depthFirst?.entries() ?? 0,
   };
 }

@@ -47,7 +47,7 @@ interface Tables {
 }
 
 /** Updates the sets for an event, forwards or backwards. */
-export function moveOver({ open, kinds, schedule, values }: Tables, event: number, back = false): void {
+export function applyEvent({ open, kinds, schedule, values }: Tables, event: number, back = false): void {
   const index = schedule.operation[event]!;
   const slot = schedule.slot[index]!;
   const opens = (schedule.kind[event] === INVOKE) !== back;

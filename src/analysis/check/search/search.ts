@@ -3,13 +3,13 @@
  *
  * The search processes the history event by event and tracks every way to linearize it so far (J. Wing and C. Gong
  * 1993; G. Lowe 2017). Its memory use therefore depends on the concurrency, not on the length of the history. If there
- * are too many candidates, it switches to depth-first search (`dive.ts`). It runs in slices, so that partitions can
+ * are too many candidates, it switches to depth-first search (`depthFirst.ts`). It runs in slices, so that partitions can
  * share a budget.
  */
 import type { Operation } from '../../history/history.js';
-import type { Foresight, Specification, State } from '../objects/specification.js';
+import type { Lookahead, Specification, State } from '../objects/specification.js';
 import { createAttempts } from './attempts.js';
-import { createDive, type DeadEnds, type Dive } from './dive.js';
+import { createDepthFirstSearch, type DeadEnds, type DepthFirstSearch } from './depth-first.js';
 import { type Prefix, prefixesOf, type Stuck } from './prefix.js';
 import { scheduleOf } from './schedule.js';
 import { type Space, suspectsIn } from './space.js';
@@ -41,19 +41,19 @@ export function createSearch(
   operations: readonly Operation[],
   options: SearchOptions = SEARCH_DEFAULTS,
 ): Search {
-  const foresight: Foresight = spec.foresee?.(operations) ?? {};
-  const mattersUntil = (operation: Operation) => foresight.matters?.(operation) ?? Infinity;
+  const lookahead: Lookahead = spec.lookAhead?.(operations) ?? {};
+  const mattersUntil = (operation: Operation) => lookahead.matters?.(operation) ?? Infinity;
   const relevant = operations.filter((operation) => isRelevant(spec, operation, mattersUntil));
   const schedule = scheduleOf(relevant, mattersUntil);
-  const walk = createWalk(spec, relevant, schedule, foresight, options, false);
+  const walk = createWalk(spec, relevant, schedule, lookahead, options, false);
   walk.begin({ at: 0, configurations: [{ state: initial, bits: new Int32Array(2 * walk.words) }] });
   let checkpoints: readonly [Checkpoint, Checkpoint] = [walk.checkpoint(), walk.checkpoint()];
-  let dive: Dive | undefined;
+  let depthFirst: DepthFirstSearch | undefined;
   const attempts = createAttempts(walk.space, schedule, options.attemptFrom);
 
   function run(slice: number): Progress {
     const until = walk.steps() + slice;
-    while (dive === undefined) {
+    while (depthFirst === undefined) {
       if (walk.steps() >= until) return 'running';
       const attempt = attempts.run(walk.at(), walk.front());
       if (attempt === 'found') return 'found';
@@ -61,21 +61,27 @@ export function createSearch(
       const outcome = walk.advance();
       if (outcome === 'end') return 'found';
       if (outcome === 'stuck') return 'exhausted';
-      if (outcome === 'crowded') dive = createDive(walk.space, schedule, walk.at(), walk.front());
+      if (outcome === 'crowded')
+        depthFirst = createDepthFirstSearch(walk.space, schedule, walk.at(), walk.front());
       else if (walk.at() - checkpoints[1].at >= CHECKPOINT_EVERY) {
         walk.compact();
         checkpoints = [checkpoints[1], walk.checkpoint()];
       }
     }
-    return dive.run(until - walk.steps());
+    return depthFirst.run(until - walk.steps());
   }
 
   /** Repeats the search from the second-to-last checkpoint, this time recording paths. */
   function lastConfigurations(): { since: number; begins: readonly State[]; ends: DeadEnds; space: Space } {
-    if (dive !== undefined) {
-      return { since: dive.since, begins: dive.begins, ends: dive.deepest(), space: walk.space };
+    if (depthFirst !== undefined) {
+      return {
+        since: depthFirst.since,
+        begins: depthFirst.begins,
+        ends: depthFirst.deepest(),
+        space: walk.space,
+      };
     }
-    const again = createWalk(spec, relevant, schedule, foresight, options, true);
+    const again = createWalk(spec, relevant, schedule, lookahead, options, true);
     const { at, configurations } = checkpoints[0];
     again.begin({ at, configurations });
     let outcome = again.advance();
@@ -103,9 +109,9 @@ export function createSearch(
   return {
     run,
     steps: walk.steps,
-    entries: () => walk.entries() + attempts.entries() + (dive?.entries() ?? 0),
+    entries: () => walk.entries() + attempts.entries() + (depthFirst?.entries() ?? 0),
     explained() {
-      const events = dive?.deepest().at ?? attempts.reached() ?? walk.at();
+      const events = depthFirst?.deepest().at ?? attempts.reached() ?? walk.at();
       const position = schedule.position[Math.min(events, schedule.length - 1)] ?? 0;
       return { events, of: schedule.length, position };
     },

@@ -3,8 +3,8 @@
  * configuration (see `configuration.ts`).
  */
 import type { Operation } from '../../history/history.js';
-import type { Foresight, Specification } from '../objects/specification.js';
-import { createAlikeness } from './alike.js';
+import type { Lookahead, Specification } from '../objects/specification.js';
+import { createEqualityTest } from './alike.js';
 import { type Configuration, clearSlot, isDone, setDone, setOptional } from './configuration.js';
 import { createOpen, type Kinds, kindsOf, type Open } from './open.js';
 import type { Schedule } from './schedule.js';
@@ -14,7 +14,7 @@ import { createValues, type Values } from './values.js';
 export interface Space {
   readonly operations: readonly Operation[];
   readonly schedule: Schedule;
-  readonly foresight: Foresight;
+  readonly lookahead: Lookahead;
   readonly kinds: Kinds;
   readonly states: States;
   /** Set if states are single values. */
@@ -28,15 +28,15 @@ export function createSpace(
   spec: Specification,
   operations: readonly Operation[],
   schedule: Schedule,
-  foresight: Foresight,
+  lookahead: Lookahead,
 ): Space {
   const values = createValues(spec, operations);
   return {
-    ...{ operations, schedule, foresight, values },
+    ...{ operations, schedule, lookahead, values },
     kinds: kindsOf(spec, operations),
-    states: createStates(spec, foresight, values),
+    states: createStates(spec, lookahead, values),
     open: createOpen(schedule, values),
-    alike: createAlikeness(operations, values),
+    alike: createEqualityTest(operations, values),
   };
 }
 

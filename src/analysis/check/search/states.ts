@@ -1,6 +1,6 @@
 /** Numbers the states found by a search, because numbers are small and fast to compare. */
 import type { Operation } from '../../history/history.js';
-import { type Foresight, ILLEGAL, type Specification, type State } from '../objects/specification.js';
+import { ILLEGAL, type Lookahead, type Specification, type State } from '../objects/specification.js';
 import type { Values } from './values.js';
 
 export interface States {
@@ -10,7 +10,7 @@ export interface States {
   valueOf(id: number): number;
   /** The state after an operation, or -1 if that is illegal. */
   after(id: number, operation: Operation): number;
-  /** The equivalent state for operations after a position; see `Foresight.fade`. */
+  /** The equivalent state for operations after a position; see `Lookahead.fade`. */
   faded(id: number, position: number): number;
   /** The number of calls to the specification's `step` so far. */
   steps(): number;
@@ -23,7 +23,7 @@ export interface States {
 /** Number of characters in state keys that use as much memory as a configuration. */
 const CHARACTERS_PER_ENTRY = 64;
 
-export function createStates(spec: Specification, foresight: Foresight, values: Values | undefined): States {
+export function createStates(spec: Specification, lookahead: Lookahead, values: Values | undefined): States {
   let states: State[] = [];
   let ids = new Map<string | number, number>();
   let ownValues: number[] = [];
@@ -49,7 +49,7 @@ export function createStates(spec: Specification, foresight: Foresight, values: 
       const next = spec.step(states[id], operation);
       return next === ILLEGAL ? -1 : idOf(next);
     },
-    faded: (id, position) => (foresight.fade === undefined ? id : idOf(foresight.fade(states[id], position))),
+    faded: (id, position) => (lookahead.fade === undefined ? id : idOf(lookahead.fade(states[id], position))),
     steps: () => steps,
     weight: () => weight,
     keep(kept) {

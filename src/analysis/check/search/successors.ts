@@ -30,15 +30,15 @@ export function successorsOf(
   target: number,
   event: number,
 ): Configuration[] {
-  const { open, kinds, foresight, schedule } = space;
+  const { open, kinds, lookahead, schedule } = space;
   const candidates = pendingIn(open, open.writes, from.bits);
   if (candidates.length > 1) candidates.sort((a, b) => a - b);
   const moment: Moment = { target, position: schedule.position[event]!, candidates };
-  const found = foresight.reach === undefined ? [] : reachReads(space, from, moment);
+  const found = lookahead.reach === undefined ? [] : reachReads(space, from, moment);
   let ordinary = 0;
   for (const index of candidates) if (!kinds.isBlind[index]) ordinary++;
   for (const index of candidates) {
-    if (foresight.reach !== undefined && index !== target) continue;
+    if (lookahead.reach !== undefined && index !== target) continue;
     const state = stateBy(space, from, index, moment);
     if (state === -1) continue;
     const next = successorBy(space, from, index, state, moment);
@@ -51,14 +51,14 @@ export function successorsOf(
 
 /** Returns the state after an operation, or -1 if the operation is illegal or a pruning rule skips it. */
 function stateBy(space: Space, from: Configuration, index: number, moment: Moment): number {
-  const { kinds, foresight, states } = space;
+  const { kinds, lookahead, states } = space;
   const { candidates, position } = moment;
   if (kinds.isBlind[index] && from.idleBy !== -1 && kinds.isTotal[from.idleBy]) return -1;
   if (candidates.length > 1 && hasPreferredTwin(space, from, index, candidates)) return -1;
   if (destroysNeededValue(space, from, index, moment)) return -1;
   const state = stepAt(space, from.state, index, position);
   if (state === -1 || (from.idleBy !== -1 && isOutOfOrder(space, from, index, state, moment))) return -1;
-  return foresight.viable?.(states.at(state), position) === false ? -1 : state;
+  return lookahead.viable?.(states.at(state), position) === false ? -1 : state;
 }
 
 function successorBy(
@@ -155,14 +155,14 @@ function isOutOfOrder(
   return swapped !== -1 && stepAt(space, swapped, from.idleBy, position) === state;
 }
 
-/** For each pending read, applies in one step all the writes that `Foresight.reach` says the read needs. */
+/** For each pending read, applies in one step all the writes that `Lookahead.reach` says the read needs. */
 function reachReads(space: Space, from: Configuration, moment: Moment): Configuration[] {
-  const { operations, schedule, open, states, foresight, kinds } = space;
+  const { operations, schedule, open, states, lookahead, kinds } = space;
   const { candidates, position } = moment;
   const calls = candidates.map((index) => operations[index]!);
   return [...open.bySlot].flatMap((read, slot): Configuration[] => {
     if (read === -1 || !kinds.isRead[read] || isDone(from, slot)) return [];
-    const way = foresight.reach?.(states.at(from.state), operations[read]!, calls);
+    const way = lookahead.reach?.(states.at(from.state), operations[read]!, calls);
     if (way === undefined) return [];
     let { state, path } = from;
     const bits = from.bits.slice();
@@ -172,7 +172,7 @@ function reachReads(space: Space, from: Configuration, moment: Moment): Configur
       state = states.after(state, operations[index]!);
       if (state === -1) return [];
     }
-    if (foresight.viable?.(states.at(state), position) === false) return [];
+    if (lookahead.viable?.(states.at(state), position) === false) return [];
     const reads = takeReads(space, bits, state);
     if (reads.length === 0) return [];
     return [

@@ -1,8 +1,8 @@
 /** The breadth-first linearizability search. It advances all candidate orders together, one event at a time. */
 import type { Operation } from '../../history/history.js';
-import { type Foresight, ILLEGAL, type Specification, type State } from '../objects/specification.js';
+import { ILLEGAL, type Lookahead, type Specification, type State } from '../objects/specification.js';
 import { type Configuration, createFront, isDone, isOptional } from './configuration.js';
-import { moveOver } from './open.js';
+import { applyEvent } from './open.js';
 import { INVOKE, RETIRE, RETURN, type Schedule } from './schedule.js';
 import { createSpace, invoked, released } from './space.js';
 import { successorsOf } from './successors.js';
@@ -27,11 +27,11 @@ export function createWalk(
   spec: Specification,
   operations: readonly Operation[],
   schedule: Schedule,
-  foresight: Foresight,
+  lookahead: Lookahead,
   { frontMax }: SearchOptions,
   record: boolean,
 ) {
-  const space = createSpace(spec, operations, schedule, foresight);
+  const space = createSpace(spec, operations, schedule, lookahead);
   let front: Configuration[] = [];
   let at = 0;
   let alone = 0;
@@ -60,14 +60,14 @@ export function createWalk(
     if (at >= schedule.length) return 'end';
     if (runAlone()) return 'on';
     if (schedule.kind[at] === INVOKE) {
-      moveOver(space, at);
+      applyEvent(space, at);
       front = front.map((configuration) => invoked(space, configuration, at));
     } else {
       const next = schedule.kind[at] === RETIRE ? retire() : complete();
       if (next === 'crowded') return next;
       if (next.length === 0) return 'stuck';
       front = next;
-      moveOver(space, at);
+      applyEvent(space, at);
     }
     at++;
     return 'on';
@@ -106,7 +106,7 @@ export function createWalk(
     space,
     words: (schedule.slots + 31) >> 5,
     begin(checkpoint: Checkpoint): void {
-      for (; at < checkpoint.at; at++) moveOver(space, at);
+      for (; at < checkpoint.at; at++) applyEvent(space, at);
       front = checkpoint.configurations.map(({ state, bits }, index) => ({
         ...{ state: space.states.idOf(state), bits: bits.slice(), idleBy: -1, idleFrom: -1 },
         path: record ? { operation: -1 - index, hidden: false, before: undefined } : undefined,

@@ -5,7 +5,7 @@
  * Elements that no read contains come after the longest read. If these constraints have no cycle, any order that
  * respects them is valid.
  */
-import { type Lanes, type Link, withSilentLanes } from '../causes/lanes.js';
+import { type Lanes, type Link, withAuxiliaryLanes } from '../causes/lanes.js';
 import type { ListResponses } from '../causes/lists.js';
 import { NONE } from '../sessions/history.js';
 
@@ -44,7 +44,7 @@ export function linksOfLists({
     for (const { operations: appends } of own)
       for (const append of appends) if (rank[append] === Infinity) forced(after(k), append);
   return {
-    lanes: withSilentLanes(
+    lanes: withAuxiliaryLanes(
       lanes,
       written.map(() => 1),
     ),

@@ -6,11 +6,11 @@ import { nameOf, when } from '../explain.js';
 import { listAppend } from '../objects/list-append.js';
 import { casRegister } from '../objects/register.js';
 import { showJson } from '../objects/value.js';
+import { versionsOf } from './constraints.js';
 import type { Edge } from './graph.js';
 import { type SessionHistory, writtenBy } from './history.js';
 import type { Missing } from './missing.js';
 import type { Gap } from './servers.js';
-import { versionsOf } from './wanted.js';
 
 interface Explaining {
   readonly history: SessionHistory;
@@ -32,7 +32,7 @@ export function inOneSentence(reasons: readonly string[]): string {
 }
 
 /** Names an operation, with the node that responded, and the time. */
-export function vocabularyForOperation(object: string, timed: boolean): (operation: Operation) => string {
+export function completionDescriber(object: string, timed: boolean): (operation: Operation) => string {
   const model = object === 'list-append' ? listAppend() : casRegister();
   return (operation) => {
     const { key, node, completedAt, end, outcome } = operation;
@@ -43,35 +43,35 @@ export function vocabularyForOperation(object: string, timed: boolean): (operati
   };
 }
 
-export interface Vocabulary {
+export interface Describer {
   /** Names the operation and its key. */
   name(operation: number): string;
   /** Like `name`, with the responding node and the completion time. */
-  answered(operation: number): string;
+  completion(operation: number): string;
   value(version: number): string;
   process(operation: number): string;
   on(operation: number): string;
 }
 
-export function vocabularyFor({ history, object }: Pick<Explaining, 'history' | 'object'>): Vocabulary {
+export function createDescriber({ history, object }: Pick<Explaining, 'history' | 'object'>): Describer {
   const { operations } = history;
   const model = object === 'list-append' ? listAppend() : casRegister();
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
   const on = (i: number) =>
     operations[i]!.key === undefined ? '' : ` on key ${showJson(operations[i]!.key!)}`;
   const name = (i: number) => `${nameOf(model, operations[i]!)}${on(i)}`;
-  const describeCompletion = vocabularyForOperation(object, timed);
+  const describeCompletion = completionDescriber(object, timed);
   return {
     name,
     on,
-    answered: (i) => describeCompletion(operations[i]!),
+    completion: (i) => describeCompletion(operations[i]!),
     value: (version) =>
       version >= operations.length ? 'the initial value' : showJson(writtenBy(operations[version]!)!),
     process: (i) => `process ${operations[i]!.process}`,
   };
 }
 
-export function told(
+export function explanationWith(
   { history }: Pick<Explaining, 'history'>,
   explanation: string,
   involved: readonly number[],
@@ -82,35 +82,35 @@ export function told(
 }
 
 /** Explains a cycle of versions. Its first edge is the ordering that the guarantee requires. */
-export function explainCircle(explaining: Explaining, circle: readonly Edge[]): Explanation {
+export function explainCycle(explaining: Explaining, cycle: readonly Edge[]): Explanation {
   const { history, guarantee } = explaining;
-  const vocabulary = vocabularyFor(explaining);
-  const [wanted, ...rest] = joined(circle, history);
+  const describe = createDescriber(explaining);
+  const [wanted, ...rest] = joined(cycle, history);
   const { from, to, by } = wanted!;
   const opening = {
     'read-your-writes': () =>
-      `${vocabulary.answered(by)} misses a write of its own session: ${vocabulary.answered(from)} came before it, and ${vocabulary.value(to)} is older than ${vocabulary.value(from)}.`,
+      `${describe.completion(by)} misses a write of its own session: ${describe.completion(from)} came before it, and ${describe.value(to)} is older than ${describe.value(from)}.`,
     'monotonic-reads': () =>
-      `${vocabulary.answered(by)} goes back in time: its session had seen ${vocabulary.value(from)} before (${vocabulary.answered(sawBefore(history, by, from)).replace(/,$/, '')}), and ${vocabulary.value(to)} is older.`,
+      `${describe.completion(by)} goes back in time: its session had seen ${describe.value(from)} before (${describe.completion(sawBefore(history, by, from)).replace(/,$/, '')}), and ${describe.value(to)} is older.`,
     'monotonic-writes': () =>
-      `The writes of ${vocabulary.process(to)} took effect out of order: ${vocabulary.answered(from)} came before ${vocabulary.name(to)}, yet ${vocabulary.value(to)} is older than ${vocabulary.value(from)}.`,
+      `The writes of ${describe.process(to)} took effect out of order: ${describe.completion(from)} came before ${describe.name(to)}, yet ${describe.value(to)} is older than ${describe.value(from)}.`,
     'writes-follow-reads': () =>
-      `${vocabulary.name(to)} took effect before a write that its session had seen: the session had read ${vocabulary.value(from)}${vocabulary.on(by)}, yet ${vocabulary.value(to)} is older than that.`,
+      `${describe.name(to)} took effect before a write that its session had seen: the session had read ${describe.value(from)}${describe.on(by)}, yet ${describe.value(to)} is older than that.`,
   }[guarantee]();
   // No reason is needed for the initial value coming first.
   const path = to >= history.operations.length ? [] : rest;
-  const reasons = path.map((edge) => reasonFor(edge, explaining, vocabulary)).filter((text) => text !== '');
+  const reasons = path.map((edge) => reasonFor(edge, explaining, describe)).filter((text) => text !== '');
   const undone = [from, ...rest.map((edge) => edge.from)].filter(
     (version) => history.operations[version]?.outcome === 'fail',
   );
   const dirty = undone.map((version) => {
-    const failed = vocabulary.answered(version).replace(', which failed', ' failed').replace(/,$/, '');
-    return ` ${capital(failed)}: ${vocabulary.value(version)} was a dirty read.`;
+    const failed = describe.completion(version).replace(', which failed', ' failed').replace(/,$/, '');
+    return ` ${capital(failed)}: ${describe.value(version)} was a dirty read.`;
   });
-  return told(
+  return explanationWith(
     explaining,
     `${capital(opening)}${inOneSentence(reasons)}${dirty.join('')}`,
-    circle.flatMap(({ by: reader, from: seen, to: last, reason }) => [
+    cycle.flatMap(({ by: reader, from: seen, to: last, reason }) => [
       ...[reader, seen, last],
       ...(guarantee === 'monotonic-reads' && reason === 'wanted' ? [sawBefore(history, reader, seen)] : []),
     ]),
@@ -125,14 +125,14 @@ function sawBefore({ slot, saw }: SessionHistory, operation: number, version: nu
 }
 
 /** Combines a session's reads and its following write into one step. */
-function joined(circle: readonly Edge[], history: SessionHistory): Edge[] {
+function joined(cycle: readonly Edge[], history: SessionHistory): Edge[] {
   const isRead = (node: number) => node >= versionsOf(history);
-  if (!circle.some(({ from, to }) => isRead(from) || isRead(to))) return [...circle];
+  if (!cycle.some(({ from, to }) => isRead(from) || isRead(to))) return [...cycle];
   const steps: Edge[] = [];
   // Start at a version rather than at a read, so that every step ends at a version.
-  const at = circle.findIndex(({ from }) => !isRead(from));
+  const at = cycle.findIndex(({ from }) => !isRead(from));
   let open: Edge | undefined;
-  for (const edge of [...circle.slice(at), ...circle.slice(0, at)]) {
+  for (const edge of [...cycle.slice(at), ...cycle.slice(0, at)]) {
     open = open === undefined ? edge : { ...open, to: edge.to, reason: edge.reason };
     if (isRead(edge.to)) continue;
     steps.push(open);
@@ -143,33 +143,29 @@ function joined(circle: readonly Edge[], history: SessionHistory): Edge[] {
 }
 
 /** Explains why `from` is before `to`. */
-function reasonFor(
-  { from, to, reason, by }: Edge,
-  { guarantee }: Explaining,
-  vocabulary: Vocabulary,
-): string {
-  const [a, b] = [vocabulary.value(from), vocabulary.value(to)];
+function reasonFor({ from, to, reason, by }: Edge, { guarantee }: Explaining, describe: Describer): string {
+  const [a, b] = [describe.value(from), describe.value(to)];
   switch (reason) {
     case 'first':
       return `${a} precedes all writes`;
     case 'wrote both':
-      return `${vocabulary.process(by)} wrote ${a} before it wrote ${b}`;
+      return `${describe.process(by)} wrote ${a} before it wrote ${b}`;
     case 'saw before writing':
-      return `${vocabulary.process(by)} had read ${a} before it wrote ${b}`;
+      return `${describe.process(by)} had read ${a} before it wrote ${b}`;
     case 'replaced':
-      return `${vocabulary.name(by)} replaced ${a} with ${b}`;
+      return `${describe.name(by)} replaced ${a} with ${b}`;
     case 'listed':
-      return `${vocabulary.answered(by)} shows ${a} before ${b}`;
+      return `${describe.completion(by)} shows ${a} before ${b}`;
     case 'lacking':
-      return `${vocabulary.answered(by)} is the longest read and lacks ${b}`;
+      return `${describe.completion(by)} is the longest read and lacks ${b}`;
     case 'known':
       return `${a} took effect before ${b}`;
     case 'wanted':
       return {
-        'read-your-writes': `${vocabulary.process(by)} wrote ${a} and then read ${b}`,
-        'monotonic-reads': `${vocabulary.process(by)} read ${a} and then ${b}`,
-        'monotonic-writes': `${vocabulary.process(by)} wrote ${a} before it wrote ${b}`,
-        'writes-follow-reads': `${vocabulary.process(by)} had read ${a} before it wrote ${b}`,
+        'read-your-writes': `${describe.process(by)} wrote ${a} and then read ${b}`,
+        'monotonic-reads': `${describe.process(by)} read ${a} and then ${b}`,
+        'monotonic-writes': `${describe.process(by)} wrote ${a} before it wrote ${b}`,
+        'writes-follow-reads': `${describe.process(by)} had read ${a} before it wrote ${b}`,
       }[guarantee];
   }
 }
@@ -177,40 +173,40 @@ function reasonFor(
 /** Explains an element that is missing in a read. */
 export function explainMissing(
   explaining: Explaining,
-  { answer, version, because, late }: Missing,
+  { read, version, because, late }: Missing,
 ): Explanation {
   const { guarantee } = explaining;
-  const vocabulary = vocabularyFor(explaining);
-  const value = vocabulary.value(version);
+  const describe = createDescriber(explaining);
+  const value = describe.value(version);
   const lacks = late ? `shows ${value} too late` : `lacks ${value}`;
   const why = {
     'read-your-writes': () =>
-      `its own session had written that value: ${vocabulary.answered(because)} came earlier`,
+      `its own session had written that value: ${describe.completion(because)} came earlier`,
     'monotonic-reads': () =>
-      `its own session had seen that value: ${vocabulary.answered(because)} came earlier`,
+      `its own session had seen that value: ${describe.completion(because)} came earlier`,
     'monotonic-writes': () =>
-      `it shows ${vocabulary.value(because)}, which ${vocabulary.process(because)} appended later`,
+      `it shows ${describe.value(because)}, which ${describe.process(because)} appended later`,
     'writes-follow-reads': () =>
-      `it shows ${vocabulary.value(because)}, which ${vocabulary.process(because)} appended after seeing that value`,
+      `it shows ${describe.value(because)}, which ${describe.process(because)} appended after seeing that value`,
   }[guarantee]();
-  const text = `${capital(vocabulary.answered(answer))} ${lacks}, although ${why.replace(/, came/, ' came')}.`;
-  return told(explaining, text, [answer, version, because]);
+  const text = `${capital(describe.completion(read))} ${lacks}, although ${why.replace(/, came/, ' came')}.`;
+  return explanationWith(explaining, text, [read, version, because]);
 }
 
 /** Explains a server that shows a later write and lacks an earlier one. */
 export function explainGap(explaining: Explaining, { showed, lacked, earlier, because }: Gap): Explanation {
   const { history, guarantee } = explaining;
-  const vocabulary = vocabularyFor(explaining);
+  const describe = createDescriber(explaining);
   const later = history.saw[showed]!;
-  const writer = vocabulary.process(later);
+  const writer = describe.process(later);
   const before =
     guarantee === 'monotonic-writes'
-      ? `${writer} had written ${vocabulary.value(earlier)}${vocabulary.on(earlier)} before it wrote ${vocabulary.value(later)}${vocabulary.on(later)}: ${vocabulary.answered(earlier)} came before ${vocabulary.name(later)}`
-      : `${writer} had seen ${vocabulary.value(earlier)}${vocabulary.on(earlier)} before it wrote ${vocabulary.value(later)}${vocabulary.on(later)}: ${vocabulary.answered(because)} came before ${vocabulary.name(later)}`;
+      ? `${writer} had written ${describe.value(earlier)}${describe.on(earlier)} before it wrote ${describe.value(later)}${describe.on(later)}: ${describe.completion(earlier)} came before ${describe.name(later)}`
+      : `${writer} had seen ${describe.value(earlier)}${describe.on(earlier)} before it wrote ${describe.value(later)}${describe.on(later)}: ${describe.completion(because)} came before ${describe.name(later)}`;
   const text =
-    `${capital(vocabulary.answered(showed))} shows a write, but the later ${vocabulary.answered(lacked)} lacks an earlier write. ` +
+    `${capital(describe.completion(showed))} shows a write, but the later ${describe.completion(lacked)} lacks an earlier write. ` +
     `${capital(before)}. A server that has the later write must have the earlier one.`;
-  return told(explaining, text, [showed, lacked, later, earlier, because]);
+  return explanationWith(explaining, text, [showed, lacked, later, earlier, because]);
 }
 
 export const capital = (text: string): string => text.replace(/^[a-z]/, (letter) => letter.toUpperCase());

@@ -81,11 +81,11 @@ export function createGraph(nodes: number): Graph {
         if (best === undefined || back.length + 1 < best.length) best = [e, ...back];
       }
       if (best === undefined) return undefined;
-      const circle = best.map(edge);
-      const wanted = circle.filter(({ reason }) => reason === 'wanted');
+      const cycle = best.map(edge);
+      const wanted = cycle.filter(({ reason }) => reason === 'wanted');
       const last = wanted.reduce((latest, each) => (when(each.by) > when(latest.by) ? each : latest));
-      const first = circle.indexOf(last);
-      return [...circle.slice(first), ...circle.slice(0, first)];
+      const first = cycle.indexOf(last);
+      return [...cycle.slice(first), ...cycle.slice(0, first)];
     },
   };
 }

@@ -42,7 +42,7 @@ export interface SessionHistory {
   /** Returns the version that has this value, or {@link NONE} unless exactly one operation wrote the value. */
   find(key: number, value: Json): number;
   /** Whether reading this value is impossible, because neither the initial state nor an effective write produced it. */
-  isUnheardOf(key: number, value: Json): boolean;
+  isUnwritten(key: number, value: Json): boolean;
   /** Returns the failed write of this value if it is the value's only write, and otherwise {@link NONE}. */
   failedWrite(key: number, value: Json): number;
 }
@@ -97,7 +97,7 @@ export function readHistory(
     const writer = undone.size === 0 ? NONE : find(k, value);
     return undone.has(writer) ? writer : NONE;
   };
-  const isUnheardOf = (k: number, value: Json) => {
+  const isUnwritten = (k: number, value: Json) => {
     const name = jsonKey(value);
     return name !== initialName && (!writers[k]!.has(name) || failedWrite(k, value) !== NONE);
   };
@@ -107,7 +107,7 @@ export function readHistory(
   const { saw, seen, replaces } = collectResponses(operations, isOfLists, { key, find });
   const { slot, slots } = pairsOf(session, key, keys.size);
   const counts = { keys: keys.size, sessions: sessions.size, slots, overlap, opening };
-  const values = { first, find, isUnheardOf, failedWrite };
+  const values = { first, find, isUnwritten, failedWrite };
   return { operations, ...counts, session, key, slot, writes, saw, seen, replaces, ...values };
 }
 

@@ -7,11 +7,11 @@
  */
 import type { GuaranteeName } from '../../history/guarantee-names.js';
 import { isRead, NONE, type SessionHistory } from './history.js';
-import { beginning, type Lists, type Odd } from './lists.js';
+import { beginning, type ListRead, type Lists } from './lists.js';
 
 /** An element that is missing in a read, or is at the wrong position. */
 export interface Missing {
-  readonly answer: number;
+  readonly read: number;
   /** The version of that element. */
   readonly version: number;
   /** The reason why the element is required: the operation that saw it, or the element that must follow it. */
@@ -31,9 +31,9 @@ interface Need {
 
 interface Needs {
   /** Reads with their required elements. */
-  readonly answers: (readonly [answer: number, needs: readonly Need[]])[];
-  /** Maps each element to the elements that must precede it. `odd` is set if the longest read lacks the element. */
-  readonly elements: Map<number, { readonly odd: boolean; needs(): readonly Need[] }>;
+  readonly reads: (readonly [read: number, needs: readonly Need[]])[];
+  /** Maps each element to the elements that must precede it. `divergent` is set if the longest read lacks the element. */
+  readonly elements: Map<number, { readonly divergent: boolean; needs(): readonly Need[] }>;
 }
 
 /** Finds the first read that lacks a required element. `of` selects the sessions to check. */
@@ -43,25 +43,26 @@ export function findMissing(
   guarantee: GuaranteeName,
   of: (operation: number) => boolean,
 ): Missing | 'nothing' | 'ran out' {
-  const odd = new Map(lists.odd.map((each) => [each.operation, each]));
-  const { answers, elements } = needsOf(history, lists, odd, guarantee);
+  const divergent = new Map(lists.divergent.map((each) => [each.operation, each]));
+  const { reads, elements } = needsOf(history, lists, divergent, guarantee);
   let visits = 0;
-  for (const [answer, needs] of answers) {
-    if (!of(answer)) continue;
-    const shown = new Set((odd.get(answer) ?? beginning(history, lists, answer)).elements);
+  for (const [read, needs] of reads) {
+    if (!of(read)) continue;
+    const shown = new Set((divergent.get(read) ?? beginning(history, lists, read)).elements);
     visits += shown.size + needs.length;
     if (visits > VISITS_MAX) return 'ran out';
     const lacking = needs.find(({ version }) => version !== NONE && !shown.has(version));
-    if (lacking !== undefined) return { answer, ...lacking, late: false };
+    if (lacking !== undefined) return { read, ...lacking, late: false };
   }
   if (elements.size === 0) return 'nothing';
-  for (const response of [...lists.odd, ...lists.longest]) {
+  for (const response of [...lists.divergent, ...lists.longest]) {
     if (response === undefined) continue;
     const places = new Map(response.elements.map((version, place) => [version, place]));
     visits += places.size;
     for (const [place, element] of response.elements.entries()) {
       const own = elements.get(element);
-      if (own === undefined || !of(element) || !(own.odd || odd.has(response.operation))) continue;
+      if (own === undefined || !of(element) || !(own.divergent || divergent.has(response.operation)))
+        continue;
       const needs = own.needs();
       visits += needs.length;
       if (visits > VISITS_MAX) return 'ran out';
@@ -69,7 +70,7 @@ export function findMissing(
       const lacking = needs.find((each) => !isThere(each));
       if (lacking === undefined) continue;
       const late = places.has(lacking.version);
-      return { answer: response.operation, version: lacking.version, because: element, late };
+      return { read: response.operation, version: lacking.version, because: element, late };
     }
   }
   return 'nothing';
@@ -78,17 +79,17 @@ export function findMissing(
 function needsOf(
   history: SessionHistory,
   lists: Lists,
-  odd: ReadonlyMap<number, Odd>,
+  divergent: ReadonlyMap<number, ListRead>,
   guarantee: GuaranteeName,
 ): Needs {
   const { operations, slot, writes } = history;
-  const needs: Needs = { answers: [], elements: new Map() };
-  if (odd.size === 0 && guarantee !== 'monotonic-writes') return needs;
+  const needs: Needs = { reads: [], elements: new Map() };
+  if (divergent.size === 0 && guarantee !== 'monotonic-writes') return needs;
   /** For each session and key, the session's appends, the elements that it has seen, and its last read. */
   const appends = new Map<number, number[]>();
   const responses = new Map<number, number>();
   const shownBy = (response: number): Need[] =>
-    (odd.get(response) ?? beginning(history, lists, response)).elements.map((version) => ({
+    (divergent.get(response) ?? beginning(history, lists, response)).elements.map((version) => ({
       version,
       because: response,
     }));
@@ -100,17 +101,21 @@ function needsOf(
     if (writes[i] === 1) {
       const previous = own.at(-1);
       if (guarantee === 'monotonic-writes' && previous !== undefined)
-        needs.elements.set(i, { odd: true, needs: () => [{ version: previous, because: previous }] });
+        needs.elements.set(i, { divergent: true, needs: () => [{ version: previous, because: previous }] });
       if (guarantee === 'writes-follow-reads' && responded !== undefined)
-        needs.elements.set(i, { odd: odd.has(responded), needs: () => shownBy(responded) });
+        needs.elements.set(i, { divergent: divergent.has(responded), needs: () => shownBy(responded) });
       if (outcome !== 'ok') continue;
       own.push(i);
       appends.set(at, own);
     } else if (isRead(f) && outcome === 'ok') {
-      if (guarantee === 'read-your-writes' && odd.has(i))
-        needs.answers.push([i, own.map((version) => ({ version, because: version }))]);
-      if (guarantee === 'monotonic-reads' && responded !== undefined && (odd.has(i) || odd.has(responded)))
-        needs.answers.push([i, shownBy(responded)]);
+      if (guarantee === 'read-your-writes' && divergent.has(i))
+        needs.reads.push([i, own.map((version) => ({ version, because: version }))]);
+      if (
+        guarantee === 'monotonic-reads' &&
+        responded !== undefined &&
+        (divergent.has(i) || divergent.has(responded))
+      )
+        needs.reads.push([i, shownBy(responded)]);
       responses.set(at, i);
     }
   }

@@ -8,7 +8,7 @@ import { overAt } from '../healing.js';
 import type { KnownOrder } from '../sessions/order.js';
 import { measureStaleness, type StaleRead } from '../staleness.js';
 
-export interface Circumstances {
+export interface StaleReadContext {
   readonly object: string;
   readonly faults: readonly FaultRecord[];
   readonly order: KnownOrder | undefined;
@@ -25,7 +25,7 @@ export interface Circumstances {
 export function explainStalest(
   suspects: readonly Operation[],
   operations: readonly Operation[],
-  { object, faults, order, causesOf = () => '', isReported }: Circumstances,
+  { object, faults, order, causesOf = () => '', isReported }: StaleReadContext,
 ): string {
   if (!GUARANTEE_OBJECTS.some((known) => known === object)) return '';
   const shown = new Set(suspects);

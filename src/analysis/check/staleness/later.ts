@@ -6,7 +6,7 @@ import { countHolding } from '../../../kernel/collect.js';
 import type { Operation } from '../../history/history.js';
 import { NONE, type SessionHistory } from '../sessions/history.js';
 
-export interface Later {
+export interface WritesByPosition {
   /** The first acknowledged write with a higher position; {@link NONE} if there is none. */
   firstAfter(place: number): number;
   /** The writes, sorted by acknowledgement. */
@@ -16,11 +16,11 @@ export interface Later {
   readonly place: Float64Array;
 }
 
-export function createLater(
+export function indexByPosition(
   writes: readonly number[],
   place: Float64Array,
   operations: readonly Operation[],
-): Later {
+): WritesByPosition {
   const sorted = [...writes].sort((a, b) => (place[a]! < place[b]! ? -1 : place[a] === place[b] ? a - b : 1));
   const places = Float64Array.from(sorted, (each) => place[each]!);
   const first = new Int32Array(sorted.length + 1).fill(NONE);
@@ -34,10 +34,10 @@ export function createLater(
 }
 
 /** Counts the writes that each read missed. The reads must be sorted by invocation. */
-export function countLater(
+export function countMissed(
   reads: readonly { readonly read: number; readonly after: number }[],
   { operations, key }: SessionHistory,
-  later: readonly (Later | undefined)[],
+  later: readonly (WritesByPosition | undefined)[],
 ): number[] {
   const counts = new Map<number, { readonly sums: Int32Array; next: number }>();
   return reads.map(({ read, after }) => {

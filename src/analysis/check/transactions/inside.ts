@@ -14,7 +14,7 @@ interface Known {
 }
 
 /** @param isCertain whether exactly one transaction wrote this value to this key */
-export function findInside(
+export function findInternalAnomalies(
   transactions: readonly Transaction[],
   isCertain: (key: Json, value: Json) => boolean,
   out: FindingCollector,

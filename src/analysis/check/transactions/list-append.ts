@@ -10,7 +10,7 @@ import type { Transaction } from '../../history/transaction.js';
 import { type Analysis, type FindingCollector, isCertain } from './findings.js';
 import type { FirstStates } from './first-states.js';
 import { type EdgeCollector, RW, WR, WW } from './graph.js';
-import { findInside } from './inside.js';
+import { findInternalAnomalies } from './inside.js';
 import { inspectOrder, inspectReads, type Read, type Version } from './list-reads.js';
 import { findLostUpdates } from './lost-update.js';
 import {
@@ -50,7 +50,7 @@ export function analyseListAppend(
   }
   const isCertainWrite = (key: Json, value: Json) =>
     isCertain(index.keyOf(key).writes.get(identityOf(value)));
-  findInside(transactions, isCertainWrite, out);
+  findInternalAnomalies(transactions, isCertainWrite, out);
   // A list contains all its versions, so equal lists are the same version.
   findLostUpdates(transactions, () => true, out);
   const duplicateWrites = index.keys.some(({ writes }) =>

@@ -11,7 +11,7 @@ import type { Transaction } from '../../history/transaction.js';
 import { type Analysis, type FindingCollector, isCertain, readReporter, show } from './findings.js';
 import type { FirstStates } from './first-states.js';
 import { type EdgeCollector, RW, WR, WW } from './graph.js';
-import { findInside } from './inside.js';
+import { findInternalAnomalies } from './inside.js';
 import { findLostUpdates } from './lost-update.js';
 import { type Access, type Assumption, versionPairs } from './versions.js';
 import { type Identity, identityOf, indexWrites, type WriteIndex } from './writes.js';
@@ -38,7 +38,7 @@ export function analyseRwRegister(
   }
   const isCertainWrite = (key: Json, value: Json) =>
     isCertain(index.keyOf(key).writes.get(identityOf(value)));
-  findInside(transactions, isCertainWrite, out);
+  findInternalAnomalies(transactions, isCertainWrite, out);
   findLostUpdates(
     transactions,
     (key, value) => index.keyOf(key).writes.get(identityOf(value))?.ambiguous !== true,

@@ -156,7 +156,7 @@ describe('failures', () => {
       `"1 was enqueued once, but dequeued 2 times: first by "dequeue 1" of process 2 (event 3) at event 4, last by "dequeue 1" of process 1 (event 2) at event 5."`,
     );
     expect(explain('enqueue 3 0-1', 'enqueue 5 2-3', 'dequeue 5 4-5')).toMatchInlineSnapshot(
-      `"3 was confirmed and never seen again, acknowledged at event 1. It comes from "enqueue 3" of process 0 (event 0); 5, which was enqueued after it, was dequeued by "dequeue 5" of process 2 (event 4) at event 5."`,
+      `"3 was confirmed and never seen again, acknowledged at event 1. It was added by "enqueue 3" of process 0 (event 0); 5, which was enqueued after it, was dequeued by "dequeue 5" of process 2 (event 4) at event 5."`,
     );
     expect(explain('enqueue 3 0-1', 'enqueue 5 2-3', 'dequeue 5 4-5', 'dequeue 3 6-7')).toMatchInlineSnapshot(
       `"No order of the operations explains "dequeue 5" of process 2 (event 4) which completed at event 5. 3 was in front of 5, because "enqueue 3" of process 0 (event 0) completed at event 1, before "enqueue 5" of process 1 (event 2) was invoked at event 2. The first value was still in the queue when "dequeue 5" of process 2 (event 4) completed at event 5, having dequeued the second value: no unfinished dequeue can have removed it by then, and "dequeue 3" of process 3 (event 6), which dequeued it, was invoked only at event 6."`,
@@ -173,12 +173,12 @@ describe('failures', () => {
     const rest = ['enqueue 1 1-2', 'enqueue 2 3-4', 'enqueue 3 5-6', 'dequeue 3 7-8'];
     expect(explain(one, one.replace('0', '0.5'), ...rest)).toBeUndefined();
     expect(explain(one, ...rest)).toMatchInlineSnapshot(
-      `"2 values were confirmed and never seen again (dequeues with an unknown outcome may have removed 1 of them), acknowledged between event 2 and event 4. The first comes from "enqueue 1" of process 1 (event 1); 3, which was enqueued after it, was dequeued by "dequeue 3" of process 4 (event 7) at event 8."`,
+      `"2 values were confirmed and never seen again (dequeues with an unknown outcome may have removed 1 of them), acknowledged between event 2 and event 4. The first was added by "enqueue 1" of process 1 (event 1); 3, which was enqueued after it, was dequeued by "dequeue 3" of process 4 (event 7) at event 8."`,
     );
     expect(
       explain('enqueue 1 0-1', 'dequeue null 2-9', 'enqueue 2 3-4', 'dequeue 2 5-6'),
     ).toMatchInlineSnapshot(
-      `"1 was confirmed and never seen again, acknowledged at event 1. It comes from "enqueue 1" of process 0 (event 0); 2, which was enqueued after it, was dequeued by "dequeue 2" of process 3 (event 5) at event 6. No order of the operations explains "dequeue null" of process 1 (event 2) which completed at event 9."`,
+      `"1 was confirmed and never seen again, acknowledged at event 1. It was added by "enqueue 1" of process 0 (event 0); 2, which was enqueued after it, was dequeued by "dequeue 2" of process 3 (event 5) at event 6. No order of the operations explains "dequeue null" of process 1 (event 2) which completed at event 9."`,
     );
   });
 });

@@ -265,7 +265,7 @@ describe('verdicts', () => {
   test('cycles are explained in words', () => {
     const [anomaly] = lists(['x+1 y+1', 'x:1 y:']).anomalies;
     expect(anomaly?.explanation).toBe(
-      "T1 < T2, because T1 read y before any write, without T2's append of 1; T2 < T1, because T1 read T2's append of 1 to x: a cycle",
+      "T1 < T2, because T1 read y before any write, without T2's append of 1; T2 < T1, because T1 read T2's append of 1 to x. This is a cycle",
     );
     expect(anomaly?.transactions).toEqual([1, 0]);
     const [skew] = lists(['x: y+1', 'y: x+1']).anomalies;

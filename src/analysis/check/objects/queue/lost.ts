@@ -1,7 +1,7 @@
 /** Finds values that a queue lost: their enqueue was acknowledged, but only later values were dequeued. */
 import { byStart } from '../../../../kernel/collect.js';
 import type { Operation } from '../../../history/history.js';
-import { whatTheyShare } from '../../shared.js';
+import { describeCommonCause } from '../../shared.js';
 import type { Contradiction } from '../specification.js';
 import { jsonKey, showJson } from '../value.js';
 
@@ -35,7 +35,7 @@ export function explainLost(history: readonly Operation[], stuckAt: Operation): 
   return {
     window: [first, behind, by].sort(byStart),
     because: [
-      `${count} confirmed and never seen again${maybe}, ${whatTheyShare(lost, [])}. `,
+      `${count} confirmed and never seen again${maybe}, ${describeCommonCause(lost, [])}. `,
       many ? 'The first was added by ' : 'It was added by ',
       { nameOf: first },
       `; ${showJson(behind.input)}, which was enqueued after it, was dequeued by `,

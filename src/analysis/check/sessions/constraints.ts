@@ -11,15 +11,15 @@
 import type { GuaranteeName } from '../../history/guarantee-names.js';
 import type { Graph } from './graph.js';
 import { NONE, type SessionHistory } from './history.js';
-import type { Odd } from './lists.js';
+import type { ListRead } from './lists.js';
 import type { VersionOrder } from './order.js';
 
-export interface Wanting {
+export interface ConstraintContext {
   readonly history: SessionHistory;
   readonly order: VersionOrder;
   readonly graph: Graph;
   /** Reads that are not a prefix of the longest read, so their last element does not identify them. */
-  readonly odd: readonly Odd[];
+  readonly divergent: readonly ListRead[];
   /** Whether the operation's session is to be checked. */
   of(operation: number): boolean;
 }
@@ -30,7 +30,7 @@ export interface Wanting {
 export const versionsOf = ({ operations, keys }: SessionHistory): number => operations.length + keys;
 
 /** Adds the required edges; returns the number of operations checked. */
-export function wantOrder(guarantee: GuaranteeName, constraints: Wanting): number {
+export function addConstraints(guarantee: GuaranteeName, constraints: ConstraintContext): number {
   switch (guarantee) {
     case 'read-your-writes':
       return requireOwnWrites(constraints);
@@ -44,14 +44,19 @@ export function wantOrder(guarantee: GuaranteeName, constraints: Wanting): numbe
 }
 
 /** Requires `earlier` to be the version that was read, or to precede it. */
-function requireBefore({ graph, history }: Wanting, earlier: number, reported: number, by: number): void {
+function requireBefore(
+  { graph, history }: ConstraintContext,
+  earlier: number,
+  reported: number,
+  by: number,
+): void {
   if (earlier === reported) return;
   graph.add(earlier, reported, 'wanted', by);
   if (reported >= history.operations.length) graph.add(reported, earlier, 'first', by);
 }
 
 /** Requires each read to see the earlier acknowledged writes of its session. */
-function requireOwnWrites(constraints: Wanting): number {
+function requireOwnWrites(constraints: ConstraintContext): number {
   const { history, order, of } = constraints;
   const { operations, slot, writes, saw } = history;
   const own = new Int32Array(history.slots).fill(NONE);
@@ -71,7 +76,7 @@ function requireOwnWrites(constraints: Wanting): number {
 }
 
 /** Requires each read to see everything that its session has seen before. */
-function requireEarlierReads(constraints: Wanting): number {
+function requireEarlierReads(constraints: ConstraintContext): number {
   const { history, of } = constraints;
   const { slot, saw } = history;
   const last = new Int32Array(history.slots).fill(NONE);
@@ -89,7 +94,7 @@ function requireEarlierReads(constraints: Wanting): number {
 }
 
 /** Requires the writes of a session, to any keys, to take effect in session order. */
-function requireWritesInOrder({ history, graph, of }: Wanting): number {
+function requireWritesInOrder({ history, graph, of }: ConstraintContext): number {
   const { operations, session, writes, seen } = history;
   const last = new Int32Array(history.sessions).fill(NONE);
   let checked = 0;
@@ -106,11 +111,11 @@ function requireWritesInOrder({ history, graph, of }: Wanting): number {
 }
 
 /** Requires each write to take effect after all versions, of any key, that its session had seen. */
-function requireReadsBeforeWrites({ history, graph, odd, of }: Wanting): number {
+function requireReadsBeforeWrites({ history, graph, divergent, of }: ConstraintContext): number {
   const { operations, session, writes, saw, seen } = history;
   const reads = versionsOf(history);
   const last = new Int32Array(history.sessions).fill(NONE);
-  const elements = new Map(odd.map((each) => [each.operation, each.elements]));
+  const elements = new Map(divergent.map((each) => [each.operation, each.elements]));
   let checked = 0;
   for (let i = 0; i < operations.length; i++) {
     const before = last[session[i]!]!;

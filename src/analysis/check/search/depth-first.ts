@@ -6,7 +6,7 @@
  */
 import type { State } from '../objects/specification.js';
 import { type Configuration, createFront, type Front, isDone, isOptional } from './configuration.js';
-import { moveOver } from './open.js';
+import { applyEvent } from './open.js';
 import { INVOKE, RETIRE, type Schedule } from './schedule.js';
 import { invoked, released, type Space } from './space.js';
 import { successorsOf } from './successors.js';
@@ -17,7 +17,7 @@ export interface DeadEnds {
   readonly configurations: readonly Configuration[];
 }
 
-export interface Dive {
+export interface DepthFirstSearch {
   run(steps: number): 'running' | 'found' | 'exhausted';
   entries(): number;
   /** The furthest event that the search has reached, and its configurations at that event. */
@@ -42,13 +42,13 @@ const DEAD_ENDS_MAX = 16;
  * Starts a depth-first search at event `since`, from the configurations just before that event. The tables of `space`
  * must be positioned at that event. If `record` is set, the search records the orders.
  */
-export function createDive(
+export function createDepthFirstSearch(
   space: Space,
   schedule: Schedule,
   since: number,
   front: readonly Configuration[],
   record = true,
-): Dive {
+): DepthFirstSearch {
   let stack: Node[] = [];
   const memory = new Map<number, Front>();
   let remembered = 0;
@@ -60,8 +60,8 @@ export function createDive(
   }
 
   function seek(at: number): void {
-    while (cursor < at) moveOver(space, cursor++);
-    while (cursor > at) moveOver(space, --cursor, true);
+    while (cursor < at) applyEvent(space, cursor++);
+    while (cursor > at) applyEvent(space, --cursor, true);
   }
 
   function isNew(at: number, configuration: Configuration): boolean {
@@ -84,7 +84,7 @@ export function createDive(
       const kind = schedule.kind[at]!;
       const slot = schedule.slot[schedule.operation[at]!]!;
       if (kind === INVOKE) {
-        moveOver(space, at);
+        applyEvent(space, at);
         configuration = invoked(space, configuration, at);
       } else {
         if (kind !== RETIRE && !isDone(configuration, slot)) {
@@ -92,7 +92,7 @@ export function createDive(
           return false;
         }
         configuration = released(space, configuration, at);
-        moveOver(space, at);
+        applyEvent(space, at);
       }
       cursor = at + 1;
     }

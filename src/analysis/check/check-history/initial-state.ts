@@ -9,13 +9,13 @@ import type { Json, Operation } from '../../history/history.js';
 import { isList, jsonKey } from '../objects/value.js';
 import { seenBy, writtenBy } from '../sessions/history.js';
 
-export function heldBefore(model: string, operations: readonly Operation[]): readonly Operation[] {
+export function inferInitialWrites(model: string, operations: readonly Operation[]): readonly Operation[] {
   const isOfLists = model === 'list-append';
   return eachKey(operations, (own) => (isOfLists ? beginning(own) : firstValue(own)), isOfLists);
 }
 
-/** Like {@link heldBefore}, for a known initial state that applies to every key. */
-export function heldBeforeAs(
+/** Like {@link inferInitialWrites}, for a known initial state that applies to every key. */
+export function initialAppends(
   elements: readonly Json[],
   operations: readonly Operation[],
 ): readonly Operation[] {

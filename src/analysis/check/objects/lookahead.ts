@@ -1,7 +1,7 @@
 /** Helpers for specifications that use later operations to prune the search. */
 import { countHolding } from '../../../kernel/collect.js';
 import type { Operation } from '../../history/history.js';
-import type { Foresight } from './specification.js';
+import type { Lookahead } from './specification.js';
 import type { ValueCodes } from './value.js';
 
 /** A placeholder that stands for all states that no later operation can observe. */
@@ -50,12 +50,12 @@ function seenUntil(
  * @param reads successful reads, sorted by invocation
  * @param has whether `state` can grow into `seen`, the result of a read
  */
-export function foreseeGrowth(
+export function lookAheadForGrowth(
   reads: readonly Operation[],
   codes: ValueCodes,
   responseOf: (read: Operation) => string,
   has: (seen: string, state: string) => boolean,
-): Required<Pick<Foresight<string>, 'viable' | 'fade' | 'matters'>> {
+): Required<Pick<Lookahead<string>, 'viable' | 'fade' | 'matters'>> {
   const until = seenUntil(reads.map((read) => ({ text: responseOf(read), end: read.end })));
   const latestEnds = latestEndsOf(reads);
   return {
