@@ -1,7 +1,7 @@
 /**
  * Reads and writes histories as JSON lines: one object per line, or one array.
  *
- * Never throws, whatever the text.
+ * Invalid text is reported as a list of problems and never causes an exception.
  */
 import { createLineCounter } from './edn.js';
 import {
@@ -20,7 +20,7 @@ import type { TimeUnit } from './times.js';
  * Reads a history: objects such as `{"type":"invoke","f":"read","value":null,"process":0,"time":5,"index":0}`, one per
  * line or in an array. Ignores blank lines.
  *
- * @param unit of the times, if stated
+ * @param unit the unit of the `time` fields, if the user specified it
  */
 export function readJsonlHistory(text: string, unit?: TimeUnit): HistoryText {
   const collector = createEventCollector(unit);
@@ -67,7 +67,7 @@ function readArray(text: string, open: number, collector: EventCollector): void 
     if (piece.trim() !== '' || depth === 1) readPiece(piece, lines(begin), columnOf(begin), collector);
     from = at + 1;
     if (depth === 0) {
-      complainOfRest(text, from, lines, columnOf, collector);
+      reportTrailingText(text, from, lines, columnOf, collector);
       return;
     }
   }
@@ -76,15 +76,15 @@ function readArray(text: string, open: number, collector: EventCollector): void 
     collector.cutOff(lines(from));
     return;
   }
-  collector.complain({
+  collector.addProblem({
     line: lines(text.length),
     expected: 'a closing ] for the array of events',
     received: 'the end of the text',
-    hint: 'was the file cut off?',
+    hint: 'the file may be truncated',
   });
 }
 
-function complainOfRest(
+function reportTrailingText(
   text: string,
   from: number,
   lines: (offset: number) => number,
@@ -96,7 +96,7 @@ function complainOfRest(
   const at = from + rest;
   const place = { line: lines(at), column: columnOf(at) };
   const received = excerpt(text, at);
-  collector.complain({
+  collector.addProblem({
     ...place,
     expected: 'nothing after the array',
     received,
@@ -122,12 +122,14 @@ function readPiece(piece: string, line: number, column: number, collector: Event
     const fault = findJsonFault(piece) ?? { offset: 0, expected: 'a JSON object' };
     const before = piece.slice(0, fault.offset).split('\n');
     const inLine = before.at(-1)?.length ?? 0;
-    collector.complain({
+    collector.addProblem({
       line: line + before.length - 1,
       column: before.length === 1 ? column + inLine : inLine + 1,
       expected: fault.expected,
       received: excerpt(piece, fault.offset),
-      hint: piece.includes('{:') ? 'this looks like EDN: is the format right?' : 'one JSON object per event',
+      hint: piece.includes('{:')
+        ? 'the file looks like EDN, not JSON'
+        : 'write each event as one JSON object',
     });
     return;
   }
@@ -137,12 +139,12 @@ function readPiece(piece: string, line: number, column: number, collector: Event
   }
   const received = excerpt(trimmed.trimStart(), 0);
   const expected = 'an object such as {"type":"invoke","f":"read",…}';
-  collector.complain({
+  collector.addProblem({
     line,
     column,
     expected,
     received,
-    hint: 'one JSON object per event',
+    hint: 'write each event as one JSON object',
   });
 }
 

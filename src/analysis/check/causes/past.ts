@@ -1,8 +1,8 @@
 /**
  * Computes the causal past of each operation from lanes and links, and finds cycles.
  *
- * Each operation has a vector clock (F. Mattern, 1988; C. Fidge, 1988). Consecutive operations of a lane share a clock
- * if they receive no new information. Time and memory are O(operations with new information × lanes).
+ * Each operation has a vector clock (F. Mattern, 1988; C. Fidge, 1988). An operation that has no new dependency on
+ * another lane shares the clock of its predecessor. Time and memory are O(distinct clocks × lanes).
  */
 import { sortByNode } from '../components.js';
 import { NONE } from '../sessions/history.js';
@@ -13,15 +13,15 @@ export interface Past {
   readonly kind: 'past';
   /** Whether `a` is in the past of `b`; both must have taken effect. */
   before(a: number, b: number): boolean;
-  /** A faster test that is true only if `a` is certainly not in the past of `b`. */
+  /** A fast pre-check for `before`. If it returns true, `a` is not in the causal past of `b`. */
   cannotBeBefore(a: number, b: number): boolean;
   /** How many leading operations of a lane are in the past of `b`. */
   reach(b: number, lane: number): number;
 }
 
-/** A cycle of operations, each before the next. */
-export interface Circle {
-  readonly kind: 'circle';
+/** A cycle in the causal order: each operation precedes the next. */
+export interface Cycle {
+  readonly kind: 'cycle';
   readonly nodes: readonly number[];
 }
 
@@ -29,7 +29,7 @@ export interface TooLarge {
   readonly kind: 'too large';
 }
 
-/** Maximum total number of counters, about 500 MB. */
+/** The maximum number of counters in all vector clocks together. They take about 500 MB. */
 export const CLOCKS_MAX = 128_000_000;
 
 /** Computes the causal past of each operation. Ignores links from or to operations that did not take effect. */
@@ -37,8 +37,8 @@ export function pastOf(
   lanes: Lanes,
   links: readonly Link[],
   clocksMax = CLOCKS_MAX,
-): Past | Circle | TooLarge {
-  const { lane, place, silentFrom: width } = lanes;
+): Past | Cycle | TooLarge {
+  const { lane, place, auxiliaryFrom: width } = lanes;
   const incoming = incomingOf(lanes, links);
   const clocks = createClocks(width, lanes.nodes);
   const clockOf = new Int32Array(lanes.nodes);
@@ -63,11 +63,11 @@ export function pastOf(
     return clocks.held() <= clocksMax;
   });
   if (walk === 'stopped') return { kind: 'too large' };
-  return walk === 'done' ? { kind: 'past', before, cannotBeBefore, reach } : { kind: 'circle', nodes: walk };
+  return walk === 'done' ? { kind: 'past', before, cannotBeBefore, reach } : { kind: 'cycle', nodes: walk };
 }
 
 /** Finds a cycle formed by the lanes and links, in linear time and without vector clocks. */
-export function circleIn(lanes: Lanes, links: readonly Link[]): readonly number[] | undefined {
+export function findCycle(lanes: Lanes, links: readonly Link[]): readonly number[] | undefined {
   const walk = walkLanes(lanes, incomingOf(lanes, links), () => true);
   return typeof walk === 'string' ? undefined : walk;
 }
@@ -110,8 +110,8 @@ function walkForwards({ nodes, lane, place, lanes }: Lanes, _: Incoming, visit: 
 type Visit = (node: number, previous: number) => boolean;
 
 /**
- * Visits operations in topological order: each lane advances until it waits for another one. Lanes that never advance
- * wait in a cycle. `visit` returns whether to continue.
+ * Visits operations in topological order. Each lane advances until it must wait for an operation of another lane. If no
+ * lane can advance, the lanes wait for each other, and the function returns that cycle.
  */
 function walkLanes(
   { nodes, lane, lanes }: Lanes,
@@ -148,10 +148,10 @@ function walkLanes(
     }
   }
   const stuck = lanes.findIndex((own, l) => next[l]! < own.length);
-  return stuck === NONE ? 'done' : circleFrom(stuck);
+  return stuck === NONE ? 'done' : cycleFrom(stuck);
 
   /** Follows the wait-for relation between lanes until a lane repeats. */
-  function circleFrom(first: number): readonly number[] {
+  function cycleFrom(first: number): readonly number[] {
     const seen: number[] = [];
     let l = first;
     while (!seen.includes(l)) {
