@@ -57,7 +57,7 @@ describe('verdict', () => {
     const bad = { ...good('1'), violations: [violation()], rules };
     const result = aggregated(scenario([invariantOf(undefined)]), [bad]).result();
     expect(result.reasons).toEqual([
-      'invariant(db): log matching broken on db/2: entry 3 differs from that of db/1',
+      'invariant(db): log matching violated on db/2: entry 3 differs from that of db/1',
     ]);
   });
 

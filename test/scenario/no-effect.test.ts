@@ -162,7 +162,7 @@ test('the problem has a position, says what is needed, and has a hint', () => {
         path: 'nodes.it.calls.api.backoff',
         line: 3,
         column: 86,
-        expected: 'more than one attempt, without which it has no effect',
+        expected: 'more than one attempt; otherwise this setting has no effect',
         hint: 'write attempts: 3, for example, or remove backoff',
       },
     ],

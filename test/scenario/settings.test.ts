@@ -164,7 +164,11 @@ test('an alternative that conflicts with another setting is reported at its own 
     ok: false,
     problems: [
       { line: 9 },
-      { line: 12, path: 'faults[1].crash', hint: 'read with --set size=small --set nodes.db.count=2' },
+      {
+        line: 12,
+        path: 'faults[1].crash',
+        hint: 'the file was read with --set size=small --set nodes.db.count=2',
+      },
     ],
   });
 });

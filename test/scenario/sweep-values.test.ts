@@ -37,9 +37,9 @@ describe('values', () => {
   });
 
   test.each([
-    ['1..16', 0, 'a number of values'],
-    ['2, 1..16:1', 3, 'a number of values'],
-    ['1..16:x', 0, 'a number of values'],
+    ['1..16', 0, 'at least 2 values'],
+    ['2, 1..16:1', 3, 'at least 2 values'],
+    ['1..16:x', 0, 'at least 2 values'],
     ['1..16:2000', 0, `at most ${MOST_VALUES}`],
     ['1..600:600, 1001..1600:600', 12, `at most ${MOST_VALUES}`],
     ['1..', 1, 'both ends'],

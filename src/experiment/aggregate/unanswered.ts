@@ -32,9 +32,9 @@ export function neverSucceeded(
 }
 
 function howOf(stats: OperationStats): string {
-  const { timedOut, patience, error } = stats;
+  const { timedOut, shortestTimeout, error } = stats;
   const sent = requestsOf(stats);
-  const gaveUp = `timed out after ${formatDuration(patience)}`;
+  const gaveUp = `timed out after ${formatDuration(shortestTimeout)}`;
   if (timedOut === sent) return `all ${formatCount(sent, 'operation')} ${gaveUp}`;
   const failed = `${formatCount(sent - timedOut, 'operation')} failed${error === undefined ? '' : ` (${error})`}`;
   return timedOut === 0 ? `all ${failed}` : `${failed}, ${formatCount(timedOut)} ${gaveUp} or more`;

@@ -66,7 +66,7 @@ describe('bounds', () => {
       ),
     );
     expect(answer.verdict).toBe('inconclusive');
-    expect(answer.reason).toMatch(/^too close to the bound: between 5\.99/);
+    expect(answer.reason).toMatch(/^too close to the bound: the value is between 5\.99/);
   });
 
   test('equal latencies are exact, so that equality can be checked', () => {
@@ -250,7 +250,7 @@ describe('invariants', () => {
     expect(evaluated(invariantOf('log matching'), run)).toMatchObject({
       verdict: 'fail',
       observed: '1 violation in 400 checks',
-      reason: 'log matching broken on db/2: entry 3 differs from that of db/1',
+      reason: 'log matching violated on db/2: entry 3 differs from that of db/1',
     });
     expect(evaluated(invariantOf(undefined), run).verdict).toBe('fail');
     expect(evaluated(invariantOf('election safety'), run).verdict).toBe('pass');

@@ -59,13 +59,13 @@ describe('syntax', () => {
 
   test.each([
     ['mean(db.stal) < 1%', /^10:13 a measure of db: stale, .*, not stal$/],
-    ['mean(db.stale) < 5ms', /^10:22 a share, as stale is, not 5ms$/],
-    ['mean(leader.rto) < 5%', /^10:24 a duration, as rto is, not 5%$/],
-    ['max(leader.rpo) < 5s', /^10:23 a number, as rpo is, not 5s$/],
+    ['mean(db.stale) < 5ms', /^10:22 a share to match the unit of stale, not 5ms$/],
+    ['mean(leader.rto) < 5%', /^10:24 a duration to match the unit of rto, not 5%$/],
+    ['max(leader.rpo) < 5s', /^10:23 a number to match the unit of rpo, not 5s$/],
     ['p99(db.stale) < 1%', /mean\(…\) of a share, not stale$/],
     ['availability(db.stale) > 1%', /percentile of a measure, not stale$/],
     ['max(leader.rto) < 5s outside faults', /^10:26 the end of the expectation, not outside faults$/],
-    ['mean(app.read) < 3%', /a limit that is a duration, not read$/],
+    ['mean(app.read) < 3%', /the latency of an operation, not read$/],
     ['mean(server.nix) < 3%', /^10:17 a measure of server: queueing\/station has none, not nix$/],
     ['mean(app) < 3%', /^10:17 a duration/],
   ])('%s is rejected', (expectation, told) => expect(problem(expectation)).toMatch(told));

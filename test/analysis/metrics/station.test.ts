@@ -209,6 +209,6 @@ describe('merging', () => {
 
   test('accepts only metrics of the same station', () => {
     const of = (group: string) => emptyStation({ group, resource: 'cpu', servers: 1, nodes: 1 });
-    expect(() => mergeStation(of('web'), of('db'))).toThrow('only numbers of the same station');
+    expect(() => mergeStation(of('web'), of('db'))).toThrow('only metrics of the same resource');
   });
 });

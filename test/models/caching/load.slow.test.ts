@@ -100,7 +100,7 @@ test.each([
     { db: { model: 'messaging/queue' }, params: { invalidation: 'versioned-keys' } },
     'each version as a message',
   ],
-  [{ params: { eventLoss: '1%' } }, 'invalidation: event, without which'],
+  [{ params: { eventLoss: '1%' } }, 'invalidation: event; otherwise'],
   [{ params: { stampede: 'xfetch' } }, 'before an entry expires'],
   [{ params: { replicas: 2, warmFor: '1s', leases: true } }, 'because with leases'],
 ] as const)('%j is refused', (parts, problem) => {

@@ -74,13 +74,13 @@ export function cleanHunt(parts: Partial<HuntResult> = {}): HuntResult {
 const LOST: FailureGroup = {
   signature: 'invariant(db): leader-completeness',
   explanation:
-    'leader-completeness broken on db/3: it leads term 4 without entry 5 of term 2, which db/1 committed at 1.302 s',
+    'leader-completeness violated on db/3: it leads term 4 without entry 5 of term 2, which db/1 committed at 1.302 s',
   seeds: ['17', '93', '94', '230', '231', '402', '403', '588', '712', '713', '801', '977'],
   minimal: {
     seed: '17',
     digest: '0f1e2d3c4b5a6978',
     explanation:
-      'leader-completeness broken on db/3: it leads term 2 without entry 1 of term 1, which db/1 committed at 0.212 s',
+      'leader-completeness violated on db/3: it leads term 2 without entry 1 of term 1, which db/1 committed at 0.212 s',
     context:
       'At 0.32 s db/3 had role leader and term 2. db/3 was leader (since 0.32 s). ' +
       'No fault was active at that time. The last fault, crash leader(db) at 200ms for 120ms (hit db/1), had ended at 0.32 s.',
@@ -112,7 +112,7 @@ export function failingHunt(parts: Partial<HuntResult> = {}): HuntResult {
     reasons: [
       'invariant(db): leader-completeness: seeds 17, 93, 94, 230, 231 and 7 more',
       'linearizable(app): seed 93',
-      'scenarios/regressions/lost-vote.yaml: invariant(db): no two leaders broken on db/2 at 3.1 s (seed 4)',
+      'scenarios/regressions/lost-vote.yaml: invariant(db): no two leaders violated on db/2 at 3.1 s (seed 4)',
       'never reached: db: a torn entry is found after a crash',
       'inconclusive: linearizable(app): ran out of budget (seed 41)',
     ],
@@ -122,7 +122,7 @@ export function failingHunt(parts: Partial<HuntResult> = {}): HuntResult {
       {
         file: 'scenarios/regressions/lost-vote.yaml',
         verdict: 'fail',
-        reasons: ['invariant(db): no two leaders broken on db/2 at 3.1 s (seed 4)'],
+        reasons: ['invariant(db): no two leaders violated on db/2 at 3.1 s (seed 4)'],
       },
     ],
     required: [

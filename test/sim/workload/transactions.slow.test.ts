@@ -164,11 +164,11 @@ test.each([
   ['t: reserve', '', 'missing: stock'],
   ['t: read-modify-write(1, 2)', '', 'no more writes than reads'],
   ['t: exactly(read(1))', '', 'as in r(1)'],
-  ['t: list-append, u: transfer', '', 'both use the keys of db'],
-  ['t: transfer', 'serializable(app)', 't is on numbers'],
+  ['t: list-append, u: transfer', '', 'both transactions use the keys of db'],
+  ['t: transfer', 'serializable(app)', 't operates on numbers'],
   ['t: transfer', 'money-conserved(db)', 'with audit among'],
   ['t: increment, a: audit', 'money-conserved(db)', 't writes too'],
-  ['t: registers', 'linearizable(app)', 'write strict-serializable(app)'],
+  ['t: registers', 'linearizable(app)', 'use strict-serializable(app)'],
   ['t: registers', 'shows(app.lost-updates)', 'did you mean lost-update?'],
 ])('%s %s is refused: %s', (transactions, expectation, message) => {
   expect(JSON.stringify(parsed(store('optimistic', transactions, expectation)))).toContain(message);
@@ -178,5 +178,5 @@ test('isolation is not checked if there are writes outside transactions', () => 
   const read = parsed(store('optimistic', 't: registers', 'serializable(app)'), {
     'clients.app.operations': '{ t: 50%, write: 50% }',
   });
-  expect(JSON.stringify(read)).toContain('app does write');
+  expect(JSON.stringify(read)).toContain('app sends write');
 });

@@ -109,7 +109,7 @@ describe('Universal Scalability Law', () => {
       concurrency: i + 1,
       throughput,
     }));
-    expect(warningsOf(wild).join()).toMatch(/do not follow/);
+    expect(warningsOf(wild).join()).toMatch(/does not fit/);
     expect(warningsOf(pointsOf(1000, 0.05, 1e-5)).join()).toMatch(/beyond the highest/);
     expect(warningsOf(pointsOf(1000, 0.05, 0.001).slice(0, 4)).join()).toMatch(/few/);
   });

@@ -63,7 +63,7 @@ test('texts survive a round trip, except for characters that XML cannot hold', (
   expect(root!.attributes.name).toBe(`${clean}Raft, whatever goes wrong`);
   const [failure] = root!.children[1]!.children;
   expect(failure!.attributes.type).toBe(`${clean}invariant(db): leader-completeness`);
-  expect(failure!.text).toContain(`${clean}leader-completeness broken on db/3`);
+  expect(failure!.text).toContain(`${clean}leader-completeness violated on db/3`);
 });
 
 test('the JUnit file of a failing hunt matches the golden file', async () => {

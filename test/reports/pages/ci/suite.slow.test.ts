@@ -127,7 +127,7 @@ describe('a run', () => {
   test('fails for a fault that affected nothing, and for reasons that belong to no expectation', () => {
     const run = healthyRun();
     const idle = run.result.faults.map((fault) => ({ ...fault, idleSeeds: ['3'] }));
-    const reasons = ['db.one-leader broken on db/2 at 3 s (seed 4): two leaders'];
+    const reasons = ['db.one-leader violated on db/2 at 3 s (seed 4): two leaders'];
     const suite = suiteOfRun(FILE, {
       ...run,
       result: { ...run.result, verdict: 'fail', reasons, faults: idle },
