@@ -140,7 +140,7 @@ function trialOf(setup: Setup, original: RunRecord, removed: ReadonlySet<number>
   const { models, options } = setup;
   const scenario = { ...setup.scenario, faults: withoutFaults(setup.scenario.faults, removed) };
   const { seed, faults } = original;
-  const { record, retell } = simulateAndFollow(
+  const { record, withFocus } = simulateAndFollow(
     scenario,
     models,
     { ...options, seed },
@@ -149,7 +149,7 @@ function trialOf(setup: Setup, original: RunRecord, removed: ReadonlySet<number>
   return {
     record,
     evaluation: evaluationsOf({ ...setup, scenario }, record),
-    timeline: () => retell?.({ tested: { faults, isConclusive: false, without: [] } }).timeline ?? [],
+    timeline: () => withFocus?.({ tested: { faults, isConclusive: false, without: [] } }).timeline ?? [],
   };
 }
 

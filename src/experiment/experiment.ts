@@ -118,7 +118,7 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
         : undefined;
       const system =
         options.follow &&
-        again.retell?.({
+        again.withFocus?.({
           ...focusOf(scenario, aggregated.expectations, record),
           tested: explained?.tested(),
         });

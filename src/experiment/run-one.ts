@@ -92,7 +92,7 @@ export function runOne(
   follow?: 'system',
 ): FinishedRun {
   invariant(!needsPilots(scenario), 'the warm-up is known before a measured run');
-  const { record, retell } = simulateAndFollow(scenario, models, { ...options, seed }, follow);
+  const { record, withFocus } = simulateAndFollow(scenario, models, { ...options, seed }, follow);
   const summary = summarise(
     scenario,
     record,
@@ -104,6 +104,6 @@ export function runOne(
     seed,
     summary,
     span: spanToShow(record, [...summary.evaluations, ...summary.informational]),
-    ...(retell && { system: retell(focusOf(scenario, summary.evaluations, record)) }),
+    ...(withFocus && { system: withFocus(focusOf(scenario, summary.evaluations, record)) }),
   };
 }

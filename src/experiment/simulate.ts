@@ -31,7 +31,7 @@ import type { Models } from '../scenario/source.js';
 import { type FaultPlan, scheduleFaults } from '../sim/faults/schedule.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 import { addClients } from '../sim/workload/clients.js';
-import { createRecorder, PassingRecorder, type Watch } from '../sim/workload/recorder.js';
+import { createRecorder, StreamingRecorder, type Watch } from '../sim/workload/recorder.js';
 import { ScriptedClients } from '../sim/workload/script.js';
 import { keyspacesOf } from '../sim/workload/transactions.js';
 import { FamilyObservers, type Wanted } from '../sim/world/family-observers.js';
@@ -103,7 +103,7 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
     const recorder =
       group.history && watcher === undefined
         ? createRecorder(name, positions, digest)
-        : new PassingRecorder(
+        : new StreamingRecorder(
             name,
             positions,
             digest,
@@ -161,7 +161,7 @@ function observersOf(world: World, wanted: Wanted): FamilyObservers {
   const { kernel, nodes, groups, callers } = world;
   const now = () => kernel.now;
   const operationSeedOf = (sender: NodeId, id: number) =>
-    callers.calls.attemptOf(sender, id)?.operation.question.operationSeed;
+    callers.calls.attemptOf(sender, id)?.operation.outgoing.operationSeed;
   return new FamilyObservers(wanted, { nodes, groups, now, operationSeedOf }, (why) => world.giveUp(why));
 }
 
@@ -259,10 +259,10 @@ function watched(watchFor: WatchFor, watcher: Watcher | undefined, world: () => 
       begin: () => watch.begin(),
       end: () => watch.end(),
       shift: (waiting, busy, present) => watch.shift(waiting, busy, present),
-      foundNoRoom: () => watch.foundNoRoom(),
+      foundFull: () => watch.foundFull(),
       refused: (why) => watch.refused(why),
-      came() {
-        watch.came();
+      arrived() {
+        watch.arrived();
         if (watcher.began(clock.now)) world().giveUp(ENOUGH);
       },
       left(visit, why) {

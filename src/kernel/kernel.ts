@@ -253,7 +253,7 @@ export class Kernel {
   private timerDue(timer: number): boolean {
     const { queue } = this;
     const due = this.timers[timer]!;
-    if (due.comesUp(queue.seq)) return true;
+    if (due.onEvent(queue.seq)) return true;
     if (due.mustRequeue()) queue.push(due.at, due.seq, timer * 2 + 1);
     return false;
   }

@@ -42,7 +42,7 @@ export class Timer {
   }
 
   /** Called when the timer's entry with this `seq` is popped: returns true and disarms it if it fires. */
-  comesUp(seq: number): boolean {
+  onEvent(seq: number): boolean {
     if (this.queuedSeq !== seq) return false; // an obsolete entry, because the timer was moved to an earlier time
     this.queuedAt = NOWHERE;
     this.queuedSeq = NOWHERE;
@@ -51,7 +51,7 @@ export class Timer {
     return true;
   }
 
-  /** Called after {@link comesUp} returned false: true if the timer needs a new entry for a later time. */
+  /** Called after {@link onEvent} returned false: true if the timer needs a new entry for a later time. */
   mustRequeue(): boolean {
     return this.armed() && this.queuedSeq === NOWHERE && this.arm(this.at, this.seq);
   }

@@ -59,7 +59,7 @@ export function calleesOf(
 ): ReadonlySet<string> | undefined {
   const steps = stepsIn(params);
   // The step of a plugin may call a group without declaring it.
-  const isOpaque = [...allSteps(steps)].some((step) => step.keyword !== undefined && !keywordOf(step).asks);
+  const isOpaque = [...allSteps(steps)].some((step) => step.keyword !== undefined && !keywordOf(step).callee);
   if (model?.callees === undefined || isOpaque) return undefined;
   const callees = new Set(
     model.callees.flatMap((kind) =>

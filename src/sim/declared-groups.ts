@@ -6,13 +6,15 @@ import type { Selector } from '../language/selectors/selector.js';
 import { didYouMean, oneOf } from '../language/suggest.js';
 import type { AnyModel } from '../model/model.js';
 
-/** The parts of a group that could be parsed. A part with an error is `undefined` and is not checked again. */
+/**
+ * A group as parsed from the scenario file. A property that failed to parse is `undefined`, and later checks skip it.
+ */
 export interface Group {
   readonly name: string;
   readonly kind: 'nodes' | 'clients';
   readonly count: number | undefined;
   readonly model: AnyModel | undefined;
-  /** For clients: operations that they send. For nodes: operations that they accept, if the file lists them. */
+  /** The operations that a client group sends, or that a node group accepts if the file lists them. */
   readonly operations: readonly string[] | undefined;
   /** For clients: the node group that they send requests to. */
   readonly target: string | undefined;
@@ -32,9 +34,9 @@ export type Groups = ReadonlyMap<string, Group>;
 
 /** What a selector may contain at its position in the file. */
 interface Allowed {
-  /** Client groups, whose nodes can be partitioned but not crashed. */
+  /** Whether client groups are allowed. Clients can be partitioned but not crashed. */
   readonly clients: boolean;
-  /** Roles, which exist only during a run. */
+  /** Whether roles such as `leader(db)` are allowed. Roles can be resolved only during a run. */
   readonly roles: boolean;
   /** The model that the nodes must have, if any. */
   readonly model?: string | undefined;
@@ -56,7 +58,7 @@ export function checkSelector(
   if ('group' in selector) checkNamed(context, selector, groups, allowed, node, path);
 }
 
-/** Nested selectors. */
+/** Returns the selectors nested in a selector. */
 function partsOf(selector: Selector, groups: Groups): readonly Selector[] {
   switch (selector.kind) {
     case 'random':

@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { simulate } from '../../src/experiment/simulate.js';
 import { Kernel } from '../../src/kernel/kernel.js';
 import { Calls } from '../../src/sim/calls/calls.js';
-import { PassingRecorder } from '../../src/sim/workload/recorder.js';
+import { StreamingRecorder } from '../../src/sim/workload/recorder.js';
 import { parsed } from '../support/evaluated.js';
 import { models, type Settings } from '../support/small-scenario.js';
 
@@ -41,7 +41,7 @@ test('all work is accounted for under loss, duplication, crashes and overload', 
 });
 
 test('an operation whose end is not recorded fails the audit', () => {
-  vi.spyOn(PassingRecorder.prototype, 'complete').mockImplementationOnce(() => {});
+  vi.spyOn(StreamingRecorder.prototype, 'complete').mockImplementationOnce(() => {});
   expect(problems()).toEqual([unbalanced('operations of app')]);
 });
 

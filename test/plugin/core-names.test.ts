@@ -17,7 +17,7 @@ const OTHER_MEANINGS: Readonly<Record<string, string>> = {
   'src/model/policy.ts': 'the balancing algorithm in-order',
   'src/sim/calls/balance.ts': 'the balancing algorithm in-order',
   'src/scenario/read/unsent.ts': 'the operation publish',
-  'src/sim/steps/answer.ts': 'the step respond',
+  'src/sim/steps/respond.ts': 'the step respond',
   'src/analysis/stats/theory/quorums.ts': 'the formula t-visibility',
   'src/host/cli/theory/quorums.ts': 'the formula t-visibility',
   'src/analysis/history/counting-names.ts': 'checkers for recorded histories',

@@ -163,7 +163,7 @@ test('the problem has a position, says what is needed, and has a hint', () => {
         line: 3,
         column: 86,
         expected: 'more than one attempt, without which it has no effect',
-        hint: 'write attempts: 3, for example, or remove backoff',
+        hint: 'set attempts to 2 or more, or remove backoff',
       },
     ],
   });

@@ -28,7 +28,7 @@ export const publish: StepKeyword<Publish> = {
         return fail({ offset: 0 }, 'a broker, such as a messaging/queue', group, hint);
       }),
     ),
-  asks: ({ group }) => ({ group, f: 'publish' }),
+  callee: ({ group }) => ({ group, f: 'publish' }),
   print: ({ group }) => ({ args: group }),
   compile({ group }, node) {
     const members = node.members(group);

@@ -84,7 +84,7 @@ const ABSENT: Partial<Record<TimelineEvent['kind'], (at: string) => string>> = {
   delayed: (at) => `the operations of ${at} are not slow at that time`,
   backlog: (at) => `${at} has no backlog at that time`,
   breaker: (at) => `the breaker ${at} is not open at that time`,
-  failing: (at) => `the attempts ${at} do not fail at that time`,
+  failing: (at) => `the attempts on ${at} do not fail at that time`,
 };
 
 /** The worst event that begins after the first fault. */

@@ -91,7 +91,7 @@ export function createLooking(scenario: Scenario, world: World, needs: Needs): L
         const done = world.run(Math.min(until, nextCheckpoint), maxEvents - kernel.events);
         over = !done && !arrived;
         if (!done || kernel.now < nextCheckpoint) continue;
-        for (const each of checkpoints) each.look();
+        for (const each of checkpoints) each.sample();
         nextCheckpoint += every;
       }
     },
@@ -100,7 +100,7 @@ export function createLooking(scenario: Scenario, world: World, needs: Needs): L
       kernel.stop();
     },
     finish() {
-      for (const each of checkpoints) each.look();
+      for (const each of checkpoints) each.sample();
       return checkpoints.map((each) => each.record(every));
     },
   };

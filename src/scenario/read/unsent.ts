@@ -60,4 +60,4 @@ const operationsSentBy = (step: Step): readonly string[] =>
   insideOf(step)
     .ways.flat()
     .flatMap(operationsSentBy)
-    .concat(keywordOf(step).asks?.(step).f ?? []);
+    .concat(keywordOf(step).callee?.(step).f ?? []);

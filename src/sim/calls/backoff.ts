@@ -34,7 +34,7 @@ export const BACKOFFS: readonly Variant[] = [
   {
     name: 'exponential',
     about:
-      'Multiplies the pause by `factor` with each retry, up to `cap`. Without randomisation, clients that failed together also retry together. `jitter` varies the pause by up to that share in either direction, `extra` adds up to that share, and `noise` adds up to that duration.',
+      'Multiplies the pause by `factor` with each retry, up to `cap`. Three arguments randomise the pause, so that clients do not all retry together. `jitter` lengthens or shortens the pause by up to a percentage. `extra` lengthens it by up to a percentage, and `noise` by up to a fixed duration.',
     example: 'exponential(10ms, 2s)',
     fit,
     arguments: {
@@ -83,7 +83,9 @@ export const BACKOFFS: readonly Variant[] = [
 /** The successive pauses of one operation. */
 export class Pauses {
   private count = 0;
-  /** The previous pause. For smooth jitter, the previous point on the exponential curve; a pause is the difference of two points. */
+  /**
+   * The previous pause. Smooth jitter stores the sum of all pauses here instead, and returns the increase of the sum.
+   */
   private last = 0;
 
   /** `random.uniform` draws from [0, 1); it is called only if there is jitter. */

@@ -20,47 +20,47 @@ export const BALANCES: readonly Variant[] = [
   {
     name: 'sticky',
     about:
-      'Keeps using the member that responded last. Moves to the next member after a failure, and follows redirects.',
+      'Keeps sending requests to the node that responded last. Moves to the next node after a failure, and follows redirects.',
     example: 'sticky',
     arguments: {},
   },
   {
     name: 'pinned',
-    about: 'Each caller always uses the same member.',
+    about: 'Each caller always sends its requests to the same node.',
     example: 'pinned',
     arguments: {},
   },
   {
     name: 'in-order',
-    about: 'Sends each operation to the first member. Retries go to the other members in order.',
+    about: 'Sends each operation to the first node of the group. Retries go to the other nodes in order.',
     example: 'in-order',
     arguments: {},
   },
   {
     name: 'pick-first',
     about:
-      'Sends all requests and retries to the first member that accepts a connection, until that member refuses a connection, as in gRPC.',
+      'Sends all requests and retries to the first node that accepts a connection, as in gRPC. Moves to another node only when a connection is refused.',
     example: 'pick-first',
     arguments: {},
   },
-  { name: 'random', about: 'Chooses a member at random.', example: 'random', arguments: {} },
+  { name: 'random', about: 'Chooses a node at random.', example: 'random', arguments: {} },
   {
     name: 'round-robin',
     about:
-      'Uses each member in turn, and spreads retries over the other members. After a redirect, operations of the same name go to the redirect target until it fails.',
+      'Uses each node in turn, and spreads retries over the other nodes. After a redirect, later operations of the same type (such as writes) go directly to the new node until it fails.',
     example: 'round-robin',
     arguments: {},
   },
   {
     name: 'weighted',
-    about: 'Uses the members in turn, in proportion to their weights.',
+    about: 'Uses the nodes in turn, in proportion to their weights.',
     example: 'weighted(5, 1, 1)',
     arguments: { weights: { is: 'counts' } },
   },
   {
     name: 'penalties',
     about:
-      'Weighted round robin, as in undici’s BalancedPool. A connection error lowers a member’s weight by `penalty`, and each new connection raises it again. Connections close when unused for the time `idle`.',
+      'Weighted round robin, as in undici’s BalancedPool. A connection error lowers a node’s weight by `penalty`, and each new connection raises it again. Connections close after they have been unused for the duration `idle`.',
     example: 'penalties(100, 15)',
     arguments: {
       weight: { is: 'count', byDefault: '100', positive: true },
@@ -70,27 +70,27 @@ export const BALANCES: readonly Variant[] = [
   },
   {
     name: 'least-connections',
-    about: 'Chooses the member with the fewest pending requests from this caller.',
+    about: 'Chooses the node with the fewest pending requests from this caller.',
     example: 'least-connections',
     arguments: {},
   },
   {
     name: 'power-of-d',
     about:
-      'Samples this many members at random and chooses the one with the fewest pending requests from this caller.',
+      'Samples the given number of nodes at random, and chooses the node with the fewest pending requests from this caller.',
     example: 'power-of-d(2)',
     arguments: { of: { is: 'count', byDefault: '2', positive: true, max: 10_000 } },
   },
   {
     name: 'peak-ewma',
     about:
-      'Chooses the member with the lowest product of latency and pending requests. The latency is a moving average with the time constant `decay`.',
+      'Chooses the node with the lowest product of latency and pending requests. The latency is a moving average with the time constant `decay`.',
     example: 'peak-ewma(decay=10s)',
     arguments: { decay: { is: 'duration', byDefault: '10s', positive: true } },
   },
   {
     name: 'hash',
-    about: 'Hashes the key, so that the same key always goes to the same member.',
+    about: 'Hashes the key, so that the same key always goes to the same node.',
     example: 'hash',
     arguments: {},
   },
@@ -119,7 +119,10 @@ export interface Balancer {
   avoid?(member: NodeId): void;
   /** Chooses the member for an operation's first retry or hedge. Omitted if `next` makes that choice. */
   second?(first: NodeId): NodeId;
-  /** An attempt failed. May return another member, which gets the request as part of the same attempt. */
+  /**
+   * Called when an attempt fails. If it returns another member, the request is resent there without counting as a
+   * retry.
+   */
   failed?(member: NodeId, cause: Cause, request: RequestSpec): NodeId | undefined;
   /** Whether the caller knows that no member accepts connections. */
   isDown?(): boolean;
@@ -160,7 +163,7 @@ export function createBalancer(data: Balance, port: BalancePort): Balancer {
     case 'random':
       return { pick: any };
     case 'round-robin':
-      return inTurn(members, place);
+      return roundRobin(members, place);
     case 'weighted': {
       const picker = smoothWeighted(serversOf(members, data.weights));
       return { pick: () => picker.pick(always)!.id };
@@ -175,7 +178,7 @@ export function createBalancer(data: Balance, port: BalancePort): Balancer {
     case 'peak-ewma':
       return byLoad(members, (all) => peakEwma(all, data.decay, port.now));
     case 'hash':
-      return { pick: ({ key }) => members[placeOf(key) % members.length]!, next };
+      return { pick: ({ key }) => members[hashOfKey(key) % members.length]!, next };
     case 'by-key': {
       let router = port.router();
       return {
@@ -223,8 +226,10 @@ function pickFirst(members: readonly NodeId[]): Balancer {
   };
 }
 
-/** Round robin. After a redirect to a leader, requests with the same operation name go directly to that leader. */
-function inTurn(members: readonly NodeId[], place: number): Balancer {
+/**
+ * Round robin. After a redirect to a leader, later requests for the same type of operation go directly to that leader.
+ */
+function roundRobin(members: readonly NodeId[], place: number): Balancer {
   const leaders = new Map<string, NodeId>();
   let turn = place;
   let second = place;
@@ -251,7 +256,7 @@ const always = (): boolean => true;
 const serversOf = (members: readonly NodeId[], weights: readonly number[]): Server[] =>
   members.map((id, index) => ({ id, index, weight: weights[index % weights.length]!, load: 0, penalty: 0 }));
 
-/** Uses an algorithm for which the load of a member is the number of this caller's pending requests to it. */
+/** Builds a load-aware balancer. The load of a member is the number of this caller's pending requests to it. */
 function byLoad(
   members: readonly NodeId[],
   create: (servers: readonly Server[]) => Picker<Server>,
@@ -263,7 +268,7 @@ function byLoad(
   let unused: Server | undefined;
   return {
     pick() {
-      // A caller that picks again has rejected that member: the member moves behind the others with the same load.
+      // If the previous pick was not used, the caller rejected it. Move that member behind others with the same load.
       if (unused !== undefined) picker.loadChanged?.(unused);
       unused = picker.pick(always)!;
       return unused.id;
@@ -285,5 +290,5 @@ function byLoad(
   };
 }
 
-const placeOf = (key: Json | undefined): number =>
+const hashOfKey = (key: Json | undefined): number =>
   mix(typeof key === 'number' ? key : hashOf(JSON.stringify(key ?? null)), 0);

@@ -12,7 +12,7 @@ import { callsMin, createWindow } from './breaker/windows.js';
 
 type Share = Extract<BreakerData, { readonly kind: 'share' }>;
 
-const libraryDefaults = {
+const commonArguments = {
   open: { is: 'duration', byDefault: '30s', positive: true },
   probes: { is: 'count', byDefault: '1', positive: true },
   slow: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
@@ -24,26 +24,26 @@ const libraryDefaults = {
 } as const;
 
 const COMMON_ARGUMENTS =
-  'The breaker stays open for the time `open`, then admits `probes` trial calls. It closes unless more than the share `tolerate` of them fail. Responses slower than `slow` count as failures. With `timeouts=false`, timeouts do not count as failures. With `wait=true`, other calls wait for the trial calls to finish. `late` decides whether attempts that began before the last state change are ignored, counted, or treated as trial calls. With `full=true`, calls rejected by a full pool count as failures.';
+  'The breaker stays open for the duration `open`, then admits `probes` trial calls. It reopens if more than the percentage `tolerate` of the trial calls fail, and closes otherwise. Responses slower than `slow` count as failures. With `timeouts=false`, timeouts do not count as failures. With `wait=true`, other calls wait for the trial calls to finish. `late` decides whether attempts that began before the last state change are ignored, counted, or treated as trial calls. With `full=true`, calls rejected by a full pool count as failures.';
 
 export const BREAKERS: readonly Variant[] = [
   { name: 'none', about: 'No breaker.', example: 'none', arguments: {} },
   {
     name: 'failures',
-    about: `Opens after this many consecutive failures. ${COMMON_ARGUMENTS}`,
+    about: `Opens after the given number of consecutive failures. ${COMMON_ARGUMENTS}`,
     example: 'failures(5, open=10s)',
-    arguments: { inRow: { is: 'count', positive: true }, ...libraryDefaults },
+    arguments: { inRow: { is: 'count', positive: true }, ...commonArguments },
   },
   {
     name: 'share',
-    about: `Opens when this share of the calls in a window has failed, provided that the window has at least \`min\` calls. The window covers the number of calls in \`last\` or the time in \`within\`. If \`within\` is set, \`last\` defaults to unlimited. The defaults of \`last\` and \`min\` are adjusted so that \`min\` does not exceed \`last\`. \`min=auto\` requires a full window of \`last\` calls or, with \`within\`, 5 / share calls per second. \`window=rolling\` counts as opossum does, including rejected calls, and \`window=sampled\` as cockatiel does. With either of these windows, the breaker opens only when the share is exceeded. The other arguments are the same as for \`failures\`.`,
+    about: `Opens when the given percentage of the calls in a window has failed, provided that the window has at least \`min\` calls. \`last\` sets the size of the window as a number of calls, and \`within\` sets it as a duration. If \`within\` is set, \`last\` defaults to unlimited. The defaults of \`last\` and \`min\` are adjusted so that \`min\` does not exceed \`last\`. \`min=auto\` requires a full window of \`last\` calls. If \`within\` is set, it requires enough calls for 5 failures per second instead. \`window=rolling\` counts as opossum does, including rejected calls, and \`window=sampled\` as cockatiel does. With either of these windows, the breaker opens only when the share is exceeded. The other arguments are the same as for \`failures\`.`,
     example: 'share(50%, last=20, open=10s)',
     arguments: {
       share: { is: 'ratio', positive: true },
       last: { is: 'count', byDefault: '100', unlimited: true, positive: true },
       within: { is: 'duration', byDefault: 'unlimited', unlimited: true, positive: true },
       min: { is: 'count', or: 'auto', byDefault: '10', positive: true },
-      ...libraryDefaults,
+      ...commonArguments,
       window: { is: 'name', options: ['exact', 'rolling', 'sampled'], byDefault: 'exact' },
       buckets: { is: 'count', byDefault: '10', positive: true, max: 10_000 },
     },
@@ -65,20 +65,22 @@ function checkShare(data: Share) {
   const min = callsMin(data);
   if (window !== 'exact' && within < Infinity && last < Infinity)
     return {
-      expected: 'either last or within',
-      hint: `window=${window} counts by time, so last has no effect`,
+      expected: 'either the argument last or the argument within, but not both',
+      hint: `remove last, because window=${window} is measured in time and not in calls`,
     };
   if (window !== 'rolling' && buckets !== 10)
-    return { expected: 'buckets only with window=rolling', hint: 'remove buckets' };
-  if (min === Infinity) return never('min=auto needs a finite value for last or within');
+    return { expected: 'window=rolling when buckets is set', hint: 'set window=rolling, or remove buckets' };
+  if (min === Infinity) return never('with min=auto, set the window size with the argument last or within');
   if (min > last)
-    return never(`the breaker needs ${Math.ceil(min)} calls (min), but keeps only the last ${last}`);
+    return never(
+      `lower min (${Math.ceil(min)} calls) or raise last, because the window holds only ${last} calls`,
+    );
   if (window !== 'exact' && share >= 1)
     return never(`window=${window} opens only when the share is exceeded, so use a share below 100%`);
   return undefined;
 }
 
-/** Number of state changes so far, to ignore attempts that began in an earlier state. */
+/** The number of state changes of the breaker so far. It identifies attempts that began in an earlier state. */
 export type Period = number;
 
 export interface Breaker {
@@ -91,7 +93,9 @@ export interface Breaker {
   withdrawn(period: Period): void;
   /** A full pool rejected an attempt. */
   overflowed(period: Period, now: Instant): void;
-  /** Whether a call must wait for the probes. If so, `wake` is called once, when the call should check again. */
+  /**
+   * Whether a call must wait for the half-open breaker's trial calls. If so, `wake` is called when it should try again.
+   */
   holds(now: Instant, wake: () => void): boolean;
 }
 

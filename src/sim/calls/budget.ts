@@ -12,7 +12,7 @@ export const BUDGETS: readonly Variant[] = [
   {
     name: 'share',
     about:
-      'Retries may add at most this share to the load. Each operation earns this fraction of a retry, and at most `saved` retries can be saved up.',
+      'Limits retries to the given percentage of operations. With 10%, every ten operations earn one retry. At most `saved` unused retries accumulate.',
     example: 'share(10%)',
     arguments: {
       share: { is: 'ratio', positive: true },
@@ -22,7 +22,7 @@ export const BUDGETS: readonly Variant[] = [
   {
     name: 'tokens',
     about:
-      'A token bucket of this size. A retry costs `retry` tokens, or `timeout` tokens after a timeout, or `throttled` tokens after throttling. A successful retry returns its cost. A success without a retry adds `refund` tokens.',
+      'A token bucket with the given number of tokens. A retry costs `retry` tokens, or `timeout` tokens after a timeout, or `throttled` tokens after throttling. A successful retry returns its cost. A success without a retry adds `refund` tokens.',
     example: 'tokens(500)',
     arguments: {
       tokens: { is: 'count', positive: true },
@@ -41,7 +41,7 @@ export const BUDGETS: readonly Variant[] = [
   },
 ];
 
-/** Shares are counted in millionths, so that ten tenths are exactly one. */
+/** The budget is counted in millionths of a retry, to avoid floating-point rounding errors. */
 const ONE = 1_000_000;
 
 export interface Budget {
@@ -97,7 +97,9 @@ export function createBudget(data: BudgetData): Budget | undefined {
   };
 }
 
-/** Rounding errors add up as in grpc-js: five successes at 0.2 earn slightly more than one token. */
+/**
+ * Retry throttling as in grpc-js, including its rounding errors: five successes at 0.2 earn slightly over one token.
+ */
 function throttling(most: number, ratio: number): Budget {
   let tokens = most;
   return {

@@ -1,9 +1,9 @@
 /**
- * The engine for calls: sends an operation to a group of nodes under a policy.
+ * The call engine, which sends an operation to a group of nodes under a call policy.
  *
- * Used by clients, services and models, so that policies mean the same everywhere. Layers from the outside in:
- * deadline, fallback, attempts with backoff and budget, pace, hedging, breaker, limit, timeout, balancing. Outcomes
- * are values; simulated failures never throw.
+ * Clients, services and models all use it, so a policy means the same everywhere. The features are nested in this
+ * order, outermost first: deadline, fallback, retries, pacing, hedging, circuit breaker, concurrency limit, timeout,
+ * load balancing. Simulated failures are returned as values and never thrown.
  */
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Duration, Instant } from '../../kernel/time.js';
@@ -12,14 +12,14 @@ import type { Cause, Policy } from '../../model/policy.js';
 import { after } from './balance.js';
 import { Attempt, add, type Edge, firstOf, Operation, remove, underWay } from './edge.js';
 import { type Engine, nothing, type Step, TIMEOUT } from './engine.js';
-import { failureOf, joined, substituted, wasAsked } from './fallback.js';
+import { failureOf, joined, substituted, wasCalled } from './fallback.js';
 import { passGates } from './gates.js';
 import { joinTokens } from './identity.js';
 import { Ledger } from './ledger.js';
 import type { OutgoingRequest, Response } from './outgoing.js';
 import type { CallsPort } from './port.js';
 import { choose, oneWayRequest, requestOf } from './request.js';
-import { goesOn, REST, sendHedge } from './retry.js';
+import { RETRY_PAUSE, retryOrHedge, sendHedge } from './retry.js';
 import { Timeouts } from './timeouts.js';
 import { Waiting } from './waiting.js';
 
@@ -50,11 +50,11 @@ export class Calls implements Engine {
     kernel.describe(this.event, { describe: () => 'a call resumes' });
   }
 
-  /** Starts an operation. `answered` is called once, after this function has returned. */
-  ask(
+  /** Starts an operation. `onResponse` is called once, after this function has returned. */
+  call(
     edge: Edge,
     outgoing: OutgoingRequest,
-    answered: Operation['answered'],
+    onResponse: Operation['onResponse'],
     given?: Partial<Policy>,
   ): Operation {
     const policy = edge.with(given);
@@ -62,7 +62,7 @@ export class Calls implements Engine {
       policy.deadline === Infinity
         ? outgoing.until
         : Math.min(outgoing.until, this.inTime(edge, policy.deadline));
-    const operation = new Operation(edge, policy, outgoing, until, answered);
+    const operation = new Operation(edge, policy, outgoing, until, onResponse);
     this.ledger.began++;
     this.port.spans?.callBegan(operation);
     edge.budget?.began();
@@ -84,13 +84,13 @@ export class Calls implements Engine {
     if (reply.twice)
       attempt.operation.unknownOutcome ??= { error: 'a duplicate of the request may have arrived' };
     if (status === 'redirect') this.redirected(attempt, reply);
-    else if (status === 'ok' || status === 'no') this.answered(attempt, reply as Response);
+    else if (status === 'ok' || status === 'no') this.succeeded(attempt, reply as Response);
     else if (status === 'fail' || status === 'unknown')
       this.failed(attempt, reply as Response, reply.failure?.kind ?? 'error');
     // Ignore a reply of any other form, because it is a corrupted message.
   }
 
-  /** The callee has started to work on the request, so other attempts can be cancelled. */
+  /** Handles the notice that a callee has started work on a request, by cancelling the operation's other attempts. */
   started(to: NodeId, id: number): void {
     const attempt = this.attemptOf(to, id);
     if (attempt === undefined) return;
@@ -98,7 +98,7 @@ export class Calls implements Engine {
     for (const other of underWay(attempt.operation)) if (other !== attempt) this.withdraw(other);
   }
 
-  /** The caller is no longer interested in the operation. */
+  /** Cancels an operation whose result the caller no longer needs. */
   abandon(operation: Operation): void {
     this.ledger.abandon(operation);
     this.port.spans?.callEnded(operation);
@@ -113,7 +113,9 @@ export class Calls implements Engine {
     for (const attempt of this.waiting.all()) if (!attempt.operation.edge.alive) this.waiting.remove(attempt);
   }
 
-  /** The callee has crashed: resets the connections of relayed requests, and of callers that retry by cause. */
+  /**
+   * Sends connection resets after a callee has crashed. Only proxied requests and callers with `retry: on(…)` get one.
+   */
   reset(from: NodeId): void {
     if (this.waiting.size === 0) return;
     const reply = {
@@ -145,7 +147,7 @@ export class Calls implements Engine {
   }
 
   start(operation: Operation): void {
-    const isTooDeep = operation.question.depth > DEPTH_MAX;
+    const isTooDeep = operation.outgoing.depth > DEPTH_MAX;
     const why = this.isLate(operation) ? 'deadline exceeded' : isTooDeep ? TOO_DEEP : this.begin(operation);
     if (why === undefined) return;
     this.ledger.paused.add(operation);
@@ -173,9 +175,9 @@ export class Calls implements Engine {
     return undefined;
   }
 
-  private waitForPool(attempt: Attempt, patience: Duration): void {
+  private waitForPool(attempt: Attempt, queueTimeout: Duration): void {
     const { edge, until } = attempt.operation;
-    this.laterAt(edge, Math.min(until, this.inTime(edge, patience)), () => {
+    this.laterAt(edge, Math.min(until, this.inTime(edge, queueTimeout)), () => {
       if (edge.pool!.giveUp(attempt)) this.lost(attempt, `no connection to ${edge.group} became free`);
     });
   }
@@ -195,10 +197,10 @@ export class Calls implements Engine {
 
   private transmit(attempt: Attempt, to: NodeId): void {
     const { operation } = attempt;
-    const { edge, policy, question: outgoing, until } = operation;
+    const { edge, policy, outgoing, until } = operation;
     attempt.id = this.nextId++;
     attempt.to = to;
-    operation.asked = to;
+    operation.lastTarget = to;
     this.waiting.add(attempt);
     this.timeouts.add(attempt);
     this.port.spans?.attemptSent(attempt);
@@ -218,23 +220,23 @@ export class Calls implements Engine {
     this.timeouts.arm(attempt);
     if (++attempt.hops > HOPS_MAX) return;
     // A corrupted reply may name a node that does not exist or is not a server.
-    if (to !== undefined && to !== attempt.to && this.port.answers(to)) {
-      balancer.named?.(to, attempt.operation.question.request);
+    if (to !== undefined && to !== attempt.to && this.port.canRespond(to)) {
+      balancer.named?.(to, attempt.operation.outgoing.request);
       this.transmit(attempt, to);
       return;
     }
     balancer.avoid?.(attempt.to);
     const next = policy.balance.kind === 'pinned' ? attempt.to : after(members, attempt.to);
-    this.later(edge, REST, this.rested.bind(this, attempt, next));
+    this.later(edge, RETRY_PAUSE, this.resend.bind(this, attempt, next));
   }
 
-  private rested(attempt: Attempt, next: NodeId): void {
+  private resend(attempt: Attempt, next: NodeId): void {
     if (!attempt.over) this.transmit(attempt, next);
   }
 
   // ---- how attempts end
 
-  private answered(attempt: Attempt, answer: Response): void {
+  private succeeded(attempt: Attempt, response: Response): void {
     const { operation, period, to, sentAt } = attempt;
     const { edge, policy } = operation;
     const { now } = this.kernel;
@@ -243,20 +245,20 @@ export class Calls implements Engine {
     edge.breaker?.ended(period, !isSlow, now);
     edge.pace?.ended(undefined);
     edge.pool?.adapt?.(attempt, latency);
-    edge.hedge?.answered(now - firstOf(operation).sentAt);
+    edge.hedge?.recordLatency(now - firstOf(operation).sentAt);
     edge.budget?.succeeded(operation.paid);
-    // A redirect may lead to a node that is not a member.
+    // Remember the responding node, unless a redirect led outside the group.
     if (attempt.hops === 0 || edge.members.includes(to)) edge.balancer.prefer?.(to);
-    this.port.spans?.attemptEnded(attempt, answer);
+    this.port.spans?.attemptEnded(attempt, response);
     this.close(attempt, latency);
-    this.finish(operation, answer);
+    this.finish(operation, response);
   }
 
   /** An attempt failed or timed out. */
-  private failed(attempt: Attempt, answer: Response, cause: Cause): void {
+  private failed(attempt: Attempt, response: Response, cause: Cause): void {
     const { operation, period, to } = attempt;
     const { edge, policy } = operation;
-    const other = edge.balancer.failed?.(to, cause, operation.question.request);
+    const other = edge.balancer.failed?.(to, cause, operation.outgoing.request);
     if (other !== undefined && attempt.hops++ < edge.members.length) {
       this.waiting.remove(attempt);
       edge.balancer.ended?.(to, undefined, this.kernel.now);
@@ -269,9 +271,9 @@ export class Calls implements Engine {
     if (seen) edge.breaker?.ended(period, false, this.kernel.now);
     else edge.breaker?.withdrawn(period);
     edge.balancer.avoid?.(to);
-    this.port.spans?.attemptEnded(attempt, answer);
+    this.port.spans?.attemptEnded(attempt, response);
     this.close(attempt, undefined);
-    this.ended(operation, answer, cause);
+    this.ended(operation, response, cause);
   }
 
   private timedOut(attempt: Attempt): void {
@@ -327,51 +329,48 @@ export class Calls implements Engine {
 
   // ---- how operations continue
 
-  ended(operation: Operation, answer: Response, cause: Cause): void {
+  ended(operation: Operation, response: Response, cause: Cause): void {
     if (operation.over || operation.retries?.givenUp) return;
-    operation.tokens = joinTokens(operation.tokens, answer.tokens);
-    if (answer.status === 'unknown') operation.unknownOutcome = answer;
-    if (!goesOn(this, operation, answer, cause)) this.giveUp(operation, answer);
+    operation.tokens = joinTokens(operation.tokens, response.tokens);
+    if (response.status === 'unknown') operation.unknownOutcome = response;
+    if (!retryOrHedge(this, operation, response, cause)) this.giveUp(operation, response);
   }
 
-  giveUp(operation: Operation, answer: Response): void {
+  giveUp(operation: Operation, response: Response): void {
     if (operation.retries !== undefined) operation.retries.givenUp = true;
     // A hedged request that is still in progress may take effect.
-    if (operation.last !== undefined) operation.unknownOutcome ??= answer;
+    if (operation.last !== undefined) operation.unknownOutcome ??= response;
     while (operation.last !== undefined) this.withdraw(operation.last);
-    this.fallBack(operation, failureOf(operation, answer));
+    this.fallBack(operation, failureOf(operation, response));
   }
 
-  private fallBack(operation: Operation, answer: Response): void {
-    const { edge, policy, question: outgoing } = operation;
+  private fallBack(operation: Operation, response: Response): void {
+    const { edge, policy, outgoing } = operation;
     const { fallback } = policy;
-    if (fallback.kind === 'none') this.finish(operation, answer);
-    else if (fallback.kind === 'value') this.finish(operation, substituted(answer, fallback.value));
-    else if (wasAsked(operation, fallback.group)) this.finish(operation, answer);
+    if (fallback.kind === 'none') this.finish(operation, response);
+    else if (fallback.kind === 'value') this.finish(operation, substituted(response, fallback.value));
+    else if (wasCalled(operation, fallback.group)) this.finish(operation, response);
     else {
       const rest = { ...outgoing, until: operation.until };
       this.port.spans?.fallsBack(operation);
-      const other = this.ask(this.port.edge(edge.caller, fallback.group), rest, (substitute) => {
-        if (!operation.over) this.finish(operation, joined(answer, substitute));
+      const other = this.call(this.port.edge(edge.caller, fallback.group), rest, (substitute) => {
+        if (!operation.over) this.finish(operation, joined(response, substitute));
       });
       other.insteadOf = operation;
     }
   }
 
-  private finish(operation: Operation, answer: Response): void {
+  private finish(operation: Operation, response: Response): void {
     this.ledger.finish(operation);
-    this.port.spans?.callEnded(operation, answer);
+    this.port.spans?.callEnded(operation, response);
     operation.over = true;
     if (operation.last !== undefined) this.abandon(operation);
-    operation.answered(answer, operation);
+    operation.onResponse(response, operation);
   }
 
   // ---- time
 
-  /**
-   * Whether the deadline has passed. A delayed node may process an event after the deadline, but before the event that
-   * ends the operation.
-   */
+  /** Whether the deadline has passed. This can be true before the timeout event has run, if a fault delays the node. */
   isLate({ until }: Operation): boolean {
     return this.kernel.now >= until;
   }

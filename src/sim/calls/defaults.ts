@@ -30,8 +30,8 @@ export const POLICY_DEFAULTS: Policy = {
 export const CLIENT_DEFAULTS: Policy = { ...POLICY_DEFAULTS, balance: { kind: 'sticky' } };
 
 /**
- * Returns the policy with its timeout set to its deadline, if the default timeout would end its only attempt before the
- * deadline.
+ * Extends the default timeout to the deadline if the policy sets a longer deadline but neither `timeout` nor
+ * `attempts`. Otherwise the only attempt would time out before the deadline.
  */
 export function withTimeoutOfDeadline(policy: Partial<Policy>): Partial<Policy> {
   const { timeout, deadline = 0, attempts } = policy;

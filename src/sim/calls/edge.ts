@@ -1,9 +1,9 @@
 /**
- * The state of one caller for one callee: the policy, what it has learnt from earlier calls, and the operations and
- * attempts in progress.
+ * An edge holds one caller's state for one callee: the call policy, the breaker and balancer, and the calls in
+ * progress.
  *
- * Kept in the caller's memory, so that a crash clears it. The three classes refer to each other: an attempt belongs to
- * an operation, an operation to an edge, and the edge's pool queues attempts.
+ * The state is in the caller's memory, so a crash clears it. The three classes refer to each other: an attempt belongs
+ * to an operation, an operation to an edge, and the edge's pool queues attempts.
  */
 
 import { cached } from '../../kernel/cached.js';
@@ -39,7 +39,7 @@ export interface EdgePort {
   readonly callee: Callee;
   /** Index of the caller in its group, from 0. */
   readonly place: number;
-  /** Node group of the callee; of the first member, if there are several. */
+  /** The name of the callee's node group. If the callee spans several groups, this is the group of its first member. */
   readonly group: string;
   readonly members: readonly NodeId[];
   /** The edge's own random stream, for jitter and balancing. */
@@ -56,7 +56,7 @@ export class Edge {
   readonly group: string;
   readonly members: readonly NodeId[];
   /**
-   * A number that identifies the callee. It is mixed into the identities of calls, so that they differ between callees.
+   * A hash of the callee's name. It is mixed into operation ids, so that calls to different callees get different ids.
    */
   readonly step: number;
   readonly balancer: Balancer;
@@ -75,8 +75,8 @@ export class Edge {
   private merged: Policy;
 
   /**
-   * `stated` is the policy in the scenario file, which takes precedence. `given` is the policy passed with the first
-   * call. It determines the settings that all calls to this callee share.
+   * `stated` is the policy from the scenario file, and overrides `given`. `given` is the policy that the model passed
+   * with its first call. Shared state such as the breaker is configured once, from these two policies.
    */
   constructor(
     private readonly port: EdgePort,
@@ -108,7 +108,7 @@ export class Edge {
     this.given = given;
   }
 
-  /** A draw from [0, 1). */
+  /** Returns a uniform random number in [0, 1). */
   uniform(): number {
     this.stream ??= this.port.stream();
     return this.stream();
@@ -134,8 +134,8 @@ export class Operation {
   /** The error of an earlier attempt that may have taken effect, if there was such an attempt. */
   unknownOutcome: Pick<Response, 'error' | 'code'> | undefined = undefined;
   /**
-   * Retry state, created at the first failure. `scheduled` counts hedged requests that wait for a backoff pause.
-   * `givenUp` means that only the fallback remains.
+   * Retry state, created at the first failure. `scheduled` counts hedged requests that have not been sent yet.
+   * `givenUp` means that no more attempts are made, although the fallback may still run.
    */
   retries: { pauses: Pauses; scheduled: number; givenUp: boolean } | undefined = undefined;
   /** The amount that the last retry took from the retry budget. */
@@ -145,7 +145,7 @@ export class Operation {
   /** Whether a crash of the callee resets the connection; see `ctx.relay`. */
   relayed = false;
   /** The member called last; -1 if none. */
-  asked: NodeId = -1;
+  lastTarget: NodeId = -1;
   /** The member that received the first request. It is -1 until the operation is retried or hedged. */
   firstTarget: NodeId = -1;
   /** The operation that this one is a fallback for. */
@@ -156,9 +156,9 @@ export class Operation {
   constructor(
     readonly edge: Edge,
     readonly policy: Policy,
-    readonly question: OutgoingRequest,
+    readonly outgoing: OutgoingRequest,
     readonly until: Instant,
-    readonly answered: (response: Response, operation: Operation) => void,
+    readonly onResponse: (response: Response, operation: Operation) => void,
   ) {}
 }
 

@@ -1,7 +1,8 @@
 /**
- * Outlier detection: the caller stops using members that fail, for longer each time.
+ * Outlier detection: the caller temporarily stops using (ejects) members that fail. Repeated ejections last longer.
  *
- * gRFC A50, "gRPC xDS Outlier Detection Support". Checks that are due run with the next call, so they need no events.
+ * Follows gRFC A50, "gRPC xDS Outlier Detection Support". The periodic checks run lazily at the next call, so they need
+ * no timer events.
  */
 import type { Instant } from '../../kernel/time.js';
 import type { Variant } from '../../language/variants.js';
@@ -19,18 +20,18 @@ const checks = (min: string) =>
   }) as const;
 
 export const EJECTS: readonly Variant[] = [
-  { name: 'none', about: 'No member is ejected.', example: 'none', arguments: {} },
+  { name: 'none', about: 'No node is ejected.', example: 'none', arguments: {} },
   {
     name: 'share',
     about:
-      'A periodic check ejects members whose failure rate exceeds this share. Ejection stops once the share `most` of all members is ejected. The check runs only if at least `members` members have had `min` attempts each. A member stays ejected for `base` times its number of ejections, up to `cap`.',
+      'Periodically ejects nodes whose failure rate exceeds the given percentage. `most` limits the percentage of nodes that are ejected. The check runs only if at least `members` nodes have each received `min` attempts. A node stays ejected for `base` times its number of ejections, up to `cap`.',
     example: 'share(85%, every=10s)',
     arguments: { share: { is: 'ratio', byDefault: '85%' }, ...checks('50') },
   },
   {
     name: 'outliers',
     about:
-      'Like `share`, but ejects members whose failure rate is this many standard deviations above the mean. Several failing members increase the standard deviation, so it is possible that none is ejected.',
+      'Like `share`, but ejects nodes whose failure rate is the given number of standard deviations above the mean. If several nodes fail, the standard deviation grows and all of them may stay in use.',
     example: 'outliers(1.9)',
     arguments: { deviations: { is: 'number', byDefault: '1.9' }, ...checks('100') },
   },

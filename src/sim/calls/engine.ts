@@ -1,4 +1,4 @@
-/** The interface of the call engine that the code for retries, hedging and admission checks uses. */
+/** The part of the call engine that is visible to the code for retries, hedging and admission checks. */
 import type { ErrorCode } from '../../kernel/error-code.js';
 import type { Duration, Instant } from '../../kernel/time.js';
 import type { Cause } from '../../model/policy.js';
@@ -43,7 +43,7 @@ export const nothing = (status: 'fail' | 'unknown', error: string, code?: ErrorC
   value: null,
   error,
   code,
-  // List the fields that copies will set, because V8 creates a new hidden class for each copy that adds a field.
+  // Declare the optional fields too, so that copies which set them keep the same V8 hidden class.
   tokens: undefined,
   degraded: undefined,
 });

@@ -1,4 +1,6 @@
-/** Fallbacks: substitute responses when the callee fails. They stay marked as degraded all the way to the client. */
+/**
+ * Fallbacks, which supply a substitute response when a call fails. The response is marked as degraded up to the client.
+ */
 import type { Variant } from '../../language/variants.js';
 import type { Operation } from './edge.js';
 import { joinTokens } from './identity.js';
@@ -8,7 +10,7 @@ export const FALLBACKS: readonly Variant[] = [
   { name: 'none', about: 'No fallback. The call returns the failure.', example: 'none', arguments: {} },
   {
     name: 'value',
-    about: 'Returns this value.',
+    about: 'Returns the given value as the response.',
     example: 'value(null)',
     arguments: { value: { is: 'json' } },
   },
@@ -34,8 +36,10 @@ export function substituted(failure: Response, value: Response['value']): Respon
   return { ...failure, status: 'ok', value, degraded: true, meta: undefined };
 }
 
-/** Whether the group was already called for this operation. Two groups may be each other's fallback. */
-export function wasAsked(operation: Operation, group: string): boolean {
+/**
+ * Whether the group was already called for this operation. This prevents loops when two groups fall back to each other.
+ */
+export function wasCalled(operation: Operation, group: string): boolean {
   for (let each: Operation | undefined = operation; each !== undefined; each = each.insteadOf)
     if (each.edge.group === group) return true;
   return false;

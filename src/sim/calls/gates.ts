@@ -1,4 +1,7 @@
-/** Checks that can delay or reject an attempt: pacing, a half-open breaker, and all members being down. */
+/**
+ * Admission checks (gates) that can delay or reject an attempt. They cover pacing, a half-open breaker, and a callee
+ * whose members are all down.
+ */
 
 import type { Cause } from '../../model/policy.js';
 import type { Operation } from './edge.js';
@@ -30,7 +33,7 @@ export function passGates(engine: Engine, operation: Operation): void {
   else edge.pace.enter({ isWanted, go, reject }, (pause, wake) => engine.later(edge, pause, wake));
   if (isHeld || operation.last === undefined) engine.ledger.paused.add(operation);
   if (!isHeld) return;
-  // A timeout outside the breaker runs while the call waits for a probe.
+  // With `timeouts=false`, the timeout wraps the breaker, so it includes the time spent waiting for a trial call.
   const timeout = policy.breaker.kind === 'none' || policy.breaker.timeouts ? Infinity : policy.timeout;
   engine.laterAt(edge, Math.max(kernel.now, Math.min(until, engine.inTime(edge, timeout))), () => {
     if (!isWanted()) return;

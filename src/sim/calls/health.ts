@@ -25,7 +25,7 @@ export function withHealth(inner: Balancer, { eject, reconnect }: Policy, port: 
     return member;
   };
   const pick: Balancer['pick'] = (request) => {
-    // Pick again to spread the load. The next member in the list is used only if the balancer keeps picking one member.
+    // Let the balancer pick again, to spread the load. If it finds no usable member, take the next one in the list.
     let member = inner.pick(request);
     for (let i = 1; i < members.length && isOut(member); i++) member = inner.pick(request);
     return usableFrom(member);

@@ -14,14 +14,14 @@ export const HEDGES: readonly Variant[] = [
   {
     name: 'after',
     about:
-      'Sends a hedged request each time this delay passes without a response, up to `most` times. With `onFailure=true`, as in gRPC, a retryable failure starts the next request immediately and any other failure ends the call.',
+      'Sends a hedged request each time the given delay passes without a response, up to `most` times. With `onFailure=true`, as in gRPC, a retryable failure starts the next request immediately and any other failure ends the call.',
     example: 'after(20ms)',
     arguments: { delay: { is: 'duration' }, most, onFailure: { is: 'flag', byDefault: 'false' } },
   },
   {
     name: 'percentile',
     about:
-      'Sends a hedged request when a call has taken longer than this percentile of recent latencies, so 95% hedges one operation in twenty. `last` is the number of latencies kept, each measured from the first request. Hedging starts when there are enough responses to estimate the percentile: 100 for 95%, 500 for 99%, or `last` if that is smaller.',
+      'Sends a hedged request when a call has taken longer than the given percentile of recent latencies. For example, 95% hedges one operation in twenty. `last` is the number of latencies kept, each measured from the first request. Hedging starts when there are enough responses to estimate the percentile: 100 for 95%, 500 for 99%, or `last` if that is smaller.',
     example: 'percentile(95%, last=1000)',
     arguments: {
       quantile: { is: 'ratio', positive: true },
@@ -39,17 +39,17 @@ export interface Hedge {
    * Records a response. `latency` is measured from the first attempt, whichever attempt succeeded. Otherwise fast
    * hedged requests would hide slow first attempts.
    */
-  answered(latency: Duration): void;
+  recordLatency(latency: Duration): void;
 }
 
 /** The percentile is recomputed whenever this share of the recorded latencies has been replaced. */
 const RENEW = 0.05;
-/** Minimum number of latencies beyond the percentile, as in histograms. */
+/** A percentile is estimated only once this many recorded latencies lie beyond it. */
 const BEYOND_MIN = 5;
 
 export function createHedge(data: HedgeData): Hedge | undefined {
   if (data.kind === 'none') return undefined;
-  if (data.kind === 'after') return { most: data.most, delay: () => data.delay, answered() {} };
+  if (data.kind === 'after') return { most: data.most, delay: () => data.delay, recordLatency() {} };
   const { quantile, last } = data;
   const enough = Math.min(last, samplesFor(quantile));
   const latencies: Duration[] = [];
@@ -59,7 +59,7 @@ export function createHedge(data: HedgeData): Hedge | undefined {
   return {
     most: data.most,
     delay: () => delay,
-    answered(latency) {
+    recordLatency(latency) {
       latencies[next] = latency;
       next = (next + 1) % last;
       fresh++;

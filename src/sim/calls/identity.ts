@@ -1,11 +1,10 @@
 /**
- * The identity of an operation, which is the same in all attempts, hedged requests and redirects, across services and
- * restarts.
+ * The identity of an operation. It stays the same across retries, hedged requests, redirects and restarts.
  *
- * Stores recognise a repeated request by its session and sequence. For each call that a service makes on behalf of a
- * request, it derives a session from that request, so that any server that handles a repeated request repeats the same
- * calls with the same identities. C. Lee et al., "Implementing Linearizability at Large Scale and Low Latency" (RIFL),
- * SOSP 2015, uses similar ids.
+ * Stores recognise a duplicate request by its session and sequence number. When a service makes a call while handling a
+ * request, it derives the call's identity from the request's. A duplicate request therefore causes calls with the same
+ * identities, whichever server handles it. C. Lee et al., "Implementing Linearizability at Large Scale and Low Latency"
+ * (RIFL), SOSP 2015, uses similar ids.
  */
 import type { Json } from '../../kernel/json.js';
 
@@ -31,8 +30,8 @@ export function mix(a: number, b: number): number {
 }
 
 /** Applies the finaliser of MurmurHash3 (A. Appleby), with an extra first step so that 0 does not map to 0. */
-function scramble(word: number): number {
-  let h = (word + 0x9e3779b9) | 0;
+function scramble(bits: number): number {
+  let h = (bits + 0x9e3779b9) | 0;
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);
   h = Math.imul(h ^ (h >>> 13), 0xc2b2ae35);
   return h ^ (h >>> 16);
@@ -45,7 +44,10 @@ export function hashOf(text: string): number {
   return h >>> 0;
 }
 
-/** The identity of one of several calls for an operation, distinguished by `step` and `round`. */
+/**
+ * Derives the identity of a downstream call from that of its parent operation. `step` and `round` distinguish the
+ * calls.
+ */
 export function stepOf(
   { session, sequence, operationSeed }: Identity,
   step: number,

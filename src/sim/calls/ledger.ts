@@ -1,6 +1,6 @@
 /**
- * Counts calls for the audit that checks that no call is lost. Every call in progress must be waiting for a reply or be
- * registered as paused.
+ * Counts calls, so that an audit can verify that the simulator loses none. Every call in progress must either be
+ * waiting for a reply or be registered as paused.
  */
 import type { Balance } from '../../model/monitor.js';
 import type { Operation } from './edge.js';
@@ -8,7 +8,7 @@ import type { Waiting } from './waiting.js';
 
 export class Ledger {
   began = 0;
-  private answered = 0;
+  private completed = 0;
   private abandoned = 0;
   private crashed = 0;
   /** Calls in progress that have had to wait for a retry, a redirect, a connection pool or an admission check. */
@@ -16,9 +16,9 @@ export class Ledger {
 
   constructor(private readonly waiting: Waiting) {}
 
-  /** The caller gets the outcome of the call: a response, an error or a timeout. */
+  /** Records that the caller received the outcome of the call: a response, an error or a timeout. */
   finish(operation: Operation): void {
-    this.answered++;
+    this.completed++;
     if (this.paused.size > 0) this.paused.delete(operation);
   }
 
@@ -37,8 +37,8 @@ export class Ledger {
   }
 
   balance(): Balance {
-    const { began, answered, abandoned, crashed } = this;
-    const ended = { 'completed, rejected or timed out': answered, abandoned, 'lost in a crash': crashed };
+    const { began, completed, abandoned, crashed } = this;
+    const ended = { 'completed, rejected or timed out': completed, abandoned, 'lost in a crash': crashed };
     return { of: 'calls', entered: began, ended, pending: this.pending().size };
   }
 

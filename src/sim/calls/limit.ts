@@ -10,7 +10,7 @@ export const LIMITS: readonly Variant[] = [
   {
     name: 'pool',
     about:
-      'A pool that allows this many concurrent calls. Further calls wait in a queue, which is limited by `queueLimit` and `queueTimeout`. A call that exceeds either limit fails without being sent.',
+      'A pool that allows the given number of concurrent calls. Further calls wait in a queue, which is limited by `queueLimit` and `queueTimeout`. A call that exceeds either limit fails without being sent.',
     example: 'pool(20, queueLimit=100, queueTimeout=1s)',
     arguments: {
       size: { is: 'count', positive: true },
@@ -20,8 +20,8 @@ export const LIMITS: readonly Variant[] = [
     check: ({ queueLimit, queueTimeout }: { readonly queueLimit: number; readonly queueTimeout: number }) =>
       queueLimit === 0 && queueTimeout < Infinity
         ? {
-            expected: 'queueTimeout only with a queue',
-            hint: 'with queueLimit=0 no call waits; remove queueTimeout',
+            expected: 'a queueLimit above 0 when queueTimeout is set',
+            hint: 'remove queueTimeout or raise queueLimit, because no call waits when queueLimit=0',
           }
         : undefined,
   },
@@ -38,7 +38,10 @@ export interface Pool<W> {
    * Requests a slot. Returns `in` if the item may proceed, `waits` if it was queued, or `refused` if the queue is full.
    */
   enter(item: W): 'in' | 'waits' | 'refused';
-  /** Releases a slot and returns the waiting item that gets it. `wasUsed` is false if the holder had already expired. */
+  /**
+   * Releases a slot and returns the waiting item that gets it. `wasUsed` is false if the slot's call expired before it
+   * was sent.
+   */
   leave(wasUsed: boolean): W | undefined;
   /** Removes a waiting item; false if it is not waiting. */
   giveUp(item: W): boolean;

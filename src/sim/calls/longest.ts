@@ -11,5 +11,7 @@ export function longestOf({ timeout, deadline, attempts, backoff }: Policy): num
   return longest > END_OF_TIME ? Infinity : longest;
 }
 
-/** The simplest client policy with the same maximum duration: one attempt, default balancing. */
+/**
+ * Returns a client policy with a single attempt, whose timeout is the longest time that `policy` allows an operation.
+ */
 export const plainClients = (policy: Policy): Policy => ({ ...CLIENT_DEFAULTS, timeout: longestOf(policy) });

@@ -25,8 +25,8 @@ export function unusedIn(policy: Partial<Policy>, { members, repeats, timeout }:
   // gRPC's hedging policy obeys pushback, and its configuration may have a budget.
   const hedgesOnFailure = hedge?.kind === 'after' && hedge.onFailure;
   const forRetries = [
-    // `retry` also has an effect with `like`: it replaces the library's rule, which decides how responses are passed
-    // on.
+    // With `like`, `retry` matters even without retries, because the rule also affects how failures are passed
+    // upstream.
     (retry === 'safe' || retry === 'failed') && like === 'none' && !hedgesOnFailure && ('retry' as const),
     backoff !== undefined && backoff.kind !== 'none' && ('backoff' as const),
     budget !== undefined && budget.kind !== 'none' && !hedgesOnFailure && ('budget' as const),
@@ -36,7 +36,7 @@ export function unusedIn(policy: Partial<Policy>, { members, repeats, timeout }:
   const unused: Unused[] = (attempts > 1 || repeats ? [] : forRetries).map((key) => ({
     key,
     needs,
-    hint: `write attempts: 3, for example, or remove ${key}`,
+    hint: `set attempts to 2 or more, or remove ${key}`,
   }));
   const ejection = eject && whyNeverEjects(eject, members);
   if (ejection !== undefined) unused.push({ key: 'eject', ...ejection });
@@ -52,7 +52,7 @@ function whyNeverHedges(policy: Partial<Policy>, byDefault: Duration): Omit<Unus
   const limit = timeout < deadline ? 'timeout' : 'deadline';
   return {
     needs: `a delay shorter than the ${limit} of ${durationNotation(end)}`,
-    hint: `the call ends before the hedge is sent; shorten the delay, or write a longer ${limit}`,
+    hint: `shorten the hedge delay or lengthen the ${limit}, because the call ends before the hedged request is sent`,
   };
 }
 
@@ -61,12 +61,12 @@ function whyNeverEjects(eject: Eject, members: number): Omit<Unused, 'key'> | un
   if (eject.members > members)
     return {
       needs: `a group of at least ${eject.members} nodes (the argument members)`,
-      hint: `the group has ${members}; add members=${members} to the arguments`,
+      hint: `add the argument members=${members} to eject, to match the size of the group`,
     };
   if (eject.most === 0)
     return {
-      needs: 'the argument most to be above 0%',
-      hint: 'most is the largest share of the nodes that may be ejected',
+      needs: 'a value above 0% for the argument most',
+      hint: 'raise most, which limits the percentage of nodes that may be ejected',
     };
   if (eject.kind === 'share')
     return eject.share < 1
@@ -77,7 +77,7 @@ function whyNeverEjects(eject: Eject, members: number): Omit<Unused, 'key'> | un
   return eject.deviations < most
     ? undefined
     : {
-        needs: `fewer than ${most.toFixed(2)} standard deviations`,
-        hint: `none of ${members} nodes can be further from their mean; use share(…) for a small group`,
+        needs: `a threshold below ${most.toFixed(2)} standard deviations`,
+        hint: `lower the threshold or use share(…), because a node in a group of ${members} cannot deviate that far from the mean`,
       };
 }

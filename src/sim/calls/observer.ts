@@ -1,4 +1,4 @@
-/** What the engine for calls reports to an observer, which must not change anything. Implemented in `src/sim/spans`. */
+/** The events that the call engine reports for tracing. An observer must not affect the run. See `src/sim/spans`. */
 import type { Attempt, Operation } from './edge.js';
 import type { Response } from './outgoing.js';
 

@@ -14,7 +14,7 @@ export const PACES: readonly Variant[] = [
   {
     name: 'cubic',
     about:
-      'The rate is unlimited until an attempt is throttled. The limit is then set to `keep` times the measured rate, and grows along a cubic curve that levels off near the previous rate. Attempts above the limit wait.',
+      'Limits the rate of attempts once a server has throttled one. The limit is first set to `keep` times the measured rate, and grows along a cubic curve that levels off near the previous rate. Attempts above the limit wait.',
     example: 'cubic(70%)',
     arguments: {
       keep: { is: 'ratio', byDefault: '70%', positive: true },
@@ -34,7 +34,7 @@ export const PACES: readonly Variant[] = [
 ];
 
 const LIMIT_PER_S_MIN = 0.5;
-/** The sending rate is measured over periods of this length. The next constant is the weight of the latest period. */
+/** The sending rate is measured over periods of this length, and averaged with `WEIGHT` for the latest period. */
 const PERIOD = SECOND / 2;
 const WEIGHT = 0.8;
 
@@ -54,7 +54,7 @@ export class Pace {
    * that rate.
    */
   private cut: { readonly at: Instant; readonly perS: number; readonly backS: number } | undefined;
-  /** The tokens in a bucket that holds one second's worth of attempts. The bucket starts full. */
+  /** The tokens left in the rate limiter's bucket. The bucket holds the attempts for one second and starts full. */
   private tokens = Infinity;
   private filledAt: Instant = 0;
   private readonly waiting = new Fifo<Waiter>();

@@ -1,8 +1,8 @@
 /**
  * Weighted balancing in which connection errors lower a member's weight, as measured for undici's `BalancedPool`.
  *
- * Only a new connection raises a weight. A recovered member therefore keeps a small share for as long as its open
- * connections are enough. The order is the interleaved weighted round robin of Linux Virtual Server.
+ * Only a new connection raises a weight. A member that has recovered therefore receives little traffic until it needs
+ * more connections. Members are picked by interleaved weighted round robin, as in Linux Virtual Server.
  */
 import type { Instant } from '../../kernel/time.js';
 import type { NodeId } from '../../model/message.js';

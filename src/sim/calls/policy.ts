@@ -44,8 +44,8 @@ interface PolicyKeyword<T> {
   readonly adapted?: (adapt: (variant: Variant) => Variant) => PolicyKeyword<T>;
 }
 
-/** A property whose value is one of several expressions. */
-const oneOfMany = <T extends { readonly kind: string }>(
+/** Defines a policy property whose value is one of several variants, such as `constant(1s)` or `linear(1s)`. */
+const variantProperty = <T extends { readonly kind: string }>(
   variants: readonly Variant[],
   what: string,
   doc: string,
@@ -59,10 +59,10 @@ const oneOfMany = <T extends { readonly kind: string }>(
   print: (value) => printVariant(value, variants),
   times: (value) => durationsIn(value, variants),
   shrink: (value) => plainerVariants(value, variants),
-  adapted: (adapt) => oneOfMany(variants.map(adapt), what, doc),
+  adapted: (adapt) => variantProperty(variants.map(adapt), what, doc),
 });
 
-/** Rules without arguments are plain strings. */
+/** Defines the `retry` property. Rules without arguments are stored as plain strings. */
 const retryRule = (variants: readonly Variant[]): PolicyKeyword<RetryRule> => ({
   field: field({
     is: (text: string) =>
@@ -82,7 +82,7 @@ const retryRule = (variants: readonly Variant[]): PolicyKeyword<RetryRule> => ({
 const same = <T extends Json>(value: T): Json => value;
 const time = (value: number): Json => (value === Infinity ? 'unlimited' : durationNotation(value));
 const itself = (value: Duration): readonly Duration[] => [value];
-/** Proposes only longer durations, because causing more timeouts does not simplify a run. */
+/** Shrinks a timeout by rounding it up. Rounding down would cause more timeouts and make the run harder to read. */
 const rounder = (value: Duration): readonly Duration[] => (value === Infinity ? [] : rounderAbove(value));
 const amount = (value: number): Json => (value === Infinity ? 'unlimited' : value);
 
@@ -103,7 +103,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
       positive: true,
       unlimited: true,
       about:
-        'Timeout of one attempt, including redirects. If the policy sets a `deadline` longer than the default timeout and does not set `attempts`, the timeout defaults to that deadline.',
+        'The timeout of one attempt, including redirects. If you set a `deadline` longer than the default timeout and leave `attempts` unset, the timeout defaults to the deadline.',
     }),
     print: time,
     times: itself,
@@ -124,7 +124,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
     field: field({
       is: 'flag',
       about:
-        'Propagates the deadline: each request carries the remaining time, and downstream services start no work after it expires. Time spent on the network is not deducted. The `timeout` is never propagated.',
+        'Whether requests carry the time left until the deadline. Downstream services start no work after that time has passed. Time spent on the network is not deducted. The `timeout` is never propagated.',
     }),
     print: same,
   },
@@ -133,52 +133,60 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
       is: 'count',
       min: 1,
       unlimited: true,
-      about: 'Limit on the number of attempts, including the first.',
+      about: 'The maximum number of attempts, including the first.',
     }),
     print: amount,
     shrink: (value) => [2, 3, 5, 10].filter((fewer) => fewer < value),
   },
   retry: retryRule(RETRY_RULES),
-  backoff: oneOfMany(BACKOFFS, 'a backoff', 'How long to wait before each retry.'),
-  pushback: oneOfMany(
+  backoff: variantProperty(BACKOFFS, 'a backoff', 'How long to wait before each retry.'),
+  pushback: variantProperty(
     PUSHBACKS,
     'a rule',
     'What to do when a server requests a delay before the retry, as with Retry-After.',
   ),
-  budget: oneOfMany(BUDGETS, 'a budget', 'A limit on the number of retries.'),
-  pace: oneOfMany(PACES, 'a pacing rule', 'A limit on the rate of attempts, which adapts to throttling.'),
-  hedge: oneOfMany(
+  budget: variantProperty(BUDGETS, 'a budget', 'A limit on the number of retries.'),
+  pace: variantProperty(
+    PACES,
+    'a pacing rule',
+    'A limit on the rate of attempts, which adapts to throttling.',
+  ),
+  hedge: variantProperty(
     HEDGES,
     'a hedging rule',
-    'When to send a second request to another member before the first has responded.',
+    'When to send a second request to another node before the first has responded.',
   ),
   cancel: {
     field: field({
       is: 'name',
       options: ['never', 'on-answer', 'on-start'],
       about:
-        'When redundant attempts are cancelled: never, when another attempt receives a response, or when a server starts work on another attempt. In the last case, no further hedged requests are sent.',
+        'When redundant attempts are cancelled. `on-answer` cancels them when another attempt receives a response. `on-start` cancels them when a server starts work on another attempt, and sends no further hedged requests.',
     }),
     print: same,
   },
-  breaker: oneOfMany(
+  breaker: variantProperty(
     BREAKERS,
     'a breaker',
     'The circuit breaker, which temporarily stops requests to a failing callee.',
   ),
-  limit: oneOfMany(LIMITS, 'a limit', 'Limit on concurrent calls, as with a pool of connections.'),
-  balance: oneOfMany(BALANCES, 'a balancing algorithm', 'How to choose the member that receives a request.'),
-  eject: oneOfMany(
+  limit: variantProperty(LIMITS, 'a limit', 'A limit on concurrent calls, such as a connection pool.'),
+  balance: variantProperty(
+    BALANCES,
+    'a balancing algorithm',
+    'How to choose the node that receives a request.',
+  ),
+  eject: variantProperty(
     EJECTS,
     'an ejection rule',
-    'Outlier detection: when to stop using a failing member temporarily.',
+    'Outlier detection: when to stop using a failing node temporarily.',
   ),
-  reconnect: oneOfMany(
+  reconnect: variantProperty(
     BACKOFFS,
     'a backoff',
-    'How long a member that refuses connections is skipped. Requests for that member go to another member without counting as a retry, and fail immediately if no member is left. With `none`, a refused connection is an ordinary failure.',
+    'How long the caller skips a node that refused a connection. Requests go to another node without counting as a retry, and fail immediately if no node is left. With `none`, a refused connection is an ordinary failure.',
   ),
-  fallback: oneOfMany(
+  fallback: variantProperty(
     FALLBACKS,
     'a fallback',
     'The substitute response when the call fails. The operation then counts as successful but degraded.',
@@ -187,7 +195,7 @@ export const POLICY: { readonly [K in keyof Policy]: PolicyKeyword<Policy[K]> } 
     field: field({
       is: 'flag',
       about:
-        'All attempts carry the id of their operation, so that a store applies it once. If false, the store treats each attempt, including each retry by a proxy, as a separate operation.',
+        'Whether all attempts of an operation carry the same idempotency key, so that a store applies the operation once. If false, the store treats every retry as a separate operation, including retries by a proxy.',
     }),
     print: same,
   },
@@ -220,14 +228,11 @@ export const fieldsLike = (program: Program): PolicyFields =>
     KEYS.map((key) => [key, keywordLike(key, program).field.optional()]),
   ) as unknown as PolicyFields;
 
-/** The properties that are stated and differ from the defaults. */
+/** Returns the properties that the policy sets to a non-default value. */
 export const changedIn = (policy: Partial<Policy>, defaults: Partial<Policy>): readonly (keyof Policy)[] =>
   KEYS.filter((key) => policy[key] !== undefined && !isSame(policy[key]!, defaults[key]));
 
-/**
- * Prints, in scenario syntax, the values that differ from the defaults of the library in `like`, or else from the
- * general defaults.
- */
+/** Prints a policy in scenario syntax, omitting default values. If `like` names a library, its defaults are omitted. */
 export function printPolicy(
   policy: Partial<Policy>,
   defaults: Partial<Policy> = {},
@@ -239,7 +244,7 @@ export function printPolicy(
   );
 }
 
-/** Durations in a policy by property: timeouts, pauses, how long a breaker stays open. */
+/** Returns all durations in a policy, such as timeouts and pauses, each with the name of its property. */
 export function timesOf(
   policy: Partial<Policy>,
 ): readonly { readonly keyword: string; readonly length: Duration }[] {
@@ -249,7 +254,7 @@ export function timesOf(
   );
 }
 
-/** Policies with a simpler value of one property. */
+/** Yields copies of the policy in which one property is simplified. */
 export function* shrinkPolicies(
   policy: Partial<Policy>,
 ): Iterable<{ readonly keyword: string; readonly policy: Partial<Policy> }> {

@@ -13,7 +13,7 @@ export interface CallsPort {
   /** Increments a counter of the node: `retries`, `hedges`. */
   readonly count: (node: NodeId, what: string) => void;
   /** Whether the node exists and can respond to requests. */
-  readonly answers: (node: NodeId) => boolean;
+  readonly canRespond: (node: NodeId) => boolean;
   /** The node's state for calls to that group. */
   readonly edge: (node: NodeId, group: string) => Edge;
 }

@@ -79,6 +79,6 @@ export function withProgram(policy: Partial<Policy>): Partial<Policy> {
       ? { ...argumentsOf(program, key as keyof Policy, value.kind), ...value }
       : value,
   ]);
-  // `like` comes first, so that shrinking replaces it by explicit properties before it tries to drop them.
+  // Put `like` first, so that shrinking expands it into explicit properties before it tries to remove any of them.
   return { like: policy.like, ...program.policy, ...Object.fromEntries(own) };
 }

@@ -16,35 +16,39 @@ const PICKS_MAX = 8;
  * Chooses the member to call. If possible, avoids members with an attempt in progress and the member that failed last.
  */
 export function choose(operation: Operation): NodeId {
-  const { edge, question: outgoing, asked } = operation;
-  return asked < 0 || edge.members.length === 1
+  const { edge, outgoing, lastTarget } = operation;
+  return lastTarget < 0 || edge.members.length === 1
     ? edge.balancer.pick(outgoing.request)
     : chooseAnother(operation);
 }
 
 function chooseAnother(operation: Operation): NodeId {
-  const { edge, question: outgoing, asked } = operation;
+  const { edge, outgoing, lastTarget } = operation;
   const { members, balancer } = edge;
-  if (balancer.isFinal) return balancer.next?.(asked) ?? balancer.pick(outgoing.request);
-  let to = spread(operation) ?? balancer.next?.(asked) ?? balancer.pick(outgoing.request);
-  const taken = (id: NodeId) => id === asked || underWay(operation).some((each) => each.to === id);
-  // Call the balancer again only if it has no `next`. A balancer with `next` could keep returning the same member.
+  if (balancer.isFinal) return balancer.next?.(lastTarget) ?? balancer.pick(outgoing.request);
+  let to = spread(operation) ?? balancer.next?.(lastTarget) ?? balancer.pick(outgoing.request);
+  const taken = (id: NodeId) => id === lastTarget || underWay(operation).some((each) => each.to === id);
+  // Look for an unused member by picking again. Skip this for balancers with `next`, which may always pick the same
+  // one.
   for (let i = 0; i < PICKS_MAX && balancer.next === undefined && taken(to); i++)
     to = balancer.pick(outgoing.request);
   for (let i = 1; i < members.length && taken(to); i++) to = after(members, to);
   return to;
 }
 
-/** Chooses the target of a retry or hedge if the balancer defines `second`. All other members are tried before the first target is reused. */
+/**
+ * Chooses the target of a retry or hedged request if the balancer defines `second`. It tries all other members before
+ * it returns to the first target.
+ */
 function spread(operation: Operation): NodeId | undefined {
-  const { edge, asked, firstTarget, tries, hedges } = operation;
+  const { edge, lastTarget, firstTarget, tries, hedges } = operation;
   const { members, balancer } = edge;
   if (balancer.second === undefined || tries + hedges > members.length) return undefined;
   if (firstTarget < 0) {
-    operation.firstTarget = asked;
-    return balancer.second(asked);
+    operation.firstTarget = lastTarget;
+    return balancer.second(lastTarget);
   }
-  const next = after(members, asked);
+  const next = after(members, lastTarget);
   return next === firstTarget ? after(members, next) : next;
 }
 
@@ -82,13 +86,13 @@ export function requestOf(
 }
 
 /**
- * Whether the request carries an idempotency key. A proxy forwards a key but never adds one. Only `idempotencyKeys:
- * false` without `like` removes the key.
+ * Whether the request carries an idempotency key. A proxy forwards a key but never adds one. It removes the key only if
+ * its policy sets `idempotencyKeys: false` and does not imitate a library.
  */
 const sendsKey = ({ cameWithKey }: OutgoingRequest, { idempotencyKeys, like }: Policy): boolean =>
   cameWithKey === undefined ? idempotencyKeys : cameWithKey && (idempotencyKeys || like !== 'none');
 
-/** A one-way request, in a session of its own. It has the same fields as other requests, in the same order. */
+/** Creates a request that expects no reply. Its fields are in the same order as in other requests, which helps V8. */
 export const oneWayRequest = ({ caller }: Edge, request: RequestSpec, id: number, session: number): Request =>
   withMeta(request, {
     kind: 'request',

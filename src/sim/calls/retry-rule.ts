@@ -30,7 +30,7 @@ export const RETRY_RULES: readonly Variant[] = [
   {
     name: 'on',
     about:
-      'Retries the listed `operations` after these causes of failure, and all other operations after the causes in `others`. The causes are error (as HTTP 503), throttled (429), permanent (400), refused (the node is down), reset (the connection broke; under this rule, a crash resets the requests in progress), timeout, unsent (stopped by the breaker or the pool). `most` limits the total number of attempts, including hedged requests. With `failEarly=false`, a call whose backoff would pass the deadline fails at the deadline instead of immediately.',
+      'Retries after the listed causes of failure. If `operations` is set, the list applies only to those operations, and `others` lists the causes for all other operations. The causes are error (HTTP 503), throttled (429), permanent (400), refused (the node is down), reset (the connection broke or the node crashed), timeout, and unsent (rejected by the breaker or the pool). `most` limits the total number of attempts, including hedged requests. With `failEarly=false`, a call whose backoff would pass the deadline fails at the deadline instead of immediately.',
     example: 'on([error, refused], operations=[get, put])',
     arguments: {
       causes: { is: 'names', options: CAUSES },

@@ -1,4 +1,4 @@
-/** Further requests of an operation: retries after a failure, and hedged requests. */
+/** Sends retries and hedged requests. */
 import { type Duration, MILLISECOND } from '../../kernel/time.js';
 import type { Cause } from '../../model/policy.js';
 import { Pauses } from './backoff.js';
@@ -9,11 +9,16 @@ import { agreedPause } from './pushback.js';
 import { isRetryable, mostRequests } from './retry-rule.js';
 
 /** The pause after a redirect without a target, or after all members refused. It allows time for a leader election. */
-export const REST: Duration = 10 * MILLISECOND;
+export const RETRY_PAUSE: Duration = 10 * MILLISECOND;
 
 /** An attempt has failed. Schedules the next request if there is one; returns whether the operation continues. */
-export function goesOn(engine: Engine, operation: Operation, response: Response, cause: Cause): boolean {
-  const { edge, policy, question: outgoing } = operation;
+export function retryOrHedge(
+  engine: Engine,
+  operation: Operation,
+  response: Response,
+  cause: Cause,
+): boolean {
+  const { edge, policy, outgoing } = operation;
   const mayRepeat = isRetryable(policy.retry, outgoing.request.f, cause, response.status === 'fail');
   if (mayRepeat) edge.budget?.failed?.();
   if (policy.hedge.kind === 'after' && policy.hedge.onFailure)
@@ -22,8 +27,8 @@ export function goesOn(engine: Engine, operation: Operation, response: Response,
 }
 
 /**
- * Sends a hedged request if the `nth` request is still the latest and no member has responded. Depending on the policy,
- * it is also skipped if a member has started work.
+ * Sends a hedged request, unless the operation has ended or has sent another request since its `nth`. With `cancel:
+ * on-start`, the hedged request is also skipped once a member has started work.
  */
 export function sendHedge(engine: Engine, operation: Operation, nth: number): void {
   const { over, tries, hedges, last } = operation;
@@ -91,8 +96,8 @@ function nextPause(operation: Operation, { failure, code }: Response, cause: Cau
   if (pause > 0 || cause === 'timeout') return pause;
   // Libraries retry immediately, but virtual time must advance: by 1 ns, or by 1 ms if attempts are unlimited.
   if (typeof retry !== 'string') return attempts === Infinity ? MILLISECOND : 1;
-  // All members share the breaker and the pool, so another member would not help an attempt that was never sent.
-  return cause === 'unsent' || (code === 'refused' && tries % edge.members.length === 0) ? REST : 1;
+  // Pause briefly if an immediate retry is futile: the breaker or pool rejected the attempt, or all members refused it.
+  return cause === 'unsent' || (code === 'refused' && tries % edge.members.length === 0) ? RETRY_PAUSE : 1;
 }
 
 const mayAdd = (engine: Engine, operation: Operation): boolean =>

@@ -1,8 +1,8 @@
 /**
- * Timeouts of all attempts. Most attempts end long before their timeout and never need an event.
+ * Tracks the timeouts of all attempts. Most attempts end long before their timeout, so they get no event of their own.
  *
- * One timer is set to the earliest timeout of the attempts that were sent since it last fired. When it fires, each of
- * those attempts that is still waiting gets its own event.
+ * A single timer is set to the earliest timeout among the recently sent attempts. When it fires, a separate timeout
+ * event is scheduled for each attempt that is still waiting.
  */
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Instant } from '../../kernel/time.js';
@@ -32,7 +32,7 @@ export class Timeouts {
     kernel.describe(sweep, { describe: () => 'the oldest call may have timed out' });
   }
 
-  /** An attempt has begun to wait for a reply, under a new id. */
+  /** Registers an attempt that has just been sent. */
   add(attempt: Attempt): void {
     this.lastId = attempt.id;
     if (attempt.endsAt >= this.earliest || attempt.armed) return;

@@ -1,8 +1,8 @@
 /**
- * Attempts that wait for a reply, by request id.
+ * The attempts that wait for a reply, indexed by request id.
  *
- * Ids are consecutive and most attempts are short, so nearly all fit in an array; the others are in a map. Much faster
- * than a map alone.
+ * Ids are consecutive and most attempts are short, so nearly all attempts fit in a ring buffer. The rest overflow into
+ * a map. This is much faster than a map alone.
  */
 import type { Attempt } from './edge.js';
 

@@ -15,7 +15,7 @@ export interface When {
   readonly duration: Duration | undefined;
 }
 
-/** A fault in progress: what it has affected so far, and how to end it. */
+/** A fault in progress. It reports what it has affected so far, and can be ended. */
 export interface Active {
   readonly nodes: readonly NodeId[];
   readonly unit: string;

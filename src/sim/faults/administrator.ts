@@ -15,7 +15,7 @@ import { resolve } from '../world/selector.js';
 import type { World } from '../world/world.js';
 import type { Action, Active } from './action.js';
 
-/** A name that no group of a scenario can have. */
+/** The administrator's group name. The parentheses prevent a clash with any group in a scenario. */
 const NAME = '(administrator)';
 const RETRY_INTERVAL: Duration = 200 * MILLISECOND;
 const MAX_ATTEMPTS = 50;
@@ -32,7 +32,7 @@ export interface AdminRequest extends Action {
 
 export interface Administrator {
   /** Sends the request; `undefined` if the selector matches no node. */
-  ask(action: AdminRequest, draw: Stream): Active | undefined;
+  submit(action: AdminRequest, draw: Stream): Active | undefined;
 }
 
 /** Creates the administrator's node in the world. */
@@ -51,7 +51,7 @@ export function createAdministrator(world: World): Administrator {
   const retry = kernel.handler((id) => requests[id - 1]!.retry());
   kernel.describe(retry, { describe: (id) => `the administrator retries request ${id}` });
   return {
-    ask(action, draw) {
+    submit(action, draw) {
       const first = resolve(world, action.node, draw)[0];
       if (first === undefined) return undefined;
       const value = action.nodes === undefined ? action.value : resolve(world, action.nodes, draw);
@@ -75,7 +75,7 @@ export function createAdministrator(world: World): Administrator {
         (last) => resolve(world, action.node, draw)[0] ?? last,
       );
       requests.push(retried);
-      retried.ask(first);
+      retried.submit(first);
       retried.wait();
       return {
         nodes: [first],
@@ -103,7 +103,7 @@ class RetriedRequest {
     private readonly find: (last: NodeId) => NodeId,
   ) {}
 
-  ask(to: NodeId): void {
+  submit(to: NodeId): void {
     if (this.doneAt !== undefined || this.attempts >= MAX_ATTEMPTS) return;
     this.attempts++;
     this.target = to;
@@ -112,7 +112,7 @@ class RetriedRequest {
 
   retry(): void {
     if (this.doneAt !== undefined || this.attempts >= MAX_ATTEMPTS) return;
-    this.ask(this.redirected ? this.target : this.find(this.target));
+    this.submit(this.redirected ? this.target : this.find(this.target));
     this.redirected = false;
     this.wait();
   }
@@ -122,7 +122,7 @@ class RetriedRequest {
     else if (status === 'fail') this.sequence++;
     else if (status === 'redirect' && to !== undefined && to !== this.target) {
       this.redirected = true;
-      this.ask(to);
+      this.submit(to);
     }
   }
 }

@@ -76,7 +76,7 @@ export const clock = hitsNodes<ClockFault>({
 export const canJump = ({ never, readsWallClock }: Target): boolean =>
   readsWallClock && !never.has('clock-jump');
 
-/** Whether clock drift affects the group. In a service that reads no wall clock, drift changes only timeouts. */
+/** Whether clock drift is worth testing in the group. It is not in a service that never reads the wall clock. */
 const isAffectedByDrift = ({ readsWallClock, edges }: Target): boolean =>
   readsWallClock || edges.length === 0;
 
@@ -89,7 +89,7 @@ function draw(
   group: Target,
   { others, nodes: given, jumps: far = false, ...when }: Moment,
 ): ClockFault | undefined {
-  // Leases break when one node's clock differs from the others'.
+  // Often affect one node, or all nodes but one, because leases break when one clock differs from the others.
   const one = generateNode(choose, group);
   const nodes =
     given ??

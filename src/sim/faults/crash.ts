@@ -51,7 +51,7 @@ export const crash = hitsNodes<Crash>({
   canDraw: (_, { never }) => !never.has('crash'),
   draw: (choose, _, group, moment) => ({
     kind: 'crash',
-    // A power failure hits all nodes at once.
+    // Sometimes crash the whole group, as a power failure would.
     nodes: generateTargets(choose, group, moment, 0.2),
     disk: oneOf(choose, [undefined, 'lose', 'tear']),
   }),

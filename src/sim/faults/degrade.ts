@@ -34,13 +34,13 @@ const only = (link: Partial<Link>, keep: (key: keyof Link) => boolean): Partial<
       .map((key) => [key, link[key]]),
   );
 
-/** In a system of services: share of these faults that hit only the links between two groups. */
+/** The probability that a generated fault affects only the links between two groups that call each other. */
 const ONE_EDGE = 0.5;
 
 const ofNodes = hitsNodes<Degrade>({
   name: 'degrade',
   about:
-    'Degrades the network links of these nodes. With `to`, only the links to the nodes listed there are affected.',
+    'Degrades the network links of these nodes. If `to` is set, only their links to the nodes in `to` are affected.',
   example: 'degrade: db/1, loss: 10%',
   hits: 'Nodes whose links are degraded.',
   hitsClients: true,

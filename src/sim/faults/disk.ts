@@ -30,8 +30,11 @@ export const disk = hitsNodes<DiskFault>({
   hits: 'Nodes whose disks are affected.',
   fields: (outside) => ({
     sync: distribution('duration', 'How long each sync takes.', outside).optional(),
-    full: field({ is: 'flag', about: 'Syncs never complete.' }).optional(),
-    corrupt: field({ is: 'ratio', about: 'Share of records that is lost at the next restart.' }).optional(),
+    full: field({ is: 'flag', about: 'Whether the disk is full, so that syncs never complete.' }).optional(),
+    corrupt: field({
+      is: 'ratio',
+      about: 'The percentage of stored records that are lost at the next restart.',
+    }).optional(),
   }),
   oneOf: ['sync', 'full', 'corrupt'],
   read: ({ sync, full = false, corrupt = 0 }, nodes) => ({
@@ -77,7 +80,7 @@ export const disk = hitsNodes<DiskFault>({
     const nodes = generateTargets(choose, group, moment, 0.15);
     const mode = weighted(choose, [
       [0.6, 'slow'],
-      // A node may wait forever for a sync on a full disk, which is not a liveness violation.
+      // Fill the disk only if liveness is not checked, because a node may wait forever for its sync.
       [healedAt === undefined ? 0.25 : 0, 'full'],
       [group.never.has('record-lost') ? 0 : 0.4, 'corrupt'],
     ] as const);

@@ -45,7 +45,8 @@ export const fail = hitsNodes<Fail>({
     ),
     retryAfter: field({
       is: 'duration',
-      about: 'How long the nodes instruct callers to wait before a retry, like the HTTP header Retry-After.',
+      about:
+        'The retry delay that the error response requests from callers, like the HTTP header Retry-After.',
     }).optional(),
   }),
   read: ({ share, as, retryAfter }, nodes) =>

@@ -17,9 +17,9 @@ import type { Scope } from './shrink/selectors.js';
 export type Printed = Readonly<Record<string, Json | undefined>>;
 
 export interface FaultKeyword<A extends Action> extends Keyword {
-  /** The key that names the kind in a file; its value selects the nodes to hit. */
+  /** The key that names this kind of fault in a scenario file. The key's value selects the affected nodes. */
   readonly name: A['kind'];
-  /** The fields of the fault's mapping, starting with the key that names it, without `at`, `for`, `every` and `until`. */
+  /** Returns the fields that are specific to this kind of fault, starting with the key that names it. */
   fields(outside: Outside): Fields;
   /** At least one of these properties must be given. */
   readonly oneOf?: readonly string[];
@@ -39,7 +39,7 @@ export interface FaultKeyword<A extends Action> extends Keyword {
   readonly instant?: true;
   /** Like `instant`, for faults that are instantaneous only with some parameters. */
   isInstant?(action: A): boolean;
-  /** Whether the nodes write the fault to the trace, so that the scheduler must not. */
+  /** Whether the affected nodes record the fault in the trace themselves. If so, the scheduler does not record it. */
   readonly isMarked?: true;
 
   /** Starts the fault; `undefined` if no node matches at this instant. */

@@ -1,4 +1,4 @@
-/** Defines faults that hit nodes: a selector, the nodes it resolves to, and how to shrink it. */
+/** Shared code for faults that apply to the nodes matched by a selector. */
 
 import { filtered, mapped } from '../../kernel/collect.js';
 import type { Stream } from '../../kernel/random.js';
@@ -67,8 +67,8 @@ export const hitsNodes = <A extends OnNodes>(own: Own<A>): FaultKeyword<A> => ({
 });
 
 /**
- * Applies an effect to the nodes until the fault ends. Their model reads the effect with `ctx.fault`. Those calls are
- * counted, and `unit` is the label of the count, for example `responses replaced`.
+ * Applies an effect to the nodes until the fault ends. Their model reads the effect with `ctx.fault`. The fault's
+ * report counts those reads under the label `unit`, for example `responses replaced`.
  */
 export function applyEffect<Value>(
   nodes: readonly Node[],
@@ -92,6 +92,6 @@ export const hasModel = (node: Node): boolean => node.group.model !== undefined;
 export const ids = (nodes: readonly Node[]) => mapped(nodes, (node) => node.id);
 export const sum = (counts: readonly number[]): number => counts.reduce((total, count) => total + count, 0);
 
-/** Nodes with their current incarnation, to detect later whether they have restarted. */
+/** Pairs each node with its current incarnation number, so that a later restart can be detected. */
 export const remember = (nodes: readonly Node[]) =>
   nodes.map((node) => ({ node, incarnation: node.incarnation }));

@@ -10,7 +10,6 @@ import type { Selector } from '../../language/selectors/selector.js';
 import type { World } from '../world/world.js';
 import type { Active, When } from './action.js';
 import type { Administrator } from './administrator.js';
-import { ask } from './ask.js';
 import { clock } from './clock.js';
 import { crash } from './crash.js';
 import { degrade } from './degrade.js';
@@ -22,6 +21,7 @@ import type { Cluster, Moment, Target } from './generate/cluster.js';
 import { dropNext, holdNext } from './next-message.js';
 import { hold, partition } from './partition.js';
 import { pause } from './pause.js';
+import { request } from './request.js';
 import { restart } from './restart.js';
 import type { Scope } from './shrink/selectors.js';
 import { slow } from './slow.js';
@@ -38,7 +38,10 @@ export interface Fault extends When {
    * within a run.
    */
   readonly every?: number;
-  /** Number of earlier identical faults in the original plan. Keeps the random stream stable when faults are removed. */
+  /**
+   * The number of identical faults earlier in the original plan. It is part of the name of the fault's random stream,
+   * which therefore stays the same when other faults are removed.
+   */
   readonly alikeBefore?: number;
 }
 
@@ -59,7 +62,7 @@ const BUILT_IN = [
   degrade,
   clock,
   disk,
-  ask,
+  request,
   holdNext,
   dropNext,
 ] as const;
@@ -71,8 +74,8 @@ export interface HuntedCluster extends Cluster {
 }
 
 /**
- * The faults of the core and of families, in the order in which hunts choose from them. Family faults that are generated
- * only when `kinds` lists them are placed after `fail`, which is also opt-in.
+ * Returns the built-in faults and those of model families, in the order in which hunts choose from them. A family's
+ * opt-in faults (generated only if `kinds` lists them) are placed after `fail`, which is also opt-in.
  */
 export function faultsWith(keywords: readonly Keyword[] = []): readonly AnyFault[] {
   const others = keywords as readonly AnyFault[];
@@ -90,7 +93,7 @@ type DataOf<W> = W extends FaultKeyword<infer A> ? A : never;
 /** Returns the key that names the fault's kind in a scenario file, including kinds that model families define. */
 export const kindOf = (action: FaultAction): string => keywordOf(FAULTS, action)[0].name;
 
-/** The fault as in a file, without its times. */
+/** Returns the fault's keys and values as written in a scenario file, without its times. */
 export function printAction(action: FaultAction): Readonly<Record<string, Json | undefined>> {
   const [keyword, data] = keywordOf(FAULTS, action);
   return keyword.print(data);

@@ -8,7 +8,7 @@ import { hasModel, hitsNodes, ids, type OnNodes } from './hits-nodes.js';
 
 export interface NextMessage<K extends string> extends OnNodes {
   readonly kind: K;
-  /** A kind of message, or an operation; any message if absent. */
+  /** The message kind or operation name to match. If absent, any message matches. */
   readonly message?: string;
 }
 

@@ -38,7 +38,11 @@ export function readFaults(
     for (const at of times.at) {
       if (faults.length >= FAULTS_MAX) {
         const expected = `at most ${FAULTS_MAX} faults, including repetitions`;
-        context.report(item, path, { expected, received: 'more', hint: 'use a longer period' });
+        context.report(item, path, {
+          expected,
+          received: 'more',
+          hint: 'increase "every", or stop the repetitions with "until"',
+        });
         return faults;
       }
       const fault = { at, duration: times.duration, action, ...(times.every && { every: times.every }) };
@@ -58,7 +62,7 @@ const every = field({
   is: 'time',
   positive: true,
   about:
-    'Repeats the fault with this period until `until` or the end of the run. If the period is longer than the run, such as 90d, 2w or 1y, the fault happens once and the report states its cost in minutes per year.',
+    'The interval at which the fault repeats, up to `until` or the end of the run. If the interval is longer than the run (such as 90d, 2w or 1y), the fault happens once and the report states its cost in minutes per year.',
 }).optional();
 const until = field({ is: 'duration', about: 'When the fault stops repeating.' }).optional();
 
@@ -76,7 +80,7 @@ interface Reading {
   readonly item: Node;
 }
 
-/** Finds the kind by the entry's keys. In an entry with `crash`, `disk` is a property of the crash. */
+/** Determines the kind of fault from the entry's keys. If `crash` is present, `disk` is its option and not a fault. */
 function keywordIn(
   context: ParseContext,
   item: Node,
@@ -94,14 +98,18 @@ function keywordIn(
   if (kind === 'slow' && second === 'delay') {
     const delay = item.entries.find(({ key }) => key === 'delay')!;
     context.reportAt(delay.keyOffset, join(path, 'delay'), {
-      expected: 'by: the factor by which work takes longer, such as by: 3',
+      expected: 'a slowdown factor, such as by: 3',
       received: 'a delay',
-      hint: 'to delay each message, write { delay: db/1, by: 20ms }, without slow',
+      hint: 'to delay each message, use a delay fault instead: { delay: db/1, by: 20ms }',
     });
     return undefined;
   }
   if (second !== undefined)
-    return report('one fault in each entry', kinds.join(' and '), 'make them two entries');
+    return report(
+      'one fault in each entry',
+      kinds.join(' and '),
+      'write each fault as a separate list entry',
+    );
   if (kind !== undefined) return keywords.find(({ name }) => name === kind);
   const known = new Set(['at', 'for', 'every', 'until']);
   const unknown = item.entries.find((entry) => !known.has(entry.key) && nearest(entry.key, names));
@@ -121,7 +129,7 @@ function keywordIn(
 interface Times {
   readonly at: readonly number[];
   readonly duration: number | undefined;
-  /** A period that is longer than the run. */
+  /** The repetition interval, set only if it is longer than the run. */
   readonly every?: number;
 }
 
@@ -140,18 +148,22 @@ function readTimes(
   if (at >= end)
     return report(
       'at',
-      'an instant before the run ends',
+      'a time before the end of the run',
       'increase duration, or remove all faults with --set faults=[]',
     );
   if (until !== undefined && every === undefined)
     return report(
       'until',
-      'until only together with every',
+      '"every" when "until" is set',
       'to set how long a single fault lasts, use the key "for"',
     );
   if (every === undefined) return { at: [at], duration: lasts };
   if (lasts !== undefined && lasts > every)
-    return report('for', 'a duration no longer than the period in "every"', 'the repetitions would overlap');
+    return report(
+      'for',
+      'a duration no longer than the period in "every"',
+      'shorten "for" or lengthen "every", so that the repetitions do not overlap',
+    );
   if (until !== undefined && until <= at) return report('until', 'a time later than "at"');
   if (every > end) return { at: [at], duration: lasts, every };
   const stop = Math.min(end, until ?? end);
@@ -170,10 +182,10 @@ function readAction(
 ): FaultAction | undefined {
   const { name, oneOf: needed = [] } = keyword;
   if (needed.length > 0 && needed.every((key) => section.node(key) === undefined)) {
-    const expected = `${name} with ${oneOf(needed)}`;
+    const expected = `a ${name} fault that sets ${oneOf(needed)}`;
     context.report(section.node(name) ?? item, join(path, name), {
       expected,
-      received: 'none of them',
+      received: 'none of these keys',
       hint: undefined,
     });
     return undefined;

@@ -1,8 +1,9 @@
 /**
- * Carries out a fault plan in a world, and records what each fault affected.
+ * Executes a fault plan, and records what each fault affected.
  *
- * Selectors are resolved when a fault starts. If they match no node (there is no leader, say), the fault retries for as
- * long as it would have lasted. Each fault draws from its own stream, so removing one does not change the others.
+ * Selectors are resolved when a fault starts. If they match no node (for example, there is no leader), the fault keeps
+ * retrying for the length of its duration. Each fault has its own random stream, so removing one fault does not change
+ * the others.
  */
 
 import type { FaultRecord, Leftovers } from '../../analysis/run-record.js';
@@ -41,7 +42,7 @@ export interface FaultPlan {
   activeSince(from: Instant): boolean;
 }
 
-/** Schedules the whole plan, and adds the administrator's node, which sends its requests. */
+/** Schedules all faults of the plan, and adds the administrator node that sends the requests of `request` faults. */
 export function scheduleFaults(world: World, faults: readonly Fault[]): FaultPlan {
   const { kernel } = world;
   const admin = createAdministrator(world);
@@ -108,7 +109,7 @@ function alikeBefore(faults: readonly Fault[], i: number): number {
  */
 function nameOf({ at, action }: Fault): string {
   const digest = createDigest();
-  // The name selects a random stream, so it keeps the original kind of `request`; otherwise results would change.
+  // Hash `request` faults under their former name, so that existing seeds keep producing the same runs.
   const named = action.kind === 'request' ? { ...action, kind: 'ask' } : action;
   digest.text(JSON.stringify([at, withoutKeywords(named)]));
   return digest.hex();

@@ -23,7 +23,7 @@ import {
 } from './span.js';
 import type { Visits } from './visits.js';
 
-/** The pool and the breaker of one caller for one callee. */
+/** The gauges that track one caller's connection pool and circuit breaker for one callee. */
 interface Guards {
   readonly node: Node;
   readonly pool: Gauge | undefined;
@@ -34,7 +34,7 @@ interface Guards {
 interface Open {
   readonly span: Span;
   readonly guards: Guards | undefined;
-  /** If the callee consists of several groups: the edge to the group that was called first. */
+  /** The statistics of the caller–callee pair. If the callee spans several groups, the group called first is used. */
   record: EdgeRecord;
   sent: boolean;
 }
@@ -42,7 +42,7 @@ interface Open {
 export class CallSpans implements CallObserver {
   private readonly calls = new Map<Operation, Open>();
   private readonly attempts = new Map<Attempt, Open>();
-  /** Pools and breakers, keyed by caller and callee. The key is not the edge, because a restarted node has new edges. */
+  /** The gauges, keyed by caller and callee. `Edge` objects are not used as keys, because a restart replaces them. */
   private readonly guards = new Map<string, Guards>();
   private readonly guardsByEdge = new WeakMap<Edge, Guards>();
   private replaced: Span | undefined = undefined;
@@ -56,7 +56,7 @@ export class CallSpans implements CallObserver {
 
   callBegan(operation: Operation): void {
     const { caller, group } = operation.edge;
-    const { parent, request } = operation.question;
+    const { parent, request } = operation.outgoing;
     const node = this.world.nodes[caller]!;
     const above = this.replaced ?? this.visits.causeAt(node, parent);
     const record = this.ledger.edge(node, group);
@@ -190,7 +190,7 @@ export class CallSpans implements CallObserver {
     const { parent, node } = open.span;
     if (parent?.kind === 'visit') {
       this.visits.resumed(parent);
-      // A balancer does no work: its time outside queues and calls is the pause before a retry.
+      // At a load balancer, count the time after a failed call as backoff, because a balancer does no work itself.
       if (hasFailed(open.span) && node.group.model?.queue?.kind === 'front') parent.hop = open.span.hop;
     }
     this.countCall(open.span, open.record);
@@ -240,7 +240,7 @@ function sentOver(record: EdgeRecord, open: Open): void {
   open.span.hop = open.span.kind === 'call' ? record.hops.backoff : record.hops.network;
 }
 
-/** A timeout that the callee reports is a failure, not a timeout of this caller. */
+/** Classifies a response. A timeout further downstream counts as a failure, and not as a timeout of this caller. */
 function outcomeAtCaller(response: Response | undefined): Outcome {
   if (response === undefined) return 'cancelled';
   const outcome = outcomeOf(response);

@@ -1,4 +1,4 @@
-/** Counts, outcomes and times of the calls of an edge, or of the visits to a node. */
+/** Counts and times a set of spans: either the calls between two groups, or the requests that a node handled. */
 
 import { createHistogram, quantileOf, recordBeyond, recordValue } from '../../analysis/metrics/histogram.js';
 import type { SystemMetrics } from '../../analysis/results/system.js';
@@ -17,7 +17,10 @@ export interface Times {
   network: number;
 }
 
-/** Splits the duration of a span that has ended. The times of its work and calls are added to `uses`, by name. */
+/**
+ * Splits a finished span's duration into waiting, working, calling and network time. The time of each piece of work and
+ * of each call is also added to `uses`.
+ */
 export function timesOf(whole: Span, uses?: Window): Times {
   const times = { waiting: 0, working: 0, calling: 0, network: 0 };
   walkPath(whole, 'own', (span, { hop, at, part }, from, to) => {
@@ -69,8 +72,8 @@ export class SpanCounts {
   }
 
   /**
-   * Whether the end of the run, at `now`, cut off a span that could still succeed. A span that has taken far longer than
-   * any successful span is considered stuck and counts as failed.
+   * Whether the span was still in progress when the run ended at `now`, and might have succeeded. A span that has taken
+   * far longer than any successful span is considered stuck and counts as failed instead.
    */
   isInProgress({ outcome, from, to }: Span, now: Instant, { duration }: Period): boolean {
     return (

@@ -8,7 +8,7 @@
 import type { Instant } from '../../kernel/time.js';
 import type { Hop, Span } from './span.js';
 
-/** Receives the periods of the path, the last first. They add up to the duration of the span. */
+/** Receives the segments of the critical path in reverse order. Together they cover the span's duration. */
 export type OnPath = (span: Span, hop: Hop, from: Instant, to: Instant) => void;
 
 /** @param depth With `own`, a nested call counts as one period. With `whole`, the path continues into nested calls. */
@@ -31,14 +31,14 @@ export function walkPath(span: Span, depth: 'own' | 'whole', on: OnPath, until: 
 }
 
 /**
- * Returns the child span that ended at `at`, or else a child that was in progress then, or else the child that ended
- * last.
+ * Returns the child span that its parent was waiting for at time `at`. It prefers a child that ended exactly then, and
+ * otherwise takes the child that ended last.
  */
 function awaited(children: readonly Span[], last: number, at: Instant): Span | undefined {
   let best: Span | undefined;
   for (let i = last; i >= 0; i--) {
     const child = children[i]!;
-    // The loser of a race is cancelled at the instant at which the winner ends.
+    // Skip cancelled children. A hedged request that loses ends at the same instant as the one that wins.
     if (child.to === at && child.outcome !== 'cancelled') return child;
     if (best === undefined || child.to > best.to) best = child;
   }

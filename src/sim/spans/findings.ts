@@ -1,4 +1,4 @@
-/** The sentences that summarise a run of a system. */
+/** Writes the sentences that summarise a traced run. */
 
 import { formatDuration, formatRatio } from '../../analysis/format.js';
 import { type ResourceMetrics, utilisationOf } from '../../analysis/metrics/resource.js';
@@ -29,7 +29,7 @@ export function findingsOf(
     .slice(0, CLIENT_SYMPTOMS_MAX);
   const isAwaited = (place: string) => paths.some(({ hops }) => hops.some(({ at }) => at === place));
   const backlog = firstOf(timeline, ['backlog']) ?? of('backlog')[0];
-  // A busy resource explains a backlog, or what clients see after the trigger, even if no expectation fails.
+  // Report a saturated resource even in a passing run, if it explains a backlog or a symptom that clients see.
   const explains = ({ at, time_s }: TimelineEvent) =>
     (backlog !== undefined && !backlog.incidental) ||
     (clientSymptoms.length > 0 && isAwaited(at) && time_s > (trigger?.time_s ?? 0));
@@ -44,7 +44,7 @@ export function findingsOf(
     trigger &&
       (cause === undefined || trigger.kind === 'load') &&
       `${trigger.text}${triggers.length > 1 ? ` The run has ${triggers.length} faults and load peaks in total.` : ''}`,
-    first ? `First to saturate or fail, at ${when(first)}: ${first.text}` : busiest(nodes, meters),
+    first ? `First sign of overload or failure, at ${when(first)}: ${first.text}` : busiest(nodes, meters),
     ...timeline
       .filter((event) => event !== first && consequences.includes(event))
       .map((event) => `From ${when(event)}: ${event.text}`),
@@ -62,7 +62,7 @@ export function findingsOf(
   ].filter((text) => typeof text === 'string');
 }
 
-/** The resource that is closest to saturation on any single node. */
+/** Describes the resource that has the highest utilisation on any single node. */
 function busiest(groups: System['nodes'], meters: readonly ResourceMetrics[]): string | undefined {
   const nodes = groups.flatMap((group) => (group.count > 1 ? group.members : [group]));
   const all = nodes.flatMap(({ name: at, resources }) => resources.map((each) => ({ ...each, at })));

@@ -1,4 +1,4 @@
-/** How much of a limited resource of one node is in use over time: threads, cores, a pool, a breaker. */
+/** Tracks the usage of one node's limited resource over time, such as its threads, cores or connection pool. */
 
 import type { ResourceMetrics } from '../../analysis/results/system.js';
 import { sumOf } from '../../kernel/collect.js';

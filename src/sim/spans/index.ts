@@ -33,10 +33,10 @@ export type Follow = 'system' | 'spans';
 export interface Followed {
   readonly system: System;
   /** Rebuilds the timeline and the findings, taking verdicts and tested causes into account. */
-  retell(focus: Focus): System;
+  withFocus(focus: Focus): System;
   /**
-   * In `spans` mode, the traces of the operations that `system` mode shows, followed by an even sample of all
-   * operations.
+   * The traces to export, in `spans` mode only. The example operations of the report come first, followed by an evenly
+   * spaced sample of all operations.
    */
   readonly traces: readonly OperationTrace[] | undefined;
 }
@@ -115,12 +115,12 @@ export class Spans implements Observer {
     };
     const awaited = new Set(seen.paths.flatMap(({ hops }) => hops.map(({ at }) => at)));
     const records = { edges, groups, clients, meters, awaited, step: windowStep(scenario.duration) };
-    const retell = (focus: Focus): System => {
+    const withFocus = (focus: Focus): System => {
       const { tested } = focus;
       const triggers = triggersOf(scenario.clients, tested?.faults ?? faults, end, tested?.isConclusive);
       const timeline = timelineOf(records, triggers, { warmUp: scenario.warmUp, duration: end }, focus);
       return { seed, findings: findingsOf({ ...seen, timeline }, meters, tested?.text), timeline, ...seen };
     };
-    return { system: retell({}), retell, traces };
+    return { system: withFocus({}), withFocus, traces };
   }
 }

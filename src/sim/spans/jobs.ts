@@ -1,4 +1,4 @@
-/** Traces the jobs at one resource of a node. Their queueing and service times become steps of visits. */
+/** Traces the jobs at one resource of a node. Their queueing and service times become child spans of the request. */
 import type { Kernel } from '../../kernel/kernel.js';
 import type { JobObserver } from '../world/observer.js';
 import type { Job } from '../world/resource/job.js';
@@ -32,7 +32,7 @@ export class Jobs implements JobObserver {
 
   began(job: Job): void {
     if (this.gauge?.size === 0) this.waits(job);
-    // Holding a thread is not a step. The steps are what the request does while it holds the thread.
+    // Holding a thread gets no span. Only what the request does while it holds the thread is traced.
     else this.change(job, 0, 1, job.work === Infinity ? undefined : this.hops.work);
   }
 

@@ -1,4 +1,4 @@
-/** What is recorded for each edge and each node group during a run. */
+/** The statistics that tracing collects for each node group and each edge (a pair of calling and called groups). */
 
 import { edgeName } from '../../analysis/format.js';
 import type { Part } from '../../analysis/results/system.js';
@@ -36,7 +36,7 @@ export class Ledger {
     return members.get(node) ?? put(members, node, new SpanCounts());
   }
 
-  /** The hop for waiting at a resource of the node's group. */
+  /** Returns the critical-path entry (hop) for the time that requests wait for a resource of the node's group. */
   queue(node: Node, resource: string, isOwnQueue: boolean): Hop {
     const { name: at, queues } = this.group(node);
     const hop = isOwnQueue ? `${resource} at ${at}` : `queue for ${resource} at ${at}`;
@@ -63,7 +63,10 @@ function edgeRecord(from: string, to: string, period: Period) {
     /** One gauge for each pair of caller and callee. */
     pools: [] as Gauge[],
     breakers: [] as Gauge[],
-    /** For each attempt: whether it failed, whether it is a retry, and how long it held a connection of a pool. */
+    /**
+     * Time series with one value per attempt: whether it failed, whether it was a retry, and how long it held a pooled
+     * connection.
+     */
     failing: createSeries(period),
     retrying: createSeries(period),
     holding: createSeries(period),
@@ -75,7 +78,7 @@ function groupRecord(name: string, period: Period) {
     name,
     /** Time at a node outside its queues and calls, which includes protocols such as replication. */
     work: { hop: `work at ${name}`, at: name, part: 'work' } satisfies Hop,
-    /** Replaces `work` at a message queue, which waits for its disk, its replicas or free space. */
+    /** Used instead of `work` at a message broker, where a publisher waits for the disk, replicas or free space. */
     confirm: { hop: `wait for a confirm at ${name}`, at: name, part: 'queue' } satisfies Hop,
     inbox: { hop: `pause or delay of ${name}`, at: name, part: 'queue' } satisfies Hop,
     queues: new Map<string, Hop>(),
@@ -83,7 +86,7 @@ function groupRecord(name: string, period: Period) {
     visits: new SpanCounts(),
     members: new Map<Node, SpanCounts>(),
     resources: [] as Gauge[],
-    /** For each visit: its arrival, its working time (causes: work and calls), and whether it was abandoned. */
+    /** Time series with one value per request: its arrival, its working time, and whether its caller had given up. */
     arriving: createSeries(period),
     working: createSeries(period),
     abandoned: createSeries(period),

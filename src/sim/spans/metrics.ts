@@ -1,4 +1,4 @@
-/** The metrics of edges and nodes, from their records. `time` is the measured time in ns. */
+/** Computes the metrics of edges and node groups from their records. `time` is the measured time in ns. */
 
 import type { EdgeMetrics, NodeMetrics } from '../../analysis/results/system.js';
 import { groupedBy, sumOf } from '../../kernel/collect.js';

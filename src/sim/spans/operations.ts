@@ -19,17 +19,14 @@ import {
 import { causeOf, hasFailed, type Span } from './span.js';
 import { prune } from './trace.js';
 
-/** The record of one client group's operations that have the same name. */
+/** The statistics of one type of operation of one client group. */
 export interface OperationRecord {
   readonly operation: string;
-  readonly answered: Ranking;
-  readonly unanswered: Ranking;
+  readonly succeeded: Ranking;
+  readonly unsuccessful: Ranking;
   readonly failing: Series;
   readonly degraded: Series;
-  /**
-   * The latency of all operations, whatever their outcome. The `causes` of each window are the hops of the critical
-   * path.
-   */
+  /** The latency of all operations, including failed ones. Each window's `causes` splits it along the critical path. */
   readonly latency: Series;
 }
 
@@ -60,7 +57,7 @@ export class Operations {
     const failed = hasFailed(span);
     const degraded = span.outcome === 'degraded';
     const measured = isMeasured(period, span.from);
-    // A stuck operation that outlasts the run counts in the last window.
+    // Count an operation that is still stuck at the end of the run in the last window.
     const isStuck = measured && took > STUCK * period.duration;
     const at = isStuck ? Math.min(span.to, period.duration - 1) : span.to;
     // Ignore unfinished operations that are not stuck, because the end of a run also cuts off healthy operations.
@@ -69,7 +66,7 @@ export class Operations {
     addValue(record.degraded, at, Number(degraded), degraded ? causeOf(span) : undefined);
     addValue(record.latency, at, took);
     const window = windowAt(record.latency, at);
-    const bucket = measured ? enter(failed ? record.unanswered : record.answered, span) : undefined;
+    const bucket = measured ? enter(failed ? record.unsuccessful : record.succeeded, span) : undefined;
     walkPath(span, 'whole', (_, hop, from, to) => {
       addCause(window, hop.hop, to - from);
       if (bucket !== undefined) addTo(bucket.hops, hop, to - from);
@@ -84,8 +81,8 @@ export class Operations {
   private record(operation: string): OperationRecord {
     return {
       operation,
-      answered: new Map(),
-      unanswered: new Map(),
+      succeeded: new Map(),
+      unsuccessful: new Map(),
       failing: createSeries(this.period),
       degraded: createSeries(this.period),
       latency: createSeries(this.period),
@@ -94,18 +91,18 @@ export class Operations {
 }
 
 const bucketsOf = (records: readonly OperationRecord[]) => ({
-  answered: fastestFirst(records.map(({ answered }) => answered)),
-  unanswered: fastestFirst(records.map(({ unanswered }) => unanswered)),
+  succeeded: fastestFirst(records.map(({ succeeded }) => succeeded)),
+  unsuccessful: fastestFirst(records.map(({ unsuccessful }) => unsuccessful)),
 });
 
 /** The critical paths of all operations of a client group, and of each kind if there are several. */
 export function pathsOf({ client, operations }: ClientRecord): readonly CriticalPath[] {
   const paths = (operation: string, records: readonly OperationRecord[]): CriticalPath[] => {
-    const { answered, unanswered } = bucketsOf(records);
+    const { succeeded, unsuccessful } = bucketsOf(records);
     return [
-      { client, operation, among: 'all', ...meanPath([...answered, ...unanswered]) },
-      { client, operation, among: 'slowest', ...meanPath(answered, Math.ceil(countIn(answered) / 100)) },
-      { client, operation, among: 'failed', ...meanPath(unanswered) },
+      { client, operation, among: 'all', ...meanPath([...succeeded, ...unsuccessful]) },
+      { client, operation, among: 'slowest', ...meanPath(succeeded, Math.ceil(countIn(succeeded) / 100)) },
+      { client, operation, among: 'failed', ...meanPath(unsuccessful) },
     ];
   };
   const names = operations.size > 1 ? [...operations.keys()].sort() : [];
@@ -115,8 +112,8 @@ export function pathsOf({ client, operations }: ClientRecord): readonly Critical
 
 /** Selects the operations to show as examples, each with the reasons why it was selected. */
 export function chosenOf(client: ClientRecord): ReadonlyMap<Span, OperationTrace['roles']> {
-  const { answered, unanswered } = bucketsOf([...client.operations.values()]);
-  const all = [...answered, ...unanswered];
+  const { succeeded, unsuccessful } = bucketsOf([...client.operations.values()]);
+  const all = [...succeeded, ...unsuccessful];
   const chosen = new Map<Span, OperationTrace['roles']>();
   for (const [role, span] of [
     ['median', exampleAt(all, 50)],

@@ -1,8 +1,8 @@
 /**
- * Operations by duration, in buckets that are at most 0.8 % wide.
+ * A histogram of operations by duration, with buckets that are at most 0.8 % wide.
  *
- * Which operations are the slowest 1 % is known only at the end. So each bucket keeps the sum of its critical paths
- * and one example, and memory depends on the range of durations, not on the number of operations.
+ * The slowest 1 % of operations are known only at the end of a run. Each bucket therefore keeps the sum of its
+ * operations' critical paths and one example. Memory use does not grow with the number of operations.
  */
 
 import type { CriticalPath } from '../../analysis/results/system.js';
@@ -42,7 +42,7 @@ export const fastestFirst = (rankings: readonly Ranking[]): readonly Bucket[] =>
 
 export const countIn = (buckets: readonly Bucket[]): number => sumOf(buckets, ({ count }) => count);
 
-/** An operation at that percentile of the buckets, in their order. */
+/** Returns an example operation from the bucket that contains the given percentile. */
 export function exampleAt(buckets: readonly Bucket[], percent: number): Span | undefined {
   let rank = Math.ceil((percent * countIn(buckets)) / 100);
   for (const { count, example } of buckets) {
@@ -52,7 +52,10 @@ export function exampleAt(buckets: readonly Bucket[], percent: number): Span | u
   return undefined;
 }
 
-/** The mean critical path of the last `operations` in the buckets. The bucket at the boundary counts in part. */
+/**
+ * Returns the mean critical path of the last `operations` operations in the buckets. If the cut-off falls inside a
+ * bucket, that bucket is weighted proportionally.
+ */
 export function meanPath(
   buckets: readonly Bucket[],
   operations = countIn(buckets),

@@ -4,7 +4,7 @@ import type { Instant } from '../../kernel/time.js';
 export const WINDOWS = 240;
 /** Work that takes more than this share of the run's duration may be stuck. */
 export const STUCK = 0.05;
-/** Maximum number of different keys that are counted, because errors are free text. */
+/** The maximum number of distinct keys that are counted. A limit is needed because error messages are free text. */
 const KEYS_MAX = 200;
 
 /** The measured part of a run. */
@@ -21,7 +21,7 @@ export interface Window {
   weight: number;
   sum: number;
   peak: number;
-  /** The first instant with a high value, to order events within a window. */
+  /** The time of the first value that is at least twice the mean so far. It orders events within one window. */
   onset: Instant | undefined;
   /** A breakdown of the sum by error or by hop, in order of first appearance. */
   causes: Map<string, number> | undefined;

@@ -1,8 +1,9 @@
 /**
- * Spans: the tree of what happened for one operation.
+ * Spans, which form the trace of one operation.
  *
- * A call has attempts and perhaps a fallback. An attempt has visits to nodes. A visit has steps (waiting, working) and
- * further calls. B. Sigelman et al., "Dapper, a Large-Scale Distributed Systems Tracing Infrastructure", 2010.
+ * A `call` span contains attempts and perhaps a fallback. An `attempt` contains a `visit` (a server span) for each node
+ * that handles the request. A visit contains `step` spans for waiting and working, and further calls. See B. Sigelman
+ * et al., "Dapper, a Large-Scale Distributed Systems Tracing Infrastructure", 2010.
  */
 
 import type { Part, SpanRow } from '../../analysis/results/system.js';
@@ -12,7 +13,9 @@ import type { Node } from '../world/node.js';
 
 export type Outcome = SpanRow['outcome'];
 
-/** A place where a request spends time. Each hop has exactly one object, so hops can be used as map keys. */
+/**
+ * A place where a request spends time, such as a queue or a network link. Hops are unique objects and can be map keys.
+ */
 export interface Hop {
   readonly hop: string;
   /** A node group or an edge. */
@@ -29,10 +32,10 @@ export class Span {
   children: Span[] = [];
   /** Number of children that were dropped to save memory. */
   omitted = 0;
-  /** For an attempt that timed out, the hop that is charged with the time after the attempt's last child span. */
+  /** If this attempt timed out, the time after its last child span is attributed to this hop ("no response"). */
   silence: Hop | undefined = undefined;
 
-  /** @param hop is charged with the time that no child span covers */
+  /** @param hop the place to which the time outside all child spans is attributed */
   constructor(
     readonly kind: SpanRow['kind'],
     public name: string,
@@ -73,7 +76,7 @@ export const isHandshake = ({ kind, outcome, children }: Span): boolean =>
 /** Whether a call only opens a connection. */
 export const connects = ({ name }: Span): boolean => name === CONNECT.f;
 
-/** Whether this call is a model's own retry of a call or handshake that just failed, as in a load balancer. */
+/** Whether the model itself is retrying a failed call or handshake with this call, as a load balancer does. */
 export function isRepeated(call: Span): boolean {
   if (call.parent?.kind !== 'visit') return false;
   const before = call.parent.children.findLast(
@@ -90,7 +93,7 @@ export function isAbandoned({ parent }: Span): boolean {
   return false;
 }
 
-/** Where a failure or a fallback began, and its error: `timeout (shop → payments)`. */
+/** Returns the original error behind a failure or fallback, and where it occurred: `timeout (shop → payments)`. */
 export function causeOf(span: Span): string {
   const isCause = (child: Span) => child.to <= span.to && (hasFailed(child) || child.outcome === 'degraded');
   const below = span.children.findLast(isCause);

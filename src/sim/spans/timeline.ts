@@ -55,7 +55,7 @@ export function timelineOf(
   const symptoms = groups.flatMap((group) => groupSymptoms(group, detector, queueBefore(group, records)));
   const isOfClients = ({ from }: EdgeRecord) => clients.some(({ client }) => client === from);
   for (const edge of edges.toReversed().sort((a, b) => Number(isOfClients(a)) - Number(isOfClients(b)))) {
-    // Without retries, a client's failed attempts equal its failed operations, which are already reported.
+    // Without retries, a client's failed attempts are the same as its failed operations, so report them only once.
     const repeats = edge.retrying.sum === 0 && isOfClients(edge);
     const isReported = (symptom: Symptom) =>
       symptom.kind !== 'failing' || !repeats || failsFirst(edge, symptom, symptoms, triggers);
@@ -66,8 +66,7 @@ export function timelineOf(
   const canCompare = latencies.length > 0 && latencies.every((latency) => detector.usual(latency));
   const isNoticed = symptoms.some(({ kind }) => OF_CLIENTS.includes(kind));
   const unnoticed = canCompare && !isNoticed ? [{ ...UNNOTICED, from: end, to: end }] : [];
-  // A state that began during the warm-up is dated to the end of the warm-up, or to the first trigger if that is
-  // earlier.
+  // Date symptoms that began in the warm-up to its end, or to the first trigger if that is earlier.
   const start = Math.min(warmUp, triggers[0]?.from ?? Infinity);
   const marked = markIncidental(symptoms, { ...period, triggers, awaited, start }, focus);
   const events: Symptom[] = [
@@ -78,12 +77,12 @@ export function timelineOf(
     ...marked,
     ...unnoticed,
   ];
-  const felt = triggers.filter((trigger) => trigger.isCause || isInUse(trigger, records));
+  const relevant = triggers.filter((trigger) => trigger.isCause || isInUse(trigger, records));
   // A busy resource that no client waits for is irrelevant to recovery.
   const lasting = marked.filter(
     ({ kind, at, incidental }) => !(incidental && kind === 'full' && !awaited.has(at)),
   );
-  const last = ending(lasting, felt, triggers.length > 1, { end, silentFrom });
+  const last = ending(lasting, relevant, triggers.length > 1, { end, silentFrom });
   return [...events, ...last]
     .sort((a, b) => a.from - b.from)
     .map(({ kind, at, text, from, to, incidental }) => ({
@@ -96,7 +95,7 @@ export function timelineOf(
     }));
 }
 
-/** Returns the time at which traffic ends, and the last window in which a symptom must appear to count as lasting. */
+/** Returns when traffic ends (`silentFrom`), and the last window in which symptoms can be observed (`horizon`). */
 function trafficOf(latencies: readonly Series[], end: Instant) {
   const last = Math.max(...latencies.map(({ windows }) => windows.length - 1));
   const width = latencies[0]?.width ?? end;
@@ -107,7 +106,7 @@ function trafficOf(latencies: readonly Series[], end: Instant) {
     : { horizon: last, silentFrom: Infinity };
 }
 
-/** The longest unbounded queue of the groups that send requests to a group. */
+/** Returns the longest unbounded queue upstream of this group. */
 const queueBefore = ({ name }: GroupRecord, { edges, meters }: Records) =>
   greatest(
     meters.filter(
@@ -139,13 +138,13 @@ function backlogs(
     .filter(({ to }) => to > period.warmUp);
 }
 
-/** False for a fault that hit only groups which neither receive nor send requests. */
+/** Whether the trigger can affect requests. A fault cannot if its nodes neither send nor receive any. */
 function isInUse({ kind, at }: Trigger, { groups, edges }: Records): boolean {
   const used = [...groups.map(({ name }) => name), ...edges.map(({ from }) => from)];
   return kind !== 'fault' || at === '' || used.some((name) => ` ${at}`.includes(` ${name}/`));
 }
 
-/** Whether a fault of the callee makes the edge fail, before anything else has saturated or failed. */
+/** Whether calls began to fail after a fault at the callee, and before anything else saturated or failed. */
 const failsFirst = (
   { to }: EdgeRecord,
   { from }: Symptom,
@@ -155,7 +154,7 @@ const failsFirst = (
   triggers.some((trigger) => trigger.from <= from && ` ${trigger.at}`.includes(` ${to}/`)) &&
   !others.some((other) => GIVING.includes(other.kind) && other.from <= from);
 
-/** Whether the symptoms that followed a trigger have ended. */
+/** Returns the last event of the timeline, which states whether the system recovered from the triggers. */
 function ending(
   symptoms: readonly Symptom[],
   triggers: readonly Trigger[],
@@ -163,8 +162,8 @@ function ending(
   { end, silentFrom }: { readonly end: Instant; readonly silentFrom: Instant },
 ): Symptom[] {
   if (triggers.length === 0) return [];
-  const isStanding = ({ kind, to }: Symptom) => kind === 'backlog' && to >= end;
-  const caused = symptoms.filter((symptom) => symptom.from >= triggers[0]!.from || isStanding(symptom));
+  const isUndrained = ({ kind, to }: Symptom) => kind === 'backlog' && to >= end;
+  const caused = symptoms.filter((symptom) => symptom.from >= triggers[0]!.from || isUndrained(symptom));
   const backlog = backlogOf(caused, end);
   const last = greatest(
     caused.filter((symptom) => !backlog.includes(symptom)),
@@ -186,17 +185,22 @@ function ending(
     const text =
       backlog.length === 0
         ? `The system recovers without intervention, ${since(last.to)}.`
-        : `The clients recover ${since(last.to)}. Still saturated at that time: ${placesOf(backlog)}.`;
+        : `The clients recover ${since(last.to)}, but resources are still saturated at ${placesOf(backlog)}.`;
     const idle = last.to >= silentFrom ? ' There is no traffic from then on.' : '';
     return [{ kind: 'recovered', at: last.at, text: text + idle, from: last.to, to: Infinity }];
   }
   const lasting = caused.filter(({ to }) => to >= end);
-  const clients = lasting.some(({ kind }) => OF_CLIENTS.includes(kind)) ? '' : ', but not the clients';
-  const text = `The system has not recovered by the end of the run, ${since(end)}. Still affected: ${placesOf(lasting)}${clients}.`;
+  const clients = lasting.some(({ kind }) => OF_CLIENTS.includes(kind))
+    ? ''
+    : ' The clients are not affected.';
+  const text = `The system has not recovered by the end of the run, ${since(end)}. Still affected: ${placesOf(lasting)}.${clients}`;
   return [{ kind: 'not recovered', at: last.at, text, from: end, to: Infinity }];
 }
 
-/** Resources that stay full ten windows after clients and calls have recovered, as with old requests under LIFO. */
+/**
+ * Returns the resources that stay saturated for over ten windows after clients and calls have recovered. This happens
+ * when old requests remain in a LIFO queue, for example.
+ */
 function backlogOf(caused: readonly Symptom[], end: Instant): readonly Symptom[] {
   if (!caused.some(({ kind }) => OF_CLIENTS.includes(kind))) return [];
   const back = Math.max(...caused.filter(({ kind }) => kind !== 'full').map(({ to }) => to));

@@ -6,11 +6,11 @@ import { type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
 import { walkPath } from './critical-path.js';
 import type { Span } from './span.js';
 
-/** A span with more children than this is a wide fan-out, of which only the first few are kept. */
+/** A span with more than `WIDE` children is a wide fan-out. Only its `FIRST` calls and the critical path are kept. */
 const WIDE = 8;
 const FIRST = 3;
 
-/** `end`: the end of the run, where open spans are cut off. */
+/** Converts an operation's spans to rows. Spans that are still open are cut off at `end`, the end of the run. */
 export function traceOf(root: Span, roles: OperationTrace['roles'], end: Instant): OperationTrace {
   const period = (from: Instant, to: Instant) => ({
     start_ms: (from - root.from) / MILLISECOND,

@@ -1,4 +1,4 @@
-/** Traces requests at the nodes that handle them, from arrival to response. */
+/** Traces visits. A visit is the server span of a request, from its arrival at a node to the response. */
 
 import { put } from '../../kernel/collect.js';
 import type { Instant } from '../../kernel/time.js';
@@ -12,25 +12,25 @@ import type { Ledger } from './ledger.js';
 import { addValue, isMeasured, windowAt } from './series.js';
 import { isAbandoned, isOpen, type Outcome, outcomeOf, Span, stepOf } from './span.js';
 
-/** When this many requests are pending, a sweep removes the requests that were lost or that a node has discarded. */
+/** When this many requests are pending, those that were lost or discarded are removed to save memory. */
 const SWEEP_FROM = 10_000;
 
 /** A request that was sent and has no response yet. */
 interface Pending {
   /** `undefined` if the sender does not wait for a response. */
   readonly attempt: Span | undefined;
-  /** Open visits: several if the network has duplicated the request. */
+  /** The open server spans of the request. There are several if the network has duplicated it. */
   visits: readonly Span[];
 }
 
 export class Visits implements RequestObserver {
-  /** The visit that the next new job belongs to. */
+  /** The server span of the request that is being handled. New jobs are attributed to it. */
   serving: Span | undefined = undefined;
   /** The pending requests, keyed by request id. */
   readonly pending = new Map<number, Pending>();
   /**
-   * The waits that models report, keyed by request id. `steps` holds the span of the request, then the spans of its
-   * retries.
+   * The waits that models have reported, keyed by request id. `steps` holds one waiting span for the original request,
+   * followed by one for each retry.
    */
   private readonly waits = new Map<number, { readonly node: Node; readonly steps: Span[] }>();
   private latest: Span | undefined = undefined;
@@ -48,7 +48,10 @@ export class Visits implements RequestObserver {
     return put(this.pending, id, { attempt, visits: [] });
   }
 
-  /** The open visit of a request. It may be at another node, which forwarded the request inside a custom message. */
+  /**
+   * Returns the open server span of a request. If the request was forwarded inside a model's own message, the span
+   * belongs to the forwarding node.
+   */
   private find(node: Node, id: number): Span | undefined {
     const visits = this.pending.get(id)?.visits;
     if (visits === undefined || visits.length < 2) return visits?.[0];
@@ -105,13 +108,16 @@ export class Visits implements RequestObserver {
     this.waits.delete(id);
   }
 
-  /** Records that the node is now handling this visit. */
+  /** Records that the node is now working on this request. */
   resumed(visit: Span): void {
     this.latest = visit;
     this.latestAt = this.world.kernel.now;
   }
 
-  /** The visit that a job or call belongs to. Without a request id, it is the visit that the node is handling. */
+  /**
+   * Returns the server span to which a job or call is attributed. Without a request id, it uses the request that the
+   * node is currently handling.
+   */
   causeAt(node: Node, id: number | undefined): Span | undefined {
     if (id !== undefined) return this.find(node, id);
     const { latest, latestAt } = this;
@@ -129,7 +135,7 @@ export class Visits implements RequestObserver {
       for (const visit of visits) if (visit.node === node) this.leave(id, visit, 'failed', 'crashed');
   }
 
-  /** Ends all open visits when the run is over. */
+  /** Ends all open server spans when the run is over. */
   close(): void {
     for (const [id, pending] of this.pending) this.drop(id, pending);
   }
@@ -153,7 +159,7 @@ export class Visits implements RequestObserver {
     return visit;
   }
 
-  /** Ends the visit's wait at a paused or delayed node; false if it is not waiting there. */
+  /** Ends the request's wait in the inbox of a paused or delayed node. Returns false if it was not waiting there. */
   private take({ node, children }: Span): boolean {
     const first = children[0];
     if (first === undefined || !isOpen(first) || first.hop !== this.ledger.group(node).inbox) return false;
@@ -161,10 +167,7 @@ export class Visits implements RequestObserver {
     return true;
   }
 
-  /**
-   * Counts a request that is sent outside a call. If the node is forwarding a request that it received, that request's
-   * visit ends.
-   */
+  /** Counts a one-way or forwarded request. Forwarding a request ends its server span at the forwarding node. */
   private passed(node: Node, to: Node, { id, from }: Request): void {
     const attempt = this.pending.get(id)?.attempt;
     const visit = this.find(node, id);
@@ -205,7 +208,9 @@ export class Visits implements RequestObserver {
     ledger.member(visit.node)?.add(visit, times, abandoned);
   }
 
-  /** Among the older half of the pending requests, drops those that no caller waits for and no node works on. */
+  /**
+   * Drops old requests that no caller waits for and no node works on. Only the older half of the requests is examined.
+   */
   private sweep(): void {
     for (const [id, pending] of [...this.pending].slice(0, this.pending.size / 2)) {
       const { attempt, visits } = pending;
@@ -215,7 +220,9 @@ export class Visits implements RequestObserver {
     this.sweepAt = Math.max(SWEEP_FROM, 1.5 * this.pending.size);
   }
 
-  /** A visit without a response ends with its last step, or when its caller gave up. */
+  /**
+   * Ends the server spans of a request that got no response. Each ends after its last step and its caller's attempt.
+   */
   private drop(id: number, { attempt, visits }: Pending): void {
     this.pending.delete(id);
     for (const visit of visits) {

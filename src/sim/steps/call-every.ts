@@ -10,14 +10,14 @@ interface CallEvery extends Callee {
 export const callEvery: StepKeyword<CallEvery> = {
   name: 'call every',
   about:
-    'Calls every node of the group concurrently, using the policy for that group, and waits for all of them. If any call fails, the step fails with the first failure. Retries and hedged requests go to the same node, because no other node has its data. Inside `together` and `first`, it counts as one step per node.',
+    'Calls every node of the group concurrently, using the policy for that group, and waits for all of them. If any call fails, the step fails with the first failure. Retries and hedged requests go to the same node, because no other node has its data. Inside `together` or `first`, each node’s call counts as a separate step.',
   example: 'call every shards',
   inside: false,
   read({ text, groups }) {
     const callee = text((args) => readCallee(args, groups));
     return callee && { kind: 'call every', ...callee };
   },
-  asks: (step) => step,
+  callee: (step) => step,
   print: (step) => ({ args: printCallee(step) }),
   branches,
   size: ({ group }, groups) => groups.get(group)?.count,

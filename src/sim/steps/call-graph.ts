@@ -16,7 +16,7 @@ export interface Operation {
   readonly f: string;
 }
 
-/** An operation of a service, and those of its steps that call other services. */
+/** An operation of a service, with the steps in it that call other services. */
 export interface ServiceOperation extends Operation {
   readonly steps: readonly Step[];
   readonly calls: Map<Step, ServiceOperation>;
@@ -44,7 +44,7 @@ export function callGraph(
   // The loop also visits items added during it.
   for (const { f, steps, calls } of known.values())
     for (const step of allSteps(steps)) {
-      const callee = keywordOf(step).asks?.(step);
+      const callee = keywordOf(step).callee?.(step);
       if (callee === undefined) continue;
       const next = visit({ group: callee.group, f: callee.f ?? f });
       if (next !== undefined) calls.set(step, next);
@@ -57,12 +57,12 @@ export function callGraph(
 }
 
 function reportMissing(context: ParseContext, groups: Groups, step: Step, f: string): void {
-  const { group } = keywordOf(step).asks!(step);
+  const { group } = keywordOf(step).callee!(step);
   const operations = groups.get(group)!.operations!;
   const example = `${step.kind} ${group}.${operations.at(-1)}`;
   context.reportOn(step, {
     expected: `an operation of ${group}: ${oneOf(operations)}`,
     received: f,
-    hint: `a call without an operation forwards the operation of the incoming request; name one, as in ${example}`,
+    hint: `name the operation, as in ${example}; otherwise the call uses the operation of the incoming request`,
   });
 }

@@ -9,14 +9,14 @@ interface CallStep extends Callee {
 export const call: StepKeyword<CallStep> = {
   name: 'call',
   about:
-    'Calls that node group with the same operation, or with another one as in call payments.charge. The key and value of the request are forwarded. If the request has no value, the result of the previous call is sent. An unsuccessful call ends the operation, unless the next step is an `if`.',
+    'Calls a node group. The call has the same operation as the incoming request, unless you name one as in `call payments.charge`. The key and value of the request are forwarded. If the request has no value, the result of the previous call is sent. An unsuccessful call ends the operation, unless the next step is an `if`.',
   example: 'call payments',
   inside: false,
   read({ text, groups }) {
     const callee = text((args) => readCallee(args, groups));
     return callee && { kind: 'call', ...callee };
   },
-  asks: (step) => step,
+  callee: (step) => step,
   print: (step) => ({ args: printCallee(step) }),
   compile({ group, f }, node) {
     const members = node.members(group);

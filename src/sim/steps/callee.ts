@@ -37,7 +37,7 @@ export function* callFor(execution: Execution, nodes: Nodes, f: string | undefin
   const { request, caller, changed } = execution;
   const spec: RequestSpec = { f: f ?? request.f, key: request.key, value: request.value ?? execution.value };
   const reads = READS.includes(spec.f);
-  // Set before the call, because this step may be stopped while it waits.
+  // Assume a change before making the call, because this step may be cancelled while it waits.
   if (!reads) execution.changed = true;
   const result = yield* caller.call(nodes, spec);
   if (!result.ok && result.status !== 'unknown') execution.changed = changed;

@@ -16,7 +16,7 @@ export function checkSteps(
   for (const operations of services.values())
     for (const { steps } of operations)
       for (const step of readsNothing(steps)) {
-        const expected = `a call before it, as in [ call database, ${step.kind}: [ … ] ]`;
+        const expected = `a call before this step, as in [ call database, ${step.kind}: [ … ] ]`;
         context.reportOn(step, {
           expected,
           received: `${step.kind} without a preceding call`,
@@ -42,5 +42,5 @@ export function* readsNothing(steps: readonly Step[], before = false): Iterable<
 /** Whether a following `if` has a result to test. */
 const calls = (step: Step): boolean => {
   const { how, ways } = insideOf(step);
-  return keywordOf(step).asks !== undefined || how === 'at once' || ways.some((way) => way.some(calls));
+  return keywordOf(step).callee !== undefined || how === 'at once' || ways.some((way) => way.some(calls));
 };

@@ -1,4 +1,4 @@
-/** Compiles steps into what one node runs for each operation. */
+/** Compiles steps into the function that a node runs for each operation. */
 
 import type { Distribution } from '../../language/distributions/index.js';
 import type { StepsByOperation } from '../../model/context.js';
@@ -38,8 +38,8 @@ export function compileSteps(operations: readonly OperationSteps[], port: StepsP
 }
 
 /**
- * This generator is defined at the top level. Generators of different closures have different V8 hidden classes, which
- * makes resuming them slow.
+ * Runs the steps of one operation. It is a top-level generator and not a closure, because V8 is slow to resume
+ * generators that come from many different closures.
  */
 function* runOperation(
   go: RunStep | undefined,
@@ -53,7 +53,7 @@ function* runOperation(
   return responseOf(execution);
 }
 
-/** The result when the deadline has passed: no further step begins. */
+/** The response to a request whose deadline passed before its next step. */
 const LATE: CallResult = { ok: false, status: 'failed', error: 'deadline exceeded' };
 
 /**
@@ -82,10 +82,10 @@ interface CompiledStep {
 function* runInOrder(steps: readonly CompiledStep[], execution: Execution): Process {
   for (let i = 0; i < steps.length; i++) {
     const { testsResult, go } = steps[i]!;
-    if (execution.open && !testsResult) execution.answer = execution.last;
-    else if (execution.answer === undefined && execution.ctx.timeLeft(execution.request) === 0)
-      execution.answer = LATE;
-    if (execution.answer !== undefined) return;
+    if (execution.open && !testsResult) execution.response = execution.last;
+    else if (execution.response === undefined && execution.ctx.timeLeft(execution.request) === 0)
+      execution.response = LATE;
+    if (execution.response !== undefined) return;
     yield* go(execution);
   }
 }

@@ -10,7 +10,8 @@ interface Compute {
 
 export const compute: StepKeyword<Compute> = {
   name: 'compute',
-  about: 'Uses one of the node’s cores for this long, after waiting for one if all are busy.',
+  about:
+    'Uses one of the node’s cores for the given time. If all cores are busy, the step first waits for one.',
   example: 'compute 3ms',
   inside: false,
   read(phrase) {

@@ -10,7 +10,7 @@ interface Crash {
 
 export const crash: StepKeyword<Crash> = {
   name: 'crash for',
-  about: 'Crashes the node, which loses all requests in progress. The node restarts after this time.',
+  about: 'Crashes the node, which loses all requests in progress. The node restarts after the given time.',
   example: 'crash for 1s',
   inside: false,
   read(phrase) {
@@ -23,7 +23,7 @@ export const crash: StepKeyword<Crash> = {
     const draw = node.draw(time);
     return ({ ctx }) => {
       node.exit(ctx.self, draw());
-      // The crash comes before this sleep ends.
+      // Suspend the handler. The node crashes before this sleep ends.
       return ctx.sleep(1);
     };
   },

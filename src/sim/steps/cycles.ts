@@ -6,8 +6,8 @@ import { insideOf, keywordOf } from './keywords.js';
 import type { Step } from './step.js';
 
 /**
- * How steps can continue: the operation ends, the next step follows, or neither, because every branch calls an endless
- * operation.
+ * The result of analysing steps: `end` if the operation can end there, `next` if execution can reach the next step, and
+ * `nowhere` if every branch calls an operation that never ends.
  */
 type Way = 'end' | 'next' | 'nowhere';
 
@@ -44,14 +44,14 @@ const callOf = (
 ): readonly [Step, ServiceOperation] => [...calls].find(([, callee]) => endless.has(callee))!;
 
 /**
- * Finds the operations that never end. It repeatedly removes each operation that can end if the removed operations end,
- * and returns the rest.
+ * Finds the operations that never end. It starts with all operations, and repeatedly removes those that can end without
+ * calling any of the remaining ones.
  */
 function endlessOf(all: readonly ServiceOperation[]): ReadonlySet<ServiceOperation> {
   const endless = new Set(all);
   for (let before = Infinity; endless.size < before; ) {
     before = endless.size;
-    // Callees are found after their callers, so going backwards needs fewer rounds.
+    // Go backwards, because callees are listed after their callers and this order needs fewer passes.
     for (const one of all.toReversed())
       if (endless.has(one) && wayThrough(one.steps, one.calls, endless) !== 'nowhere') endless.delete(one);
   }

@@ -15,7 +15,7 @@ export const newExecution = (
   rounds,
   last: undefined,
   open: false,
-  answer: undefined,
+  response: undefined,
   value: null,
   degraded: false,
   changed: false,
@@ -36,8 +36,8 @@ export function recordResult(execution: Execution, result: CallResult, reads: bo
 export const KNOWN_NULL: CallResult = { ok: true, value: null, degraded: false };
 
 /** The result of the steps so far. */
-export function outcomeOf({ answer, open, last, value, degraded }: Execution): CallResult {
-  return answer ?? (open ? last! : { ok: true, value, degraded });
+export function outcomeOf({ response, open, last, value, degraded }: Execution): CallResult {
+  return response ?? (open ? last! : { ok: true, value, degraded });
 }
 
 /** The response to the request. A failure becomes `unknown` if an earlier call may have changed something. */

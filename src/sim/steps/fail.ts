@@ -12,7 +12,7 @@ interface Fail {
 export const fails: StepKeyword<Fail> = {
   name: 'fail',
   about:
-    'Fails the operation, either always or for this share of attempts. Each attempt is decided independently, so a retry may succeed. To fail requests for a limited time, use a fault: { at: 30s, for: 60s, fail: payments, share: 20% }.',
+    'Fails the operation, either always or for the given percentage of attempts. Each attempt is decided independently, so a retry may succeed. To fail requests for a limited time, use a fault: { at: 30s, for: 60s, fail: payments, share: 20% }.',
   example: 'fail 1%',
   inside: false,
   read({ text }) {
@@ -29,6 +29,6 @@ export const fails: StepKeyword<Fail> = {
     // biome-ignore lint/correctness/useYield: it takes no time
     function* (execution) {
       if (share < 1 && node.uniform() >= share) return;
-      execution.answer = { ok: false, status: 'failed', error: 'internal error' };
+      execution.response = { ok: false, status: 'failed', error: 'internal error' };
     },
 };

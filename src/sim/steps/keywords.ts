@@ -1,6 +1,5 @@
 /** The list of step keywords, and the sequence, which can be used wherever a single step can. */
 import { invariant } from '../../kernel/invariant.js';
-import { answer } from './answer.js';
 import { byChance } from './by-chance.js';
 import { call } from './call.js';
 import { callEvery } from './call-every.js';
@@ -9,6 +8,7 @@ import { crash } from './crash.js';
 import { fails } from './fail.js';
 import { ifFailed, ifMissing, ifNo } from './if.js';
 import { repeat } from './repeat.js';
+import { respond } from './respond.js';
 import type { Inside, Step, StepKeyword } from './step.js';
 import { first, together } from './together.js';
 import { wait } from './wait.js';
@@ -16,7 +16,7 @@ import { wait } from './wait.js';
 // biome-ignore lint/suspicious/noExplicitAny: each keyword takes its own data, which is looked up together with it.
 export type AnyStep = StepKeyword<any>;
 
-/** In the order of the documentation. A keyword must come after any keyword that is a prefix of it. */
+/** All steps, in the order of the documentation. If one keyword is a prefix of another, the shorter must come first. */
 export const STEPS: readonly AnyStep[] = [
   compute,
   wait,
@@ -31,7 +31,7 @@ export const STEPS: readonly AnyStep[] = [
   repeat,
   fails,
   crash,
-  answer,
+  respond,
 ];
 
 /** A sequence used as a single step, written as a nested list. */

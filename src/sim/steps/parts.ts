@@ -1,4 +1,4 @@
-/** Functions over the parts of steps: nested steps, callees, durations; and how to replace them. */
+/** Functions that read or replace the parts of steps: nested steps, callees and durations. */
 import type { Distribution } from '../../language/distributions/index.js';
 import { insideOf, keywordOf } from './keywords.js';
 import type { OtherParts, Step } from './step.js';
@@ -19,7 +19,7 @@ export function* allSteps(steps: readonly Step[]): Iterable<Step> {
 }
 
 /** The node group that the step itself calls. */
-const groupOf = (step: Step): string | undefined => keywordOf(step).asks?.(step).group;
+const groupOf = (step: Step): string | undefined => keywordOf(step).callee?.(step).group;
 
 /** Node groups that the steps call, each once. */
 export const groupsCalled = (steps: readonly Step[]): readonly string[] => [
@@ -50,8 +50,8 @@ export function withoutStep(steps: readonly Step[], gone: number): readonly Step
   return [...steps.slice(0, gone), ...steps.slice(next < 0 ? steps.length : next)];
 }
 
-/** The same steps with other callees; steps whose callee becomes `undefined` are removed. */
-export function asking(
+/** Returns the steps with each callee mapped by `other`. A step is removed if its callee maps to `undefined`. */
+export function withCallees(
   steps: readonly Step[],
   other: (group: string) => string | undefined,
 ): readonly Step[] {
@@ -59,8 +59,10 @@ export function asking(
     const group = groupOf(step);
     return group !== undefined && other(group) === undefined;
   });
-  if (gone >= 0) return asking(withoutStep(steps, gone), other);
+  if (gone >= 0) return withCallees(withoutStep(steps, gone), other);
   return steps
-    .map((step) => changed(step, { group: (name) => other(name)!, steps: (inside) => asking(inside, other) }))
+    .map((step) =>
+      changed(step, { group: (name) => other(name)!, steps: (inside) => withCallees(inside, other) }),
+    )
     .filter((step) => !isHollow(step));
 }

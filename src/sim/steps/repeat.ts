@@ -13,7 +13,7 @@ const EXAMPLE = 'repeat 3: [ call database ]';
 
 export const repeat: StepKeyword<Repeat> = {
   name: 'repeat',
-  about: 'Repeats these steps this many times, one after the other.',
+  about: 'Runs the nested steps the given number of times in a row.',
   example: EXAMPLE,
   inside: true,
   read({ text, inside, path, steps }) {
@@ -31,7 +31,7 @@ export const repeat: StepKeyword<Repeat> = {
   compile({ times, steps }, node) {
     const go = node.inOrder(steps);
     return function* (execution) {
-      for (let round = 0; round < times && execution.answer === undefined; round++) {
+      for (let round = 0; round < times && execution.response === undefined; round++) {
         // A failure ends the repetition.
         if (execution.open) return;
         yield* go(execution);

@@ -20,7 +20,7 @@ import type { Groups } from '../declared-groups.js';
 /** Data of a step; each keyword adds its own fields. */
 export interface Step {
   readonly kind: string;
-  /** The definition of a step that belongs to a family. The parser adds it. */
+  /** The definition of the step, if a model family provides it. The parser sets this field. */
   readonly keyword?: Keyword;
 }
 
@@ -45,7 +45,7 @@ export interface StepKeyword<S extends Step> extends Keyword {
   /** Parses the step; `undefined` after an error, which is reported. */
   read(phrase: Phrase): S | undefined;
   /** The callee, if the step itself calls one. */
-  asks?(step: S): Callee;
+  callee?(step: S): Callee;
   /** The nested steps; none if omitted. */
   contains?(step: S): Inside;
   /** Whether the operation can end at this step. */
@@ -93,13 +93,13 @@ export interface Phrase {
   size(steps: readonly Step[]): number | undefined;
 }
 
-/** What a step needs from its node. */
+/** The services of a node that compiled steps use. */
 export interface OnNode {
-  /** Name of the step, unique in its operation and the same on every node. Names its random stream. */
+  /** The name of the step and of its random stream. It is unique within the operation and the same on every node. */
   readonly name: string;
   /** Draws durations from the step's own stream. */
   draw(distribution: Distribution): Draw;
-  /** Draws from [0, 1) from the step's own stream. */
+  /** Returns a uniform number in [0, 1) from the step's own random stream. */
   readonly uniform: () => number;
   members(group: string): readonly NodeId[];
   /** Crashes the node after the current event, and keeps it down for `down` ns. */
@@ -124,12 +124,12 @@ export interface Execution {
   /** Whether the last call failed or returned `no`, and no `if` has tested that result yet. */
   open: boolean;
   /** The response. Once it is set, no further step begins. */
-  answer: CallResult | undefined;
+  response: CallResult | undefined;
   /** Value returned by the calls so far. */
   value: Json;
   degraded: boolean;
   /** Whether a call has changed something, or may have. */
   changed: boolean;
-  /** Number of draws for each random choice so far. */
+  /** How often each `by chance` step has run for this request, so that each repetition makes a new choice. */
   readonly rounds: { byStep?: Map<string, number> };
 }

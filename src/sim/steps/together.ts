@@ -42,7 +42,7 @@ export const together: StepKeyword<Together> = {
 export const first: StepKeyword<First> = {
   name: 'first',
   about:
-    'Executes these steps in parallel and continues when this number or share of them has succeeded, as in `first 95% of: [ call every shards ]`. The remaining steps are abandoned, but the nodes that they called keep working. The response does not count as degraded.',
+    'Executes these steps in parallel and continues when the given number or percentage of them has succeeded, as in `first 95% of: [ call every shards ]`. The remaining steps are abandoned, but the nodes that they called keep working. The response does not count as degraded.',
   example: 'first 2 of: [ call a, call b, call c ]',
   inside: true,
   read({ text, inside, path, steps, size, context }) {

@@ -10,7 +10,7 @@ interface Wait {
 
 export const wait: StepKeyword<Wait> = {
   name: 'wait',
-  about: 'Waits this long while holding the request’s thread. The `slow` fault lengthens the wait.',
+  about: 'Waits for the given time while holding the request’s thread. The `slow` fault lengthens the wait.',
   example: 'wait lognormal(p50=6ms, p99=40ms)',
   inside: false,
   read(phrase) {

@@ -1,8 +1,8 @@
 /**
- * Clients: nodes that send operations under a call policy and record a history.
+ * Clients, which are nodes that send operations under a call policy and record a history.
  *
- * An operation that times out is recorded as `info`, because its outcome is unknown. Latency counts from the
- * intended arrival. `src/sim/calls` implements policies.
+ * An operation that times out is recorded as `info`, because its outcome is unknown. Latency is measured from the time
+ * at which the operation was scheduled to start. Call policies are implemented in `src/sim/calls`.
  */
 
 import type { Reported } from '../../analysis/history/history.js';
@@ -29,7 +29,7 @@ import type { Recorder } from './recorder.js';
 import { type Session, Sessions } from './sessions.js';
 import { type Keyspace, shown, type Transaction, Transactions } from './transactions.js';
 
-/** Seeds of `ctx.draw` are unique for this many groups, with this many operations each. */
+/** Operation seeds are unique for up to this many client groups, with up to this many operations each. */
 const OPERATIONS_MAX = 2 ** 26;
 
 /** An operation in progress. */
@@ -37,7 +37,7 @@ interface PendingOperation extends OutgoingRequest {
   /** Number of the client in its group, from 0. */
   readonly client: number;
   readonly of: Session;
-  /** The operation's number in the recorder, followed by its number within the group. */
+  /** The operation's number in the recorder. `ordinal` is its number within the client group. */
   readonly recorded: number;
   readonly ordinal: number;
   readonly transaction: Transaction | undefined;
@@ -45,8 +45,7 @@ interface PendingOperation extends OutgoingRequest {
 
 export interface Clients {
   /**
-   * The measured window is over: returns the number of operations still in progress, and calls `ended` when each of
-   * them ends.
+   * Ends the measured period. Returns the number of operations still in progress, and calls `ended` as each one ends.
    */
   close(ended: () => void): number;
   /** Returns the counts for the audit that checks that no operation is lost. */
@@ -95,14 +94,14 @@ class Driver {
   /** The seed of the group's first operation, minus one. The seed ranges of different groups do not overlap. */
   private readonly operationSeed: number;
   private inFlight = 0;
-  /** The `ended` callback is called for operations whose number is below this value. */
+  /** The callback passed to `close` is called only for operations whose ordinal is below this value. */
   private awaitedBelow = 0;
   private awaited: () => void = nothing;
   private started = 0;
   private ended = 0;
   private readonly event: { readonly arrive: number; readonly think: number };
   private readonly thinkTime: () => Duration;
-  /** In an open loop: the time of the next arrival, and the stream that picks its client. */
+  /** Returns the time of the next arrival in an open-loop workload. */
   private next: (previous: Instant) => Instant | undefined = nothing;
   private readonly pickClient: Stream;
 
@@ -127,7 +126,7 @@ class Driver {
     const { kernel } = world;
     this.event = {
       arrive: kernel.handler((client) => this.arrive(client)),
-      think: kernel.handler((client) => this.ask(client, kernel.now)),
+      think: kernel.handler((client) => this.startOperation(client, kernel.now)),
     };
     const clientName = (index: number) => nodeName(name, index + 1);
     kernel.describe(this.event.arrive, {
@@ -177,18 +176,18 @@ class Driver {
 
   private arrive(client: number): void {
     const now = this.world.kernel.now;
-    this.ask(client, now);
+    this.startOperation(client, now);
     this.nextArrival(now);
   }
 
-  private ask(client: number, intendedAt: Instant): void {
+  private startOperation(client: number, intendedAt: Instant): void {
     const { world, group, recorder } = this;
     const { now } = world.kernel;
     if (now >= group.until || this.started >= group.maxOperations) return;
     const ordinal = ++this.started;
     const drawn = this.mix.next();
     const transaction = this.transactions?.begin(drawn.f, intendedAt);
-    const request = transaction === undefined ? drawn : this.transactions!.ask(transaction);
+    const request = transaction === undefined ? drawn : this.transactions!.nextRequest(transaction);
     const session = this.sessions.take(client);
     const recorded = recorder.invoke(session.number, shown(request, transaction), now, intendedAt);
     if (this.inFlight >= group.maxInFlight) {
@@ -214,21 +213,21 @@ class Driver {
       ordinal,
       transaction,
     };
-    world.callers.calls.ask(this.edges[client]!, pending, this.answered);
+    world.callers.calls.call(this.edges[client]!, pending, this.responseHandler);
   }
 
-  private readonly answered = this.onResponse.bind(this);
+  private readonly responseHandler = this.onResponse.bind(this);
 
-  private onResponse(answer: Response, { question: outgoing, unknownOutcome }: Operation): void {
+  private onResponse(response: Response, { outgoing, unknownOutcome }: Operation): void {
     const { request, of: session, client, recorded, ordinal, transaction } = outgoing as PendingOperation;
-    const { status, value, error, code, from, tokens, degraded } = answer;
+    const { status, value, error, code, from, tokens, degraded } = response;
     const { world } = this;
     const node = from === undefined ? undefined : world.nodes[from]!.name;
     let outcome: Reported = degraded ? 'degraded' : status === 'unknown' ? 'info' : status;
     if (transaction !== undefined && status === 'no' && isAbort(code)) {
-      // An earlier attempt may have committed.
+      // An abort proves that the transaction failed only if no earlier attempt may have committed.
       outcome = unknownOutcome === undefined ? 'fail' : 'info';
-      if (outcome === 'fail' && this.restart(outgoing as PendingOperation, node, answer)) return;
+      if (outcome === 'fail' && this.restart(outgoing as PendingOperation, node, response)) return;
     }
     this.inFlight--;
     if (ordinal < this.awaitedBelow) this.awaited();
@@ -250,7 +249,7 @@ class Driver {
     if (at === undefined) return false;
     recorder.complete(aborted.recorded, 'restarted', null, kernel.now, node, error, code);
     // Record the invocation before the pause, so that the restart is counted even if the run ends during the pause.
-    const request = transactions.ask(transaction);
+    const request = transactions.nextRequest(transaction);
     const recorded = recorder.invoke(
       session.number,
       shown(request, transaction),
@@ -259,7 +258,7 @@ class Driver {
     );
     const until = transactions.deadlineOf(transaction);
     const pending = { ...aborted, request, sequence: ++session.sequence, until, recorded };
-    callers.calls.laterAt(edge, at, () => callers.calls.ask(edge, pending, this.answered));
+    callers.calls.laterAt(edge, at, () => callers.calls.call(edge, pending, this.responseHandler));
     return true;
   }
 
@@ -269,7 +268,7 @@ class Driver {
     if (known) this.sessions.release(client, session);
     if (!this.isClosed) return;
     const { kernel } = this.world;
-    // At least one nanosecond, so that virtual time advances even without think time.
+    // Wait at least one nanosecond, so that virtual time advances even without think time.
     kernel.post(kernel.now + Math.max(1, this.thinkTime()), this.event.think, client, 0, undefined);
   }
 

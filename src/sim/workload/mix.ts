@@ -1,7 +1,8 @@
 /**
- * Generates the operations of clients: type by weight, key by popularity, and value.
+ * Generates client operations. The type is chosen by weight and the key by popularity.
  *
- * Written values are unique per client group, so that checkers can distinguish writes. Each choice uses one random number.
+ * Written values are unique within a client group, so that checkers can distinguish writes. Each choice uses one random
+ * number.
  */
 import { mapped } from '../../kernel/collect.js';
 import type { Json } from '../../kernel/json.js';
@@ -20,7 +21,7 @@ interface Kind {
 }
 
 export class Mix {
-  /** Whether any operation depends on {@link saw}. */
+  /** Whether the mix includes `cas` operations, which need the values reported to {@link saw}. */
   readonly compares: boolean;
   private readonly kinds: readonly Kind[];
   private readonly draw: Stream;

@@ -1,8 +1,8 @@
 /**
- * Records the operations of a client group: as a history, or only for metrics.
+ * Records the operations of a client group, either as a full history or only for metrics.
  *
- * Positions in the history are shared by all groups of a run and so define a total order. Every record enters the
- * digest, whether or not the history is kept.
+ * All groups of a run share one counter of history positions, so their events are totally ordered. Every operation is
+ * hashed into the run's digest, whether or not the history is kept.
  */
 
 import type { Operation, Outcome, Reported } from '../../analysis/history/history.js';
@@ -28,9 +28,9 @@ export interface Recorder {
     error: string | undefined,
     code?: ErrorCode,
   ): void;
-  /** Number of operations in progress. Searches the records. */
+  /** Counts the operations in progress, by scanning all records. */
   pending(): number;
-  /** The run is over: operations in progress stay open. */
+  /** Called when the run ends. Operations in progress remain open in the history. */
   end(now: Instant): void;
   record(): ClientRecord;
 }
@@ -39,17 +39,17 @@ export interface Recorder {
 export interface Watch {
   /** Reports the start of an operation, with the instant at which it was scheduled to start. */
   began?(intendedAt: Instant): void;
-  /** An operation that should have started at `from` ended with `ok`. */
+  /** Reports a successful operation. `from` is the time at which it was scheduled to start. */
   ok(f: string, from: Instant, now: Instant): void;
   /** Reports an operation that ended with an outcome other than `ok`, or that was in progress when the run ended. */
   other(operation: Observed, now: Instant): void;
-  /** The last operation has been reported. */
+  /** Called after the last operation has been reported. */
   flush(): void;
 }
 
 type Recording = { -readonly [K in keyof Operation]: Operation[K] };
 
-/** Counts events in the history of a run, of all groups together. */
+/** The next position in the run's history. All client groups share this counter. */
 export interface Positions {
   next: number;
 }
@@ -100,19 +100,19 @@ export function createRecorder(name: string, positions: Positions, digest: Diges
 }
 
 /** An operation in progress, or a free slot for one. */
-interface Place {
+interface Slot {
   readonly id: number;
   f: string;
   invokedAt: Instant;
   intendedAt: Instant;
   open: boolean;
-  nextFree: Place | undefined;
+  nextFree: Slot | undefined;
 }
 
-/** Keeps only operations in progress, so that their total number is not limited by memory. */
-export class PassingRecorder implements Recorder {
-  private readonly places: Place[] = [];
-  private free: Place | undefined = undefined;
+/** A recorder without a history. It stores only operations in progress, so memory does not grow with the run. */
+export class StreamingRecorder implements Recorder {
+  private readonly slots: Slot[] = [];
+  private free: Slot | undefined = undefined;
 
   constructor(
     private readonly name: string,
@@ -125,13 +125,13 @@ export class PassingRecorder implements Recorder {
     digestRequest(this.digest, request);
     this.positions.next++;
     this.watch.began?.(intendedAt);
-    const place = this.free ?? this.addPlace();
-    this.free = place.nextFree;
-    place.f = request.f;
-    place.invokedAt = now;
-    place.intendedAt = intendedAt;
-    place.open = true;
-    return place.id;
+    const slot = this.free ?? this.addSlot();
+    this.free = slot.nextFree;
+    slot.f = request.f;
+    slot.invokedAt = now;
+    slot.intendedAt = intendedAt;
+    slot.open = true;
+    return slot.id;
   }
 
   complete(
@@ -145,20 +145,20 @@ export class PassingRecorder implements Recorder {
   ): void {
     digestResponse(this.digest, reported, value);
     this.positions.next++;
-    const place = this.places[id]!;
-    place.open = false;
-    place.nextFree = this.free;
-    this.free = place;
-    if (reported === 'ok') this.watch.ok(place.f, place.intendedAt, now);
-    else this.watch.other(observed(place, reported, now, node, error, code), now);
+    const slot = this.slots[id]!;
+    slot.open = false;
+    slot.nextFree = this.free;
+    this.free = slot;
+    if (reported === 'ok') this.watch.ok(slot.f, slot.intendedAt, now);
+    else this.watch.other(observed(slot, reported, now, node, error, code), now);
   }
 
   pending(): number {
-    return sumOf(this.places, ({ open }) => (open ? 1 : 0));
+    return sumOf(this.slots, ({ open }) => (open ? 1 : 0));
   }
 
   end(now: Instant): void {
-    for (const place of this.places) if (place.open) this.watch.other(observed(place, 'info'), now);
+    for (const slot of this.slots) if (slot.open) this.watch.other(observed(slot, 'info'), now);
     this.watch.flush();
   }
 
@@ -166,22 +166,22 @@ export class PassingRecorder implements Recorder {
     return { name: this.name, operations: [] };
   }
 
-  private addPlace(): Place {
-    const place = {
-      id: this.places.length,
+  private addSlot(): Slot {
+    const slot = {
+      id: this.slots.length,
       f: '',
       invokedAt: Infinity,
       intendedAt: Infinity,
       open: false,
       nextFree: undefined,
     };
-    this.places.push(place);
-    return place;
+    this.slots.push(slot);
+    return slot;
   }
 }
 
 function observed(
-  { f, invokedAt, intendedAt }: Place,
+  { f, invokedAt, intendedAt }: Slot,
   reported: Reported,
   completedAt?: Instant,
   node?: string,

@@ -1,8 +1,8 @@
 /**
- * Clients that run a script, as a person with several terminals would: the next line starts when the previous one has
- * ended or is blocked. Lines of a blocked connection wait for it.
+ * Clients that run an SQL script over several connections, as a person with several terminals would.
  *
- * The history has each line as a `STATEMENT`, and each transaction as a `txn`.
+ * Each line starts when the previous line has finished or is blocked. Further lines of a blocked connection wait until
+ * it is unblocked. The history records each line as a `STATEMENT` and each transaction as a `txn`.
  */
 
 import type { Reported } from '../../analysis/history/history.js';
@@ -68,11 +68,11 @@ export class ScriptedClients implements Clients {
     const { members } = world.addGroup({ name, count, calls: { [target]: policy } });
     this.edge = world.callers.edge(world.nodes[members[0]!]!, world.groups.get(target)!.members, undefined);
     this.ids = idsOf(script);
-    // The first line waits until every shard has a leader.
+    // Begin with a read of the whole table, which waits until every shard has a leader.
     this.lines = [{ ...LAST_LINE, text: 'select * from test; -- at the start' }, ...script, LAST_LINE];
-    const goOn = kernel.handler(() => this.goOn(true));
-    kernel.describe(goOn, { describe: () => `the script of ${name} continues` });
-    this.silence = kernel.timer(goOn, 0, 0);
+    const advance = kernel.handler(() => this.advance(true));
+    kernel.describe(advance, { describe: () => `the script of ${name} continues` });
+    this.silence = kernel.timer(advance, 0, 0);
     kernel.setTimer(this.silence, group.from);
   }
 
@@ -110,7 +110,7 @@ export class ScriptedClients implements Clients {
   }
 
   /** Starts the next line of the script if all connections are idle, or if no response has arrived for a while. */
-  private goOn(isSilent: boolean): void {
+  private advance(isSilent: boolean): void {
     const { kernel } = this.world;
     const line = this.lines[this.started];
     if (line === undefined) return;
@@ -128,7 +128,7 @@ export class ScriptedClients implements Clients {
     };
     this.connections.set(line.connection, connection);
     if (connection.queue.push(this.runLine(connection, line, this.started++)) === 1) this.resume(connection);
-    else this.goOn(true);
+    else this.advance(true);
   }
 
   private resume(connection: Connection, response?: Response): void {
@@ -155,9 +155,9 @@ export class ScriptedClients implements Clients {
         depth: 0,
         until: Infinity,
       };
-      this.world.callers.calls.ask(this.edge, operation, (reply) => this.resume(connection, reply));
+      this.world.callers.calls.call(this.edge, operation, (reply) => this.resume(connection, reply));
     }
-    this.goOn(false);
+    this.advance(false);
   }
 
   private *runLine(connection: Connection, { text, statement }: Line, number: number): Work {

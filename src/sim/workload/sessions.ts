@@ -1,5 +1,5 @@
 /**
- * Sessions: sequential logical clients, the `process` of a Jepsen history.
+ * Client sessions. A session corresponds to a `process` in a Jepsen history.
  *
  * A session has one operation in progress at a time. If an operation's outcome is unknown, its session ends, as in
  * Jepsen, and the client continues in a new one.

@@ -87,7 +87,7 @@ export class Transactions {
   }
 
   /** Builds the request for the transaction's next attempt. */
-  ask({ plan }: Transaction): RequestSpec {
+  nextRequest({ plan }: Transaction): RequestSpec {
     const value = this.keyspace.fill(plan);
     return { f: TXN, key: value[0]![1], value };
   }

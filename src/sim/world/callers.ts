@@ -43,13 +43,14 @@ export class Callers {
         const { counters } = nodes[node]!;
         counters.set(what, (counters.get(what) ?? 0) + 1);
       },
-      answers: (node) => nodes[node] !== undefined && handlerOf(nodes[node]!.group, 'request') !== undefined,
+      canRespond: (node) =>
+        nodes[node] !== undefined && handlerOf(nodes[node]!.group, 'request') !== undefined,
       edge: (node, group) => this.edge(nodes[node]!, world.groups.get(group)!.members, undefined),
       spans: world.spans?.calls,
     });
   }
 
-  /** A node's state for a callee, created with the first call. */
+  /** Returns the node's state for calls to this callee, and creates it on the first call. */
   edge(node: Node, to: Callee, given: Partial<Policy> | undefined): Edge {
     if (node.lastEdge?.callee !== to) node.lastEdge = node.edges.get(to) ?? this.addEdge(node, to, given);
     return node.lastEdge;
@@ -77,8 +78,7 @@ export class Callers {
           return router;
         },
         now: () => world.kernel.now,
-        // Identify the meter by its edge, because a proxy has one edge, and thus one pool, for each member of the
-        // group.
+        // Give each edge its own meter, because a proxy has a separate connection pool for each member of the group.
         meter: (spec) =>
           world.meters.of(node, spec, [...node.edges.values()].filter((each) => each.group === group).length),
       },
@@ -90,23 +90,23 @@ export class Callers {
   }
 
   /** Starts a call, optionally on behalf of an incoming request. */
-  ask(
+  call(
     node: Node,
     to: Callee,
     spec: RequestSpec,
     identity: Identity,
     request: Request | undefined,
     policy: Partial<Policy> | undefined,
-    answered: (answer: Response) => void,
+    onResponse: (response: Response) => void,
   ): Operation {
     const edge = this.edge(node, to, policy);
-    const outgoing = this.question(node, edge, spec, identity, request);
-    return this.calls.ask(
+    const outgoing = this.outgoingOf(node, edge, spec, identity, request);
+    return this.calls.call(
       edge,
       outgoing,
-      (answer) => {
-        if (request !== undefined) this.keepTokens(request, answer);
-        answered(answer);
+      (response) => {
+        if (request !== undefined) this.keepTokens(request, response);
+        onResponse(response);
       },
       policy,
     );
@@ -116,8 +116,8 @@ export class Callers {
     if (tokens !== undefined) this.seen.set(id, joinTokens(this.seen.get(id), tokens)!);
   }
 
-  /** The request with its identity, and the data inherited from the request that caused it. */
-  private question(
+  /** Builds an outgoing request. It inherits tokens, priority and deadline from the incoming request that caused it. */
+  private outgoingOf(
     node: Node,
     edge: Edge,
     spec: RequestSpec,
@@ -136,8 +136,8 @@ export class Callers {
       parent: request?.id,
       depth: request === undefined ? 0 : (request.depth ?? 0) + 1,
       until: request?.until ?? Infinity,
-      // A request passed between members of one group counts as having an idempotency key, because the members
-      // recognise it anyway.
+      // Requests forwarded within a group always keep their idempotency key, because the members can detect duplicates
+      // without the client's help.
       cameWithKey:
         identity === request && request.from !== node.id
           ? !request.keyless || edge.group === node.group.name
@@ -148,24 +148,24 @@ export class Callers {
   /** Forwards a request unchanged, and relays the callee's response. */
   forward(node: Node, request: Request, to: Callee, policy: Partial<Policy> | undefined): void {
     const edge = this.edge(node, to, policy);
-    const outgoing = this.question(node, edge, request, request, request);
-    const operation = this.calls.ask(edge, outgoing, this.forwarded, policy);
+    const outgoing = this.outgoingOf(node, edge, request, request, request);
+    const operation = this.calls.call(edge, outgoing, this.forwarded, policy);
     if (request.revocable !== undefined)
       this.mayStop(node, request, this.calls.abandon.bind(this.calls, operation));
   }
 
   private readonly forwarded = this.passOn.bind(this);
 
-  private passOn(answer: Response, { edge, question: outgoing }: Operation): void {
+  private passOn(response: Response, { edge, outgoing }: Operation): void {
     const node = this.world.nodes[edge.caller]!;
     const request = outgoing.request as Request;
-    const { status, value, error, degraded, failure, meta, code } = answer;
+    const { status, value, error, degraded, failure, meta, code } = response;
     // Do not pass on connection errors: the caller's connection to this node is intact even if the onward connection
     // failed.
     const isPassed = failure !== undefined && failure.kind !== 'refused' && failure.kind !== 'reset';
-    this.keepTokens(request, answer);
+    this.keepTokens(request, response);
     const details = isPassed ? { failure, meta, code } : (meta ?? code) && { meta, code };
-    this.answer(node, request, status, value, error, undefined, degraded, details);
+    this.respond(node, request, status, value, error, undefined, degraded, details);
   }
 
   /** Sends a request without waiting for a response. */
@@ -178,7 +178,7 @@ export class Callers {
    * Sends a response, with the tokens received while handling the request. `where` holds the details of a redirect or a
    * failure.
    */
-  answer(
+  respond(
     node: Node,
     request: Request,
     status: Reply['status'],
@@ -218,7 +218,7 @@ export class Callers {
     this.world.send(node.id, request.from, reply);
   }
 
-  /** The request as a handler receives it, with its deadline on this node's clock. */
+  /** Prepares a request for its handler, by converting its remaining time to a deadline on this node's clock. */
   received(node: Node, request: Request): Request {
     this.world.spans?.requests.received(node, request);
     this.world.observers?.received(node, request);
@@ -235,7 +235,7 @@ export class Callers {
         return true;
       case HANDSHAKE:
         if (node.mode === 'down') this.refuse(node, message as Request, REFUSED, { kind: 'refused' });
-        else this.answer(node, message as Request, 'ok', null);
+        else this.respond(node, message as Request, 'ok', null);
         return true;
       case 'ping':
         node.ctx.send((message as Received<Ping>).from, { ...message, kind: 'pong' });
@@ -273,7 +273,7 @@ export class Callers {
     if (steps === undefined) return;
     this.undo.delete(id);
     this.seen.delete(id);
-    // A forwarded request cannot be cancelled here.
+    // Stop only this node's work. Other nodes to which the request was forwarded are not affected.
     for (const step of steps) if (step.node === node) step.stop();
     this.world.spans?.requests.cancelled(node, id);
   }

@@ -5,12 +5,12 @@
  */
 import type { Duration, Instant } from '../../kernel/time.js';
 
-/** Limit of the rate: clocks run between half and twice the rate of virtual time. */
+/** The limits of the drift. Clocks run between half and twice as fast as virtual time. */
 const SLOWEST = -0.5;
 const FASTEST = 1;
 
 export class Clock {
-  // V8 stores -0 as a double. Starting with doubles avoids recompiling all models when a fault changes these fields.
+  // Initialise with -0 so that V8 stores doubles from the start. Otherwise a clock fault would deoptimise all models.
   private rate = -0;
   private since: Instant = -0;
   /** Time on the node's clock up to `since`. */

@@ -1,4 +1,6 @@
-/** Records conditions that tests should reach, and the kinds of faults that were active at the time. */
+/**
+ * Records how often each coverage condition (`ctx.sometimes`) was reached, and which faults were active at the time.
+ */
 
 import type { ConditionRecord } from '../../analysis/run-record.js';
 import { mapped } from '../../kernel/collect.js';
@@ -11,7 +13,9 @@ interface Condition {
   readonly during: string[];
 }
 
-/** Events that can happen to nodes of any model. Recorded if they occur, but not required. */
+/**
+ * Disk events that can happen to nodes of any model. They are recorded like conditions, but need not occur in a run.
+ */
 export type DiskEvent =
   | 'a crash loses unsynced writes'
   /** Some unsynced writes survive, and others do not. */
@@ -45,7 +49,7 @@ export class Conditions {
   }
 
   /** Records a disk event at a node of the group. Unlike conditions, disk events need not be declared. */
-  befell(group: string, event: DiskEvent): void {
+  recordDiskEvent(group: string, event: DiskEvent): void {
     const conditions = this.groups.get(group);
     invariant(conditions !== undefined, `group ${group} declared its conditions`);
     if (!conditions.some(({ condition }) => condition === event)) conditions.push(never(group, event));

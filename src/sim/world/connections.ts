@@ -19,9 +19,9 @@ const PAUSE_MAX: Duration = 120 * SECOND;
 interface Pipe {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** Whether the receiver has called `connect`, and so gets `connected` and `disconnected`. */
+  /** Whether the receiver has called `connect`. If so, it is notified with `connected` and `disconnected` messages. */
   watched: boolean;
-  /** A lost or held message and all later ones. */
+  /** The messages that await retransmission: a lost or held message, followed by all later messages. */
   blocked: Message[] | undefined;
   pause: Duration;
 }

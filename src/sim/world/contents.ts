@@ -16,7 +16,7 @@ import type { World } from './world.js';
 
 export interface ContentsSampler {
   /** Takes a sample. */
-  look(): void;
+  sample(): void;
   /** Returns the record at the end of the run. `every` is the interval between samples. */
   record(every: Duration): ContentsRecord;
 }
@@ -29,7 +29,7 @@ export function createCheckpoints(world: World, group: Group): ContentsSampler {
   const requested = { at: 0 };
   noteRequests(world, group, requested);
   return {
-    look() {
+    sample() {
       const at = world.kernel.now;
       for (const { id, series } of members) {
         const digest = digestOf(contentsOf(world, world.nodes[id]!));
@@ -83,14 +83,18 @@ function contentsOf(world: World, node: Node): Json | undefined {
   try {
     const contents = model.contents(node.state) as unknown;
     if (contents === undefined || isJson(contents)) return contents;
-    complain(world, node, 'are not JSON: they contain a Map, a Set or a class instance');
+    reportUnreadable(world, node, 'are not JSON: they contain a Map, a Set or a class instance');
   } catch (error) {
-    complain(world, node, `could not be read: ${error instanceof Error ? error.message : String(error)}`);
+    reportUnreadable(
+      world,
+      node,
+      `could not be read: ${error instanceof Error ? error.message : String(error)}`,
+    );
   }
   return undefined;
 }
 
-function complain(world: World, node: Node, what: string): void {
+function reportUnreadable(world: World, node: Node, what: string): void {
   const explanation = `the contents of ${node.name} ${what}`;
   if (world.violations.some((each) => each.explanation === explanation)) return;
   world.violations.push({

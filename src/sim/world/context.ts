@@ -98,7 +98,7 @@ export class NodeContext implements ContextWithTimers {
   randomPeer(): NodeId {
     const others = this.members.length - 1;
     if (others <= 0) return this.self;
-    // Members are numbered without gaps, so skipping the node itself needs no search.
+    // Member ids are consecutive, so the node can skip itself by adding 1.
     const drawn = this.members[0]! + Math.floor(this.random() * others);
     return drawn >= this.self ? drawn + 1 : drawn;
   }
@@ -108,7 +108,7 @@ export class NodeContext implements ContextWithTimers {
   }
 
   degraded(request: Request, value: Json): void {
-    this.world.callers.answer(this.node, request, 'ok', value, undefined, undefined, true);
+    this.world.callers.respond(this.node, request, 'ok', value, undefined, undefined, true);
   }
 
   no(request: Request, why: string): void {
@@ -124,7 +124,7 @@ export class NodeContext implements ContextWithTimers {
       throw new Error(
         'ctx.fail cannot report an unknown outcome, because the request may have taken effect; use ctx.respond or ctx.unknown',
       );
-    this.world.callers.answer(
+    this.world.callers.respond(
       this.node,
       request,
       'fail',
@@ -138,7 +138,7 @@ export class NodeContext implements ContextWithTimers {
 
   unknown(request: Request, error: string | UnknownOutcome, failure?: Failure): void {
     const details = failure && { failure };
-    this.world.callers.answer(
+    this.world.callers.respond(
       this.node,
       request,
       'unknown',
@@ -156,7 +156,7 @@ export class NodeContext implements ContextWithTimers {
     const code = result.ok ? undefined : result.code;
     const details = (failure ?? meta ?? code) && { failure, meta, code };
     if (result.ok)
-      callers.answer(
+      callers.respond(
         this.node,
         request,
         'ok',
@@ -168,19 +168,19 @@ export class NodeContext implements ContextWithTimers {
       );
     else {
       const status = result.status === 'unknown' || result.status === 'no' ? result.status : 'fail';
-      callers.answer(this.node, request, status, null, String(result.error), undefined, undefined, details);
+      callers.respond(this.node, request, status, null, String(result.error), undefined, undefined, details);
     }
   }
 
   redirect(request: Request, to: NodeId | undefined, news?: Json): void {
-    this.world.callers.answer(this.node, request, 'redirect', null, undefined, undefined, undefined, {
+    this.world.callers.respond(this.node, request, 'redirect', null, undefined, undefined, undefined, {
       to,
       news,
     });
   }
 
   private reply(request: Request, status: Reply['status'], value: Json, error?: string, token?: Json): void {
-    this.world.callers.answer(this.node, request, status, value, error, token);
+    this.world.callers.respond(this.node, request, status, value, error, token);
   }
 
   forward(request: Request, to: Callee, policy?: Partial<Policy>): void {

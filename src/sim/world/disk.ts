@@ -128,7 +128,8 @@ export class NodeDisk {
   }
 
   /**
-   * Called when the node restarts: truncates each log before its first lost record. Returns the number of lost records.
+   * Applies disk corruption when the node restarts. Each log is truncated before its first corrupt record. Returns the
+   * number of records lost.
    */
   restart(): number {
     let lost = 0;

@@ -1,8 +1,4 @@
-/**
- * Descriptions of the world's events, for observers of a run.
- *
- * Used only if a run is observed.
- */
+/** Describes the simulator's events in words, for tools that inspect a run event by event. */
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Message } from '../../model/message.js';
 import type { Node } from './node.js';

@@ -20,7 +20,7 @@ export interface GroupOptions {
   readonly name: string;
   readonly count: number;
   readonly model?: AnyModel | undefined;
-  /** The parameters of one node, created when the nodes of all groups are numbered. */
+  /** Creates the parameters of one node. Called after the nodes of all groups have their ids. */
   readonly params?: (node: NodeId, name: string) => unknown;
   /** The model's `sometimes` conditions for these parameters. */
   readonly conditions?: readonly string[];
@@ -28,7 +28,7 @@ export interface GroupOptions {
   readonly disk?: { readonly sync: Distribution; readonly onCrash: 'lose' | 'tear' };
   /** Call policies of its nodes, by callee. */
   readonly calls?: Readonly<Record<string, Partial<Policy>>>;
-  /** For nodes without a model. */
+  /** The message handler for nodes without a model. */
   readonly receive?: Receiver;
 }
 

@@ -1,10 +1,9 @@
 /**
- * The queue of messages, timers and completions at a node that is paused or delayed.
+ * The queue of messages, timers and job completions at a node that is paused or delayed.
  *
- * A paused node handles nothing; when it resumes, it handles the whole queue immediately, before anything new. A delayed
- * node handles one item at a time, each after a delay, and a pause interrupts the current delay. Everything that
- * arrives at such a node goes through this queue, so that the order is always kept, even if simultaneous events are
- * shuffled.
+ * A paused node handles nothing. When it resumes, it handles the whole queue before any new event. A delayed node
+ * handles one item at a time, each after a delay. All events of such a node pass through this queue, so they stay in
+ * order even if simultaneous events are shuffled.
  */
 
 import { Fifo } from '../../kernel/fifo.js';
@@ -48,7 +47,7 @@ export class Inboxes {
     return true;
   }
 
-  /** Handles the whole queue after a pause, or one item when a delay ends. */
+  /** Processes the queue. A delayed node schedules its next item, and any other node handles all items immediately. */
   go({ id, inbox, delay }: Node): void {
     const { waiting } = inbox;
     if (delay === undefined) {

@@ -40,7 +40,8 @@ export function start(world: LifecyclePort, node: Node): void {
   invariant(model !== undefined && node.mode === 'down', 'only a node with a model that is down can start');
   setMode(node, 'up');
   node.clock.restart(now);
-  if (node.disk.restart() > 0) world.conditions.befell(node.group.name, 'a record is lost from the disk');
+  if (node.disk.restart() > 0)
+    world.conditions.recordDiskEvent(node.group.name, 'a record is lost from the disk');
   if (node.incarnation > 0) world.trace?.mark(node.id, now, 'restart');
   world.connections?.started(node);
   world.step(node, () => {
@@ -50,8 +51,8 @@ export function start(world: LifecyclePort, node: Node): void {
 }
 
 /**
- * Drops everything that is not durable. `keep`: share of the disk's pending writes that survive, 0..1. Returns the
- * number of lost writes.
+ * Crashes a node, which drops all state that is not durable. `keep` is the fraction of unsynced disk writes that
+ * survive. Returns the number of lost writes.
  */
 export function crash(world: LifecyclePort, node: Node, keep: number): number {
   const { now } = world.kernel;
@@ -71,8 +72,9 @@ export function crash(world: LifecyclePort, node: Node, keep: number): number {
   world.inboxes.clear(node.inbox);
   node.frozen.length = 0;
   const { kept, lost } = node.disk.crash(keep);
-  if (lost > 0) world.conditions.befell(node.group.name, 'a crash loses unsynced writes');
-  if (lost > 0 && kept > 0) world.conditions.befell(node.group.name, 'a crash tears unsynced writes');
+  if (lost > 0) world.conditions.recordDiskEvent(node.group.name, 'a crash loses unsynced writes');
+  if (lost > 0 && kept > 0)
+    world.conditions.recordDiskEvent(node.group.name, 'a crash tears unsynced writes');
   node.state = undefined;
   world.asNode(node, () => node.group.monitor?.crashed?.(node.id, now));
   for (const series of node.tracked.keys()) track(world, node.id, series, 'down');

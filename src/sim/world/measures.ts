@@ -1,4 +1,4 @@
-/** Records the measures of nodes and monitors. */
+/** Records the custom metrics (measures) that nodes and monitors report with `ctx.measure`. */
 
 import { addToBins, type Bin, EXACT_MAX } from '../../analysis/metrics/sample.js';
 import { windowCount } from '../../analysis/metrics/windows.js';
@@ -18,7 +18,7 @@ interface Measure extends MeasureRecord {
 export class MeasureRegistry {
   /** Must be set before measures are declared; otherwise they get no time windows. */
   timing: Timing | undefined = undefined;
-  /** The measures, keyed by group and then by name. For a point of a curve, the key includes the time since the event. */
+  /** The measures, keyed by group and then by name. */
   private readonly groups = new Map<string, Map<string, Measure>>();
   private readonly points = new Map<Measure, Map<number, Measure>>();
   private readonly bins = new Map<Measure, Map<number, Bin>>();

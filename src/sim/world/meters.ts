@@ -61,9 +61,7 @@ const NEVER: Timing = { duration: 0, warmUp: 0, step: 1, clock: { now: 0 } };
 class Total {
   readonly metrics: ResourceMetrics;
   readonly nodes: NodeMeter[] = [];
-  /**
-   * For each key, the integral of the units in use over time. The next field is the largest of these integrals so far.
-   */
+  /** The integral of the units in use over time, for each key. `busiestKey` is the largest of these integrals. */
   private keys = new Map<string | number, number>();
   private busiestKey = 0;
 

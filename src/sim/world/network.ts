@@ -1,9 +1,10 @@
 /**
- * The network: decides whether and when each message arrives.
+ * The network, which decides whether and when each message arrives.
  *
- * Rules (partitions, holds) come first, and the first that decides wins; then the link's loss, corruption, bandwidth,
- * latency, order and duplication. Every sender has its own random streams, one per purpose, so that nodes do not affect
- * each other's draws. Memory per pair of nodes is needed only for links with limited bandwidth or ordered delivery.
+ * The rules of `partition` and `hold` faults are checked first, and the first matching rule applies. Then the link's
+ * loss, corruption, bandwidth, latency, ordering and duplication are applied. Every sender has its own random streams,
+ * so that nodes do not affect each other's random numbers. Only links with limited bandwidth or ordered delivery need
+ * memory for each pair of nodes.
  */
 
 import { cached } from '../../kernel/cached.js';
@@ -17,7 +18,7 @@ import type { Balance } from '../../model/monitor.js';
 import { compileDraw, type DrawFactory } from './draw.js';
 import { Sender } from './sender.js';
 
-/** The effect of a rule on a message: none, dropped, or held until the rule is removed. */
+/** A rule that a fault installs to drop matching messages, or to hold them until the rule is removed. */
 export interface Rule {
   readonly action: 'drop' | 'hold';
   /** Without `message`, returns whether the rule blocks all messages between the nodes. */
@@ -33,7 +34,7 @@ export interface Rule {
 
 /** A link with its latency compiled. */
 export interface CompiledLink extends Omit<Link, 'latency'> {
-  /** The constant latency in ns, or -1 if `latency` draws it. */
+  /** The latency in ns if it is constant, or -1 if it is sampled from `latency`. */
   readonly fixed: number;
   readonly latency: DrawFactory;
 }
@@ -74,7 +75,7 @@ export interface NetworkPort {
 
 /** The maximum number of messages that one rule may hold. The run ends if the limit is exceeded. */
 const MAX_HELD = 1_000_000;
-/** Pairs of nodes have the key from * 2^24 + to. */
+/** A pair of nodes is encoded as the map key `from * PAIR + to`. */
 const PAIR = 2 ** 24;
 
 export const compileLink = cached(
@@ -121,7 +122,7 @@ export class Network {
   private readonly senders = objectList<Sender | undefined>();
   private readonly limited = new Map<number, { freeAt: Instant; readonly meter: LinkMeter }>();
   private readonly lastArrival = new Map<number, Instant>();
-  /** The latency of all messages without faults; -1 if it is not constant. */
+  /** The fixed latency for the fast path in `send`, or -1 if the network is not simple enough for that path. */
   private readonly always: Duration;
 
   constructor(
@@ -159,7 +160,7 @@ export class Network {
     this.forward(from, to, message);
   }
 
-  /** Whether a rule has dropped or held this message, which a node sent to itself. */
+  /** Applies the rules to a message that a node sends to itself. Returns true if a rule dropped or held it. */
   blocksOwn(node: NodeId, message: Message): boolean {
     const rule = this.rules.find((each) => each.hitsOwn === true && each.blocks(node, node, message));
     if (rule === undefined) return false;
@@ -168,7 +169,10 @@ export class Network {
     return true;
   }
 
-  /** Sends over a connection: in order, unaltered and once. Returns whether the message was sent, or the rule that holds it. */
+  /**
+   * Sends a message over a connection, which never reorders, corrupts or duplicates it. Returns true if the message was
+   * sent, false if it was lost, or the rule that holds it.
+   */
   sendInOrder(from: NodeId, to: NodeId, message: Message, mayBeLost: boolean): boolean | Rule {
     this.sent++;
     for (const rule of this.rules) {

@@ -42,7 +42,7 @@ export interface Group {
   readonly calls: Readonly<Record<string, Partial<Policy>>>;
 }
 
-/** A model's handler, with its index, which enters the digest. */
+/** A model's message handler. Its `id` is hashed into the run's digest whenever it runs. */
 export interface CompiledHandler {
   readonly kind: string;
   readonly id: number;
@@ -88,7 +88,7 @@ export interface Node {
   slowness: number;
   /** Whether the node has never been paused or slowed, so that its work time equals virtual time. */
   fullSpeed: boolean;
-  /** Its work time at `workedAt`; see `slowness.ts`. */
+  /** The node's work time at the instant `workedAt`. Work time excludes pauses and slowdowns (see `slowness.ts`). */
   worked: Duration;
   workedAt: Instant;
   /** Jobs whose completion or timeout event occurred while the node was paused. */
@@ -148,7 +148,9 @@ export const nodeName = (group: string, number: number): string => `${group}/${n
 
 const MAX_NODES = 2 ** 24;
 
-/** Number of the n-th session that a node opens itself. Negative, to differ from the clients' sessions. */
+/**
+ * Returns the id of the n-th session that a node opens. It is negative, so that it differs from all client sessions.
+ */
 export const ownSession = (node: NodeId, n: number): number => -1 - (n * MAX_NODES + node);
 
 /** Freezes a value recursively, so that changes to it throw. */

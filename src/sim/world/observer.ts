@@ -12,8 +12,7 @@ export interface Observer {
     shed(edge: Edge, f: string): void;
   };
   readonly requests: RequestObserver;
-  /** The observer of one resource of a node. */
-  /** `servers` is 0 for a model's own queue, whose jobs all wait. */
+  /** Returns the observer of a node's resource. `servers` is 0 for a queue that the model manages itself. */
   station(node: Node, resource: string, servers: number): JobObserver;
   crashed(node: Node): void;
 }
@@ -25,7 +24,7 @@ export interface RequestObserver {
   held(node: Node, message: Message): void;
   /** The node's handler gets a request. */
   received(node: Node, request: Request): void;
-  /** The node's next job is for this request, if the model names one. */
+  /** Reports which request the node's next job belongs to, if the model specifies one. */
   serves(node: Node, request: Request | undefined): void;
   /** See `ctx.waiting`. */
   waiting(node: Node, id: number, what: string | undefined): void;

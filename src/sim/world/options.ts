@@ -7,7 +7,7 @@ import type { Observer } from './observer.js';
 import type { WatchFor } from './resource/watch.js';
 import type { Trace } from './trace.js';
 
-/** What an observer reads of the world. The kernel is created after the observer. */
+/** The parts of the world that an observer may read. `kernel` is not yet set when the observer is created. */
 export type WorldView = Pick<WorldCore, 'kernel' | 'nodes' | 'groups'>;
 
 export interface WorldOptions {

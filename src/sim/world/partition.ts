@@ -1,8 +1,8 @@
 /**
  * Converts the shape of a partition to the pairs of nodes that it separates.
  *
- * As in Jepsen, clients stay connected to every node unless a shape names them; "all others" are all nodes with a
- * model.
+ * As in Jepsen, clients stay connected to every node unless the shape names them. `isolate` therefore separates its
+ * nodes from the other servers, but not from clients.
  */
 import { filtered } from '../../kernel/collect.js';
 import type { Stream } from '../../kernel/random.js';
@@ -13,7 +13,7 @@ import type { World } from './world.js';
 
 export interface Cut {
   blocks(from: NodeId, to: NodeId): boolean;
-  /** The nodes in the shape; empty if it matched none, and then nothing is separated. */
+  /** The nodes that the partition affects. Empty if the shape matched no nodes. */
   readonly nodes: readonly NodeId[];
 }
 

@@ -13,8 +13,8 @@ export function processPort(
   return {
     serves: spans && ((request) => spans.requests.serves(node, request)),
     later: (after, run) => world.later(node, after, run),
-    ask: ({ to, request: spec, policy }, identity, request, onResponse) =>
-      callers.ask(node, to, spec, identity, request, policy, onResponse),
+    call: ({ to, request: spec, policy }, identity, request, onResponse) =>
+      callers.call(node, to, spec, identity, request, policy, onResponse),
     abandon: (operation) => callers.calls.abandon(operation),
     serve: (resource, work, done, options, started) =>
       stations.of(node, resource).serve(work, done, options, started),

@@ -1,8 +1,8 @@
 /**
- * The generator processes of one incarnation of a node.
+ * Runs the processes (handlers written as generators) of one node.
  *
- * Resumes a process when the event that it waits for occurs. A crash drops all processes. Calls of a process are made
- * on behalf of the request that it handles, see `calls/identity.ts`.
+ * A process is resumed when the event that it waits for occurs. A crash drops all processes. The calls of a process
+ * derive their identities from the request that it handles (see `calls/identity.ts`).
  */
 
 import { invariant } from '../../kernel/invariant.js';
@@ -20,7 +20,7 @@ export interface ProcessPort {
   /** Calls `run` after a time on the node's clock, unless the node has crashed. */
   readonly later: (after: Duration, run: () => void) => void;
   /** Makes a call, optionally on behalf of an incoming request. */
-  readonly ask: (
+  readonly call: (
     call: Call,
     identity: Identity,
     request: Request | undefined,
@@ -61,8 +61,8 @@ interface Running {
   /** The things to release when the process is stopped, or `undefined` if it cannot be stopped. */
   readonly held: Held | undefined;
   /**
-   * With the next field, counts the calls so far to each callee, to derive identities. The first call avoids allocating
-   * a map.
+   * The callee of the process's first call. `steps` counts the calls to each callee, and is allocated only at the
+   * second call.
    */
   firstStep: number | undefined;
   steps: Map<number, number> | undefined;
@@ -78,7 +78,9 @@ interface Held {
   readonly tickets: { readonly resource: string; readonly ticket: Ticket }[];
 }
 
-/** A session like that of a client: one call at a time, and not reused after an unknown outcome. */
+/**
+ * A session for calls that no request caused. It has one call at a time, and is not reused after an unknown outcome.
+ */
 interface Session {
   readonly number: number;
   sequence: number;
@@ -191,7 +193,7 @@ export class Processes {
     const done = (how?: 'shed') => this.resume(running, how !== 'shed');
     this.port.serves?.(running.request);
     const ticket = this.port.serve(resource, duration, done, all, this.onStart(running));
-    // Resumes in a separate event, because a process must never run inside another one's step.
+    // Resume in a separate event, because a generator must not be resumed while another process is running.
     if (ticket === undefined) this.port.later(0, () => this.resume(running, false));
     else running.held?.tickets.push({ resource, ticket });
   }
@@ -235,7 +237,7 @@ export class Processes {
   }
 
   private relay(running: Running, call: Call, request: Request): void {
-    const operation = this.port.ask(call, request, request, (response) =>
+    const operation = this.port.call(call, request, request, (response) =>
       this.resume(running, relayedOf(response)),
     );
     operation.relayed = true;
@@ -278,17 +280,17 @@ export class Processes {
   private makeCall(running: Running, call: Call, onResponse: (response: Response) => void): Operation {
     const { request } = running;
     if (request !== undefined)
-      return this.port.ask(call, this.identityOf(running, request, call), request, onResponse);
+      return this.port.call(call, this.identityOf(running, request, call), request, onResponse);
     const session = this.freeSessions.pop() ?? { number: this.port.nextSession(), sequence: 0 };
     const sequence = ++session.sequence;
     const identity = { session: session.number, sequence, operationSeed: mix(session.number, sequence) };
-    return this.port.ask(call, identity, undefined, (response) => {
+    return this.port.call(call, identity, undefined, (response) => {
       if (response.status !== 'unknown') this.freeSessions.push(session);
       onResponse(response);
     });
   }
 
-  /** The identity of a call, from the callee and the number of earlier calls to it. */
+  /** Derives a call's identity from the request, the callee and the number of earlier calls to that callee. */
   private identityOf(running: Running, request: Request, call: Call): Identity {
     const target = mix(this.port.step(call), hashOf(call.request.f));
     const step = running.branch === 0 ? target : mix(running.branch, target);
@@ -333,7 +335,7 @@ export class Processes {
       this.shared.delete(key);
       for (const each of all) this.resume(each, result);
     };
-    // Shared work belongs to no single request.
+    // Start the work without a request, so that cancelling one request does not stop it for the others.
     const process = (function* (): Process {
       finish(yield* work());
     })();
@@ -341,7 +343,7 @@ export class Processes {
   }
 }
 
-/** The result of a call that was still in progress. */
+/** The placeholder result for a call that had not finished when the process continued. */
 const IN_PROGRESS: CallResult = { ok: false, status: 'unknown', error: unknownOutcome('still in progress') };
 
 function resultOf({ status, value, error = status, code, degraded }: Response): CallResult {

@@ -1,8 +1,8 @@
 /**
- * The random numbers of one sender in the network: a stream for each purpose, created at its first draw.
+ * The random numbers that the network uses for one sender's messages, with a separate stream for each purpose.
  *
- * The n-th message always gets the n-th latency, whatever happened to earlier ones, and duplicates draw their latencies
- * from another stream. Latencies and losses are drawn in batches, for the reason given in `kernel/exponentials.ts`.
+ * The n-th message always gets the n-th latency, even if earlier messages were lost or duplicated. Latencies and losses
+ * are drawn in batches for speed (see `kernel/exponentials.ts`).
  */
 import { onFirstUse, type Stream } from '../../kernel/random.js';
 import type { Duration } from '../../kernel/time.js';
@@ -16,7 +16,7 @@ export class Sender {
   readonly corrupt: Stream;
   private readonly forLatency: ReadAhead;
   private readonly forLoss: ReadAhead;
-  /** The latencies of the current batch, computed from the first message's distribution if it supports batches. */
+  /** The precomputed latencies of the current batch. They are valid only for the distribution in `convertedBy`. */
   private readonly latencies = [Number.NaN];
   private convertedBy: DrawFactory | undefined = undefined;
 

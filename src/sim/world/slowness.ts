@@ -19,7 +19,7 @@ export function setSlowness(node: Node, now: Instant): void {
   node.fullSpeed = false;
   node.worked = workTime(node, now);
   node.workedAt = node.mode === 'paused' ? node.pausedAt : now;
-  // Recomputed from scratch, so that it is exactly 1 without faults.
+  // Recompute the whole product, so that rounding errors cannot remain after the last fault has ended.
   node.slowness = node.slowBy.reduce((product, { factor }) => product * factor, 1);
 }
 

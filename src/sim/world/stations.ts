@@ -1,9 +1,9 @@
 /**
- * The resources of all nodes: creates and finds them, and dispatches their events.
+ * Creates and looks up the resources of all nodes, and dispatches their events.
  *
- * A resource is part of its node, so a pause interrupts the work in service, and a crash drops it. (Disks, timers and
- * queue timeouts continue during a pause.) A slow node has slow servers; a delayed node's servers have
- * normal speed, but the node handles completions late.
+ * A resource is part of its node, so a pause interrupts the jobs in service and a crash drops them. Queue timeouts keep
+ * running during a pause. A `slow` fault slows the servers down. A `delay` fault only makes the node handle completed
+ * jobs late.
  */
 
 import { copyOf, mapped, objectList } from '../../kernel/collect.js';
@@ -26,18 +26,18 @@ export class Stations {
   /** All resources, in the order in which their nodes started, which is the order of node ids. */
   private readonly all = objectList<Station>();
   private measuring = false;
-  private torn = false;
+  private isInconsistent = false;
 
   constructor(
     world: WorldPort,
     nodes: readonly Node[],
     private readonly watchFor: WatchFor | undefined,
   ) {
-    // A single handler for all events, so that handler numbers, and with them digests, stay stable.
+    // Use one handler for all resources. Handler numbers are part of the digest, so they must not vary.
     const event = world.kernel.handler((id, which, payload) => {
       const node = nodes[id]!;
-      if (payload === undefined) node.stations![which]!.timerUp();
-      else if (node.incarnation === which) (payload as Job).station.comesUp(payload as Job);
+      if (payload === undefined) node.stations![which]!.onTimer();
+      else if (node.incarnation === which) (payload as Job).station.onEvent(payload as Job);
     });
     world.kernel.describe(event, { describe: (id) => `work at a resource of ${nodes[id]!.name}` });
     this.port = Object.assign(copyOf(world), { event });
@@ -89,8 +89,8 @@ export class Stations {
   }
 
   /** Records that an exception ended the run during an event, so the counters may be inconsistent. */
-  tear(): void {
-    this.torn = true;
+  markInconsistent(): void {
+    this.isInconsistent = true;
   }
 
   /** Ends the measured window: later arrivals are not counted. */
@@ -104,7 +104,7 @@ export class Stations {
    * The counters of all stations, in the order of nodes and resources; empty if an exception left them inconsistent.
    */
   audits(): readonly StationAudit[] {
-    if (this.torn) return [];
+    if (this.isInconsistent) return [];
     return mapped(this.all, (station) => station.audit());
   }
 

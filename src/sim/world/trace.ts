@@ -28,7 +28,7 @@ export interface Trace {
   readonly to: Instant;
   readonly messages: TracedMessage[];
   readonly marks: Mark[];
-  /** Number of messages and marks beyond the maximum. */
+  /** The number of messages and marks that were omitted because the trace was full. */
   readonly left: number;
   message(
     from: NodeId,

@@ -4,7 +4,7 @@ import type { WorldCore } from './core.js';
 
 /** Maximum number of points; further points are only counted, in a counter of the node. */
 const MAX_SERIES = 200_000;
-const LOST_POINTS = 'series points beyond the maximum, not kept';
+const LOST_POINTS = 'time series points dropped over the limit';
 
 export function track(
   world: Pick<WorldCore, 'kernel' | 'nodes' | 'series' | 'trace'>,

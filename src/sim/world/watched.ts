@@ -1,4 +1,4 @@
-/** A group of nodes as its monitor sees it, with counts of how often each rule was checked. */
+/** Creates a model's invariant monitor, and counts how often each invariant (rule) is checked. */
 
 import { cached } from '../../kernel/cached.js';
 import { copyOf } from '../../kernel/collect.js';

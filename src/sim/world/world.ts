@@ -1,9 +1,8 @@
 /**
- * The world: nodes and their network, and the handling of messages, timers and syncs.
+ * The simulated world. It holds the nodes and the network, and dispatches messages, timers and disk syncs.
  *
- * Connects kernel, models, clocks, disks and network. The digest contains every event: time, kind, nodes and handler.
- * It contains neither lost messages nor the contents of messages, only their effects. `core.ts` documents the members
- * that the world's parts use.
+ * Every event is hashed into the run's digest, with its time, kind, nodes and handler. The contents of messages are not
+ * hashed, nor are lost messages. `core.ts` documents the members that other modules use.
  */
 
 import type { OrderRecord } from '../../analysis/history/version-order.js';
@@ -131,7 +130,7 @@ export class World implements WorldCore {
     this.callers = new Callers(this);
   }
 
-  /** Adds a group of nodes with the next numbers; they start in order, before the first event of the run. */
+  /** Adds a group of nodes with consecutive ids. The nodes start in id order, before the first event of the run. */
   addGroup(options: GroupOptions): Group {
     const { name, model } = options;
     invariant(!this.groups.has(name), `group ${name} exists already`);
@@ -161,7 +160,8 @@ export class World implements WorldCore {
   // ---- running
 
   /**
-   * Runs until `until`; false if it was stopped earlier. An exception in a model's code ends the run with a violation.
+   * Runs until the time `until`. Returns false if the run stopped early. An exception in a model's code ends the run
+   * with a violation.
    */
   run(until: Instant, maxEvents: number): boolean {
     try {
@@ -187,7 +187,7 @@ export class World implements WorldCore {
 
   private thrown(error: unknown): void {
     const { current } = this;
-    this.stations.tear();
+    this.stations.markInconsistent();
     if (current === undefined) throw error;
     this.violate(current, 'no-exception', `${current.name} threw ${describeThrown(error)}`);
     this.stopped = 'a model threw an exception';
@@ -345,11 +345,11 @@ export class World implements WorldCore {
   }
 
   callback(node: Node, run: () => void): void {
-    if (node.plain === true) this.goOn(node, run);
-    else this.admit(node, this.goOn.bind(this, node, run));
+    if (node.plain === true) this.resume(node, run);
+    else this.admit(node, this.resume.bind(this, node, run));
   }
 
-  private goOn(node: Node, run: () => void): void {
+  private resume(node: Node, run: () => void): void {
     this.enter(node);
     run();
     this.leave(node);

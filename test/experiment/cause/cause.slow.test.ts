@@ -63,7 +63,7 @@ describe('the cause', () => {
   test('is no fault if the expectation fails without faults', () => {
     const { cause, system } = run({ faults: HARMLESS, expect: ['p50(users) < 1ms'] }, 'system');
     expect(cause).toMatchObject({ faults: [], complete: true, runs: 1 });
-    expect(system!.findings.join()).not.toMatch(/Fault:|First to saturate or fail/);
+    expect(system!.findings.join()).not.toMatch(/Fault:|First sign of overload or failure/);
   });
 
   test('is found for an expectation that has nothing to check without faults', () => {

@@ -140,11 +140,11 @@ class Watch implements StationWatch {
     this.busy += busy;
   }
 
-  came(): void {
+  arrived(): void {
     this.tally.came++;
   }
 
-  foundNoRoom(): void {
+  foundFull(): void {
     this.tally.noRoom++;
   }
 

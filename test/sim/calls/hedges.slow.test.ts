@@ -76,7 +76,7 @@ describe('a percentile of past latencies', () => {
   const delays = (quantile: number, last: number, latencies: readonly number[]) => {
     const hedge = createHedge({ kind: 'percentile', quantile, last, most: 1 })!;
     return latencies.map((latency) => {
-      hedge.answered(latency);
+      hedge.recordLatency(latency);
       return hedge.delay();
     });
   };

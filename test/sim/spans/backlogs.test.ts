@@ -73,7 +73,7 @@ test('an overloaded consumer is shown with the rate that is offered to the queue
   const { timeline, backlogs } = told('198ms');
   expect(backlogs).toHaveLength(1);
   expect(timeline.find(({ kind }) => kind === 'full')!.text).toMatch(
-    /arrive at [45]\.\d+\/s.*spool of a.* (9\.9\d|10\.0)\/s arrive there and [45]\.\d+\/s complete/,
+    /arrive at [45]\.\d+\/s.*spool of a.* arrive there at (9\.9\d|10\.0)\/s and complete at [45]\.\d+\/s/,
   );
 });
 

@@ -36,6 +36,6 @@ test('handshakes do not lower the share of retries', () => {
   const nodes = balanced({ connections: 'close', balance: 'first', attempts: 2 }, 2);
   const { timeline } = followed(nodes, PATIENT, { faults: [{ at: '0s', crash: 'b/1' }] });
   expect(timeline.find(({ kind }) => kind === 'retries')!.text).toBe(
-    '50 % of the attempts a → b are retries.',
+    '50 % of the attempts on a → b are retries.',
   );
 });

@@ -101,7 +101,7 @@ test('the size that a pool needs is not capped by the threads before it', () => 
   // 50/s × 100 ms
   expect(
     Number(
-      /the usual rate of \S+ needs a mean connection count of (\d+(?:\.\d+)?)/.exec(
+      /the usual rate of \S+, the mean number of connections needed is (\d+(?:\.\d+)?)/.exec(
         firstToFail(timeline)!.text,
       )![1],
     ),
@@ -114,7 +114,7 @@ test('of several faults, the recovery names the one that it follows', () => {
 });
 
 test.each([
-  ['remedies', { remedy: 'LIFO' }, 30, /^The clients recover.*saturated at that time: api/],
+  ['remedies', { remedy: 'LIFO' }, 30, /^The clients recover.*still saturated at api/],
   ['store-gone', { mode: 'fail open', 'faults.0.for': '4s', duration: '30s' }, 28, /^The system recovers/],
 ])(
   'users are back in spite of a backlog, or of a scraper that always fails: %s',

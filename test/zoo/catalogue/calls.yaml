@@ -4,15 +4,15 @@ mutants:
     source: 'Lee et al., "Implementing Linearizability at Large Scale and Low Latency" (RIFL), SOSP 2015, §3'
     file: src/sim/world/callers.ts
     scenario: scenarios/services/raft-hunt.yaml
-    find: this.question(node, edge, request, request, request)
-    replace: 'this.question(node, edge, request, { ...request, session: 1e9 + request.id }, request)'
+    find: this.outgoingOf(node, edge, request, request, request)
+    replace: 'this.outgoingOf(node, edge, request, { ...request, session: 1e9 + request.id }, request)'
     foundBy: [linearizable(app)]
   - name: a service tells as failed what may have happened
     source: 'Herlihy and Wing 1990: what was not answered may have happened'
     file: src/sim/world/callers.ts
     scenario: scenarios/services/raft-hunt.yaml
-    find: this.answer(node, request, status, value, error, undefined, degraded,
-    replace: "this.answer(node, request, status === 'unknown' ? 'fail' : status, value, error, undefined, degraded,"
+    find: this.respond(node, request, status, value, error, undefined, degraded,
+    replace: "this.respond(node, request, status === 'unknown' ? 'fail' : status, value, error, undefined, degraded,"
     foundBy: [linearizable(app)]
   - name: of several attempts the last outcome stands, not the weakest
     source: 'Herlihy and Wing 1990: what was not answered may have happened'
@@ -27,8 +27,8 @@ mutants:
     scenario: scenarios/services/raft-hunt.yaml
     find: this.transmit(attempt, to);
     replace: |-
-      const { question } = attempt.operation;
-            attempt.operation.question = { ...question, session: 1e9 + attempt.id };
+      const { outgoing } = attempt.operation;
+            attempt.operation.outgoing = { ...outgoing, session: 1e9 + attempt.id };
             this.transmit(attempt, to);
     foundBy: [linearizable(app)]
   - name: the token of an answer does not get through a service
@@ -97,10 +97,10 @@ mutants:
     find: |2-
           operation.over = true;
           if (operation.last !== undefined) this.abandon(operation);
-          operation.answered(answer, operation);
+          operation.onResponse(response, operation);
     replace: |2-
           operation.over = true;
-          operation.answered(answer, operation);
+          operation.onResponse(response, operation);
     foundBy: ["an operation gets exactly one response"]
   - name: waiting in vain for a connection counts as a failure of the callee
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'

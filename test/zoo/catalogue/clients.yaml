@@ -56,14 +56,14 @@ mutants:
     source: Raft §8
     file: src/sim/calls/calls.ts
     find: if (status === 'redirect') this.redirected(attempt, reply);
-    replace: "if (status === 'redirect') this.answered(attempt, { ...reply, status: 'ok' });"
+    replace: "if (status === 'redirect') this.succeeded(attempt, { ...reply, status: 'ok' });"
     foundBy: [linearizable(app)]
   - name: what is unknown counts as done
     source: Raft §8
     file: src/sim/calls/calls.ts
     find: "else if (status === 'fail' || status === 'unknown')"
     replace: |-
-      else if (status === 'unknown') this.answered(attempt, { ...reply, status: 'ok' });
+      else if (status === 'unknown') this.succeeded(attempt, { ...reply, status: 'ok' });
           else if (status === 'fail')
     foundBy: [linearizable(app)]
   - name: what is unknown counts as failed

@@ -148,11 +148,11 @@ export class StationRecorder {
     this.present += present;
   }
 
-  came(): void {
+  arrived(): void {
     this.metrics.arrivals++;
   }
 
-  foundNoRoom(): void {
+  foundFull(): void {
     if (this.measuring) this.metrics.noRoom++;
   }
 

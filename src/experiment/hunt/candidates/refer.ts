@@ -6,7 +6,7 @@ import type { Policy } from '../../../model/policy.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
 import type { Fault, FaultAction } from '../../../sim/faults/index.js';
 import { faultText, selectorsOf as selectorsOfFault, withSelectors } from '../../../sim/faults/index.js';
-import { asking } from '../../../sim/steps/parts.js';
+import { withCallees } from '../../../sim/steps/parts.js';
 
 /** Numbers of the group's nodes that faults or links name, sorted. */
 export function numbersNamed({ faults, network }: Scenario, group: string): readonly number[] {
@@ -33,7 +33,7 @@ export function rerouted(group: NodeGroup, other: (name: string) => string | und
       return [key, { routes }];
     }
     if (!('steps' in setting)) return [key, setting];
-    const steps = setting.steps.map((each) => ({ ...each, steps: asking(each.steps, other) }));
+    const steps = setting.steps.map((each) => ({ ...each, steps: withCallees(each.steps, other) }));
     return [key, { steps }];
   });
   const calls = Object.entries(group.calls).flatMap(([name, policy]) => {

@@ -1,13 +1,13 @@
 /** Generates permanent failures: a minority of nodes stays down until the run ends, and the rest must make progress. */
 
 import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
-import { ask } from '../../../sim/faults/ask.js';
 import { crash } from '../../../sim/faults/crash.js';
 import { generateMembers } from '../../../sim/faults/generate/nodes.js';
 import { generateInstant, type Span } from '../../../sim/faults/generate/times.js';
 import type { AnyFault, Fault, FaultAction, HuntedCluster } from '../../../sim/faults/index.js';
 import { partition } from '../../../sim/faults/partition.js';
 import { pause } from '../../../sim/faults/pause.js';
+import { request as requestFault } from '../../../sim/faults/request.js';
 
 const OFTEN = 0.5;
 
@@ -23,7 +23,7 @@ export function generateGone(
 ): readonly Omit<Fault, 'text'>[] {
   if (cluster.healedAt === undefined || cluster.healedAt < span.endsBy || !chance(choose, OFTEN)) return [];
   // Skip permanent failures if the membership can change, because the failed nodes might be the only remaining members.
-  const groups = kinds.includes(ask) ? [] : cluster.groups.filter(({ goneMax }) => goneMax > 0);
+  const groups = kinds.includes(requestFault) ? [] : cluster.groups.filter(({ goneMax }) => goneMax > 0);
   if (groups.length === 0) return [];
   const group = oneOf(choose, groups);
   const ways = [crash, partition, pause].filter(

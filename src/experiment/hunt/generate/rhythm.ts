@@ -8,7 +8,6 @@
 
 import { type Choose, chance, oneOf, spread, weighted } from '../../../kernel/choose.js';
 import { filtered, mapped, numbersFrom } from '../../../kernel/collect.js';
-import { ask } from '../../../sim/faults/ask.js';
 import { crash } from '../../../sim/faults/crash.js';
 import { degrade } from '../../../sim/faults/degrade.js';
 import { delay } from '../../../sim/faults/delay.js';
@@ -21,6 +20,7 @@ import {
   toStep,
 } from '../../../sim/faults/generate/times.js';
 import { type AnyFault, type Fault, generateAction, type HuntedCluster } from '../../../sim/faults/index.js';
+import { request as requestFault } from '../../../sim/faults/request.js';
 import { slow } from '../../../sim/faults/slow.js';
 import { generateGroup, isJump } from './groups.js';
 
@@ -55,7 +55,7 @@ export function generateRhythm(
     const able = filtered(cluster.groups, (each) => kind.canDraw(cluster, each));
     return { kind, group: generateGroup(choose, kind, able) };
   });
-  const requestAnchors = cluster.kinds.includes(ask)
+  const requestAnchors = cluster.kinds.includes(requestFault)
     ? filtered(cluster.groups, ({ admin }) => admin.length > 0)
     : [];
   const anchorsOnRequest =
@@ -73,7 +73,7 @@ export function generateRhythm(
         nodes: undefined,
         others: [],
       };
-      const action = generateAction(choose, ask, cluster, anchorsOnRequest, moment);
+      const action = generateAction(choose, requestFault, cluster, anchorsOnRequest, moment);
       if (action !== undefined) plan.push({ at: moment.at, duration: undefined, action });
     }
     const { kind, group } = oneOf(choose, kinds);

@@ -7,11 +7,11 @@ import { type Instant, SECOND } from '../../../kernel/time.js';
 import type { Breaker } from '../../../model/policy.js';
 
 interface Window {
-  /** A call arrives at the breaker, which may reject it. */
+  /** Records a call when it arrives at the breaker, even if the breaker then rejects it. */
   called?(now: Instant): void;
   /** Counts an outcome; returns whether the breaker should open. */
   add(ok: boolean, now: Instant): boolean;
-  /** The breaker closes again. */
+  /** Called when the breaker closes again. */
   clear(now: Instant): void;
 }
 
@@ -101,7 +101,7 @@ function rolling({ share, within, min, buckets = 10 }: Share): Window {
     add(ok, now) {
       if (ok) return false;
       count(now, 0, 1);
-      // Without a minimum, a call that is older than the window still opens the breaker.
+      // If no minimum is set, a failure opens the breaker even if its call began before the window.
       return (min === 1 || counts.calls >= min) && counts.failures / counts.calls > share;
     },
     clear() {},
@@ -109,8 +109,8 @@ function rolling({ share, within, min, buckets = 10 }: Share): Window {
 }
 
 /**
- * A window with buckets of up to a second. Only an outcome advances the window, by at most one bucket, so counts do not
- * expire while the caller is idle.
+ * A window of time buckets, each up to a second long. The window advances only when a call ends, and then by at most
+ * one bucket. Counts therefore do not expire while the caller is idle.
  */
 function sampled({ share, within, min }: Share): Window {
   const buckets = Math.max(SAMPLED_BUCKETS_MIN, Math.ceil(within / SECOND));

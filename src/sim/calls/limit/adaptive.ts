@@ -15,7 +15,7 @@ type Range = Pick<AdaptiveLimit, 'initial' | 'min' | 'max'>;
 /** Widens the default `min` and `max` to include the values that the scenario sets. */
 function fit(data: Range, isWritten: (name: keyof Range) => boolean): Range {
   const written = (['initial', 'min', 'max'] as const).filter(isWritten).map((name) => data[name]);
-  // An explicit max at or below the default min would leave no room to adapt.
+  // If the scenario sets max at or below the default min, lower min to 1 so that the limit can still adapt.
   const least = isWritten('max') && data.max <= data.min ? 1 : Math.min(data.min, ...written);
   return {
     ...data,
@@ -54,7 +54,7 @@ export const ADAPTIVE_LIMITS: readonly Variant[] = [
   {
     name: 'gradient',
     about:
-      'An adaptive limit that grows by `headroom`. It falls when the latency exceeds `tolerance` times the average latency over `window` calls. Each change is scaled by `smoothing`.',
+      'An adaptive limit that grows by `headroom` calls while latency is stable. It falls when the latency exceeds `tolerance` times the average latency over `window` calls. Each change is scaled by `smoothing`.',
     example: 'gradient(min=4)',
     fit,
     arguments: {

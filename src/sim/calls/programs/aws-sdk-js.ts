@@ -1,6 +1,6 @@
 /** The AWS SDK for JavaScript v3, in two versions: before and after its retry behaviour changed in November 2026. */
 import { MILLISECOND, SECOND } from '../../../kernel/time.js';
-import { BARE, HTTP_LEAVES_OUT, type Program } from './program.js';
+import { COMMON_DEFAULTS, HTTP_LEAVES_OUT, type Program } from './program.js';
 
 const backoff = { kind: 'full-jitter', cap: 20 * SECOND, step: MILLISECOND } as const;
 const budget = { kind: 'tokens', tokens: 500, refund: 1, throttled: 5 } as const;
@@ -23,7 +23,7 @@ export const awsSdkJs: Program = {
     'measured with @smithy/core 3.43.2, @aws-sdk/client-s3 3.1191.0 and client-dynamodb 3.1189.0 in December 2026',
   leavesOut: `the correction of clock skew, ${HTTP_LEAVES_OUT}`,
   policy: {
-    ...BARE,
+    ...COMMON_DEFAULTS,
     attempts: 3,
     retry: { kind: 'on', causes: ['error', 'throttled', 'refused', 'reset', 'timeout'], failEarly: false },
     backoff: { ...backoff, base: 50 * MILLISECOND, throttled: SECOND },
@@ -38,7 +38,7 @@ export const awsSdkJsBefore: Program = {
   ...awsSdkJs,
   name: 'aws-sdk-js@2026-10',
   about:
-    'The AWS SDK for JavaScript before November 2026: backoff is twice as long after errors and half as long after throttling, with a budget of 50 retries.',
+    'The AWS SDK for JavaScript before November 2026. Compared with later versions, it waits twice as long after errors and half as long after throttling. Its budget is 50 retries.',
   source: 'measured with @smithy/core 3.39.0 in December 2026',
   policy: {
     ...awsSdkJs.policy,

@@ -1,15 +1,15 @@
 /** axios with the plugin axios-retry. */
 import { MILLISECOND } from '../../../kernel/time.js';
-import { BARE, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
+import { COMMON_DEFAULTS, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
 
 export const axiosRetry: Program = {
   name: 'axios-retry@4',
   about:
-    'axios with its retry plugin: 4 attempts without a pause; retries even a POST after a connection error; no timeout.',
+    'axios with its retry plugin. It makes 4 attempts without a pause and has no timeout. After a connection error, it retries even a POST.',
   source: 'measured with axios-retry 4.5.0 and axios 1.22.0 in December 2026; its README',
   leavesOut: `the jitter that exponentialDelay adds to Retry-After, ${HTTP_LEAVES_OUT}`,
   policy: {
-    ...BARE,
+    ...COMMON_DEFAULTS,
     attempts: 4,
     retry: {
       kind: 'on',

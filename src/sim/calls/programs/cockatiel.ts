@@ -9,7 +9,7 @@ const backoff = { base: 128 * MILLISECOND, cap: 30 * SECOND };
 export const cockatiel: Program = {
   name: 'cockatiel@4',
   about:
-    'Retry, breaker, bulkhead and timeout, each disabled unless the scenario sets it. Calls wait for the probe of a half-open breaker; its sampling breaker needs 5 failures per second.',
+    'A library of retry, circuit breaker, bulkhead and timeout policies. Each is off unless the scenario sets it. Calls wait for the trial call of a half-open breaker. The sampling breaker opens only at 5 or more failures per second.',
   source: 'measured with cockatiel 4.0.0 in December 2026; its README',
   leavesOut:
     'a backoff for halfOpenAfter, lists of delays, a breaker outside the retries. If the timeout wraps the breaker, the modelled breaker does not see how a timed-out call ends. With several probes, the modelled breaker reopens without waiting for all of them',
@@ -34,7 +34,7 @@ export const cockatiel: Program = {
     'initialDelay 1000, maxDelay 20000, exponent 3': 'backoff: smooth-jitter(1s, 20s, factor=3)',
     'ConsecutiveBreaker(3), halfOpenAfter 10000': 'breaker: failures(3, open=10s)',
     'SamplingBreaker: threshold 0.2, duration 30000': 'breaker: share(20%, within=30s)',
-    'the same with minimumRps 2': 'breaker: share(20%, within=30s, min=60)',
+    'SamplingBreaker: threshold 0.2, duration 30000, minimumRps 2': 'breaker: share(20%, within=30s, min=60)',
     'CountBreaker: threshold 0.2, size 50': 'breaker: share(20%, last=50)',
     'halfOpenSampling: calls 4, threshold 0.25': 'breaker: failures(3, probes=4, tolerate=25%)',
     'wrap(breaker, timeout)': 'timeout: 1s, breaker: failures(3)',

@@ -1,14 +1,15 @@
 /** got, an HTTP client for Node.js. */
 import { MILLISECOND, SECOND } from '../../../kernel/time.js';
-import { BARE, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
+import { COMMON_DEFAULTS, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
 
 export const got: Program = {
   name: 'got@16',
-  about: 'An HTTP client: 3 attempts, with pauses of 1 s and 2 s; never retries a POST; no timeout.',
+  about:
+    'An HTTP client for Node.js. It makes 3 attempts, with pauses of 1 s and 2 s. It has no timeout and never retries a POST.',
   source: 'measured with got 16.3.2 in December 2026',
   leavesOut: `timeouts for single phases of a request, ${HTTP_LEAVES_OUT}`,
   policy: {
-    ...BARE,
+    ...COMMON_DEFAULTS,
     attempts: 3,
     retry: {
       kind: 'on',

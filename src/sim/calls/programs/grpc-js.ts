@@ -1,16 +1,16 @@
 /** grpc-js, the gRPC client for Node.js. `error` stands for the status UNAVAILABLE. */
 import { SECOND } from '../../../kernel/time.js';
-import { BARE, type Program } from './program.js';
+import { COMMON_DEFAULTS, type Program } from './program.js';
 
 export const grpcJs: Program = {
   name: 'grpc-js@1.14',
   about:
-    'gRPC for Node.js: one attempt and no deadline unless configured; all calls go to the first server that accepts a connection.',
+    'gRPC for Node.js. By default it makes one attempt and has no deadline. All calls go to the first server that accepts a connection.',
   source: 'measured with @grpc/grpc-js 1.14.7 in December 2026; gRFC A6 and A50',
   leavesOut:
-    'streaming, waitForReady, the time to connect, the misreading of timeouts such as "0.3s" in a service config, both kinds of ejection together. A server that is down is noticed by the next request, at the cost of a round trip. The limit of streams is for all servers together',
+    'streaming, waitForReady, the time to connect, the misreading of timeouts such as "0.3s" in a service config, both kinds of ejection together. The model detects that a server is down only at the next request, which costs a round trip. It applies the stream limit to all servers together',
   policy: {
-    ...BARE,
+    ...COMMON_DEFAULTS,
     retry: { kind: 'on', causes: ['error', 'refused', 'reset'], most: 5, failEarly: false },
     pushback: { kind: 'exactly', cap: Infinity, giveUp: Infinity, restart: true },
     balance: { kind: 'pick-first' },

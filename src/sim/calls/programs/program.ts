@@ -1,4 +1,4 @@
-/** A program: the default behaviour of a real client library, expressed as a call policy. */
+/** Defines `Program`, the default behaviour of a real client library expressed as a call policy. */
 import { READS } from '../../../model/message.js';
 import type { Policy } from '../../../model/policy.js';
 
@@ -19,8 +19,8 @@ export interface Program {
   readonly options: Readonly<Record<string, string>>;
 }
 
-/** A client without options waits forever, and sends neither its deadline nor an idempotency key. */
-export const BARE = { timeout: Infinity, passDeadline: false, idempotencyKeys: false } as const;
+/** The defaults that most libraries share: no timeout, no deadline propagation and no idempotency keys. */
+export const COMMON_DEFAULTS = { timeout: Infinity, passDeadline: false, idempotencyKeys: false } as const;
 
 /** Operations that stand for idempotent HTTP methods. All others are treated as POST. */
 export const IDEMPOTENT = [...READS, 'head', 'options', 'put', 'delete'];

@@ -1,15 +1,15 @@
 /** undici, the HTTP client of Node.js, with its `RetryAgent`. */
 import { MILLISECOND, SECOND } from '../../../kernel/time.js';
-import { BARE, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
+import { COMMON_DEFAULTS, HTTP_LEAVES_OUT, IDEMPOTENT, type Program } from './program.js';
 
 export const undici: Program = {
   name: 'undici@8',
   about:
-    'The HTTP client of Node.js with its RetryAgent: 6 attempts, with pauses from 0.5 s to 8 s and no jitter; never retries a POST or a timeout.',
+    'The HTTP client of Node.js with its RetryAgent. It makes 6 attempts, with pauses from 0.5 s to 8 s and no jitter. It never retries a POST or a timeout.',
   source: 'measured with undici 8.14.1 in December 2026; its API documentation',
   leavesOut: `pipelining, ${HTTP_LEAVES_OUT}. With six requests at a time, a BalancedPool gave a recovered server 21 to 25 % of the requests; with equal latencies the model gives it 13 %`,
   policy: {
-    ...BARE,
+    ...COMMON_DEFAULTS,
     timeout: 300 * SECOND,
     attempts: 6,
     retry: {

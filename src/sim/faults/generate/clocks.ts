@@ -25,7 +25,7 @@ export interface ClockFault extends OnNodes {
 const DRIFT_MAX_PPM = 500_000;
 const PPM = 1e-6;
 
-/** Generates a drift that is within the limits of every node it may hit; 0 if there is none. */
+/** Generates a drift that keeps every affected node within its drift limit. Returns 0 if no such drift exists. */
 export function generateDrift(
   choose: Choose,
   group: Target,
@@ -43,7 +43,7 @@ export function generateDrift(
 
 const signed = (choose: Choose, ppm: number): number => (chance(choose, 0.5) ? ppm : -ppm) / 1e6;
 
-/** The part of this node's limit that other drifts have not used, in ppm. */
+/** Returns how much more this node's clock may drift, in ppm, after subtracting overlapping drift faults. */
 function leftFor({ name, driftMax }: Target, index: number, when: When, others: Moment['others']): number {
   let left = Math.floor(driftMax / PPM + 1e-6);
   for (const other of others) {

@@ -41,7 +41,10 @@ export interface Cluster {
   readonly duration: Instant;
   /** The models' timeouts and lease durations that a fault in this run can exceed, longest first. */
   readonly times: readonly Duration[];
-  /** When all faults must have ended, except faults of a minority of nodes; `undefined` for no limit. */
+  /**
+   * The time by which faults must have ended, or `undefined` for no limit. Faults on a minority of nodes may last
+   * longer.
+   */
   readonly healedAt: Instant | undefined;
   readonly groups: readonly Target[];
   /** Number of client groups. */

@@ -54,7 +54,7 @@ export function generateLatency(choose: Choose, typical: Duration, late: Duratio
 /** Upper bound of a latency. */
 export const LATE: Duration = 3 * SECOND;
 
-/** Generates a share with few digits, log-uniformly. */
+/** Generates a log-uniform probability between `low` and `high`, rounded to a multiple of 0.1 %. */
 export function generateShare(choose: Choose, low: number, high: number): number {
   const permille = spread(choose, low, high) * 1000;
   return Math.max(1, Math.round(permille)) / 1000;
@@ -75,7 +75,8 @@ export function linkProperties({ never, inOrder, healedAt }: Cluster): readonly 
   const mixed = never.has('message-reordered');
   // Limit bandwidth only if faults need not end, because queued messages may arrive long after the link recovers.
   const slow: readonly (keyof Link)[] = healedAt === undefined ? ['bandwidth'] : [];
-  // When a link recovers, new messages overtake messages in flight, unless links keep order.
+  // Slow a link down only if reordering is harmless or impossible. After recovery, new messages could overtake old
+  // ones.
   const late: readonly (keyof Link)[] = mixed && !inOrder ? [] : ['latency', ...slow];
   const lost: readonly (keyof Link)[] = never.has('message-lost') ? [] : ['loss', 'corrupt'];
   const order: readonly (keyof Link)[] = mixed ? [] : ['order'];

@@ -118,8 +118,8 @@ const surelyHits = (selector: Selector, name: string, index: number): boolean =>
     : (selector.kind === 'group' || selector.kind === 'node') && mayHit(selector, name, index);
 
 /**
- * Selects the nodes that a concurrent fault hits, or else generates a selector. `all` is the probability of selecting
- * the whole group.
+ * Returns the nodes already chosen for this fault, if any, or else generates a selector. `all` is the probability of
+ * selecting the whole group.
  */
 export const generateTargets = (
   choose: Choose,

@@ -1,7 +1,8 @@
 /**
- * Generates the shapes of partitions and holds: which nodes cannot reach which.
+ * Generates the shape of a `partition` or `hold` fault, which determines the nodes that cannot reach each other.
  *
- * Clients reach every node unless a shape names them. Some shapes do, so that responses are lost and requests retried.
+ * Clients can reach every node unless the shape names them. Some generated shapes include clients, so that responses
+ * are lost and requests are retried.
  */
 import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
 import type { Partition } from '../../../language/selectors/partition.js';
@@ -9,11 +10,11 @@ import type { Selector } from '../../../language/selectors/selector.js';
 import type { Cluster, Target } from './cluster.js';
 import { generateAnchor, generateNodes, groupOf } from './nodes.js';
 
-/** Whether there are two nodes, or a node and a client, to separate. */
+/** Whether a partition is possible, which takes two nodes, or a node and a client. */
 export const canCut = ({ groups, clients }: Cluster): boolean =>
   groups.some(({ count }) => count > 1) || groups.length + clients > 1;
 
-/** @param given the nodes to cut off; any if `undefined` */
+/** Generates a partition. If `given` is set, those nodes form one side of it. */
 export function generateShape(
   choose: Choose,
   cluster: Cluster,
@@ -33,12 +34,13 @@ export function generateShape(
     [0.08, 'bridge'],
   ] as const);
   if (kind === 'isolate') return { kind, of: given ?? drawCutOff(choose, cluster, group) };
-  if (kind === 'halves' && given === undefined) return { kind, of: drawCrowd(choose, cluster, group, 2) };
+  if (kind === 'halves' && given === undefined)
+    return { kind, of: generateParticipants(choose, cluster, group, 2) };
   // A ring needs four nodes and a bridge three to have an effect.
   if (kind === 'ring' && given === undefined && sizeOfAll(cluster) > 3)
-    return { kind, of: drawCrowd(choose, cluster, group, 4) };
+    return { kind, of: generateParticipants(choose, cluster, group, 4) };
   if (kind === 'bridge' && given === undefined && sizeOfAll(cluster) > 2)
-    return { kind, of: drawCrowd(choose, cluster, group, 3) };
+    return { kind, of: generateParticipants(choose, cluster, group, 3) };
   const [left, right] = drawSides(choose, cluster, group, given);
   if (kind === 'split') return { kind, left, right };
   const [from, to] = chance(choose, 0.5) ? [left, right] : [right, left];
@@ -57,7 +59,7 @@ function drawCutOff(choose: Choose, { groups }: Cluster, group: Target): Selecto
  * Selects the group, sometimes together with another node or client group. Another group is always added if this group
  * has fewer than `least` nodes.
  */
-function drawCrowd(choose: Choose, { groups }: Cluster, group: Target, least: number): Selector {
+function generateParticipants(choose: Choose, { groups }: Cluster, group: Target, least: number): Selector {
   const others = [...partnersOf(groups, group), ...group.clients];
   const alone = group.count >= least && (others.length === 0 || chance(choose, 0.75));
   return alone || others.length === 0

@@ -1,6 +1,6 @@
 /**
  * Generates the start times and durations of faults. Start times are clustered, because many bugs need concurrent
- * faults. Durations span many orders of magnitude, because the timeouts of protocols do too.
+ * faults. Durations span many orders of magnitude, as protocol timeouts do.
  */
 import { type Choose, chance, oneOf, spread } from '../../../kernel/choose.js';
 import { type Duration, type Instant, MILLISECOND } from '../../../kernel/time.js';
@@ -23,11 +23,11 @@ export interface Times {
 }
 
 const STEP = MILLISECOND / 10;
-const ALONE = 0.3;
+const INDEPENDENT_START = 0.3;
 const AFTER_THE_LAST = 0.5;
 const SHORT = 0.2;
 /** Share of durations that are generated close to a timeout or lease of the models. */
-const OWN = 0.5;
+const NEAR_TIMEOUT = 0.5;
 
 /** Generates a start time, usually soon after another fault starts or near the time when one ends. */
 export function generateInstant(
@@ -36,7 +36,7 @@ export function generateInstant(
   others: readonly Times[],
 ): Instant {
   const latest = Math.max(0, beginsBefore - STEP);
-  if (others.length === 0 || chance(choose, ALONE)) return coarse(choose.share() * latest);
+  if (others.length === 0 || chance(choose, INDEPENDENT_START)) return coarse(choose.share() * latest);
   const last = chance(choose, AFTER_THE_LAST);
   const { at, duration = 0 } = others[last ? others.length - 1 : choose.integer(0, others.length - 1)]!;
   const atEnd = duration > 0 && at + duration < latest && chance(choose, 0.5);
@@ -61,7 +61,7 @@ export function generateDuration(choose: Choose, { endsBy, strict, times }: Span
   const longest = Math.max(STEP, Math.min(left, endsBy / 2));
   const short = Math.min(longest, 30 * MILLISECOND);
   const lasts =
-    times.length > 0 && chance(choose, OWN)
+    times.length > 0 && chance(choose, NEAR_TIMEOUT)
       ? Math.min(longest, generateNear(choose, times))
       : chance(choose, SHORT)
         ? spread(choose, STEP * 5, short)
@@ -74,8 +74,8 @@ export const generateNear = (choose: Choose, times: readonly Duration[]): Durati
   (chance(choose, 0.5) ? times[0]! : oneOf(choose, times)) * spread(choose, 0.5, 2.5);
 
 /**
- * A fault that matches no node retries for up to twice its duration, and then lasts its full duration. This factor
- * bounds the total.
+ * The longest time that a fault can take, as a multiple of its duration. The fault may wait for a matching node for one
+ * duration, and then lasts for another.
  */
 const WAITS = 2.001;
 export const WAIT: Duration = 5 * MILLISECOND;

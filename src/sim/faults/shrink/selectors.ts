@@ -1,7 +1,7 @@
 /**
- * Proposes simpler selectors: fewer nodes, and nodes by name.
+ * Proposes simpler selectors, which match fewer nodes or name their nodes explicitly.
  *
- * The most promising proposals come first; those that are not simpler are filtered out later.
+ * The most promising proposals come first. Proposals that are not actually simpler are filtered out later.
  */
 import { smallerCounts } from '../../../kernel/samples.js';
 import type { Instant } from '../../../kernel/time.js';
@@ -43,7 +43,7 @@ export function* shrinkSelectors(selector: Selector, scope: Scope): Iterable<Sel
   if (selector.kind === 'union') yield* smallerUnions(selector.of, scope);
 }
 
-/** Each node, by name, of the groups in the selector. */
+/** Yields a single-node selector for each node of the groups that the selector mentions. */
 function* namedNodes(selector: Selector, { nodes, clients }: Scope): Iterable<Selector> {
   const groups = selector.kind === 'all' ? nodes.map(({ name }) => name) : groupsOf(selector);
   for (const group of groups) {
@@ -53,7 +53,7 @@ function* namedNodes(selector: Selector, { nodes, clients }: Scope): Iterable<Se
   }
 }
 
-/** The union without one of its parts, or with a simpler part. */
+/** Yields copies of a union in which one part is removed or simplified. */
 function* smallerUnions(parts: readonly Selector[], scope: Scope): Iterable<Selector> {
   if (parts.length > 2)
     for (let i = 0; i < parts.length; i++) yield { kind: 'union', of: parts.filter((_, at) => at !== i) };

@@ -4,11 +4,11 @@ import type { ResourceMetrics } from '../../../analysis/metrics/resource.js';
 import { type Duration, type Instant, SECOND } from '../../../kernel/time.js';
 import { type Period, ratio } from '../series.js';
 
-/** A backlog must have at least this length, and hold at least one second of the offered work. */
+/** The minimum queue length that counts as a backlog. The queue must also hold at least one second of arrivals. */
 const LENGTH_MIN = 10;
 /**
- * A backlog that no trigger explains is reported only if it lasts until the end of the run and for this share of the
- * run.
+ * The minimum length, as a share of the run, of a backlog without a known trigger. Such a backlog is reported only if
+ * it also lasts until the end of the run.
  */
 const STANDING_MIN = 0.25;
 /** A backlog is over after this many windows without it. */
@@ -58,8 +58,9 @@ export function backlogsOf(
       ? triggered
       : [...ended, ...standing];
   return all.map(({ from, to, peak }) => {
-    const left = to === Infinity ? ` and ${formatCount(Math.round(lengths.at(-1)!))} at the end` : '';
-    const size = `up to ${formatCount(Math.round(peak))} waiting${left}`;
+    const left =
+      to === Infinity ? ` and ${formatCount(Math.round(lengths.at(-1)!))} left at the end of the run` : '';
+    const size = `up to ${formatCount(Math.round(peak))} items waiting${left}`;
     return {
       from,
       to,
@@ -72,7 +73,7 @@ export const nameOf = ({ name, group }: ResourceMetrics): string => `the ${name}
 
 export function ratesOf({ offered, completed, time }: ResourceMetrics): string {
   const rate = (count: number) => formatRate(ratio(count * SECOND, time));
-  return `Over the run, ${rate(offered)} arrive there and ${rate(completed)} complete.`;
+  return `On average, items arrive there at ${rate(offered)} and complete at ${rate(completed)}.`;
 }
 
 /** Returns the ranges of windows whose queue length is above the threshold, as inclusive indices. */

@@ -1,4 +1,6 @@
-/** Detects episodes that differ clearly from the baseline, which is the time before the first fault or load peak. */
+/**
+ * Detects episodes: periods in which a metric differs clearly from its baseline before the first fault or load peak.
+ */
 import { groupedBy } from '../../../kernel/collect.js';
 import type { Instant } from '../../../kernel/time.js';
 import type { Gauge } from '../gauge.js';
@@ -10,7 +12,7 @@ import type { Trigger } from './triggers.js';
 const USUAL_MIN = 20;
 /** Shares of failures or retries below this are not reported. */
 const SHARE_MIN = 0.005;
-/** Without a baseline, a resource must be saturated for the equivalent of this many windows. */
+/** If there is no baseline, saturation is reported only if it adds up to at least this many windows. */
 const FULL_WINDOWS = 20;
 
 export class Detector {
@@ -33,12 +35,15 @@ export class Detector {
     return summary.weight < USUAL_MIN ? undefined : summary;
   }
 
-  /** Episodes in which a share is twice its baseline or, without a baseline, above `SHARE_MIN`. */
+  /**
+   * Returns the episodes in which a rate, such as the failure rate, is twice its baseline. If there is no baseline, the
+   * threshold is `SHARE_MIN`.
+   */
   frequent(series: Series): readonly Episode[] {
     const usual = this.usual(series);
     if (usual === undefined) return this.merged(this.above(series, SHARE_MIN, 2));
     if (usual.mean > 0.4) {
-      // A share that was always high is reported once, and again when it rises halfway to 100 %.
+      // If the rate was high from the start, report that once. Report it again if it rises halfway to 100 %.
       const always = this.above(series, SHARE_MIN, 2);
       return always.length === 0
         ? []
@@ -63,7 +68,7 @@ export class Detector {
     if (usual === undefined || usual >= high)
       return this.above(full, high, (1 - high) * FULL_WINDOWS * full.width);
     return this.triggered(full, (1 + usual) / 2, full.width / 2).map((episode) => {
-      // The resource may have saturated late in the previous window, and refused requests since then.
+      // Move the start back if the resource already saturated near the end of the previous window.
       const onset = full.windows[episode.first - 1]?.onset ?? Infinity;
       const triggeredAt = this.triggers.findLast(({ from }) => from <= episode.from)?.from ?? 0;
       return onset >= triggeredAt && onset < episode.from ? { ...episode, from: onset } : episode;
@@ -77,8 +82,8 @@ export class Detector {
   }
 
   /**
-   * Returns the part of an episode during which its trigger is active, or the whole episode if that part has too few
-   * values.
+   * Returns the part of an episode that overlaps its trigger. If that part has too few values, returns the whole
+   * episode.
    */
   duringTrigger(series: Series, episode: Episode): Range {
     const end = this.triggers.findLast(({ from }) => from <= episode.from)?.to ?? Infinity;
@@ -95,8 +100,8 @@ export class Detector {
   }
 
   /**
-   * Episodes that begin during a trigger, or within ten windows after it. Any other episode is treated as random
-   * variation unless it has ten times the required evidence.
+   * Returns the episodes that begin during a trigger or within ten windows after it. Other episodes are dismissed as
+   * random variation, unless they exceed the threshold by ten times the required amount.
    */
   private triggered(series: Series, threshold: number, least: number): readonly Episode[] {
     const { width } = series;

@@ -1,8 +1,8 @@
 /**
- * Finds the periods in which a series is above a threshold for more than a moment.
+ * Finds episodes, which are sustained periods in which a series is above a threshold.
  *
- * The excess over the threshold is added up from window to window, and an episode ends where that sum is highest:
- * E. S. Page, "Continuous Inspection Schemes", Biometrika 41, 1954 (CUSUM).
+ * The excess over the threshold is added up from window to window, and an episode ends where that sum is highest. This
+ * is the CUSUM method of E. S. Page, "Continuous Inspection Schemes", Biometrika 41, 1954.
  */
 import { greatest, sumOf } from '../../../kernel/collect.js';
 import type { Instant } from '../../../kernel/time.js';
@@ -27,7 +27,7 @@ export interface Episode extends Range {
 
 /**
  * @param evidence the minimum total excess of an episode, in the unit of the sums
- * @param horizon the last window with any load; a series that stops well before it has no lasting episode
+ * @param horizon the last window with any load. An episode counts as ongoing only if the series extends to near it.
  */
 export function episodesOf(
   { windows, width }: Series,

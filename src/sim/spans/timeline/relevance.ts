@@ -1,4 +1,4 @@
-/** Decides which events of a timeline are incidental: they happened, but do not explain the symptom. */
+/** Marks the events of a timeline that are incidental, which means that they do not explain why the run failed. */
 import type { TimelineEvent } from '../../../analysis/results/system.js';
 import type { FaultRecord } from '../../../analysis/run-record.js';
 import { type Instant, SECOND } from '../../../kernel/time.js';
@@ -6,22 +6,24 @@ import { type Period, WINDOWS } from '../series.js';
 import type { Symptom } from './symptoms.js';
 import type { Trigger } from './triggers.js';
 
-/** What is known about a run beyond its spans. */
+/** Results from outside the trace that decide which events are relevant. */
 export interface Focus {
   /** Whether there are expectations, and all of them pass. */
   readonly allHold?: boolean;
-  /** Whether an expectation about a node group did not pass. If so, work that no client waits for is relevant too. */
+  /** Whether an expectation about a node group did not pass. If so, background work is relevant too. */
   readonly isAboutNodes?: boolean;
   readonly tested?: Tested | undefined;
 }
 
-/** The outcome of runs with fewer faults. */
+/** The result of rerunning the scenario with some faults removed, to find the cause of a failure. */
 export interface Tested {
-  /** The faults of the run. A fault that is not the cause of the symptom is marked as such. */
+  /** The faults of the run. Faults that did not cause the failure are marked `incidental`. */
   readonly faults: readonly FaultRecord[];
-  /** Whether the faults that are not marked are known to be the cause. */
+  /** Whether the reruns confirmed that the remaining faults are the cause. */
   readonly isConclusive: boolean;
-  /** The timeline of the run without the cause; if no fault is the cause, without all faults. */
+  /**
+   * The timeline of a rerun without the faults that are the cause. If no fault is the cause, all faults are removed.
+   */
   readonly without: readonly TimelineEvent[];
   /** A description of the outcome, if the findings should include it. */
   readonly text?: string;
@@ -56,7 +58,7 @@ export function markIncidental(
   const isUnrelated = (symptom: Symptom) => {
     if (!tested?.isConclusive) return false;
     if (cause !== undefined) return symptom.from < cause.from || occursAnyway(symptom);
-    // No fault is the cause, so symptoms that occur only with the faults are unrelated too.
+    // The failure also occurs without faults, so a symptom that occurs only with them cannot explain it.
     return (
       triggers.some(({ kind, from }) => kind === 'fault' && from <= symptom.from) && !occursAnyway(symptom)
     );

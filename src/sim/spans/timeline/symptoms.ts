@@ -22,7 +22,7 @@ import { type Episode, summaryOf } from './episodes.js';
 export interface Symptom
   extends Pick<TimelineEvent, 'kind' | 'at' | 'text' | 'incidental'>,
     Pick<Episode, 'from' | 'to'> {
-  /** The text for a resource that is busy but does not fail. */
+  /** The text to use instead if the resource is busy but causes no failure. */
   readonly mildText?: string;
 }
 
@@ -50,7 +50,7 @@ export function groupSymptoms(
       'slow',
       name,
       detector.slow(working),
-      (episode) => `The work of ${name} takes ${longer(working, episode, detector)}.`,
+      (episode) => `${name} slows down. Its work per request takes ${longer(working, episode, detector)}.`,
     ),
     ...[...groupedBy(resources, (gauge) => gauge.name).values()].flatMap((gauges) =>
       filled(name, gauges, detector, (episode) => whyBusy(group, episode, detector) + inFront),
@@ -68,18 +68,18 @@ export function edgeSymptoms(edge: EdgeRecord, detector: Detector): Symptom[] {
       'failing',
       name,
       detector.frequent(failing),
-      (episode) => share(failing, episode, `the attempts ${name} fail`) + closed,
+      (episode) => share(failing, episode, `the attempts on ${name} fail`) + closed,
     ),
     ...symptomsOf(
       'retries',
       name,
       detector.frequent(retrying),
-      (episode) => `${percent(summaryOf(retrying, episode).mean)} of the attempts ${name} are retries.`,
+      (episode) => `${percent(summaryOf(retrying, episode).mean)} of the attempts on ${name} are retries.`,
     ),
     ...symptomsOf('breaker', name, open, (episode) => {
       const shares = breakers.map(({ full }) => summaryOf(full, episode).mean).filter((mean) => mean > 0);
-      const where = breakers.length > 1 ? ` (${shares.length} of ${breakers.length})` : '';
-      return `The breaker ${name} opens${where}. It is open ${percent(Math.max(...shares))} of the time.`;
+      const where = breakers.length > 1 ? ` (${shares.length} of ${breakers.length} breakers)` : '';
+      return `The circuit breaker on ${name} opens${where}. It is open ${percent(Math.max(...shares))} of the time.`;
     }),
   ];
 }
@@ -102,7 +102,7 @@ export function clientSymptoms({ client, operations }: ClientRecord, detector: D
   });
 }
 
-/** The times when a resource was saturated on any node, with the metrics of the busiest node. */
+/** Describes each period in which a resource was saturated on any node, using the metrics of the busiest node. */
 function filled(
   at: string,
   gauges: readonly Gauge[],
@@ -128,7 +128,7 @@ function filled(
       return `The adaptive limit of ${at} is reached${where} ${percent(mean)} of the time. The limit is ${size} on average.`;
     }
     const all = gauge.size === 1 ? 'the only one is' : `all ${formatCount(gauge.size)} are`;
-    // The cause is visible while the queue grows, not while it drains.
+    // Look for the cause only while the queue grows, because the cause may be gone by the time it drains.
     const growing = { ...episode, last: Math.min(episode.last, Math.max(peakWindow, episode.first + 10)) };
     const queue = peak > 0 ? `, with up to ${formatCount(peak)} waiting` : '';
     const what =
@@ -162,7 +162,8 @@ function whyBusy({ arriving, working, abandoned, edges }: GroupRecord, episode: 
     callee === undefined
       ? work
       : ` and, once started, spend ${percent(causeShare)} of their time calling ${callee}`;
-  const waste = wasted < 0.1 ? '' : ` ${percent(wasted)} of them are served for callers that have given up.`;
+  const waste =
+    wasted < 0.1 ? '' : ` ${percent(wasted)} of them are processed after their caller has stopped waiting.`;
   return ` Requests arrive at ${formatRate(rate * SECOND)}${instead}${use}.${waste}`;
 }
 
@@ -176,7 +177,7 @@ function whyEmpty(
   const range = detector.duringTrigger(holding, episode);
   const { mean, weight } = summaryOf(holding, range);
   if (weight === 0) return ' No call releases its connection.';
-  // Callers that wait for a connection make fewer calls, so their rate would always seem to fit the pool.
+  // Use at least the baseline call rate. An exhausted pool slows its callers, which hides the real demand.
   const seen = summaryOf(retrying, range).rate;
   const rate = Math.max(seen, detector.usual(retrying)?.rate ?? 0);
   const calls = `${rate > seen ? 'the usual rate of ' : ''}${formatRate(rate * SECOND)}`;
@@ -184,13 +185,14 @@ function whyEmpty(
     empty < pools.length
       ? `${formatNumber(rate * mean)} in all pools together`
       : `${formatNumber((rate * mean) / empty)}${empty > 1 ? ' in each pool' : ''}`;
-  return ` A call holds a connection for ${formatDuration(mean)}, so ${calls} needs a mean connection count of ${needed}.`;
+  return ` A call holds a connection for ${formatDuration(mean)}. At ${calls}, the mean number of connections needed is ${needed}.`;
 }
 
-/** Describes a share in a sentence such as `12 % of the attempts a → b fail: timeout.` */
+/** Describes a failure rate in a sentence such as `12 % of the attempts on a → b fail: timeout.` */
 function share(series: Series, episode: Episode, what: string): string {
   const { mean, cause, causeShare, firstCause } = summaryOf(series, episode);
-  if (firstCause !== cause) return `${percent(mean)} of ${what}. First: ${firstCause}; most often: ${cause}.`;
+  if (firstCause !== cause)
+    return `${percent(mean)} of ${what}. The first error is ${firstCause}, and the most common is ${cause}.`;
   return `${percent(mean)} of ${what}${causeShare < 0.95 ? ', most often' : ''}: ${cause}.`;
 }
 

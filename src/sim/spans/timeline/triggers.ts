@@ -1,4 +1,4 @@
-/** External events that affect a system: faults and load increases. */
+/** Triggers are the external events that can disturb a system: faults and load increases. */
 
 import { formatInstant, formatRate } from '../../../analysis/format.js';
 import { type FaultRecord, isIdle } from '../../../analysis/run-record.js';
@@ -12,7 +12,7 @@ export interface Trigger {
   readonly from: Instant;
   /** The end of the trigger. If the trigger is still active when the run ends, this is the end of the run or later. */
   readonly to: Instant;
-  /** For a fault: whether it caused the symptom, if runs with fewer faults have tested that. */
+  /** Whether this fault caused the failure. Set only if reruns with fewer faults have tested that. */
   readonly isCause?: boolean;
 }
 
@@ -29,7 +29,7 @@ export function triggersOf(
       ({ text, nodes, from, to, incidental }): Trigger => ({
         kind: 'fault',
         at: nodes.join(', '),
-        text: `Fault: ${text}.${nodes.length === 1 && text.includes('(') && !text.includes(nodes[0]!) ? ` It hit ${nodes[0]} at ${formatInstant(from)}.` : ''}`,
+        text: `Fault: ${text}.${nodes.length === 1 && text.includes('(') && !text.includes(nodes[0]!) ? ` It affected ${nodes[0]} at ${formatInstant(from)}.` : ''}`,
         from,
         to,
         ...(isTested && { isCause: !incidental }),

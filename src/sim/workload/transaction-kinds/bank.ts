@@ -15,7 +15,7 @@ export interface Audit {
 export const transfer: TransactionKeyword<Transfer> = {
   name: 'transfer',
   about:
-    'Moves an amount between 1 and `most` from one account to another. Accounts start at 0. The transfer is declined if the account would be overdrawn by more than `credit`. With `by=read-write` the application computes the new balances, with `by=for-update` it also locks the rows that it reads, and with `by=add` the store computes them.',
+    'Moves an amount between 1 and `most` from one account to another. Accounts start at 0. The transfer is declined if the account would be overdrawn by more than `credit`. With `by=read-write`, the application reads the balances and writes new ones. With `by=for-update`, it also locks the rows that it reads. With `by=add`, the store updates the balances in place.',
   example: 'transfer(20, by=for-update)',
   arguments: { most: some(5), credit: some(100), by: by('read-write') },
   data: () => 'numbers',

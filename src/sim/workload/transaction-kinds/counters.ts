@@ -33,7 +33,7 @@ export const increment: TransactionKeyword<Increment> = {
 export const incrementAll: TransactionKeyword<IncrementAll> = {
   name: 'increment-all',
   about:
-    'Adds one to each of the adjacent rows of a key. With as many rows as shards, it writes to every shard.',
+    'Adds one to every row of a counter that has the given number of rows. If there are as many rows as shards, it writes to every shard.',
   example: 'increment-all(3)',
   arguments: { rows: { is: 'count', positive: true } },
   data: () => 'numbers',
@@ -47,7 +47,7 @@ export const incrementAll: TransactionKeyword<IncrementAll> = {
 export const reserve: TransactionKeyword<Reserve> = {
   name: 'reserve',
   about:
-    'Reserves one unit of an item, or is declined if the item is sold out. It sums the sales in all rows of the item and increments one row, so several rows allow write skew. The argument `by` works as for `transfer`.',
+    'Reserves one unit of an item, or is declined if the item is sold out. It sums the sales in all rows of the item and increments one row. Write skew is therefore possible if `rows` is above 1. The argument `by` works as for `transfer`.',
   example: 'reserve(5000, by=add)',
   arguments: { stock: { is: 'count', positive: true }, rows: some(1), by: by('read-write') },
   data: () => 'numbers',

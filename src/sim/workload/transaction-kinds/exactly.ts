@@ -1,4 +1,4 @@
-/** `exactly`: a transaction that is written out. */
+/** The `exactly` transaction, whose operations are listed in the scenario file. */
 import { all, andThen, type Call, wholeOf } from '../../../language/arguments.js';
 import { type Expression, fail, ok, show } from '../../../language/expression.js';
 import type { Read } from '../../../language/problem.js';
@@ -30,7 +30,8 @@ export const exactly: TransactionKeyword<Exactly> = {
   example: 'exactly(r(0), r(x), append(x))',
   arguments: {},
   data: (kind) => dataOf(kind)[0],
-  misfit: (kind) => (dataOf(kind).length > 1 ? 'only one of w, append and add' : undefined),
+  misfit: (kind) =>
+    dataOf(kind).length > 1 ? 'a transaction with only one kind of write (w, append or add)' : undefined,
   draw({ ops }, source) {
     const drawn = new Map<string, number>();
     return ops.map(([f, key]): Access => {

@@ -30,7 +30,7 @@ export interface TransactionKeyword<K> extends Variant {
   draw(kind: K, source: Source): readonly MicroOp[];
 }
 
-/** How a number is changed. */
+/** How a transaction updates a number: by a read and a write, by a locking read and a write, or by an atomic add. */
 export type By = 'read-write' | 'for-update' | 'add';
 
 const OPERATIONS_MAX = 10_000;

@@ -37,11 +37,11 @@ export const listAppend = random(
   'Reads and appends to lists at random keys. This workload reveals the most anomalies. Each key is replaced by a new one after 32 appends.',
 );
 
-export const registers = random('registers', 'w', 'Reads and blind writes of registers, on random keys.');
+export const registers = random('registers', 'w', 'Reads and overwrites registers at random keys.');
 
 export const readOnly: TransactionKeyword<ReadOnly> = {
   name: 'read-only',
-  about: 'Reads of random keys.',
+  about: 'Reads the given number of random keys.',
   example: 'read-only(10)',
   arguments: { length: some(4) },
   data: () => undefined,

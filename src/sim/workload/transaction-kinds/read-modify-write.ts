@@ -1,4 +1,6 @@
-/** `read-modify-write`: the shape of lost updates and of write skew (Berenson et al., SIGMOD 1995: P4, A5B). */
+/**
+ * The `read-modify-write` transaction, which can expose lost updates and write skew (Berenson et al., 1995: P4, A5B).
+ */
 import type { Access } from '../../../model/transaction.js';
 import { distinctKeys, forUpdate, read, some, type TransactionKeyword, tooLong } from './keyword.js';
 
@@ -11,7 +13,7 @@ export interface ReadModifyWrite {
 
 export const readModifyWrite: TransactionKeyword<ReadModifyWrite> = {
   name: 'read-modify-write',
-  about: 'Reads different registers, then writes some of them.',
+  about: 'Reads several distinct registers, then writes some of them.',
   example: 'read-modify-write(3, 2, forUpdate=true)',
   arguments: { reads: some(2), writes: some(1), forUpdate },
   data: () => 'registers',

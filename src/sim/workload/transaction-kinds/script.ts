@@ -22,9 +22,9 @@ export interface Effect {
   readonly rows: string | undefined;
 }
 
-/** The effect of statements between an error and the end of its transaction. */
+/** The result recorded for statements that follow an error in the same transaction. */
 export const SKIPPED = 'skipped';
-/** Runs after every script, and shows the checkers the order of all writes. */
+/** A final read that is added to every script. It reveals the order of all writes to the checkers. */
 export const LAST_LINE: Line = {
   text: 'select * from test; -- at the end',
   connection: '',
@@ -49,17 +49,22 @@ export function parseScript(script: string): Read<readonly Line[]> {
         { offset },
         `begin before ${verb}`,
         text,
-        'the comment names the connection, as in begin; -- T1',
+        'name the connection in a comment on each line, as in begin; -- T1',
       );
     if (verb !== 'select' && expectedOf(text).rows !== undefined)
-      return fail({ offset }, 'rows only in the comment of a select', text);
+      return fail({ offset }, 'expected rows only in the comment of a select statement', text);
     lines.push({ text: text.trimEnd(), connection, statement: read.value });
   }
   for (const [connection, offset] of open)
     return fail({ offset }, `a commit or rollback of ${connection || 'this transaction'}`, 'none');
   return idsOf(lines).length > 0
     ? ok(lines)
-    : fail({ offset: 0 }, 'an insert', 'none', 'the table starts empty');
+    : fail(
+        { offset: 0 },
+        'an insert statement',
+        'none',
+        'insert some rows first, because the table starts empty',
+      );
 }
 
 export const printScript = (lines: readonly Line[]): string => lines.map(({ text }) => `${text}\n`).join('');

@@ -1,4 +1,4 @@
-/** Controlled delay (RFC 8289 §5): decides whether the job at the head of a queue is dropped. A job counts as one MTU. */
+/** CoDel (RFC 8289 §5), which decides whether to drop the job at the head of a queue. Each job counts as one packet. */
 import type { Duration, Instant } from '../../../kernel/time.js';
 
 /** If dropping resumes within this many intervals, it starts at its previous rate (§5.5). */

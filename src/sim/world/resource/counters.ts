@@ -38,8 +38,8 @@ export class Counters {
   private sojourns = 0;
   private readonly sums = new Float64Array(CELLS);
   /**
-   * The measured time of jobs that arrived before measuring began. It is added when they leave, and counts towards the
-   * integral but not the sojourn times.
+   * The time that jobs from the warm-up spent here after measuring began. It is part of the integral but not of the
+   * sojourn times, so the audit subtracts it.
    */
   private readonly early = new Float64Array(SUM_CELLS);
 
@@ -60,7 +60,7 @@ export class Counters {
     this.measuring = false;
   }
 
-  /** Changes the numbers of customers and of busy servers. */
+  /** Adds `by` to the number of jobs present, and `busy` to the number of busy servers. */
   shift(by: number, busy: number): void {
     const { now } = this.clock;
     const time = now - this.at;
@@ -73,7 +73,7 @@ export class Counters {
     this.busy += busy;
   }
 
-  /** A customer left, completely `served` or not. */
+  /** Counts a job that leaves. `served` is true if its service was completed. */
   left(job: Job, served: boolean): void {
     if (job.counted === true) {
       const sojourns = this.sojourns + (this.clock.now - job.arrivedAt);
@@ -84,7 +84,7 @@ export class Counters {
     } else if (this.measuring) addTo(this.early, 0, this.clock.now - this.from);
   }
 
-  /** The totals, including customers who are still there. Changes nothing. */
+  /** Returns the totals for the audit, including the jobs that are still present. */
   audit(node: string, resource: string, there: readonly Job[]): StationAudit {
     const { now } = this.clock;
     const from = this.measuring ? this.from : now;

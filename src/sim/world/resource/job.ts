@@ -12,17 +12,20 @@ import type { Message } from '../../../model/message.js';
 /** A message to the node itself, or a function that resumes a process. */
 export type Done = Message | ((how?: 'shed') => void);
 
-/** The part of a station that is accessible through its jobs. */
+/** The methods of a resource that can be called through one of its jobs. */
 export interface JobOwner {
-  /** The job's event occurred: it is complete, or its queue timeout has expired. */
-  comesUp(job: Job): void;
+  /** Handles the job's scheduled event, which is its completion, its queue timeout or its retry. */
+  onEvent(job: Job): void;
   /** Continues a job whose event occurred during a pause. */
   catchUp(job: Job): void;
   /** Overload control drops a waiting job. */
   shed(job: Job, notice: Done | undefined): void;
 }
 
-/** The entry of a job in a heap. A separate object, because job records are reused while dead entries remain. */
+/**
+ * A job's entry in a heap. It is separate from the job, because the job object may be reused before the entry is
+ * removed.
+ */
 export interface Entry {
   /** The job, or `undefined` if the job has left and the entry is dead. */
   job: Job | undefined;
@@ -52,8 +55,8 @@ export class Job {
   done: Done | undefined = undefined;
   /** Called or delivered when its service begins. */
   started: Done | undefined = undefined;
-  /** Whether the job has any of the three options below. */
-  fitted = false;
+  /** Whether any of `class`, `priority` and `gaveUp` is set. */
+  hasOptions = false;
   class: string | undefined = undefined;
   priority = 0;
   gaveUp: Message | undefined = undefined;
@@ -62,7 +65,7 @@ export class Job {
   arrivedAt: Instant = 0;
   /** Its total work. */
   work: Duration = 0;
-  /** Its remaining work, at the time when its service last began or stopped. */
+  /** The job's remaining work as of the last time that its service started or stopped. */
   left: Duration = 0;
   /** When its current service period began. */
   begunAt: Instant = 0;
@@ -120,13 +123,13 @@ export class Jobs {
   }
 
   /** Releases a job; its ticket becomes invalid. */
-  give(job: Job): void {
+  release(job: Job): void {
     invariant(job.phase !== FREE, 'a job leaves once');
     job.phase = FREE;
     job.uses = (job.uses + 1) & (MAX_USES - 1);
     job.event = NONE;
     job.done = undefined;
-    if (job.fitted) strip(job);
+    if (job.hasOptions) strip(job);
     job.nextFree = this.free;
     this.free = job;
   }
@@ -145,7 +148,7 @@ export class Jobs {
 }
 
 function strip(job: Job): void {
-  job.fitted = false;
+  job.hasOptions = false;
   job.class = undefined;
   job.priority = 0;
   job.gaveUp = undefined;

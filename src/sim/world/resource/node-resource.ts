@@ -25,7 +25,7 @@ export interface NodeResource {
   // ---- events
 
   /** The timer of its servers fired. */
-  timerUp(): void;
+  onTimer(): void;
   /** The node resumes after a pause. */
   thaw(): void;
   /** The speed of the node has changed: moves the completions of jobs in service. */

@@ -1,7 +1,7 @@
 /**
- * Customers who found the queue full and will retry. They do not occupy the queue.
+ * The orbit of a retrial queue: the customers who found the queue full and will try again later.
  *
- * Their waiting time continues. A retry has its own event, unless the customer's queue timeout expires first.
+ * These customers do not occupy the queue, but their time in the orbit counts as waiting time.
  */
 import type { Instant } from '../../../kernel/time.js';
 import type { ComesBack } from '../../../model/job.js';
@@ -39,18 +39,20 @@ export class Orbit {
     job.phase = AWAY;
     const plan = { comesBack, left: comesBack.times, until };
     this.plans.set(job, plan);
-    this.stayAway(job, plan);
+    this.scheduleRetry(job, plan);
   }
 
-  /** A retry failed. Returns false if it was the last one. */
+  /** Schedules another retry after a failed one. Returns false if no retries are left. */
   again(job: Job): boolean {
     const plan = this.plans.get(job)!;
     if (plan.left === 0) return false;
-    this.stayAway(job, plan);
+    this.scheduleRetry(job, plan);
     return true;
   }
 
-  /** Removes a customer; returns its queue deadline, and the message for a final refusal. */
+  /**
+   * Removes a customer. Returns when its queue timeout expires, and the message to deliver if it is finally rejected.
+   */
   leave(job: Job): { readonly until: Instant; readonly refused: Message | undefined } {
     const { until, comesBack } = this.plans.get(job)!;
     this.plans.delete(job);
@@ -61,7 +63,7 @@ export class Orbit {
     return this.plans.get(job)!.until <= this.port.kernel.now;
   }
 
-  private stayAway(job: Job, plan: Plan): void {
+  private scheduleRetry(job: Job, plan: Plan): void {
     const { kernel, event, asNode } = this.port;
     const { id, incarnation } = this.node;
     plan.left--;

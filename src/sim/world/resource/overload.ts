@@ -79,8 +79,7 @@ export class ControlledQueue implements JobQueue {
 }
 
 /**
- * Notifies the owner of a shed job. A handler receives the job's `gaveUp` message, and a process is resumed through its
- * callback.
+ * Drops a waiting job and notifies its owner. A handler receives the job's `gaveUp` message, and a process is resumed.
  */
 function shed(job: Job): void {
   const resume = job.done ?? job.started;

@@ -1,9 +1,8 @@
 /**
- * Servers with a completion event for each job in service.
+ * Servers that schedule a completion event for each job in service. They are used for disciplines without preemption.
  *
- * For disciplines without preemption and at full speed. A pause of the node stops the work; completion events that
- * occur during a pause, or that were scheduled before one, are moved to the actual completion. When the speed of the
- * node changes, all events are moved, and remaining work is rounded to whole ns.
+ * A pause of the node stops the work. If a completion event then fires too early, it is rescheduled. When the speed of
+ * the node changes, all completion events are rescheduled.
  */
 
 import type { Kernel } from '../../../kernel/kernel.js';
@@ -39,7 +38,7 @@ export class PlainServers implements Servers {
     job.left = this.leftOf(job);
   }
 
-  comesUp(job: Job): boolean {
+  onEvent(job: Job): boolean {
     const { node } = this;
     if (node.fullSpeed === true) return true;
     if (node.mode === 'paused') {
@@ -66,7 +65,7 @@ export class PlainServers implements Servers {
     }
   }
 
-  timerUp(): undefined {}
+  onTimer(): undefined {}
   thaw(): void {}
   clear(): void {}
   jobs(): undefined {}

@@ -10,7 +10,7 @@ export interface StationPort {
   readonly spans?: Observer | undefined;
   /**
    * The number of the handler for the resource's events. An event with a job, a node and its incarnation calls
-   * `comesUp`, unless the node has crashed. An event with only a node and the resource's number calls `timerUp`.
+   * `onEvent`, unless the node has crashed. An event with only a node and the resource's number calls `onTimer`.
    */
   readonly event: number;
   /** Delivers a job's completion now. */

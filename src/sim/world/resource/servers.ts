@@ -9,9 +9,9 @@ export interface Servers {
   /** Interrupts a job; sets `job.left` to the remaining work. */
   stop(job: Job): void;
   /** The job's event occurred. Returns true if the job is complete. */
-  comesUp(job: Job): boolean;
+  onEvent(job: Job): boolean;
   /** The timer of the servers fired: returns the completed job, if any. */
-  timerUp(): Job | undefined;
+  onTimer(): Job | undefined;
   /** Continues a job whose event occurred during a pause. */
   catchUp(job: Job): void;
   /** The node resumes after a pause. */

@@ -1,13 +1,11 @@
 /**
  * Servers with variable speed or preemption, such as processor sharing.
  *
- * All jobs in service have the same rate, so a single number describes their progress: the work attained by a job that
- * has been there all the time. A job with `left` remaining work completes when that number has grown by `left`,
- * whatever the rate was (virtual time, as in weighted fair queueing: Demers, Keshav and Shenker, SIGCOMM 1989). So an
- * event costs O(log n), and a single timer is set for the next completion.
+ * All jobs in service progress at the same rate, so one counter (the attained work) tracks them all. A job with `left`
+ * remaining work completes when the counter has grown by `left`. This is the virtual time of weighted fair queueing
+ * (Demers, Keshav and Shenker, SIGCOMM 1989). Each event costs O(log n), and only the next completion needs a timer.
  *
- * Completions are rounded to whole ns, which changes the work of the completing job by at most half a nanosecond of its
- * share, and that of others not at all. At full speed, all numbers are whole.
+ * Completion times are rounded to whole ns. The rounding affects only the job that completes.
  */
 import { invariant } from '../../../kernel/invariant.js';
 import type { Duration } from '../../../kernel/time.js';
@@ -19,7 +17,7 @@ import type { Entry, Job } from './job.js';
 import type { StationPort } from './port.js';
 import type { Servers } from './servers.js';
 
-/** The attained work is reset to 0 at this value, to keep its precision below 2^-20 ns. */
+/** The attained work is reset to 0 at this value, to keep floating-point errors below 2^-20 ns. */
 const REBASE_AT = 4_294_967_296;
 
 export class SharedServers implements Servers {
@@ -71,7 +69,7 @@ export class SharedServers implements Servers {
     this.change();
   }
 
-  timerUp(): Job | undefined {
+  onTimer(): Job | undefined {
     if (this.node.mode === 'paused') return undefined;
     this.progress();
     const job = this.departures.peek()?.job;
@@ -100,7 +98,7 @@ export class SharedServers implements Servers {
   }
 
   /** Never called, because these servers schedule no events for individual jobs. */
-  comesUp(): boolean {
+  onEvent(): boolean {
     invariant(false, 'a job in shared service has no completion event');
   }
 
@@ -149,8 +147,7 @@ export class SharedServers implements Servers {
   }
 
   /**
-   * Sets the timer for the next completion. If that is beyond the end of time, a change of the rate may still bring it
-   * forward.
+   * Sets the timer for the next completion. The time may be infinite, until a change of the rate sets the timer again.
    */
   private arm(): void {
     const { kernel } = this.port;

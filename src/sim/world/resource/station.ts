@@ -1,8 +1,7 @@
 /**
- * One resource of one node: admits, serves and counts customers.
+ * One resource of one node, modelled as a queueing station. It admits, serves and counts jobs.
  *
- * The queue orders waiting jobs, the servers do the work, and the counters and the `StationWatch` record statistics.
- * The resource accesses the world only through its port.
+ * The queue orders the waiting jobs, and the servers do the work. `Counters` and `StationWatch` record statistics.
  */
 
 import { invariant } from '../../../kernel/invariant.js';
@@ -35,7 +34,7 @@ export class Station implements NodeResource, JobOwner {
   private readonly orbit: Orbit;
   private readonly spans: JobObserver | undefined;
   private readonly count: number;
-  /** Maximum numbers of jobs in service and in total. */
+  /** The maximum number of jobs in service. `room` is the maximum including the waiting jobs. */
   private readonly slots: number;
   private readonly room: number;
   /** Whether jobs take at least as long as their work. */
@@ -98,11 +97,11 @@ export class Station implements NodeResource, JobOwner {
     job.counted = this.counters.measuring;
     if (job.counted === true) {
       this.counters.arrivals++;
-      this.watch.came();
+      this.watch.arrived();
     }
     if (this.ordered === true) job.order = this.order++;
-    if (options !== undefined) this.fit(job, options);
-    if (full) this.sendAway(job, options!);
+    if (options !== undefined) this.applyOptions(job, options);
+    if (full) this.enterOrbit(job, options!);
     else this.admit(job, options?.queueTimeout);
     job.window = this.watch.window;
     return job.ticket;
@@ -126,7 +125,7 @@ export class Station implements NodeResource, JobOwner {
     if (!this.counters.measuring) return;
     this.counters.arrivals++;
     this.counters.dropped++;
-    this.watch.came();
+    this.watch.arrived();
     this.watch.refused(why);
   }
 
@@ -136,11 +135,11 @@ export class Station implements NodeResource, JobOwner {
 
   // ---- events
 
-  comesUp(job: Job): void {
+  onEvent(job: Job): void {
     if (job.phase !== SERVING) {
       if (job.phase === WAITING) this.renege(job);
-      else this.comeBack(job);
-    } else if (this.servers.comesUp(job)) this.complete(job);
+      else this.retry(job);
+    } else if (this.servers.onEvent(job)) this.complete(job);
   }
 
   shed(job: Job, notice: Done | undefined): void {
@@ -148,13 +147,13 @@ export class Station implements NodeResource, JobOwner {
     if (notice !== undefined) this.port.notify(this.node, notice);
   }
 
-  timerUp(): void {
-    const job = this.servers.timerUp();
+  onTimer(): void {
+    const job = this.servers.onTimer();
     if (job !== undefined) this.complete(job);
   }
 
   catchUp(job: Job): void {
-    if (job.phase === AWAY) this.comeBack(job);
+    if (job.phase === AWAY) this.retry(job);
     else this.servers.catchUp(job);
   }
 
@@ -173,7 +172,7 @@ export class Station implements NodeResource, JobOwner {
     this.servers.clear();
     for (const job of there) {
       const serving = job.phase === SERVING;
-      if (serving) this.stopStretch(job);
+      if (serving) this.endServicePeriod(job);
       this.depart(job, 'crash');
       this.change(serving ? 0 : -1, serving ? -1 : 0);
     }
@@ -201,9 +200,9 @@ export class Station implements NodeResource, JobOwner {
       throw new Error(`${this.name} was given an invalid queue timeout of ${queueTimeout} ns`);
   }
 
-  private fit(job: Job, options: JobOptions): void {
+  private applyOptions(job: Job, options: JobOptions): void {
     const { priority = 0, started } = options;
-    job.fitted = true;
+    job.hasOptions = true;
     job.priority = priority;
     job.class = options.class;
     job.gaveUp = options.gaveUp;
@@ -221,15 +220,15 @@ export class Station implements NodeResource, JobOwner {
     }
   }
 
-  /** The queue is full, and the job will retry. */
-  private sendAway(job: Job, { comesBack, queueTimeout = Number.POSITIVE_INFINITY }: JobOptions): void {
-    this.watch.foundNoRoom();
+  /** Moves a job that found the queue full to the orbit, where it waits to retry. */
+  private enterOrbit(job: Job, { comesBack, queueTimeout = Number.POSITIVE_INFINITY }: JobOptions): void {
+    this.watch.foundFull();
     this.orbit.enter(job, comesBack!, this.kernel.now + queueTimeout);
     this.spans?.waits(job);
     this.changeAway(1);
   }
 
-  private comeBack(job: Job): void {
+  private retry(job: Job): void {
     if (this.node.mode === 'paused') {
       this.node.frozen.push(job);
       return;
@@ -244,14 +243,14 @@ export class Station implements NodeResource, JobOwner {
       this.changeAway(-1);
       this.admit(job, queueTimeout === Number.POSITIVE_INFINITY ? undefined : queueTimeout);
     } else {
-      this.watch.foundNoRoom();
+      this.watch.foundFull();
       if (this.orbit.again(job)) return;
       const refused = this.leaveOrbit(job, 'full');
       if (refused !== undefined) this.port.done(this.node, refused);
     }
   }
 
-  /** Removes a retrying job for good. If it leaves because the queue is full, returns its refusal message. */
+  /** Removes a job that will not retry again. Returns the message to deliver if the job is rejected. */
   private leaveOrbit(job: Job, why: string | undefined): Message | undefined {
     const { refused } = this.orbit.leave(job);
     this.depart(job, why);
@@ -259,12 +258,12 @@ export class Station implements NodeResource, JobOwner {
     return refused;
   }
 
-  /** All servers are busy: the job waits, or interrupts a less urgent one. */
+  /** Queues a job because all servers are busy. With preemption, the job may take the server of a less urgent job. */
   private queue(job: Job, queueTimeout: Duration | undefined): void {
     const other = this.servers.weaker(job);
     if (other !== undefined) {
       this.servers.stop(other);
-      this.stopStretch(other);
+      this.endServicePeriod(other);
       other.phase = WAITING;
       this.waiting.push(other);
       this.spans?.waits(other);
@@ -299,7 +298,7 @@ export class Station implements NodeResource, JobOwner {
     this.servers.begin(job);
   }
 
-  private stopStretch(job: Job): void {
+  private endServicePeriod(job: Job): void {
     job.served += this.kernel.now - job.begunAt;
     this.inService--;
   }
@@ -307,7 +306,7 @@ export class Station implements NodeResource, JobOwner {
   private complete(job: Job): void {
     const { done } = job;
     invariant(job.phase === SERVING, 'only a job in service can complete');
-    // Processor sharing may round off half a nanosecond.
+    // Allow 1 ns of slack, because processor sharing rounds completion times.
     invariant(
       this.fullSpeed === false || this.kernel.now - job.arrivedAt >= job.work - 1,
       'a job takes at least its service time',
@@ -325,7 +324,7 @@ export class Station implements NodeResource, JobOwner {
 
   /** A job leaves its server, and the next one begins. */
   private leaveServer(job: Job, why: string | undefined): void {
-    this.stopStretch(job);
+    this.endServicePeriod(job);
     this.depart(job, why);
     const next = this.waiting.next();
     if (next === undefined) this.change(0, -1);
@@ -347,7 +346,7 @@ export class Station implements NodeResource, JobOwner {
     this.counters.left(job, why === undefined);
     this.watch.left(job, why);
     this.spans?.left(job, why);
-    this.jobs.give(job);
+    this.jobs.release(job);
   }
 
   /** Changes the number of retrying jobs, which wait but do not occupy the queue. */

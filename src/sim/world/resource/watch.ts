@@ -1,12 +1,8 @@
-/**
- * Observes the resources of one group. It is notified whenever a count changes and whenever a job leaves.
- *
- * Implemented in `src/analysis/results`.
- */
+/** The interface for collecting statistics about a resource. Implemented in `src/analysis/results`. */
 import type { Duration, Instant } from '../../../kernel/time.js';
 import type { NodeId } from '../../../model/message.js';
 
-/** Shared by the resources with the same name on all nodes of a group. */
+/** Collects the statistics of one resource across all nodes of a group. */
 export interface StationWatch {
   /** Time window of the last {@link shift}. */
   readonly window: number;
@@ -14,14 +10,14 @@ export interface StationWatch {
   join(servers: number): void;
   /** The warm-up is over. */
   begin(): void;
-  /** The measured window is over; its customers are still reported when they leave. */
+  /** Ends the measured period. Customers who arrived during it are still reported when they leave. */
   end(): void;
   /** Changes the numbers of waiting customers, busy servers, and customers present. */
   shift(waiting: number, busy: number, present: number): void;
   /** A customer arrived. Not called during the warm-up. */
-  came(): void;
+  arrived(): void;
   /** A customer with retries found the queue full, for the first time or again. */
-  foundNoRoom(): void;
+  foundFull(): void;
   /** A customer was not admitted. */
   refused(why: string): void;
   /** A customer left. `why` is the reason if the customer was not served. */
@@ -47,7 +43,7 @@ export interface Now {
   readonly now: Instant;
 }
 
-/** Returns the watch for a group's resource; called once. */
+/** Creates the statistics collector for a group's resource. Called once for each resource. */
 export type WatchFor = (
   clock: Now,
   group: string,
@@ -55,15 +51,15 @@ export type WatchFor = (
   resource: string,
 ) => StationWatch;
 
-/** Ignores everything, for worlds without measurements. */
+/** A collector that ignores everything, for runs without measurements. */
 export const NO_WATCH: StationWatch = {
   window: 0,
   join() {},
   begin() {},
   end() {},
   shift() {},
-  came() {},
-  foundNoRoom() {},
+  arrived() {},
+  foundFull() {},
   refused() {},
   left() {},
 };
@@ -80,8 +76,8 @@ export const asWaiting = (watch: StationWatch): StationWatch => ({
   begin: () => watch.begin(),
   end: () => watch.end(),
   shift: (_waiting, _busy, present) => watch.shift(present, 0, present),
-  came: () => watch.came(),
-  foundNoRoom: () => watch.foundNoRoom(),
+  arrived: () => watch.arrived(),
+  foundFull: () => watch.foundFull(),
   refused: (why) => watch.refused(why),
   left: ({ window, counted, class: kind, arrivedAt }, why) =>
     watch.left({ window, counted, class: kind, arrivedAt, delayed: true, served: 0 }, why),

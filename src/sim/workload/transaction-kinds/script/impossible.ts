@@ -1,4 +1,6 @@
-/** Finds mistakes in the script of an anomaly that would make every store seem to prevent it. */
+/**
+ * Finds mistakes in an anomaly's script that make it impossible, so that every store would seem to prevent the anomaly.
+ */
 import { expectedOf, type Line, rowsIn } from '../script.js';
 import { matches } from './sql.js';
 

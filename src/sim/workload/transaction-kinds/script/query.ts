@@ -1,8 +1,9 @@
 /**
- * Runs a query as micro-operations.
+ * Runs an SQL query as a sequence of reads and writes (micro-operations).
  *
- * A row is stored as the list of its versions, such as `["10@1", "11@4", "deleted@7"]`: a value, and the number of the
- * statement that wrote it. So the checker for lists knows which write each read saw, even if values repeat.
+ * A row is stored as the list of its versions, such as `["10@1", "11@4", "deleted@7"]`. Each version holds a value and
+ * the number of the statement that wrote it. The list-append checker can therefore determine which write each read saw,
+ * even if values repeat.
  */
 import type { Json } from '../../../../kernel/json.js';
 import type { Access, ScanPurpose } from '../../../../model/transaction.js';
@@ -72,7 +73,7 @@ export function* runQuery(
   }
   const locks = query.verb !== 'select' || query.forUpdate;
   const range = where?.column === 'id' ? ids.filter((id) => matches(where, id, 0)) : ids;
-  // A statement takes the snapshot even if no row can match, so it scans an id that no row has.
+  // If no row can match, scan an unused id, because the statement must still take its snapshot.
   if (range.length === 0) yield ['scan', ids.at(-1)! + 1, null];
   for (const id of range) yield* read('scan', id, !locks, locks && where?.column === 'id' ? 'update' : null);
   if (locks)
@@ -85,9 +86,9 @@ export function* runQuery(
 }
 
 /**
- * Whether the step is passed to the checkers. A row that did not match the predicate counts only if its previous
- * version or a later version matches, because other writes do not change the result (Adya 1999). `last` is the final
- * state of the row.
+ * Whether the step can create a dependency, and so must be passed to the checkers. A scan of a row that did not match
+ * the predicate can do so only if the row's previous version or a later version matches (Adya 1999). `last` is the
+ * final state of the row.
  */
 export function isDependency({ op: [f, id, row], where }: Step, last: Json | undefined): boolean {
   if (f !== 'scan' || where === undefined) return true;

@@ -75,7 +75,7 @@ export function parseStatement(sql: string, offset: number): Read<Statement> {
   const text = normal(sql);
   const wrong = (expected: string, hint?: string) => fail({ offset }, expected, sql.trim(), hint);
   if (text.includes('isolation level'))
-    return wrong('begin without a level', 'the store’s parameter isolation sets the level');
+    return wrong('begin without an isolation level', 'set the level with the store’s isolation parameter');
   if (text.includes(';')) return wrong('one statement on each line');
   const verb = /^\w*/.exec(text)![0];
   if (!Object.hasOwn(FORMS, verb))

@@ -8,10 +8,10 @@ interface ResponseStep {
   readonly ok?: true;
 }
 
-export const answer: StepKeyword<ResponseStep> = {
+export const respond: StepKeyword<ResponseStep> = {
   name: 'respond',
   about:
-    'Ends the operation early. `respond no` sends a negative response, such as sold out or not permitted. It does not count as a failure, and no earlier step may have changed any state. `respond ok` ends the operation successfully; in a consumer, it acknowledges the message.',
+    'Ends the operation early. `respond ok` ends it successfully. In a queue consumer, this acknowledges the message. `respond no` sends a negative response, such as "sold out", which does not count as a failure. Use `respond no` only if no earlier step has changed any state.',
   example: 'respond no',
   inside: false,
   read: ({ text }) =>
@@ -26,6 +26,6 @@ export const answer: StepKeyword<ResponseStep> = {
     // biome-ignore lint/correctness/useYield: it takes no time
     function* (execution) {
       const { value, degraded } = execution;
-      execution.answer = step.ok ? { ok: true, value, degraded } : { ok: false, status: 'no', error: 'no' };
+      execution.response = step.ok ? { ok: true, value, degraded } : { ok: false, status: 'no', error: 'no' };
     },
 };

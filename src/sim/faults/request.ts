@@ -12,7 +12,7 @@ import type { Target } from './generate/cluster.js';
 import { generateMembers, generateNode, groupOf, nodeOf } from './generate/nodes.js';
 import { shrinkSelectors, weightOfSelector } from './shrink/selectors.js';
 
-export const ask: FaultKeyword<AdminRequest> = {
+export const request: FaultKeyword<AdminRequest> = {
   name: 'request',
   about: 'An administrator sends a node a request, such as a change of membership.',
   example: 'request: leader(db), f: transfer',
@@ -49,13 +49,13 @@ export const ask: FaultKeyword<AdminRequest> = {
     nodes: action.nodes && other(action.nodes),
   }),
   instant: true,
-  inject: (_, action, draw, administrator) => administrator.ask(action, draw),
+  inject: (_, action, draw, administrator) => administrator.submit(action, draw),
   weight: 3,
   canDraw: (_, { admin }) => admin.length > 0,
   draw(choose, _, group) {
     const { f, of, nodesMin } = oneOf(choose, group.admin);
     const node: Selector =
-      of === undefined ? drawAnyone(choose, group) : { kind: 'role', role: of, group: group.name };
+      of === undefined ? generateReceiver(choose, group) : { kind: 'role', role: of, group: group.name };
     const nodes = nodesMin === undefined ? undefined : drawMemberSet(choose, group, nodesMin);
     return { kind: 'request', node, f, value: null, nodes };
   },
@@ -67,7 +67,7 @@ export const ask: FaultKeyword<AdminRequest> = {
     weightOfSelector(node) + (nodes === undefined ? 0 : weightOfSelector(nodes)),
 };
 
-const drawAnyone = (choose: Choose, group: Target): Selector =>
+const generateReceiver = (choose: Choose, group: Target): Selector =>
   chance(choose, 0.5) ? generateNode(choose, group) : { kind: 'random', of: groupOf(group), count: 1 };
 
 /** Generates the argument of a membership change: all, all but one, a majority or any number of members. */
