@@ -1,4 +1,4 @@
-/** Options and results of all checkers of guarantees. */
+/** The option and result types that all consistency checkers share. */
 import type { Json, Operation } from '../history/history.js';
 import type { Verdict } from '../verdict.js';
 import type { Explanation } from './evaluation.js';
@@ -23,7 +23,7 @@ export interface SessionResult {
 
 export const undecided = (reason: string): SessionResult => ({ verdict: 'inconclusive', reason, checked: 0 });
 
-export const broken = (checked: number, failure: Explanation): SessionResult => ({
+export const violated = (checked: number, failure: Explanation): SessionResult => ({
   verdict: 'fail',
   checked: Math.max(1, checked),
   failure,

@@ -6,7 +6,7 @@ import { showJson } from '../objects/value.js';
 export interface Setting {
   /** Formats a moment, for example as `at 1.2 s` or `at event 17`. */
   when(moment: Moment): string;
-  /** The fault between two moments that most likely hit these nodes. */
+  /** Describes the fault that most likely affected these nodes between the two moments. */
   fault(from: Moment, to: Moment | undefined, nodes: readonly string[]): string | undefined;
   /** The earliest position at which an acknowledged delivery may have taken effect. */
   earliest(delivery: Transfer): number;
@@ -45,9 +45,9 @@ export const faultSentence = (fault: string | undefined): string =>
   fault === undefined ? '' : ` The likely cause: ${fault}.`;
 
 /** Describes the outcome of a delivery, as a phrase that follows the consumer's name. */
-export function outcomeOf({ receipts, status, answered, error }: Transfer, { when }: Setting): string {
+export function outcomeOf({ receipts, status, response, error }: Transfer, { when }: Setting): string {
   if (receipts === 0) return error === undefined ? 'never received it' : `never received it (${error})`;
-  if (answered === undefined) return 'received it and never responded';
-  if (status === 'ok') return `acknowledged it ${when(answered)}`;
-  return `${status === 'no' ? 'rejected it' : 'failed'} ${when(answered)}${error ? ` (${error})` : ''}`;
+  if (response === undefined) return 'received it and never responded';
+  if (status === 'ok') return `acknowledged it ${when(response)}`;
+  return `${status === 'no' ? 'rejected it' : 'failed'} ${when(response)}${error ? ` (${error})` : ''}`;
 }

@@ -3,11 +3,11 @@
  *
  * Four rules limit the number of successors without losing solutions:
  *
- * - An operation takes effect only if one that is about to complete needs it (just-in-time linearization: G. Lowe,
+ * - An operation takes effect only when a completing operation needs it (just-in-time linearization: G. Lowe,
  *   Testing for linearizability, 2017).
  * - A read takes effect as soon as it is legal, because it changes nothing.
  * - Operations that can take effect unobserved before an overwrite are not tried (`overwrites.ts`).
- * - Of two orders of commuting operations, and of two equal open operations, only one is tried.
+ * - If two operations commute or are identical, only one of their two orders is tried.
  */
 import { type Configuration, isDone, isOptional, type Path, setDone } from './configuration.js';
 import { pendingIn } from './open.js';
@@ -30,15 +30,15 @@ export function successorsOf(
   target: number,
   event: number,
 ): Configuration[] {
-  const { open, kinds, foresight, schedule } = space;
+  const { open, kinds, lookahead, schedule } = space;
   const candidates = pendingIn(open, open.writes, from.bits);
   if (candidates.length > 1) candidates.sort((a, b) => a - b);
   const moment: Moment = { target, position: schedule.position[event]!, candidates };
-  const found = foresight.reach === undefined ? [] : reachReads(space, from, moment);
+  const found = lookahead.reach === undefined ? [] : reachReads(space, from, moment);
   let ordinary = 0;
   for (const index of candidates) if (!kinds.isBlind[index]) ordinary++;
   for (const index of candidates) {
-    if (foresight.reach !== undefined && index !== target) continue;
+    if (lookahead.reach !== undefined && index !== target) continue;
     const state = stateBy(space, from, index, moment);
     if (state === -1) continue;
     const next = successorBy(space, from, index, state, moment);
@@ -49,16 +49,16 @@ export function successorsOf(
   return found;
 }
 
-/** The state after an operation; -1 if it is illegal, or need not be tried. */
+/** Returns the state after an operation, or -1 if the operation is illegal or a pruning rule skips it. */
 function stateBy(space: Space, from: Configuration, index: number, moment: Moment): number {
-  const { kinds, foresight, states } = space;
+  const { kinds, lookahead, states } = space;
   const { candidates, position } = moment;
   if (kinds.isBlind[index] && from.idleBy !== -1 && kinds.isTotal[from.idleBy]) return -1;
-  if (candidates.length > 1 && isBeaten(space, from, index, candidates)) return -1;
-  if (mustStay(space, from, index, moment)) return -1;
+  if (candidates.length > 1 && hasPreferredTwin(space, from, index, candidates)) return -1;
+  if (destroysNeededValue(space, from, index, moment)) return -1;
   const state = stepAt(space, from.state, index, position);
   if (state === -1 || (from.idleBy !== -1 && isOutOfOrder(space, from, index, state, moment))) return -1;
-  return foresight.viable?.(states.at(state), position) === false ? -1 : state;
+  return lookahead.viable?.(states.at(state), position) === false ? -1 : state;
 }
 
 function successorBy(
@@ -110,7 +110,7 @@ function stepAt({ states, operations }: Space, state: number, index: number, pos
 }
 
 /** Whether to skip this operation in favour of an equal open operation that is mandatory or completes earlier. */
-function isBeaten(
+function hasPreferredTwin(
   { operations, schedule, alike }: Space,
   configuration: Configuration,
   index: number,
@@ -126,8 +126,8 @@ function isBeaten(
   return false;
 }
 
-/** Whether the state must be kept, because it is still needed and no other operation restores it. */
-function mustStay(
+/** Whether the operation would overwrite a value that a later operation needs and that no other write restores. */
+function destroysNeededValue(
   { values, states }: Space,
   from: Configuration,
   index: number,
@@ -149,20 +149,20 @@ function isOutOfOrder(
   state: number,
   { target, position }: Moment,
 ): boolean {
-  // For two equal operations, `isBeaten` determines the order.
+  // For two equal operations, `hasPreferredTwin` determines the order.
   if ((index !== target && index > from.idleBy) || space.alike(index, from.idleBy)) return false;
   const swapped = stepAt(space, from.idleFrom, index, position);
   return swapped !== -1 && stepAt(space, swapped, from.idleBy, position) === state;
 }
 
-/** If the specification knows the operations that each open read needs, applies them all at once. */
+/** For each pending read, applies in one step all the writes that `Lookahead.reach` says the read needs. */
 function reachReads(space: Space, from: Configuration, moment: Moment): Configuration[] {
-  const { operations, schedule, open, states, foresight, kinds } = space;
+  const { operations, schedule, open, states, lookahead, kinds } = space;
   const { candidates, position } = moment;
   const calls = candidates.map((index) => operations[index]!);
   return [...open.bySlot].flatMap((read, slot): Configuration[] => {
     if (read === -1 || !kinds.isRead[read] || isDone(from, slot)) return [];
-    const way = foresight.reach?.(states.at(from.state), operations[read]!, calls);
+    const way = lookahead.reach?.(states.at(from.state), operations[read]!, calls);
     if (way === undefined) return [];
     let { state, path } = from;
     const bits = from.bits.slice();
@@ -172,7 +172,7 @@ function reachReads(space: Space, from: Configuration, moment: Moment): Configur
       state = states.after(state, operations[index]!);
       if (state === -1) return [];
     }
-    if (foresight.viable?.(states.at(state), position) === false) return [];
+    if (lookahead.viable?.(states.at(state), position) === false) return [];
     const reads = takeReads(space, bits, state);
     if (reads.length === 0) return [];
     return [
