@@ -240,7 +240,10 @@ const withExamples = ([key, property]: [string, Json]): [string, Json] => {
   if (kind === undefined) return [key, { ...rest, examples: samples }];
   const { type: _, anyOf, ...annotations } = rest;
   const one = expressionRef(kind);
-  return [key, anyOf === undefined ? { ...annotations, ...one } : { ...annotations, anyOf: [one, listOf(one)] }];
+  return [
+    key,
+    anyOf === undefined ? { ...annotations, ...one } : { ...annotations, anyOf: [one, listOf(one)] },
+  ];
 };
 
 const EXPRESSIONS = Object.entries(EXPRESSION_KINDS);
@@ -276,7 +279,8 @@ function operations(): Schema {
   const { $schema: _, ...weight } = z.toJSONSchema(weightField, { io: 'input' }) as unknown as Schema;
   return {
     type: 'object',
-    description: 'The operations that the clients send, each with its share of the load. The shares must add up to 100%.',
+    description:
+      'The operations that the clients send, each with its share of the load. The shares must add up to 100%.',
     propertyNames: { pattern: GROUP_NAME },
     additionalProperties: weight,
     default: OPERATIONS_DEFAULT,
@@ -303,7 +307,10 @@ function nodeGroup(fields: AllFields, models: readonly AnyModel[]): Schema {
       additionalProperties: { $ref: '#/$defs/policy' },
     },
     clock: { ...section(fields.clock), description: 'The offset and drift of the nodes’ clocks.' },
-    disk: { ...section(fields.disk), description: 'The sync latency and crash behaviour of the nodes’ disks.' },
+    disk: {
+      ...section(fields.disk),
+      description: 'The sync latency and crash behaviour of the nodes’ disks.',
+    },
   };
   return {
     ...section(fields.node, parts),

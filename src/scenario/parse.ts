@@ -153,7 +153,12 @@ interface Replacement {
 }
 
 /** Parses the file after replacing the value at one path. */
-function readWith(context: FileContext, root: Node, { path, value, offset }: Replacement, options: ParseOptions) {
+function readWith(
+  context: FileContext,
+  root: Node,
+  { path, value, offset }: Replacement,
+  options: ParseOptions,
+) {
   const set = put(root, path, value, offset);
   if (Array.isArray(set)) return { scenario: undefined, problems: set };
   const current = upgrade(set, options.renames ?? [], options.models);
@@ -275,7 +280,8 @@ function located(
   const set = placed.map((each) => each.text).join(' ');
   const problems = found.map(({ offset, path, expected, received: got, hint }): Problem => {
     const position = positionAt(offset);
-    const withSettings = set === '' || position.setting !== undefined ? undefined : `the file was read with ${set}`;
+    const withSettings =
+      set === '' || position.setting !== undefined ? undefined : `the file was read with ${set}`;
     return { ...position, path, expected, received: got, hint: hint ?? withSettings };
   });
   return problems.sort(byPosition).slice(0, MOST_PROBLEMS);

@@ -90,7 +90,8 @@ function expand(part: string, offset: number): Read<readonly string[]> {
   if (ratio === undefined) return fail(at, 'two units of the same kind', `${fromUnit} and ${toUnit}`);
   const [low, high] = [Number(from), Number(to) * ratio];
   const geometric = found[2] !== undefined;
-  if (geometric && (low <= 0 || high <= 0)) return fail(at, 'a range above zero for logarithmic steps', range);
+  if (geometric && (low <= 0 || high <= 0))
+    return fail(at, 'a range above zero for logarithmic steps', range);
   if (low === high) return fail(at, 'a range with two different ends', range);
   const whole = unit === '' && Number.isInteger(low) && Number.isInteger(high) && !/\./.test(from + to);
   const numbers = Array.from({ length: count }, (_, i) => {

@@ -126,7 +126,8 @@ function around(path: string, { text: present, min = 1, max = Infinity }: Curren
   const [, digits = '', unit = ''] = new RegExp(NUMBER).exec(String(expandSuffix(number))) ?? [];
   const value = Number(digits);
   const whole = unit === '' && Number.isInteger(value);
-  if (!whole && value <= 0) return fail(at, `a range, ${example}`, present, 'a default range cannot be derived from the value 0');
+  if (!whole && value <= 0)
+    return fail(at, `a range, ${example}`, present, 'a default range cannot be derived from the value 0');
   const from = whole ? Math.max(1, min) : value / AROUND;
   const to = whole ? Math.min(max, Math.max(FAR, value * AROUND)) : value * AROUND;
   if (from >= to) return fail(at, `a range, ${example}`, present, `the only allowed value is ${from}`);

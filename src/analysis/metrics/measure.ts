@@ -157,7 +157,10 @@ export function measureStats(
     case 'quantile':
       return measureQuantile(stats, metric.quantile, what);
     default:
-      return { kind: 'nothing', reason: `${what.of} is a client group, but this metric applies only to resources` };
+      return {
+        kind: 'nothing',
+        reason: `${what.of} is a client group, but this metric applies only to resources`,
+      };
   }
 }
 
@@ -227,7 +230,10 @@ function measureStation(metrics: Metrics, what: What, { resource, statistic: met
       return exact(dropped / arrivals, arrivals, dropped);
     }
     default:
-      return { kind: 'nothing', reason: `${nameOf(what)} is a node group, but this metric applies only to clients` };
+      return {
+        kind: 'nothing',
+        reason: `${nameOf(what)} is a node group, but this metric applies only to clients`,
+      };
   }
 }
 

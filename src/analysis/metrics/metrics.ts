@@ -216,7 +216,8 @@ export function count(
   recordBeyond(stats.latency);
   recordBeyond(began.latency);
   // A timeout error that a server returns does not count as a client timeout.
-  const isClientTimeout = completedAt === undefined || (operation.code === 'timeout' && operation.node === undefined);
+  const isClientTimeout =
+    completedAt === undefined || (operation.code === 'timeout' && operation.node === undefined);
   if (outcome !== 'info' || !isClientTimeout) {
     if (typeof operation.error === 'string') stats.error ??= operation.error;
     return;

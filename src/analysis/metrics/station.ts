@@ -231,7 +231,9 @@ export function auditProblems(audit: StationAudit): readonly string[] {
   const apart = Math.abs(numberInSystem - lambdaTimesW);
   // Negated so that NaN counts as a problem.
   if (!(apart <= LITTLE_TOLERANCE * Math.max(Math.abs(numberInSystem), Math.abs(lambdaTimesW))))
-    problems.push(`${station}: Little's law is violated: L is ${numberInSystem}, but lambda W is ${lambdaTimesW}`);
+    problems.push(
+      `${station}: Little's law is violated: L is ${numberInSystem}, but lambda W is ${lambdaTimesW}`,
+    );
   return problems;
 }
 

@@ -62,7 +62,9 @@ const outcomes = {
   operations: count('Number of operations of clients.'),
   ok: count('Number of operations that succeeded.'),
   fail: count('Number of operations that certainly had no effect.'),
-  info: count('Number of operations with an unknown outcome. Each may have taken effect at any time after its invocation, or never.'),
+  info: count(
+    'Number of operations with an unknown outcome. Each may have taken effect at any time after its invocation, or never.',
+  ),
   keyed: flag('Whether values are [key, value] pairs, so that each key is checked separately.'),
   skippedEvents,
 };
@@ -71,7 +73,9 @@ const historySummary = record('How the lines of the history were interpreted.', 
   format: z.enum(['edn', 'jsonl']),
   events: count('Number of lines in the history.'),
   ...outcomes,
-  failObserved: count('Number of failed operations that reveal the state, such as a failed compare-and-set, and were therefore checked.'),
+  failObserved: count(
+    'Number of failed operations that reveal the state, such as a failed compare-and-set, and were therefore checked.',
+  ),
   keys: count('Number of keys that were checked.'),
   unknownReads: count('Number of reads that returned null and whose result was treated as unknown.'),
   notes,

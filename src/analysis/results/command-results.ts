@@ -77,7 +77,11 @@ const moved = record('The keys that moved as a result of all changes.', {
   ),
   flows: list(
     'The number of keys that moved between each pair of nodes, largest first. A very long list is truncated.',
-    record('The keys that moved from one node to another.', { from: id, to: id, keys: count('Number of keys.') }),
+    record('The keys that moved from one node to another.', {
+      from: id,
+      to: id,
+      keys: count('Number of keys.'),
+    }),
   ),
   flowCount: count('Number of flows, including those left out.'),
 });

@@ -49,7 +49,9 @@ export const provenance = {
 
 export const files = z
   .record(z.string(), z.string())
-  .describe('The paths of the files that were written, keyed by kind, such as report or rows. Paths are relative to the working directory.');
+  .describe(
+    'The paths of the files that were written, keyed by kind, such as report or rows. Paths are relative to the working directory.',
+  );
 
 /** How to repeat the command, and which files were written. */
 export const outcome = { rerun: text('The command that reproduces this result.'), files };

@@ -34,11 +34,14 @@ const eventDifference = record('The first event that differs.', {
   ended: textOrNull('Why one run ended early, or null if neither did.'),
 });
 
-const stretchDifference = record('The range of events that contains the first difference. Events are numbered from 1, and both ends are included.', {
-  kind: z.literal('stretch'),
-  from: count('Number of the first event of the range.'),
-  to: count('Number of the last event of the range.'),
-});
+const stretchDifference = record(
+  'The range of events that contains the first difference. Events are numbered from 1, and both ends are included.',
+  {
+    kind: z.literal('stretch'),
+    from: count('Number of the first event of the range.'),
+    to: count('Number of the last event of the range.'),
+  },
+);
 
 const recordDifference = record('All events are the same, but the results differ.', {
   kind: z.literal('record'),

@@ -50,7 +50,9 @@ const minimal = record('The smallest scenario found that still fails in the same
 });
 
 const failure = record('All seeds that failed in the same way.', {
-  signature: text('A text that identifies the kind of failure, such as "linearizable(app)" or "invariant(db): one-leader".'),
+  signature: text(
+    'A text that identifies the kind of failure, such as "linearizable(app)" or "invariant(db): one-leader".',
+  ),
   explanation: text('Explanation of the failure in the first run that found it.'),
   seeds: texts('The seeds, in order.'),
   minimal: minimal.nullable().describe('The shrunk case; null if shrinking was turned off.'),
@@ -75,7 +77,9 @@ const faultKind = record('Statistics on all faults of one kind.', {
   drawn: count('Number of runs with a fault of this kind.'),
   hit: count('Number of runs in which a fault of this kind affected a node.'),
   count: count('Number of faults over all runs.'),
-  longest_s: number('The duration of the longest fault of this kind, or 0 if the kind is instantaneous. For clock faults, it is the largest jump.'),
+  longest_s: number(
+    'The duration of the longest fault of this kind, or 0 if the kind is instantaneous. For clock faults, it is the largest jump.',
+  ),
 });
 
 export const huntResult = record('Output of foretell hunt and foretell merge.', {

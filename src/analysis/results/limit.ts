@@ -24,9 +24,7 @@ const resource = record('A resource that can saturate.', {
   utilisation: number(
     'Utilisation at the limit, from 0 to 1. If it varies by node or over time, the value is that of the busiest node at peak load.',
   ),
-  waitsForFirst: mark(
-    'Present if the resource is busy only because its work is blocked on the bottleneck.',
-  ),
+  waitsForFirst: mark('Present if the resource is busy only because its work is blocked on the bottleneck.'),
   fullAt: numberOrNull(
     'The load at which the resource saturates if utilisation is proportional to load. Null if the load is unknown.',
   ),
@@ -64,13 +62,16 @@ const overload = record('A load spike and the recovery from it. Metrics cover al
   ),
 });
 
-const needs = record('The node count needed for the highest load in the file. Present only if the system cannot sustain that load.', {
-  name: textOrNull('The name of the `sweep` alternative that has the highest load, if any.'),
-  load: number('The highest load in the file.'),
-  group: text('The node group that contains the bottleneck.'),
-  count: numberOrNull('The smallest node count that meets the SLO, or null if no tested count does.'),
-  most: count('The largest node count tested.'),
-});
+const needs = record(
+  'The node count needed for the highest load in the file. Present only if the system cannot sustain that load.',
+  {
+    name: textOrNull('The name of the `sweep` alternative that has the highest load, if any.'),
+    load: number('The highest load in the file.'),
+    group: text('The node group that contains the bottleneck.'),
+    count: numberOrNull('The smallest node count that meets the SLO, or null if no tested count does.'),
+    most: count('The largest node count tested.'),
+  },
+);
 
 export const limitResult = record('Output of foretell limit. All loads are in the unit given by load.unit.', {
   ...sizingResult.omit({ sensitivity: true }).shape,

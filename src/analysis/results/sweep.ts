@@ -34,7 +34,9 @@ const expectations = list('The expectations, in scenario order.', expectation).e
 
 const parameter = {
   path: text('Path of the parameter, such as nodes.server.params.servers.'),
-  label: text('A short, unique label for chart axes and table columns, such as "servers" or "users arrivals".'),
+  label: text(
+    'A short, unique label for chart axes and table columns, such as "servers" or "users arrivals".',
+  ),
   unit: textOrNull('Unit of the values: 1/s, ms, ratio, count or bytes. Null if the values are not numeric.'),
 };
 
@@ -55,7 +57,10 @@ const point = record('A point of the grid.', {
   reasons,
   digest: digest('Digest of all runs of the point.'),
   seeds: texts('Seeds of the runs that finished.'),
-  lost: list('The runs that ended with an internal error.', record('A run.', { seed: text('Seed of the run.'), why: text('The reason.') })),
+  lost: list(
+    'The runs that ended with an internal error.',
+    record('A run.', { seed: text('Seed of the run.'), why: text('The reason.') }),
+  ),
   expectations,
   informational: list('The results of the conditions listed under `observe`, in scenario order.', evaluated),
   rows: list('All measurements, each with its theoretical value if a closed form exists.', row),
@@ -66,25 +71,32 @@ const point = record('A point of the grid.', {
     record('One outcome in one time window.', {
       client: text('Client group.'),
       time_s: number('Start of the window.'),
-      outcome: oneOf('The outcome of the operations. The value info means that it is unknown.', ['ok', 'fail', 'info']),
+      outcome: oneOf('The outcome of the operations. The value info means that it is unknown.', [
+        'ok',
+        'fail',
+        'info',
+      ]),
       rate_per_s: number('Rate of operations with this outcome, averaged over the runs.'),
     }),
   ).exactOptional(),
 });
 
-const fit = record('A fit of the Universal Scalability Law, X(n) = lambda n / (1 + sigma (n - 1) + kappa n (n - 1)).', {
-  of: text('Client group.'),
-  parameter: text('Path of the swept parameter that sets the number of clients, n.'),
-  lambda_per_s: number('Throughput of a single client.'),
-  sigma: number('The contention coefficient of the fit.'),
-  kappa: number('The crosstalk (coherency) coefficient of the fit.'),
-  rSquared: number('Coefficient of determination, R².'),
-  peak: numberOrNull('The number of clients at which throughput peaks, or null if throughput never falls.'),
-  curve: list(
-    'The fitted curve.',
-    record('A point.', { n: number('Number of clients.'), throughput_per_s: number('Fitted throughput.') }),
-  ),
-});
+const fit = record(
+  'A fit of the Universal Scalability Law, X(n) = lambda n / (1 + sigma (n - 1) + kappa n (n - 1)).',
+  {
+    of: text('Client group.'),
+    parameter: text('Path of the swept parameter that sets the number of clients, n.'),
+    lambda_per_s: number('Throughput of a single client.'),
+    sigma: number('The contention coefficient of the fit.'),
+    kappa: number('The crosstalk (coherency) coefficient of the fit.'),
+    rSquared: number('Coefficient of determination, R².'),
+    peak: numberOrNull('The number of clients at which throughput peaks, or null if throughput never falls.'),
+    curve: list(
+      'The fitted curve.',
+      record('A point.', { n: number('Number of clients.'), throughput_per_s: number('Fitted throughput.') }),
+    ),
+  },
+);
 
 export const sweepResult = record('Output of foretell sweep.', {
   kind: z.literal('sweep'),

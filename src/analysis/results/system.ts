@@ -98,11 +98,10 @@ const node = record('A node group that received requests or made calls.', {
 const path = record('The critical path of some operations: what their clients were waiting for.', {
   client: text('Client group.'),
   operation: text('The name of an operation, or all.'),
-  among: oneOf('Which operations the path covers. "slowest" selects the slowest 1 % of the successful operations.', [
-    'all',
-    'slowest',
-    'failed',
-  ]),
+  among: oneOf(
+    'Which operations the path covers. "slowest" selects the slowest 1 % of the successful operations.',
+    ['all', 'slowest', 'failed'],
+  ),
   operations: count('Number of operations.'),
   mean_ms: number('Mean duration of the operations, which is the sum of the hops.'),
   hops: list(
@@ -126,14 +125,10 @@ const span = record('A span.', {
   node: text('The node on which the span runs.'),
   start_ms: number('Start time, relative to the start of the operation.'),
   duration_ms: number('Duration of the span. Abandoned work can outlast its parent.'),
-  outcome: oneOf('The outcome of the span. "unfinished" means that there was no response by the end of the run.', [
-    'ok',
-    'degraded',
-    'failed',
-    'timeout',
-    'cancelled',
-    'unfinished',
-  ]),
+  outcome: oneOf(
+    'The outcome of the span. "unfinished" means that there was no response by the end of the run.',
+    ['ok', 'degraded', 'failed', 'timeout', 'cancelled', 'unfinished'],
+  ),
   error: text('Why the span failed.').exactOptional(),
   critical: list(
     'The intervals in which the span itself, rather than one of its children, was on the critical path.',

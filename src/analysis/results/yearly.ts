@@ -13,20 +13,23 @@ const loss = record('Lost operations, expressed as the equivalent minutes of com
   ),
 });
 
-export const yearly = record('The expected downtime per year due to rare faults. A fault is rare if it repeats at an interval (every) that is longer than the run.', {
-  faults: list(
-    'The faults, in plan order.',
-    record('A fault.', {
-      text: text('The fault as text, such as crash db/1 at 10s for 10s.'),
-      perYear: number('Occurrences in 365 days.'),
-      each_s: number(
-        'Operations lost each time the fault occurs, expressed as the equivalent seconds of complete outage.',
-      ),
-      ...loss.shape,
-    }),
-  ),
-  total: loss,
-});
+export const yearly = record(
+  'The expected downtime per year due to rare faults. A fault is rare if it repeats at an interval (every) that is longer than the run.',
+  {
+    faults: list(
+      'The faults, in plan order.',
+      record('A fault.', {
+        text: text('The fault as text, such as crash db/1 at 10s for 10s.'),
+        perYear: number('Occurrences in 365 days.'),
+        each_s: number(
+          'Operations lost each time the fault occurs, expressed as the equivalent seconds of complete outage.',
+        ),
+        ...loss.shape,
+      }),
+    ),
+    total: loss,
+  },
+);
 
 export type Yearly = TypeOf<typeof yearly>;
 export type Loss = TypeOf<typeof loss>;

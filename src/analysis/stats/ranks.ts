@@ -35,7 +35,10 @@ export function quantileRanks(
   q: number,
   confidence: number = CONFIDENCE,
 ): RankInterval | undefined {
-  invariant(Number.isInteger(n) && n >= 0 && n <= VALUES_MAX, 'the sample size is a whole number within the supported range');
+  invariant(
+    Number.isInteger(n) && n >= 0 && n <= VALUES_MAX,
+    'the sample size is a whole number within the supported range',
+  );
   invariant(q > 0 && q < 1, 'a quantile lies between 0 and 1');
   invariant(confidence > 0 && confidence < 1, 'a confidence lies between 0 and 1');
   if (n === 0) return undefined;

@@ -132,7 +132,10 @@ export function resolveExpectation(read: Expectation, known: Known): Expectation
 function wrongGroup(name: string, group: Group | undefined, wanted: Group['kind'], groups: Groups): Misuse {
   const names = namesOf(groups, wanted);
   const what = wanted === 'nodes' ? 'a node group' : 'a client group';
-  const hint = group === undefined ? didYouMean(name, names) : `${name} is a ${wanted === 'nodes' ? 'client' : 'node'} group`;
+  const hint =
+    group === undefined
+      ? didYouMean(name, names)
+      : `${name} is a ${wanted === 'nodes' ? 'client' : 'node'} group`;
   return { keyword: name, expected: `${what}: ${oneOf(names)}`, hint };
 }
 

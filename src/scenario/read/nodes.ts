@@ -134,7 +134,9 @@ function readModel(
   context.report(node, join(path, 'model'), {
     expected: isFile ? 'a file that exports a model' : `a model: ${oneOf(models.keys())}`,
     received: quoted(name),
-    hint: isFile ? 'the path is relative to the scenario file' : (hint ?? 'run foretell models to list all models'),
+    hint: isFile
+      ? 'the path is relative to the scenario file'
+      : (hint ?? 'run foretell models to list all models'),
   });
   return undefined;
 }
@@ -155,7 +157,8 @@ function addGroup(
   const name = entry.key;
   const report = (expected: string, hint: string | undefined): void =>
     context.reportAt(entry.keyOffset, path, { expected, received: quoted(name), hint });
-  if (!NAME.test(name)) report('a name that starts with a letter and has only letters, digits, - and _', undefined);
+  if (!NAME.test(name))
+    report('a name that starts with a letter and has only letters, digits, - and _', undefined);
   else if (TAKEN.includes(name)) report('another name', `${name} is reserved for selecting every node`);
   else if (groups.has(name)) report('a unique name', `${name} is already a node group`);
   else groups.set(name, { name, ...group });
@@ -187,7 +190,10 @@ export function readNodes(context: ScenarioContext, sketch: Sketch): readonly No
     if (sync === undefined || onCrash === undefined || name === undefined || count === undefined) return [];
     if (count > (model.countMax ?? Infinity)) {
       const problem = { expected: `at most ${model.countMax} for ${model.name}`, received: String(count) };
-      context.report(section.node('count')!, join(path, 'count'), { ...problem, hint: 'split the nodes into several groups' });
+      context.report(section.node('count')!, join(path, 'count'), {
+        ...problem,
+        hint: 'split the nodes into several groups',
+      });
     }
     const parts = { calls, clock: { offset, drift }, disk: { sync, onCrash } };
     return [{ name: entry.key, model: name, count, params, ...parts }];

@@ -117,7 +117,8 @@ function checkAlternative(context: ScenarioContext, { key, keyOffset, value }: E
     return false;
   }
   if (!isAlternative(value)) {
-    const expected = 'paths with their values, such as { nodes.db.count: 5 }, or {} to leave the file unchanged';
+    const expected =
+      'paths with their values, such as { nodes.db.count: 5 }, or {} to leave the file unchanged';
     context.report(value, here, { expected, received: received(value), hint: undefined });
     return false;
   }

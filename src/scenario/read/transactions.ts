@@ -92,7 +92,8 @@ function readTransactions(
   for (const { key: name, keyOffset } of entries) {
     const report = (expected: string, received: string, hint?: string) =>
       context.reportAt(keyOffset, join(path, name), { expected, received, hint });
-    if (!NAME.test(name)) report('a name that starts with a letter and has only letters, digits, - and _', quoted(name));
+    if (!NAME.test(name))
+      report('a name that starts with a letter and has only letters, digits, - and _', quoted(name));
     const data = values[name] && dataOf(values[name]);
     if (data === undefined) continue;
     first ??= { name, data };

@@ -31,8 +31,7 @@ export function kingman(queue: Omit<TwoMoments, 'servers'>): Steady {
   return twoMoments({ ...queue, servers: 1 }, wait, {
     name: 'GI/G/1 (Kingman)',
     source: 'Kingman, Math. Proc. Cambridge Phil. Soc. 57 (1961)',
-    assumes:
-      'independent interarrival and service times, one server, FIFO; accurate under heavy traffic',
+    assumes: 'independent interarrival and service times, one server, FIFO; accurate under heavy traffic',
   });
 }
 
@@ -48,8 +47,7 @@ export function allenCunneen(queue: TwoMoments): Steady {
   return twoMoments(queue, markov * ((queue.arrivalScv + queue.serviceScv) / 2), {
     name: `GI/G/${servers} (Allen-Cunneen)`,
     source: 'Allen, Probability, Statistics, and Queueing Theory (2nd ed., 1990), §5.3',
-    assumes:
-      'independent interarrival and service times, FIFO; exact for M/M/c, otherwise within about 10 %',
+    assumes: 'independent interarrival and service times, FIFO; exact for M/M/c, otherwise within about 10 %',
   });
 }
 

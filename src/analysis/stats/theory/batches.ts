@@ -56,7 +56,8 @@ export function batches(queue: Batches, quantiles: readonly number[]): Steady {
     name: service.kind === 'exponential' ? 'M^X/M/1' : 'M^X/G/1',
     exact: true,
     source: 'Chaudhry & Templeton, A First Course in Bulk Queues (1983), §3.1',
-    assumes: 'Poisson arrivals of whole batches, independent service times, one server, an unbounded FIFO queue',
+    assumes:
+      'Poisson arrivals of whole batches, independent service times, one server, an unbounded FIFO queue',
     predictions: ofStation(
       { arrivals: customers, service: time1, wait, waitProbability: 1 - (1 - load) / size },
       { quantiles, ...(found && timesOf({ found, service: time1, servers: 1 })) },

@@ -16,7 +16,10 @@ export const SERVERS_MAX = 1_000_000;
  * cancels (A. A. Jagers & E. A. van Doorn, Operations Research Letters 5, 1986).
  */
 export function erlangB(servers: number, load: number): number {
-  invariant(Number.isInteger(servers) && servers >= 0 && servers <= SERVERS_MAX, 'the number of servers is a whole number within the supported range');
+  invariant(
+    Number.isInteger(servers) && servers >= 0 && servers <= SERVERS_MAX,
+    'the number of servers is a whole number within the supported range',
+  );
   invariant(load >= 0 && Number.isFinite(load), 'a load is finite');
   let blocked = 1;
   for (let n = 1; n <= servers; n++) blocked = (load * blocked) / (n + load * blocked);

@@ -19,7 +19,10 @@ export interface Mmck extends Mmc {
 
 export function mmck(station: Mmck, quantiles: readonly number[]): Theory {
   const { arrivals, service, servers, capacity } = station;
-  invariant(capacity >= servers && Number.isInteger(capacity), 'the capacity is a whole number of at least the number of servers');
+  invariant(
+    capacity >= servers && Number.isInteger(capacity),
+    'the capacity is a whole number of at least the number of servers',
+  );
   const states = birthDeath(
     () => arrivals,
     (n) => Math.min(n, servers) / service,

@@ -30,7 +30,10 @@ export interface ClosedNetwork {
 export const CLOSED_CUSTOMERS_MAX = 20_000;
 
 export function mva({ stations, customers, think }: ClosedNetwork): Theory {
-  invariant(customers >= 1 && customers <= CLOSED_CUSTOMERS_MAX, 'the number of customers is within the supported range');
+  invariant(
+    customers >= 1 && customers <= CLOSED_CUSTOMERS_MAX,
+    'the number of customers is within the supported range',
+  );
   const all =
     think > 0 ? [...stations, { name: '', service: think, servers: Infinity, visits: 1 }] : stations;
   const network = convolve(all, customers);

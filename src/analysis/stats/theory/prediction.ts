@@ -109,10 +109,7 @@ export function ofStation(
 export function overload(load: number, servers: number): Unstable {
   const shown = Number(load.toPrecision(6));
   const available = `${servers} ${servers === 1 ? 'server' : 'servers'}`;
-  const state =
-    load === servers
-      ? 'fully used'
-      : 'overloaded';
+  const state = load === servers ? 'fully used' : 'overloaded';
   return {
     unstable: `the offered load (arrival rate times service time) is ${shown}, which needs more than ${shown} servers: ${available} would be ${state}, and the queue grows without bound`,
   };
