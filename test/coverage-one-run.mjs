@@ -13,9 +13,9 @@
 
 import { CURVE_QUANTILES } from '../dist/src/experiment/aggregate/statistics.js';
 import { createAggregate } from '../dist/src/experiment/aggregate.js';
-import { watchPrecision } from '../dist/src/experiment/precision.js';
+import { trackPrecision } from '../dist/src/experiment/precision.js';
 import { runOne } from '../dist/src/experiment/run-one.js';
-import { watchSteadiness } from '../dist/src/experiment/steadiness.js';
+import { trackSteadiness } from '../dist/src/experiment/steadiness.js';
 import { theoryOf } from '../dist/src/experiment/theory.js';
 import { builtinModels, parseScenario } from '../dist/src/index.js';
 
@@ -71,7 +71,7 @@ const aggregateOf = (scenario) =>
     scenario,
     '0',
     theoryOf(scenario, models, CURVE_QUANTILES),
-    watchSteadiness(scenario, loadsOf(scenario)),
+    trackSteadiness(scenario, loadsOf(scenario)),
   );
 
 /** One run. */
@@ -150,7 +150,7 @@ function untilKnown(scenario, ratio, first) {
   for (let times = 0; ; times++) {
     const one = lasting(scenario, seconds);
     const aggregate = aggregateOf(one);
-    const watch = watchPrecision(one, ratio, loadsOf(one));
+    const watch = trackPrecision(one, ratio, loadsOf(one));
     let runs = 0;
     for (; runs < RUNS_MAX && !watch.over; runs++) {
       const { summary } = runOne(one, models, String(first + runs));

@@ -27,21 +27,21 @@ import { boundedRows, metricResultOf } from './aggregate/bounded.js';
 import { chartsOf, throughputOverTime } from './aggregate/charts.js';
 import { extensionOf } from './aggregate/extension.js';
 import { failureRows } from './aggregate/failures.js';
-import { poolEvaluated } from './aggregate/informational.js';
+import { poolObserved } from './aggregate/informational.js';
 import { maximumRows, measureRows, tableRows } from './aggregate/measures.js';
+import { neverSucceeded } from './aggregate/never-succeeded.js';
 import { outageRows } from './aggregate/outages.js';
 import { peakRows } from './aggregate/peaks.js';
-import { type Heard, poolExpectation } from './aggregate/pool.js';
+import { poolExpectation, type SeedEvaluation } from './aggregate/pool.js';
 import { outcomeOf, type RunFacts } from './aggregate/reasons.js';
 import { resourceResults } from './aggregate/resources.js';
 import { countsOf, type RunMetrics, rowsOf } from './aggregate/rows.js';
 import { createShares, isSteady } from './aggregate/shares.js';
 import { estimate, type Metric, metricsOf, readMetrics } from './aggregate/statistics.js';
 import { createTails } from './aggregate/tails.js';
-import { neverSucceeded } from './aggregate/unanswered.js';
 import type { LostRun } from './run-one.js';
 import { backlogReasons, describeSteadiness } from './steadiness/text.js';
-import { type SteadinessWatch, watchSteadiness } from './steadiness.js';
+import { type SteadinessTracker, trackSteadiness } from './steadiness.js';
 import type { RunSummary } from './summary.js';
 import { NO_THEORY, type ScenarioTheory } from './theory.js';
 
@@ -59,9 +59,9 @@ export interface Aggregate {
   lose(run: LostRun): void;
   /** Returns the result of all runs so far. At least one run must have been added. */
   result(): Result;
-  /** The result with its charts, and the details of one run. */
+  /** Combines the result, its chart data and the details of one run into the data of a report. */
   report(result: Result, detail: RunDetail): ReportData;
-  /** Outcomes over time of all runs so far. */
+  /** Returns the rate of each outcome per time window, averaged over the runs so far. */
   throughput(): ReportData['throughputOverTime'];
   /** The merged data of the given datasets, by name. Datasets without data are omitted. */
   datasets(wanted: readonly Dataset[]): Readonly<Record<string, unknown>>;
@@ -78,7 +78,7 @@ export function createAggregate(
   scenario: Scenario,
   version: string,
   theory: ScenarioTheory = NO_THEORY,
-  steadiness: SteadinessWatch = watchSteadiness(scenario, theory.loads),
+  steadiness: SteadinessTracker = trackSteadiness(scenario, theory.loads),
 ): Aggregate {
   const merged = emptyMetrics(scenario);
   /** The list of metrics. It is filled in after the first run, which shows which stations exist. */
@@ -99,7 +99,9 @@ export function createAggregate(
     invariant(runs.length > 0, 'a result has at least one run');
     const all = { merged, tails, shares, steadiness, measures: runs.map(({ measures }) => measures) };
     const pooled = scenario.expect.map((expectation, i) => {
-      const perRun = runs.map(({ seed, evaluations }): Heard => ({ seed, evaluation: evaluations[i]! }));
+      const perRun = runs.map(
+        ({ seed, evaluations }): SeedEvaluation => ({ seed, evaluation: evaluations[i]! }),
+      );
       return behindBacklog(
         expectation,
         poolExpectation(expectation, perRun, all),
@@ -133,9 +135,9 @@ export function createAggregate(
       expectations,
       informational: scenario.observe.map((expectation, i) => {
         const perRun = runs.map(
-          ({ seed, informational }): Heard => ({ seed, evaluation: informational[i]! }),
+          ({ seed, informational }): SeedEvaluation => ({ seed, evaluation: informational[i]! }),
         );
-        return poolEvaluated(expectation, perRun, all);
+        return poolObserved(expectation, perRun, all);
       }),
       rows: [
         ...rows,
@@ -152,7 +154,7 @@ export function createAggregate(
         ),
         ...boundedRows(metrics, rows, runs.length),
         ...warmUpRow(scenario, runs.length),
-      ].map((row) => beside(row, theory)),
+      ].map((row) => withTheory(row, theory)),
       resources: resourceResults(merged),
       steadiness: describeSteadiness(steadiness.steadiness, scenario, runs.length),
       ...extensionOf(scenario, runs),
@@ -224,7 +226,7 @@ export function createAggregate(
   };
 }
 
-/** The length of the warm-up, if it was detected and not given. */
+/** Builds a row with the length of the warm-up, unless the scenario sets that length as a fixed time. */
 function warmUpRow({ warmUp, warmUpBy }: Scenario, runs: number): readonly Row[] {
   if (warmUpBy.kind === 'time') return [];
   const name = { metric: 'warm-up', of: 'run', operation: 'all' };
@@ -232,7 +234,7 @@ function warmUpRow({ warmUp, warmUpBy }: Scenario, runs: number): readonly Row[]
 }
 
 /** Adds the theoretical value to a row. */
-function beside(row: Row, { predict, holds }: ScenarioTheory): Row {
+function withTheory(row: Row, { predict, holds }: ScenarioTheory): Row {
   const theory = predict(row);
   if (theory === undefined) return row;
   const how = holds(row.of);
@@ -261,8 +263,8 @@ function mostInformative(expectations: readonly Expectation[], runs: readonly Ke
   const [first] = runs;
   if (runs.length === 1) return { seed: first!.seed, why: 'the only one' };
   const slowest = runs.reduce((worst, run) => (longestOf(run) > longestOf(worst) ? run : worst));
-  const struck = slowest.faults.length > 0 && longestOf(slowest) > 0;
-  return struck
+  const hadOutage = slowest.faults.length > 0 && longestOf(slowest) > 0;
+  return hadOutage
     ? { seed: slowest.seed, why: 'the one with the longest outage' }
     : { seed: first!.seed, why: 'the first' };
 }
@@ -276,11 +278,11 @@ function faultsOf(runs: readonly RunFacts[]): readonly FaultResult[] {
   const perRun = runs.map(({ faults }) => groupRepeated(faults));
   return (perRun[0] ?? []).map(({ text }, i) => {
     const records = perRun.map((groups) => groups[i]!.occurrences);
-    const touching = records.flat().find(({ affected }) => affected > 0);
+    const effective = records.flat().find(({ affected }) => affected > 0);
     return {
       text,
       affected: records.flat().reduce((sum, { affected }) => sum + affected, 0),
-      unit: (touching ?? records[0]![0]!).unit,
+      unit: (effective ?? records[0]![0]!).unit,
       idleSeeds: runs.filter((_, run) => records[run]!.some(isIdle)).map(({ seed }) => seed),
     };
   });

@@ -42,7 +42,7 @@ export interface Explained {
   readonly record: RunRecord;
   /** The run's evaluations with unchanged verdicts, but with reasons that no longer blame the incidental faults. */
   readonly evaluations: readonly Evaluation[];
-  /** The test results for the timeline. The first call takes one more run. */
+  /** Returns the findings in the form that the timeline needs. The first call simulates one more run. */
   tested(): Tested;
 }
 
@@ -135,7 +135,7 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
   };
 }
 
-/** Repeats the run without some faults. Its timeline uses the same fault-free baseline period as the original. */
+/** Repeats the run without the `removed` faults. The timeline keeps the baseline period of the original run. */
 function trialOf(setup: Setup, original: RunRecord, removed: ReadonlySet<number>, follow: boolean): Findings {
   const { models, options } = setup;
   const scenario = { ...setup.scenario, faults: withoutFaults(setup.scenario.faults, removed) };
@@ -181,7 +181,8 @@ function describe(
   const cut = complete
     ? ''
     : ` The search stopped after ${formatCount(runs, 'run')}; fewer faults may be enough.`;
-  return `Cause: ${named(faults)}. Without ${them}, ${symptom.absent} (seed ${seed}).${others}${cut}`;
+  const lead = symptom.kind === 'story' ? 'The main symptom in this run is caused by' : 'Cause:';
+  return `${lead} ${named(faults)}. Without ${them}, ${symptom.absent} (seed ${seed}).${others}${cut}`;
 }
 
 /** Adds the cause to the result, and rewrites the shown run's reasons so that they blame only the causing faults. */

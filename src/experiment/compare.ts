@@ -14,13 +14,13 @@ import { invariant } from '../kernel/invariant.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { createAggregate } from './aggregate.js';
 import { borrowingOf, withBorrowed } from './compare/borrowed.js';
-import { type Precision, watchPrecision } from './precision.js';
+import { type Precision, trackPrecision } from './precision.js';
 import type { RunOutcome } from './run-one.js';
 import { ANY_LENGTH } from './steadiness.js';
 import type { RunSummary } from './summary.js';
 import { NO_THEORY } from './theory.js';
 
-/** Values for both scenarios; differences are second minus first. */
+/** A value for each of the two scenarios. Differences are computed as the second value minus the first. */
 export type Both<T> = readonly [T, T];
 
 export interface ComparisonOptions {
@@ -52,8 +52,8 @@ export function createComparison(
   const aggregates = scenarios.map((scenario) => createAggregate(scenario, version));
   const borrowings = scenarios.map((scenario, side) => borrowingOf(scenario, scenarios[1 - side]!));
   const extended = borrowings.map((each) => each && createAggregate(each.scenario, version));
-  const watches = scenarios.map((scenario) =>
-    untilCi === undefined ? undefined : watchPrecision(scenario, untilCi),
+  const trackers = scenarios.map((scenario) =>
+    untilCi === undefined ? undefined : trackPrecision(scenario, untilCi),
   );
   const perRun: Both<PerRun> = [new Map(), new Map()];
   const paired: string[] = [];
@@ -64,22 +64,22 @@ export function createComparison(
       if (a.kind === 'lost' || b.kind === 'lost') return false;
       for (const [side, run] of [a, b].entries()) {
         aggregates[side]!.add(run.summary);
-        watches[side]?.add(run.summary);
+        trackers[side]?.add(run.summary);
         const borrowing = borrowings[side];
         const summary = borrowing?.checked(run.summary) ?? run.summary;
         extended[side]?.add(summary);
         note(perRun[side]!, run.seed, alone(borrowing?.scenario ?? scenarios[side]!, version, summary));
       }
       paired.push(a.seed);
-      return watches.every((watch) => watch?.over ?? false);
+      return trackers.every((tracker) => tracker?.over ?? false);
     },
     seeds: paired,
     get precision() {
       if (untilCi === undefined) return undefined;
-      const metrics = watches.flatMap((watch, side) =>
-        (watch?.statistics ?? []).map((each) => ({ ...each, what: `${each.what} in ${'AB'[side]}` })),
+      const metrics = trackers.flatMap((tracker, side) =>
+        (tracker?.statistics ?? []).map((each) => ({ ...each, what: `${each.what} in ${'AB'[side]}` })),
       );
-      return { met: watches.every((watch) => watch?.met ?? false), statistics: metrics };
+      return { met: trackers.every((tracker) => tracker?.met ?? false), statistics: metrics };
     },
     result() {
       invariant(paired.length > 0, 'a comparison has at least one pair');
@@ -148,8 +148,8 @@ function byRuns(row: Row, perRun: Both<PerRun>, seeds: readonly string[]): Pick<
   return { verdict: pairedComparison(a!, b!)?.verdict ?? 'too few' };
 }
 
-/** Additional columns of a row, with the name of its side. */
-function besides(row: Row | undefined, side: 'a' | 'b'): Partial<ComparedRow> {
+/** Returns a row's optional fields, such as `missing`, with the prefix of its side. */
+function optionalFields(row: Row | undefined, side: 'a' | 'b'): Partial<ComparedRow> {
   const { missing, at_least_ms, succeeded } = row ?? {};
   return {
     ...(missing !== undefined && { [`${side}_missing`]: missing }),
@@ -170,7 +170,7 @@ function comparedRow(
   const { metric, of, operation, quantile, unit } = row;
   const name = { metric, of, operation, ...(quantile !== undefined && { quantile }), unit };
   const [base, other] = [a?.value ?? null, b?.value ?? null];
-  const values = { ...name, a: base, b: other, ...besides(a, 'a'), ...besides(b, 'b') };
+  const values = { ...name, a: base, b: other, ...optionalFields(a, 'a'), ...optionalFields(b, 'b') };
   const none = { difference: null, ciLow: null, ciHigh: null, pairs: [] };
   if (base === null || other === null) return { ...values, ...none, verdict: 'too few' };
   const difference = other - base;
@@ -182,7 +182,7 @@ function comparedRow(
   // Give no interval if some runs have no value, because the remaining pairs are a biased sample.
   if (pairs.length < seeds.length || pairs.length < 2)
     return { ...values, ...none, difference, verdict: 'too few' };
-  // The spread of maxima says nothing about the error of the overall maximum.
+  // A metric without its own interval, such as a maximum, has no interval for the difference either.
   if (a?.ciLow == null || b?.ciLow == null)
     return { ...values, ...none, difference, verdict: 'no difference shown' };
   const comparison = pairedComparison(

@@ -1,4 +1,4 @@
-/** Adds the datasets of families to the data of a report. */
+/** Adds the datasets that model families define to the data of a report. */
 import type { ReportData } from '../analysis/results/result.js';
 import { UsageError } from '../kernel/thrown.js';
 import { datasetsIn } from '../scenario/family.js';
@@ -18,7 +18,7 @@ export function reportWithDatasets(report: ReportData, aggregate: Aggregate, sho
   return withDatasets({ ...report, tables }, all);
 }
 
-/** Throws a `UsageError` if a dataset has the name of a key that is there already. */
+/** Adds the datasets to `holder`. Throws a `UsageError` if `holder` already has a key with a dataset's name. */
 export function withDatasets<T extends object>(holder: T, datasets: Readonly<Record<string, unknown>>): T {
   const taken = Object.keys(datasets).find((name) => name in holder);
   if (taken !== undefined)

@@ -29,7 +29,7 @@ export interface DetailOptions {
   readonly why: string;
   /** Options of the run, for the command that reproduces it. */
   readonly flags?: Flags;
-  /** Messages and marks of a time window, from a run with a trace. */
+  /** The traced messages and marks for the space-time diagram. */
   readonly window: RunDetail['window'];
 }
 

@@ -12,9 +12,9 @@ import { recordDifference } from './determinism/records.js';
 import { type Models, type SimulateOptions, simulate } from './simulate.js';
 
 export interface CompareOptions {
-  /** Variants to compare the first run with, each in a run of its own. */
+  /** The ways to repeat the run. Each one takes a separate run, which is compared with the first run. */
   readonly against?: readonly Against[];
-  /** Number of events recorded in full; later ones are recorded as a digest per thousand. */
+  /** The number of events to record in full. Later events are recorded as one digest per thousand events. */
   readonly eventsKeptMax?: number;
 }
 

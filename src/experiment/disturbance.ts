@@ -1,9 +1,9 @@
 /**
- * Finds the last fault or load peak of a run, and provides a baseline run without any, for the expectation
- * `recovers`.
+ * Supplies what the expectation `recovers` needs: the time of the last fault or load peak, and a baseline run without
+ * faults and peaks.
  *
- * A fault that lasts until the end of the run counts from its start. The baseline load is the load at the end of the
- * run: the last rate of a profile, without clients that stop early.
+ * If a fault lasts until the end of the run, recovery is measured from the start of that fault. The baseline run uses
+ * the load that applies at the end of the scenario.
  */
 
 import type { Disturbance } from '../analysis/check/recovery.js';

@@ -32,7 +32,7 @@ export interface ExperimentOptions extends RunOptions {
   readonly file: string;
   /** Settings from the command line, for commands that reproduce a failure. */
   readonly settings?: readonly string[];
-  /** What to observe in the run that is shown. */
+  /** Which spans to trace in the run that the report shows. */
   readonly follow?: Follow | undefined;
 }
 
@@ -56,7 +56,7 @@ export interface Collector {
    * Returns the result of the runs so far. At least one run must have finished.
    *
    * @param interrupted whether the experiment was stopped before all runs were done
-   * @param findsCause whether to repeat the shown run with fewer faults; by default unless interrupted
+   * @param findsCause whether to search for the faults that caused the failure; the default is true unless interrupted
    */
   conclude(interrupted?: boolean, findsCause?: boolean): Experiment;
 }
@@ -152,8 +152,8 @@ export function createExperiment(scenario: Scenario, models: Models, options: Ex
 const NARROWINGS_MAX = 8;
 
 /**
- * Repeats the run with a trace of the window. If the trace exceeds its limit before the end, tries the later half, and
- * so on.
+ * Repeats the run and traces the time window. While the trace exceeds its size limit, the run is repeated with only the
+ * later half of the window.
  */
 function traced<Run extends Simulated>(
   span: Span | undefined,

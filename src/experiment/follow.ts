@@ -28,7 +28,7 @@ export function simulateAndFollow(
   return { ...run, ...observer!.conclude(run.record) };
 }
 
-/** Derives the focus of a run's timeline from the verdicts on the scenario's expectations. */
+/** Decides what a run's timeline should emphasise, based on which expectations failed. */
 export function focusOf(
   { expect, nodes }: Scenario,
   verdicts: readonly { readonly verdict: Verdict }[],

@@ -35,7 +35,7 @@ export function goodputOf(metrics: Metrics, expect: readonly Expectation[]): rea
 export const totalOf = (windows: readonly Goodput[], what: keyof Goodput): number =>
   windows.reduce((sum, window) => sum + window[what], 0);
 
-/** The largest upper bound on a percentile or the maximum of these operations' latency. */
+/** Returns the latency above which an operation is late: the largest bound on its percentiles or maximum. */
 function lateAfter(expect: readonly Expectation[], client: string, operation: string): Duration | undefined {
   const limits = expect
     .filter((each) => each.kind === 'bound')

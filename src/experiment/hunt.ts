@@ -1,7 +1,7 @@
 /**
- * A hunt: runs random cases for many seeds, in order, until one fails or all are done.
+ * Tracks a hunt, which runs one randomly generated scenario (a case) per seed until a case fails or all seeds are done.
  *
- * Failures are grouped by signature.
+ * Failures are grouped by signature, which names the violated expectation or invariant.
  */
 
 import { conditionName } from '../analysis/format.js';
@@ -30,7 +30,7 @@ export interface Found {
 export interface HuntOptions {
   /** Continue after the first failure. */
   readonly all: boolean;
-  /** Conditions that must be reached: all that models declare, or those that the file names. */
+  /** The conditions (`ctx.sometimes`) that the hunt must reach. `all` means every condition that a model declares. */
   readonly required: 'all' | readonly string[];
   /** The models' time parameters (timeouts, leases), with each length listed once. */
   readonly ownTimes: readonly OwnTime[];
@@ -46,7 +46,7 @@ export type Surroundings = Pick<
   readonly minimals: ReadonlyMap<string, Minimal>;
 };
 
-/** The state of a hunt after its first seeds, as JSON. */
+/** The progress of a partly completed hunt, in a form that can be saved as JSON. */
 export interface Checkpoint {
   readonly done: number;
   readonly digest: string;
@@ -63,7 +63,7 @@ export interface Hunt {
   /** Digest of all cases so far. */
   readonly digest: string;
   checkpoint(): Checkpoint;
-  /** Resumes from a checkpoint; call it first. `run` repeats the first seed of each failure. */
+  /** Resumes from a checkpoint, before any call of `take`. It calls `run` to repeat the first seed of each failure. */
   restore(checkpoint: Checkpoint, run: (seed: string) => CaseOutcome): void;
   result(around: Surroundings): HuntResult;
 }
@@ -136,7 +136,7 @@ export function createHunt(scenario: Scenario, { all, required, ownTimes }: Hunt
 
 const NOTHING = { expectations: [], conditions: [], faults: [], operations: 0, events: 0 };
 
-/** The counts of one case. Each kind of fault counts once, however often it occurred. */
+/** Converts the outcome of one case into counts that can be added to the totals of the hunt. */
 function countedIn(outcome: CaseOutcome, ownTimes: readonly OwnTime[]): Counted {
   const { seed, expectations, conditions, faults, unknown, operations, events } = outcome;
   const kinds = [...new Set(faults.map(({ kind }) => kind))];
@@ -159,5 +159,5 @@ function countedIn(outcome: CaseOutcome, ownTimes: readonly OwnTime[]): Counted 
 }
 
 /** Whether there is anything to check: an expectation in the file, or a model with a monitor. */
-export const huntsForSomething = ({ expect, nodes }: Scenario, models: Models): boolean =>
+export const hasChecks = ({ expect, nodes }: Scenario, models: Models): boolean =>
   expect.some(isExpectation) || nodes.some(({ model }) => models.get(model)?.monitor !== undefined);

@@ -4,9 +4,9 @@ import type { Models } from '../scenario/source.js';
 import type { ClientGroup } from '../sim/workload/client-group.js';
 
 /**
- * True if the scenario has clients, and has either node groups that call each other or queues that are affected by
- * faults, peaks or call policies. A plain station needs no system view, because the standard metrics describe it fully.
- * A store needs none either, because its protocol consists of messages, not calls.
+ * Whether the report shows the system view. This requires clients, and one of the following: node groups that call
+ * each other, or queues under faults, load peaks or call policies. The standard metrics fully describe a single queue,
+ * and a replicated store exchanges messages rather than calls.
  */
 export function isSystem({ nodes, clients, faults }: Scenario, models: Models): boolean {
   const isConnected = nodes.length > 1 && nodes.some(({ params }) => Object.values(params).some(namesGroups));

@@ -4,8 +4,8 @@ import { type Runner, runAll } from './runs.js';
 import { needsPilots, PILOTS, type Pilot, settleWarmUp } from './warm-up.js';
 
 /**
- * Returns the points with their detected warm-up. They are unchanged if they need no pilot runs, or after an
- * interruption.
+ * Detects the warm-up of each point's scenario with pilot runs. A point is returned unchanged if its warm-up is already
+ * known, or if the command was interrupted.
  */
 export async function warmedUp<P extends Point>(
   points: readonly P[],

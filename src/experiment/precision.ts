@@ -5,8 +5,8 @@
  * group's mean latency or, if there are no clients, for each station's mean response time.
  *
  * Checking after every run would stop too early, whenever the interval happens to be narrow. The first check therefore
- * comes after {@link RUNS_MIN} runs, and the next after the number of runs that the first runs predict to be needed. If
- * a backlog grows, or more runs of this length would not help, the check gives up and recommends a longer duration.
+ * takes place after {@link RUNS_MIN} runs, and predicts how many runs are needed before the next check. If more runs of
+ * this length would not help, the check recommends a longer duration. It stops if a backlog grows.
  *
  * Source: Law, Simulation Modeling and Analysis, 5th ed., §9.4.1 (relative precision).
  */
@@ -20,7 +20,7 @@ import type { Scenario } from '../scenario/scenario.js';
 import { createAggregate } from './aggregate.js';
 import { LONGER_RUNS } from './steadiness/length.js';
 import type { StatedQueue } from './steadiness/station.js';
-import { roundUp, type Steadiness, watchSteadiness } from './steadiness.js';
+import { roundUp, type Steadiness, trackSteadiness } from './steadiness.js';
 import type { RunSummary } from './summary.js';
 
 /** Minimum number of runs. */
@@ -34,7 +34,7 @@ export interface Precision {
   readonly relative: number | null;
 }
 
-export interface PrecisionWatch {
+export interface PrecisionTracker {
   /** Adds the next run, in the order of seeds. */
   add(run: RunSummary): void;
   /** Whether to stop: the precision is reached, or more runs would not help. */
@@ -51,20 +51,20 @@ export interface PrecisionWatch {
 const MARGIN = 1.2;
 
 /** `loads` holds the load of each station as stated in the scenario; see `steadiness.ts`. */
-export function watchPrecision(
+export function trackPrecision(
   scenario: Scenario,
   ratio: number,
   loads: ReadonlyMap<string, StatedQueue> = new Map(),
-): PrecisionWatch {
-  const watch = scenario.clients.length > 0 ? watchClients(scenario) : watchStations(scenario);
-  const steadiness = watchSteadiness(scenario, loads);
+): PrecisionTracker {
+  const tracker = scenario.clients.length > 0 ? trackClients(scenario) : trackStations(scenario);
+  const steadiness = trackSteadiness(scenario, loads);
   const { duration, warmUp } = scenario;
   const span = duration - warmUp;
   let [runs, nextCheckpoint] = [0, RUNS_MIN];
   let over = false;
   let longer: Duration | undefined;
 
-  const metrics = () => (runs === 0 ? [] : watch.statistics());
+  const metrics = () => (runs === 0 ? [] : tracker.statistics());
   const isMet = () => {
     const { kind } = steadiness.steadiness;
     const list = metrics();
@@ -76,8 +76,8 @@ export function watchPrecision(
     if (over) return;
     // The width is proportional to 1 / sqrt(runs).
     const off = metrics().reduce((most, { relative }) => Math.max(most, (relative ?? ratio) / ratio), 1);
-    const worth = steadiness.spans(1).steady / span;
-    const wanted = Math.ceil(MARGIN * Math.max(runs * off * off, worth));
+    const runsForSteadyState = steadiness.spans(1).steady / span;
+    const wanted = Math.ceil(MARGIN * Math.max(runs * off * off, runsForSteadyState));
     if (steadiness.spans(wanted).start <= span) {
       nextCheckpoint = Math.max(runs + 1, wanted);
       return;
@@ -88,7 +88,7 @@ export function watchPrecision(
   return {
     add(run) {
       runs += 1;
-      watch.add(run);
+      tracker.add(run);
       steadiness.add(run.metrics);
       if (runs === nextCheckpoint) check();
     },
@@ -110,12 +110,12 @@ export function watchPrecision(
   };
 }
 
-interface Watch {
+interface Tracker {
   add(run: RunSummary): void;
   statistics(): readonly Precision[];
 }
 
-function watchClients(scenario: Scenario): Watch {
+function trackClients(scenario: Scenario): Tracker {
   const merged = emptyMetrics(scenario);
   const perRun = scenario.clients.map((): (number | undefined)[] => []);
   return {
@@ -141,7 +141,7 @@ function meanLatency(metrics: Metrics, client: string): number | undefined {
   return meanOf(latency);
 }
 
-function watchStations(scenario: Scenario): Watch {
+function trackStations(scenario: Scenario): Tracker {
   const aggregate = createAggregate(scenario, '');
   return {
     add: (run) => aggregate.add(run),

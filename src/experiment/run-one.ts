@@ -49,7 +49,7 @@ export interface PilotRun {
   readonly pilot: Pilot;
 }
 
-/** A scenario to run with many seeds. Plain data except for the models; other threads load those from `modelFiles`. */
+/** A scenario to run with many seeds, such as one point of a sweep. Worker threads load its models from `modelFiles`. */
 export interface Point {
   /** Name in progress and errors: `raft.yaml`, or `queue.yaml: servers 2` in a sweep. */
   readonly name: string;

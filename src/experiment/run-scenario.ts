@@ -5,7 +5,7 @@ import type { Setting } from '../scenario/settings.js';
 import type { LoadedScenario, ScenarioFile } from '../scenario/source.js';
 import { type Collector, createExperiment, type Experiment, type ExperimentOptions } from './experiment.js';
 import { warmedUp } from './pilots.js';
-import { type PrecisionWatch, watchPrecision } from './precision.js';
+import { type PrecisionTracker, trackPrecision } from './precision.js';
 import { type Runner, runAll } from './runs.js';
 import { settingText } from './seeds.js';
 import { theoryOf } from './theory.js';
@@ -37,8 +37,8 @@ export async function runScenario(
   const { untilCi } = request;
   let { settings = [] } = request;
   let ran = await runSeeds(file, loaded, request, runner);
-  for (let times = 0; times < LONGER_MAX && ran.watch?.longer !== undefined && !runner.stopped; times++) {
-    const [before, duration] = [`${ran.scenario.duration / 1e9}s`, `${ran.watch.longer / 1e9}s`];
+  for (let times = 0; times < LONGER_MAX && ran.precision?.longer !== undefined && !runner.stopped; times++) {
+    const [before, duration] = [`${ran.scenario.duration / 1e9}s`, `${ran.precision.longer / 1e9}s`];
     runner.report(
       `${file}: runs of ${before} are too short for the requested precision; continuing with runs of ${duration}`,
     );
@@ -46,10 +46,10 @@ export async function runScenario(
     settings = [...others, { path: 'duration', value: duration }];
     ran = await runSeeds(file, await source.load(settings), { ...request, settings }, runner);
   }
-  const { scenario, seeds, experiment, watch } = ran;
+  const { scenario, seeds, experiment, precision } = ran;
   const { done, finished } = experiment;
   if (runner.stopped) runner.report(`interrupted after ${done} of ${seeds} runs`);
-  else if (watch && untilCi) runner.report(precisionNote(file, done, untilCi, watch));
+  else if (precision && untilCi) runner.report(precisionNote(file, done, untilCi, precision));
   if (finished > 0) {
     const concluded = experiment.conclude(runner.stopped && done < seeds);
     let { result, detail } = concluded.report;
@@ -66,7 +66,7 @@ export async function runScenario(
     return { ...concluded, result, report: { ...concluded.report, result, detail }, scenario };
   }
   if (runner.stopped) return undefined;
-  throw new UsageError(`${file}: there is no result, because every run was lost`);
+  throw new UsageError(`${file}: there is no result, because every run crashed its worker`);
 }
 
 interface Runs {
@@ -74,7 +74,7 @@ interface Runs {
   /** Maximum number of seeds. */
   readonly seeds: number;
   readonly experiment: Collector;
-  readonly watch: PrecisionWatch | undefined;
+  readonly precision: PrecisionTracker | undefined;
 }
 
 async function runSeeds(
@@ -98,13 +98,15 @@ async function runSeeds(
     follow: request.follow,
   });
   const { untilCi } = request;
-  const watch = untilCi ? watchPrecision(scenario, untilCi, theoryOf(scenario, models, []).loads) : undefined;
+  const precision = untilCi
+    ? trackPrecision(scenario, untilCi, theoryOf(scenario, models, []).loads)
+    : undefined;
   const jobs = seeds.map((seed) => ({ point, seed }));
-  const work = { label: file, jobs, runs: seeds.length, atMost: watch !== undefined };
+  const work = { label: file, jobs, runs: seeds.length, atMost: precision !== undefined };
   for await (const { outcome } of runAll('finished', work, runner)) {
     experiment.add(outcome);
-    if (outcome.kind === 'finished') watch?.add(outcome.summary);
-    if (watch?.over) break;
+    if (outcome.kind === 'finished') precision?.add(outcome.summary);
+    if (precision?.over) break;
   }
-  return { scenario, seeds: seeds.length, experiment, watch };
+  return { scenario, seeds: seeds.length, experiment, precision };
 }

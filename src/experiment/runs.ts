@@ -1,20 +1,20 @@
 /**
- * The loop over seeds: executes jobs concurrently, and yields outcomes in the order of the jobs until the reader stops.
+ * Executes jobs concurrently, and yields their outcomes in job order until the caller leaves the loop.
  *
  *     for await (const { outcome } of runAll('finished', { jobs, ... }, runner)) {
  *       experiment.add(outcome);
  *       if (precise()) break;
  *     }
  *
- * Jobs may end in any order, but results do not depend on that or on the executor. When the reader stops, runs in
- * progress are dropped.
+ * The results depend neither on the executor nor on the order in which jobs finish. When the caller leaves the loop,
+ * runs in progress are cancelled.
  */
 import { invariant } from '../kernel/invariant.js';
 import { UsageError } from '../kernel/thrown.js';
 import type { CaseOutcome } from './hunt/case.js';
 import type { FinishedRun, LostRun, PilotRun, Point, RunOptions } from './run-one.js';
 
-/** One run: a seed at a point. */
+/** One run, defined by a scenario and a seed. */
 export interface Job<P extends Point = Point> {
   readonly point: P;
   readonly seed: string;
@@ -32,7 +32,7 @@ export interface Executor {
    * Executes one job. The promise rejects only for a bug in Foretell or an unusable worker. A run that crashes its
    * thread has the outcome `lost`.
    *
-   * @param isOver true after Ctrl-C or the time limit; a fleet without workers then drops its runs
+   * @param isOver returns true after Ctrl-C or the time limit; a fleet that has no workers then cancels the job
    */
   run(job: Job, isOver?: () => boolean): Promise<Outcome>;
   /** Cancels all runs in progress, because their outcomes are no longer needed. If absent, they run to completion. */
@@ -45,7 +45,7 @@ export interface Runner {
   readonly options: RunOptions;
   /** Version of Foretell, for results. */
   readonly version: string;
-  /** Whether to start no further run, because of Ctrl-C. */
+  /** True after Ctrl-C. No further run is started then. */
   readonly stopped: boolean;
   /** @param runs expected number; `undefined` if unknown */
   executor(runs: number | undefined): Promise<Executor>;
@@ -64,7 +64,7 @@ export interface Progress {
 }
 
 export interface Work<P extends Point = Point> {
-  /** Text before the progress. */
+  /** The label shown at the start of the progress line. */
   readonly label: string;
   /** The next job is requested only when it can start, so it may depend on earlier outcomes. */
   readonly jobs: Iterable<Job<P>>;
@@ -73,7 +73,7 @@ export interface Work<P extends Point = Point> {
   readonly atMost?: boolean;
   /** No run starts after this many milliseconds. */
   readonly limitMs?: number | undefined;
-  /** Text before the number of runs. */
+  /** Returns the text shown before the number of runs in the progress line. */
   readonly before?: () => string;
 }
 
@@ -97,13 +97,13 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
   runner: Runner,
 ): AsyncGenerator<Ended<K, P>, void, void> {
   const executor = await runner.executor(work.runs);
-  // With one run at a time, do not start the next run early, because the reader may stop.
+  // Without concurrency, do not start the next run early, because the caller may not need it.
   const aheadMax = () => (executor.atOnce === 1 ? 1 : Math.max(AHEAD_MAX, 2 * executor.atOnce));
   const progress = runner.progress(work);
   const inTime = runner.within(work.limitMs ?? Infinity);
   const isOver = () => runner.stopped || !inTime();
   const source = jobs[Symbol.iterator]();
-  /** Started jobs in order; completed ones wait here for their turn. */
+  /** The started jobs, in order. A finished job stays here until all earlier jobs have been yielded. */
   const begun: { readonly job: Job<P>; readonly outcome: Promise<Outcome> }[] = [];
   let underWay = 0;
   let done = 0;
@@ -114,7 +114,7 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
       if (next.done === true) return;
       underWay += 1;
       const outcome = carryOut(next.value);
-      outcome.catch(() => {}); // reported when it is this job's turn
+      outcome.catch(() => {}); // the error is thrown when the loop below reaches this job
       begun.push({ job: next.value, outcome });
     }
   };
@@ -122,7 +122,7 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
     try {
       return await executor.run(job, isOver);
     } catch (error) {
-      enough = true; // the reader has stopped
+      enough = true; // start no further jobs
       throw withJob(job, error);
     } finally {
       underWay -= 1;

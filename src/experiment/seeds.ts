@@ -23,7 +23,7 @@ export function seedIndex(first: string, seed: string): number {
   return index >= 0 && Number.isSafeInteger(index) && seedAt(first, index) === seed ? index : -1;
 }
 
-/** The seeds of one shard: the `count` seeds are dealt in turn to `of` shards, which are numbered from 1. */
+/** Returns the seeds of one shard. The `count` seeds are assigned round-robin to `of` shards, numbered from 1. */
 export function shardOf(first: string, count: number, shard = 1, of = 1): Seeds {
   const length = Math.max(0, Math.ceil((count - (shard - 1)) / of));
   const at = (index: number) =>
@@ -49,7 +49,7 @@ export interface Flags {
   readonly settings?: readonly string[];
 }
 
-/** The command that repeats `runs` runs from this seed on; quoted for a shell. */
+/** Builds the shell command that repeats `runs` runs, starting with `seed`. */
 export function runCommand(file: string, seed: string, runs: number, flags: Flags = {}): string {
   return `foretell run ${quoted(file)} --seed ${quoted(seed)} --runs ${runs}${flagsText(flags)}`;
 }

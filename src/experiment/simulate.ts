@@ -46,7 +46,7 @@ import { seedAt } from './seeds.js';
 import { auditConservation } from './simulate/conservation.js';
 import { type Needs, needsOf } from './simulate/needs.js';
 import { compileParams } from './simulate/params.js';
-import { awaitResponses, createLooking } from './simulate/run-to-end.js';
+import { awaitResponses, createRunDriver } from './simulate/run-to-end.js';
 import { momentsOf } from './theory/moments.js';
 
 export type { Models };
@@ -60,9 +60,9 @@ export interface SimulateOptions {
   readonly freeze?: boolean;
   /** Records a trace of this window. */
   readonly trace?: { readonly from: Instant; readonly to: Instant };
-  /** Observes operations as they happen; no history is kept then. */
+  /** Receives each operation as it happens. If a watcher is given, the run keeps no history. */
   readonly watcher?: Watcher;
-  /** Called before each event; slows the run down. */
+  /** A callback before each event. It slows the run down. */
   readonly onEvent?: EventWatch;
   /** Creates the observer of calls, requests and jobs; see `follow.ts`. */
   readonly spans?: (world: WorldView) => Observer;
@@ -118,13 +118,13 @@ export function simulate(scenario: Scenario, models: Models, options: SimulateOp
   for (const group of needs.orders) world.orders.set(group, { group, reports: [] });
   world.observers = needs.recordings && observersOf(world, needs.recordings);
   const { kernel } = world;
-  const looking = createLooking(scenario, world, needs);
-  looking.runTo(scenario.duration);
+  const driver = createRunDriver(scenario, world, needs);
+  driver.runTo(scenario.duration);
   const audits = world.stations.audits();
   const counters = countersOf(world);
   world.stations.endMeasuring();
-  awaitResponses(scenario, { looking, clients, stations });
-  const contents = looking.finish();
+  awaitResponses(scenario, { driver, clients, stations });
+  const contents = driver.finish();
   for (const { monitor } of world.groups.values()) monitor?.ended?.(kernel.now);
   const metrics = stations.metrics();
   return {
@@ -166,7 +166,7 @@ function observersOf(world: World, wanted: Wanted): FamilyObservers {
 }
 
 /**
- * Clients that are active at the end keep sending until the last measured operation ends, to keep the load constant.
+ * Removes a client group's end time. It then keeps the load constant until the last measured operation has finished.
  */
 const endless = cached((group: ClientGroup): ClientGroup => ({ ...group, until: Infinity }));
 
@@ -220,7 +220,7 @@ function withBusiest(
   });
 }
 
-/** Inconsistent counters of a station are a bug in Foretell, and fail the run. */
+/** Reports inconsistent station counters as violations. They indicate a bug in Foretell. */
 function audited(world: World, audits: readonly StationAudit[]): readonly ViolationRecord[] {
   return audits.flatMap((audit) =>
     auditProblems(audit).map((explanation): ViolationRecord => {
@@ -230,7 +230,7 @@ function audited(world: World, audits: readonly StationAudit[]): readonly Violat
   );
 }
 
-/** Stations and counters start measuring after the warm-up. */
+/** Schedules the start of measurement, for stations and counters, at the end of the warm-up. */
 function warmUpUntil(world: World, warmUp: Instant): void {
   const { kernel } = world;
   if (warmUp === 0) {
@@ -348,7 +348,7 @@ function numberNodes(groups: readonly NodeGroup[]): ReadonlyMap<string, readonly
   return numbers;
 }
 
-/** Rules for links with their own properties. Their ends are resolved when the first message is sent. */
+/** Builds the rules for link overrides. Their endpoints are resolved when the first message is sent. */
 function linkRules(scenario: Scenario, world: () => World): readonly LinkRule[] {
   return mapped(scenario.network.links, (link, i): LinkRule => {
     const compiled = compileLink(link);

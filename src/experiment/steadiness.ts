@@ -1,9 +1,8 @@
 /**
- * Whether the runs of a scenario show its steady state, and if not, why.
+ * Decides whether the runs of a scenario reach a steady state, and explains why if they do not.
  *
- * With constant load and no faults, metrics describe a steady state. The busier a station, the longer its queue length
- * stays correlated (`stats/correlation.ts`), and the longer runs must be. If a backlog grows, there is no steady state.
- * Only sums of each run are kept.
+ * A steady state requires constant load, no faults and no growing backlog. The runs must also be long compared with
+ * the time for which a queue's length stays correlated (`stats/correlation.ts`). That time increases with utilisation.
  */
 
 import type { Metrics } from '../analysis/metrics/metrics.js';
@@ -11,7 +10,7 @@ import { stationKey } from '../analysis/metrics/station.js';
 import { type Duration, SECOND } from '../kernel/time.js';
 import type { Scenario } from '../scenario/scenario.js';
 import { addBacklogs, type BacklogSums, spanForBurst, trendOf, windowsIn } from './steadiness/backlog.js';
-import { behindQueues, watchClients } from './steadiness/clients.js';
+import { behindQueues, trackClients } from './steadiness/clients.js';
 import { changeOf, examinedPeriod, finalPeriods } from './steadiness/constant-load.js';
 import type { Memory } from './steadiness/length.js';
 import { missingShare, startSpan, steadySpan } from './steadiness/length.js';
@@ -31,8 +30,8 @@ import {
 export type Steadiness =
   | { readonly kind: 'steady' }
   /**
-   * The backlog of this node group grows, because arrivals exceed completions. `why`: the change that causes it, if
-   * any.
+   * The backlog of a node group grows, because arrivals exceed completions. `why` describes a fault or load change in
+   * the scenario, if it has one.
    */
   | ({ readonly kind: 'growing'; readonly why: string | undefined } & Backlog)
   /**
@@ -41,11 +40,11 @@ export type Steadiness =
    */
   | ({ readonly kind: 'unclear'; readonly needs: Duration; readonly isChanging: boolean } & Backlog)
   /**
-   * The runs are too short. To determine quantiles up to p99, each run must last for `needs`, because of the queue
-   * `slowest`.
+   * The runs are too short to determine quantiles up to p99. `needs` is the required duration, and `slowest` is the
+   * queue that requires it.
    */
   | { readonly kind: 'too short'; readonly needs: Duration; readonly slowest: Queue }
-  /** Load or system change by design, so the metrics describe only these runs. */
+  /** The scenario changes its load or injects faults, so the metrics describe only these runs. */
   | { readonly kind: 'changing'; readonly why: string };
 
 /** The queue for a resource of a node group, and its number of servers on all nodes. */
@@ -55,22 +54,23 @@ export interface Backlog extends Pick<Queue, 'resource' | 'servers'> {
   readonly of: string;
   /** Whether all servers of all nodes are busy. */
   readonly allBusy: boolean;
-  /** Mean number of customers at all nodes: after a third of a run, and at its end. */
+  /** The mean number of customers over all nodes, after a third of a run (`from`) and at its end (`to`). */
   readonly from: number;
   readonly to: number;
   readonly perSecond: number;
   /** The work per second that arrived, and the work per second that was completed. */
   readonly offered: number;
   readonly completed: number;
-  /** Whether this follows from the scenario itself, and not only from measurements. */
+  /** Whether the growth follows from the rates in the scenario file, rather than only from measurements. */
   readonly certain: boolean;
 }
 
 /** How reliable the metrics of a client group or station are. */
-export interface Worth {
+export interface Reliability {
   readonly growing: boolean;
   /**
-   * The equivalent number of independent observations. It is `undefined` without stations, and 0 if runs are too short.
+   * The effective number of independent observations. It is 0 if the runs are too short, and `undefined` if the
+   * metrics depend on no station.
    */
   readonly independent: number | undefined;
   /**
@@ -90,7 +90,7 @@ export interface Spans {
   readonly steady: Duration;
 }
 
-export interface SteadinessWatch {
+export interface SteadinessTracker {
   /** Adds the next run. */
   add(metrics: Metrics): void;
   /** The steadiness of the whole scenario, which is the worst among its parts. */
@@ -99,8 +99,8 @@ export interface SteadinessWatch {
   readonly isOverrun: boolean;
   /** The durations needed with this number of runs. */
   spans(runs: number): Spans;
-  /** The reliability of a client group's metrics or, with `resource`, of a station's; optionally for one operation. */
-  worth(of: string, resource?: string, operation?: string): Worth;
+  /** Returns the reliability of a client group's metrics, or of a station's metrics if `resource` is given. */
+  reliability(of: string, resource?: string, operation?: string): Reliability;
 }
 
 /** Safety margin of estimated durations. */
@@ -110,20 +110,20 @@ const FARTHEST = 100;
 /** The longest duration to recommend is 100 days, because virtual time ends after 104 days. */
 const LONGEST: Duration = 100 * 86_400 * SECOND;
 
-/** The factor by which runs are lengthened if a trend is unclear. It doubles the trend's significance. */
+/** If a backlog's trend is unclear, runs are lengthened by this factor, which halves the standard error of the trend. */
 const UNCLEAR_FACTOR = 4;
 
 const NOTHING: Spans = { start: 0, steady: 0 };
-const STEADY: Worth = {
+const STEADY: Reliability = {
   ...{ growing: false, independent: undefined, filled: true },
   rough: { independent: Infinity, missing: 0 },
 };
 
 /** `loads` holds the load of each node group's stations as stated in the scenario, if it is known. */
-export function watchSteadiness(
+export function trackSteadiness(
   scenario: Scenario,
   loads: ReadonlyMap<string, StatedQueue>,
-): SteadinessWatch {
+): SteadinessTracker {
   const { duration, warmUp, clients } = scenario;
   const change = changeOf(scenario);
   const span = duration - warmUp;
@@ -131,7 +131,7 @@ export function watchSteadiness(
   const finals = finalPeriods(scenario).map((period) => ({ period, sums: new Map<string, BacklogSums>() }));
   const backlogs = new Map<string, BacklogSums>();
   const stations = new Map<string, StationSums>();
-  const clientWatch = watchClients(clients, loads);
+  const clientTracker = trackClients(clients, loads);
   const asynchronous = new Map(clients.map((group) => [group.name, behindQueues(scenario, group)]));
   let runs = 0;
 
@@ -142,9 +142,9 @@ export function watchSteadiness(
 
   const all = () => [...stations.values()].filter(({ arrivals }) => arrivals > 0);
   const stationsOf = (client: string, operation?: string) =>
-    all().filter((station) => clientWatch.waitsFor(client, operation, station));
+    all().filter((station) => clientTracker.waitsFor(client, operation, station));
   const isGrowing = (each: StationSums) => grows(each, loads.get(each.group), demand);
-  // A station's growth is assessed using its utilisation, and the scenario may state that it is stable.
+  // Lists the backlogs with the given trend. For a station, its utilisation and configured load are considered too.
   const withTrend = (trend: 'growing' | 'unclear') =>
     [...backlogs].flatMap(([key, sums]) => {
       const [station, stated] = [stations.get(key), loads.get(sums.group)];
@@ -153,7 +153,7 @@ export function watchSteadiness(
       const isKnown = stated?.bounded === true || stated?.load !== undefined || closed || station.dropped > 0;
       return trend === 'unclear' && !isKnown && trendOf(sums) !== 'none' ? sums : [];
     });
-  // The changes in load or faults may explain growth at the end of a run, so such growth is never reported as certain.
+  // Lists backlogs that grow at the end of a run. A late fault may explain this, so the trend counts only as unclear.
   const growingAtEnd = () =>
     finals
       .flatMap(({ sums }) => [...sums.values()])
@@ -161,7 +161,9 @@ export function watchSteadiness(
   const closed = clients.length > 0 && clients.every(({ arrivals }) => arrivals.kind === 'closed');
   const memory = (each: StationSums): Memory => {
     const own = memoryOf(each, loads.get(each.group));
-    return closed ? { ...own, correlation: Math.min(own.correlation, clientWatch.round(runs * span)) } : own;
+    return closed
+      ? { ...own, correlation: Math.min(own.correlation, clientTracker.round(runs * span)) }
+      : own;
   };
   const spans = (many: number): Spans & { readonly slowest?: Queue } => {
     if (withTrend('unclear').length + growingAtEnd().length > 0)
@@ -189,7 +191,7 @@ export function watchSteadiness(
       NOTHING as Spans & { readonly slowest?: Queue },
     );
   };
-  const worthOf = (of: readonly StationSums[]): Worth => {
+  const reliabilityOf = (of: readonly StationSums[]): Reliability => {
     const growing = of.some(isGrowing);
     const filled = growing || of.every((each) => isFilled(each, warmUp, span));
     const memories = of.map(memory).filter(({ correlation }) => correlation > 0);
@@ -235,7 +237,7 @@ export function watchSteadiness(
         stations.set(key, sums);
         addStation(sums, station, metrics, windows);
       }
-      clientWatch.add(metrics);
+      clientTracker.add(metrics);
     },
     get steadiness(): Steadiness {
       const [first, ...others] = withTrend('growing').map(backlogOf);
@@ -256,24 +258,27 @@ export function watchSteadiness(
       return withTrend('growing').some(isOverrun);
     },
     spans,
-    worth(of, resource, operation) {
+    reliability(of, resource, operation) {
       // With changing load, metrics describe these runs only, so no steady state is required.
       if (change !== undefined) return STEADY;
       const own = resource === undefined ? undefined : stations.get(stationKey(of, resource));
-      if (own !== undefined) return isGrowing(own) && isSpared(own, operation) ? STEADY : worthOf([own]);
+      if (own !== undefined)
+        return isGrowing(own) && isSpared(own, operation) ? STEADY : reliabilityOf([own]);
       const skipped = asynchronous.get(of);
-      return skipped ? worthOf(stationsOf(of, operation).filter(({ group }) => !skipped.has(group))) : STEADY;
+      return skipped
+        ? reliabilityOf(stationsOf(of, operation).filter(({ group }) => !skipped.has(group)))
+        : STEADY;
     },
   };
 }
 
 /** Treats runs of any length as steady. It is used for runs that are compared only with equally short runs. */
-export const ANY_LENGTH: SteadinessWatch = {
+export const ANY_LENGTH: SteadinessTracker = {
   add() {},
   steadiness: { kind: 'steady' },
   isOverrun: false,
   spans: () => NOTHING,
-  worth: () => STEADY,
+  reliability: () => STEADY,
 };
 
 /** Rounds up to two digits. */

@@ -1,8 +1,8 @@
 /**
- * Summary of a run: everything that aggregation needs, with or without its history.
+ * Summarises a run as the metrics and evaluations that aggregation needs.
  *
- * Computed in the thread of the run, so that evaluation is parallel and only the summary is transferred. Plain data,
- * including Maps and typed arrays.
+ * The summary is computed in the worker thread, so that runs are evaluated in parallel and histories need not be
+ * transferred. It must therefore survive a structured clone.
  */
 
 import type { Evaluation, LinearizabilityCheck } from '../analysis/check/evaluation.js';
@@ -24,9 +24,9 @@ export interface RunSummary
   > {
   readonly metrics: Metrics;
   readonly outages: LongestOutages;
-  /** What the datasets of families have collected, by their names. */
+  /** The data that the datasets of model families collected from the run, by dataset name. */
   readonly collected: ReadonlyMap<string, unknown>;
-  /** In the order of the scenario's expectations. */
+  /** The evaluations of the scenario's expectations, in the scenario's order. */
   readonly evaluations: readonly Evaluation[];
   /** Evaluations of the `observe` expectations, in the scenario's order. */
   readonly informational: readonly Evaluation[];

@@ -9,7 +9,7 @@ import { sweptNumbers } from '../scenario/swept-number.js';
 import { indexOf, listedPoints, sizeOf } from './sweep/grid.js';
 import { scalabilityOf } from './sweep/scalability.js';
 
-/** The parameters as in results. */
+/** Describes the swept parameters in the form that results use. */
 export function parametersOf(swept: readonly SweptPath[]): readonly SweepParameter[] {
   const labels = labelsOf(swept.map(({ path }) => path));
   return swept.map(({ path, values }, i): SweepParameter => {
@@ -70,7 +70,7 @@ export interface SweepParts extends Omit<Provenance, 'seeds'>, Pick<SweepResult,
   readonly limits?: SweepResult['limits'];
 }
 
-/** Maximum number of unlisted points that the result still names, together with their reasons. */
+/** A large sweep lists only a sample of its points. This is how many other non-passing points the result names. */
 const FAILING_MAX = 100;
 
 /** Builds the result of a sweep. If points are missing, the verdict is at best inconclusive. */

@@ -1,8 +1,8 @@
 /**
- * Theoretical predictions to compare with the simulation: closed forms for a scenario's stations and clients.
+ * Computes closed-form predictions for a scenario's stations and clients, for comparison with the simulation.
  *
- * They apply only if the scenario satisfies their assumptions: no faults, a perfect network, plain queues. Otherwise there
- * are no predictions. Families add their own.
+ * There are predictions only if the scenario has no faults and a perfect network. Model families can add predictions
+ * for their own metrics.
  */
 
 import type { ReportData, Row } from '../analysis/results/result.js';
@@ -62,13 +62,13 @@ function ofQueues(scenario: Scenario, models: Models, quantiles: readonly number
   const flows = flowsOf(scenario, models, stations);
   const loads = statedQueues(stations, flows?.kind === 'open' ? flows.flows : undefined);
   const isTooLarge = stations.some(({ servers }) => servers > SERVERS_MAX && servers < Infinity);
-  if (isTooLarge || goesByClients(scenario, stations)) return { ...NO_THEORY, loads };
+  if (isTooLarge || hasClientPriorities(scenario, stations)) return { ...NO_THEORY, loads };
   const theory =
     behindFront(scenario, models, stations, quantiles) ??
     (flows && ofStations(scenario, stations, flows, quantiles));
   if (theory === undefined || theory.found.length === 0) return { ...NO_THEORY, loads };
-  const { found, known, answers } = theory;
-  const all = new Map([...known.rows, ...clientRows(scenario, answers, quantiles)]);
+  const { found, known, responseTimes } = theory;
+  const all = new Map([...known.rows, ...clientRows(scenario, responseTimes, quantiles)]);
   return {
     theories: found.map(({ of, theory: { name, exact, limit, source } }) => ({
       of: of ?? stations.map((station) => station.name).join(', '),
@@ -88,16 +88,16 @@ function ofQueues(scenario: Scenario, models: Models, quantiles: readonly number
 }
 
 /**
- * Whether requests of one operation differ in priority; the closed forms here distinguish classes only by operation.
+ * Whether priorities are assigned per client group. The closed forms support only priorities per operation.
  */
-const goesByClients = ({ clients }: Scenario, stations: readonly TheoryStation[]): boolean =>
+const hasClientPriorities = ({ clients }: Scenario, stations: readonly TheoryStation[]): boolean =>
   new Set(clients.map(({ priority = 0 }) => priority)).size > 1 &&
   stations.some(
     ({ discipline, priorities }) =>
       priorities.length === 0 && (discipline === 'priority' || discipline === 'preemptive'),
   );
 
-/** Stations that clients and sources send requests to directly. */
+/** Computes the predictions for stations that receive requests directly from clients or sources. */
 function ofStations(
   scenario: Scenario,
   stations: readonly TheoryStation[],
@@ -119,5 +119,5 @@ function ofStations(
       several && station.discipline !== 'fifo' ? undefined : theoryResultsOf(station, stations, known, at);
     return seen === undefined ? [] : [[station.name, seen] as const];
   });
-  return { found, known, answers: new Map(results) };
+  return { found, known, responseTimes: new Map(results) };
 }

@@ -1,7 +1,7 @@
 /**
- * The error for a seed that gives different runs: names the model's first non-deterministic event.
+ * Builds the error for a seed that produced two different runs. The error names the first event that differs.
  *
- * With built-in models alone, this is a bug in Foretell.
+ * If the scenario uses only built-in models, the difference is reported as a bug in Foretell.
  */
 
 import { formatCount, formatInstant } from '../analysis/format.js';
@@ -30,5 +30,5 @@ function whereOf(difference: Difference | null): string {
   const at = first?.at ?? second?.at ?? before?.at;
   const when = at === undefined ? '' : ` at ${formatInstant(at)}`;
   if (seen[0] === seen[1]) return ` They diverge at event ${formatCount(number)}${when}, ${seen[0]}.`;
-  return ` They diverge at event ${formatCount(number)}${when}: ${seen[0]} in one, ${seen[1]} in the other.`;
+  return ` They diverge at event ${formatCount(number)}${when}: ${seen[0]} in one run, ${seen[1]} in the other.`;
 }

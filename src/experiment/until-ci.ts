@@ -2,7 +2,7 @@
 import { formatCount, formatRatio } from '../analysis/format.js';
 import { percentNotation } from '../language/quantity-format.js';
 import type { Scenario } from '../scenario/scenario.js';
-import type { PrecisionWatch } from './precision.js';
+import type { PrecisionTracker } from './precision.js';
 import { quoted } from './seeds.js';
 import { seedsOf } from './simulate.js';
 
@@ -24,7 +24,7 @@ const RUNS_MAX = 1000;
 export const seedsRequested = ({ seed, runs, untilCi }: SeedOptions, scenario: Scenario): readonly string[] =>
   seedsOf(seed ?? scenario.seed, runs ?? (untilCi === undefined ? scenario.runs : RUNS_MAX));
 
-/** One line about the least precise metric. */
+/** Builds a one-line note about the precision that the least precise metric reached. */
 export function precisionNote(
   what: string,
   runs: number,
@@ -34,7 +34,7 @@ export function precisionNote(
     statistics: metrics,
     steadiness,
     longer,
-  }: Pick<PrecisionWatch, 'met' | 'statistics'> & Partial<PrecisionWatch>,
+  }: Pick<PrecisionTracker, 'met' | 'statistics'> & Partial<PrecisionTracker>,
 ): string {
   const [worst] = metrics.toSorted((a, b) => (b.relative ?? Infinity) - (a.relative ?? Infinity));
   const after = `${what}: ${formatCount(runs, 'run')}`;

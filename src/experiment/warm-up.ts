@@ -1,9 +1,9 @@
 /**
  * Detects the end of the warm-up with a few pilot runs, if the scenario does not state it.
  *
- * The same warm-up is removed from all runs. If each run chose its own, busy periods would be removed as transients,
- * and results would be too good; see `stats/warm-up.ts`. Pilot runs use the first seeds, so the warm-up depends only on
- * the scenario and its seeds.
+ * All runs discard the same warm-up. If each run chose its own, it would discard busy periods as transients, and the
+ * results would be too optimistic (see `stats/warm-up.ts`). Pilot runs use the first seeds, so the warm-up depends only
+ * on the scenario and its seeds.
  */
 
 import { type BatchSeries, createBatchSeries, recordObservation } from '../analysis/stats/batch-series.js';
@@ -16,9 +16,9 @@ import { type Models, simulate } from './simulate.js';
 /** Number of pilot runs: enough for a smooth average. */
 export const PILOTS = 5;
 
-/** Data of one pilot run; plain, so that it can run in any thread. */
+/** The data of one pilot run, which can be sent between threads. */
 export interface Pilot {
-  /** Latencies by client group, or sojourn times by station, in order of completion. */
+  /** The latencies of each client group, or the response times of each station, in order of completion. */
   readonly series: ReadonlyMap<string, BatchSeries>;
   /**
    * If the warm-up is a number of operations, the time at which the last of them arrived; `undefined` if it never did.

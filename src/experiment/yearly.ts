@@ -1,9 +1,9 @@
 /**
  * Minutes lost per year to faults that state how often they happen (`every: 90d`).
  *
- * The same seeds run without these faults, and with each of them alone. A fault's loss is the share of goodput that
- * is missing, times the measured time: losing a third for one minute counts as 20 s. The loss thus includes the time
- * to recover, excludes errors that happen anyway, and is correct for closed loops, which send less during an outage.
+ * The same seeds are run without these faults, and then with each fault alone. A fault's loss is the missing share of
+ * goodput multiplied by the measured time. For example, losing a third of the goodput for one minute counts as 20 s.
+ * The loss therefore includes the recovery time, and excludes errors that occur without the fault.
  */
 
 import type { Loss, Yearly } from '../analysis/results/yearly.js';
@@ -73,7 +73,7 @@ export async function lossPerYear(
   };
 }
 
-/** Minutes per year according to each run, counted in goodput and in all successful operations. */
+/** The minutes lost per year in each run, measured by goodput (`good`) and by successful operations (`succeeded`). */
 interface ByRun {
   readonly good: readonly number[];
   readonly succeeded: readonly number[];
@@ -86,7 +86,7 @@ const goodAtEnd = (runs: Runs): number =>
     'good',
   );
 
-/** By chance a harmless fault can seem to increase goodput; its loss is then 0. */
+/** Averages the loss over the runs. A negative loss can arise by chance, and is reported as 0. */
 function lossOf({ good, succeeded, atLeast }: ByRun): Loss {
   const interval = meanInterval(good);
   return {

@@ -7,8 +7,8 @@ import type { Read } from './problem.js';
 import type { ReadKind } from './quantity.js';
 
 /**
- * An `amount` is a quantity whose kind depends on the context; for example, the mean of a distribution may be a duration
- * or a ratio. `counts` collects all arguments of a call. A function parses a custom syntax.
+ * The type of an argument. An `amount` is a quantity whose kind depends on the context, such as the mean of a
+ * distribution. `counts` collects all arguments of a call. A function parses a custom syntax.
  */
 type Kind =
   | ReadKind

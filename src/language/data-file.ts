@@ -1,5 +1,5 @@
 /**
- * Parses data files of a scenario: one value per line, with a unit each or one for all.
+ * Parses the data files of a scenario, which have one value per line. The unit is given on each line, or once by `unit=`.
  *
  * The caller provides the function that reads files. Blank lines and lines that begin with `#` are ignored.
  */
@@ -47,7 +47,10 @@ function valuesIn(text: string, kind: ReadKind, unit: string, at: Expression & {
     const read = parseQuantity(kind, line + unit);
     if (!read.ok) {
       const { expected, received, hint } = read.problem;
-      const unitHint = unit === '' ? `${hint ?? ''}${hint === undefined ? '' : '; '}or state unit=ms` : hint;
+      const unitHint =
+        unit === ''
+          ? `${hint === undefined ? '' : `${hint} `}(an argument such as unit=ms sets the unit of all lines)`
+          : hint;
       return fail(at, expected, `${received} in line ${index + 1} of ${at.text}`, unitHint);
     }
     values.push(read.value);

@@ -46,7 +46,7 @@ export type Node =
 export interface Entry {
   readonly key: string;
   readonly keyOffset: number;
-  /** If a setting or a sweep has changed the value: the offset of the new value. */
+  /** The offset of the new value, if a setting or a sweep has overridden it. */
   readonly setAt?: number;
   readonly value: Node;
 }
@@ -63,7 +63,7 @@ type DocumentResult =
 export function readDocument(text: string): DocumentResult {
   if (text.length > LARGEST_FILE) {
     const received = `${(text.length / LARGEST_FILE).toFixed(1)} MiB`;
-    return refuse(0, 'a scenario file of at most 1 MiB', received, 'large data belongs in a file of its own');
+    return refuse(0, 'a scenario file of at most 1 MiB', received, 'move large data to a separate file');
   }
   const guarded = guardExpressions(text);
   const tokens = [...new Parser().parse(guarded.text)];
@@ -79,7 +79,7 @@ export function readDocument(text: string): DocumentResult {
     return refuse(at, 'one scenario in one file', 'a second document after ---', 'remove the ---');
   }
   if (first?.contents == null)
-    return refuse(0, 'a scenario', 'an empty file', 'foretell new writes one to start from');
+    return refuse(0, 'a scenario', 'an empty file', 'run foretell new to create a scenario');
   return convert(first.contents as ParsedNode, text, guarded);
 }
 
@@ -132,7 +132,7 @@ const HINTS: ReadonlyMap<string, string> = new Map([
   ['TAB_AS_INDENT', 'indent with spaces'],
   ['BLOCK_AS_IMPLICIT_KEY', 'put quotes around a value that contains ": "'],
   ['BAD_INDENT', 'the entries of a mapping must begin in the same column'],
-  ['MULTIPLE_DOCS', 'one scenario in one file'],
+  ['MULTIPLE_DOCS', 'put each scenario in a separate file'],
 ]);
 
 function syntaxProblems(document: Document.Parsed, { restore }: Guarded): readonly FoundProblem[] {
@@ -176,7 +176,7 @@ function convert(contents: ParsedNode, text: string, { restore }: Guarded): Docu
     if (target !== undefined) return walk(target, at, depth + 1);
     problems.push({
       offset: at,
-      expected: `an anchor &${anchor} above`,
+      expected: `an anchor &${anchor} earlier in the file`,
       received: `*${anchor}`,
       hint: undefined,
     });
@@ -193,7 +193,7 @@ function convert(contents: ParsedNode, text: string, { restore }: Guarded): Docu
       if (!isScalar(key)) {
         problems.push({
           offset: keyOffset,
-          expected: 'a word as key',
+          expected: 'a name as the key',
           received: 'a list or mapping',
           hint: undefined,
         });
@@ -238,7 +238,7 @@ function convert(contents: ParsedNode, text: string, { restore }: Guarded): Docu
 
 const bomb = (offset: number): FoundProblem => ({
   offset,
-  expected: `at most ${MOST_NODES} values, ${DEEPEST} levels deep, aliases expanded`,
+  expected: `at most ${MOST_NODES} values and ${DEEPEST} levels of nesting after aliases are expanded`,
   received: 'more',
-  hint: 'an alias that contains itself, or aliases of aliases',
+  hint: 'check for an alias that refers to itself, or for deeply nested aliases',
 });

@@ -1,8 +1,7 @@
 /**
  * Parses the expressions of scenario files: `lognormal(p50=1ms, p99=5ms)`, `others(leader(db))`.
  *
- * One tokenizer and parser for all of them; distributions, selectors, arrivals and expectations interpret the result.
- * Problems contain the position of the character.
+ * Distributions, selectors, arrivals and expectations all use this parser, and then interpret the syntax tree.
  *
  *     expression = operand [ "+" expression ]
  *     operand    = word [ "(" arguments ")" ] | "quoted text" | "[" expression { "," expression } "]"
@@ -22,7 +21,7 @@ export type Expression =
     };
 
 export interface Argument {
-  /** In `name=value`. */
+  /** The argument's name, if it is written as `name=value`. */
   readonly name: string | undefined;
   /** The first part of a pair such as `90% exponential(1ms)` or `30s: 500/s`. */
   readonly label: Expression | undefined;
@@ -50,7 +49,7 @@ export interface Cursor {
   next(): Token;
 }
 
-/** A failure at a token or expression. */
+/** Creates a parse error at the position of a token or expression. */
 export const fail = (
   at: { readonly offset: number },
   expected: string,

@@ -78,7 +78,11 @@ function keywordsOf(spec: ArgumentSpec): object {
 
 /** Builds a schema that accepts either a list or a single item. */
 export const list = <T>(item: Schema<T>, doc: string) =>
-  z.array(item, { error: 'a list' }).min(1, { error: 'at least one' }).meta({ description: doc }).optional();
+  z
+    .array(item, { error: 'a list' })
+    .min(1, { error: 'at least one item' })
+    .meta({ description: doc })
+    .optional();
 
 /** Adds a default, in the notation of the file. */
 export const byDefault = <T>(schema: Schema<T>, value: string | number | boolean): Schema<T> =>

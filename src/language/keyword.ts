@@ -12,7 +12,7 @@ export interface Keyword {
   readonly example: string;
 }
 
-/** Parses a call of one of the keywords. `what` names the kind in messages: `keys`, `arrivals`. */
+/** Parses a call of one of the keywords. `what` describes them in error messages, such as `keys` or `arrivals`. */
 export function readCall<W extends Keyword>(
   expression: Expression,
   keywords: readonly W[],
@@ -48,11 +48,11 @@ export interface Own<W extends Keyword> {
 export function keywordOf<W extends Keyword>(
   keywords: readonly W[],
   data: { readonly kind: string } | Own<W>,
-): readonly [word: W, of: { readonly kind: string }] {
+): readonly [keyword: W, of: { readonly kind: string }] {
   if ('keyword' in data) return [data.keyword, data.of];
   const { kind } = data;
   for (let i = 0; i < keywords.length; i++) if (keywords[i]!.name === kind) return [keywords[i]!, data];
-  invariant(false, `${kind} is a word`);
+  invariant(false, `${kind} is a keyword`);
 }
 
 /** Attaches the keyword to the parsed data if the keyword is user-defined. */

@@ -37,8 +37,8 @@ export const isQuantityKind = (kind: unknown): kind is QuantityKind =>
 const SECONDS_UNTIL = 600e9;
 
 /**
- * Formats a quantity exactly in scenario notation. Durations use the largest unit that divides them (`150ms`, `60s`),
- * ratios percent or ppm where that is exact.
+ * Formats a quantity exactly in scenario notation. A duration uses the largest unit that divides it, as in `150ms`. A
+ * ratio uses percent or ppm if that is exact.
  */
 export function notation(kind: QuantityKind, value: number): string {
   if (value === Infinity) return 'unlimited';

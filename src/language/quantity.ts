@@ -8,7 +8,7 @@ import { END_OF_TIME } from '../kernel/time.js';
 /** What a quantity measures. Units of the values: ns, ratio 0..1, per second, bytes, bytes per second. */
 export type QuantityKind = 'duration' | 'ratio' | 'rate' | 'size' | 'bandwidth';
 
-/** How a text is parsed. A `time` is a duration for formulas, in ns: it may be fractional, and longer than a run. */
+/** The kinds of quantity that can be parsed. Unlike a `duration`, a `time` may be fractional and exceed 104 days. */
 export type ReadKind = QuantityKind | 'time';
 
 /** What is wrong with a text, as the parts of an error message. */
@@ -144,7 +144,7 @@ const KINDS: Readonly<Record<ReadKind, Kind>> = {
     suggest: ['MB/s', 'Mbit/s'],
     whole: false,
     max: 1e18,
-    tooLarge: 'the largest bandwidth is 1e18B/s; write unlimited for none',
+    tooLarge: 'the largest bandwidth is 1e18B/s; write unlimited for no limit',
   },
 };
 
@@ -160,8 +160,7 @@ export const unitsOf = (kind: ReadKind): readonly string[] => [...KINDS[kind].un
 
 /**
  * Parses a quantity. Durations and sizes are rounded to whole ns and bytes. A unit is required, except for zero and for
- * ratios. Negative values are problems unless `signed`, which also removes a ratio's limit of 1 (clock drift may be any
- * ratio above -1).
+ * ratios. Negative values are rejected unless `signed` is set. A signed ratio, such as a clock drift, may also exceed 1.
  */
 export function parseQuantity(
   kind: ReadKind,
@@ -203,7 +202,7 @@ function shown(written: string): string {
 
 function unitHint(spec: Kind, number: string, unit: string): string {
   if (unit === '') return `${number} needs a unit: ${spec.suggest.map((u) => number + u).join(' or ')}?`;
-  if (/^,\d/.test(unit)) return `decimals take a point: ${number}.${unit.slice(1)}`;
+  if (/^,\d/.test(unit)) return `use a decimal point: ${number}.${unit.slice(1)}`;
   const sameLetters = [...spec.units.keys()].find((known) => known.toLowerCase() === unit.toLowerCase());
   const word = SPELLED_OUT.get(unit.toLowerCase());
   const meant = sameLetters ?? (word !== undefined && spec.units.has(word) ? word : undefined);

@@ -1,9 +1,9 @@
 /**
  * Allows unquoted expressions inside YAML's braces: `{ timeout: uniform(150ms, 300ms), beat: 50ms }`.
  *
- * YAML would split `uniform(150ms, 300ms)` at the comma. So before YAML parses the text, special characters inside the
- * parentheses of calls are replaced by placeholders of the same length, and restored in all values afterwards.
- * Positions stay exact, and unnecessary replacements do no harm, because comments and quoted text are restored too.
+ * YAML would split `uniform(150ms, 300ms)` at the comma. Before YAML parses the text, special characters inside the
+ * parentheses of calls are therefore replaced by placeholders. They are restored in all values afterwards. Each
+ * placeholder is one character long, so the positions in error messages stay exact.
  *
  * Other YAML tools need such values quoted; `print.ts` does that.
  */
@@ -52,19 +52,19 @@ function callsIn(text: string): readonly (readonly [from: number, to: number])[]
       at = end;
     } else if (character === '(') open.push(at);
     else if (character === '\n') {
-      open = goesOn(text, open[0], at) ? open : [];
+      open = isWrappedCall(text, open[0], at) ? open : [];
       lineStart = at + 1;
     } else if (character === ')') {
       const from = open.pop();
       if (from === undefined || !/[\w-] ?$/.test(text.slice(Math.max(0, from - 2), from))) continue;
       while (found.length > 0 && (found[found.length - 1]?.[0] ?? 0) > from) found.pop();
-      if (from >= lineStart || goesOn(text, from, at)) found.push([from, at]);
+      if (from >= lineStart || isWrappedCall(text, from, at)) found.push([from, at]);
     }
   }
   return found;
 }
 
-function goesOn(text: string, from: number | undefined, end: number): boolean {
+function isWrappedCall(text: string, from: number | undefined, end: number): boolean {
   if (from === undefined || end - from > LONGEST_WRAPPED) return false;
   return PLAIN_ARGUMENTS.test(text.slice(from, end));
 }

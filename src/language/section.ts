@@ -38,7 +38,7 @@ export function createParseContext(outside: Outside, found: PathProblem[]): Pars
     },
     reportOn(read, problem) {
       const place = places.get(read);
-      invariant(place !== undefined, 'it is known where that stands');
+      invariant(place !== undefined, 'the position of the object was remembered');
       reportAt(place.offset, place.path, problem);
     },
     report(at, path, problem) {
@@ -136,7 +136,7 @@ export function unknownKey(
   instead?: string,
 ): void {
   const meant = nearest(entry.key, known);
-  const hint = entry.key === '<<' ? 'merge keys are not supported; aliases are' : instead;
+  const hint = entry.key === '<<' ? 'merge keys are not supported; use an alias instead' : instead;
   context.reportAt(entry.keyOffset, join(path, entry.key), {
     expected: oneOf(known),
     received: `unknown key ${quoted(entry.key)}`,
@@ -183,7 +183,7 @@ function reportUnrecognized(
     if (issue.keys.includes(entry.key)) unknownKey(context, entry, path, known);
 }
 
-/** The deepest existing node on a path, the path itself, and how many of its steps exist. */
+/** Follows a path as far as it exists. Returns the last node reached, the path, and the number of steps taken. */
 function follow(
   node: Node | undefined,
   path: readonly PropertyKey[],
@@ -216,7 +216,7 @@ export function plain(node: Node): Json {
   }
 }
 
-/** Text that is clear without quotes, because it does not look like a number or boolean. */
+/** Matches strings that an error message can show without quotes, because they do not look like a number or boolean. */
 const PLAIN = /^(?!true$|false$|null$|[-+.\d]*$)[^\s"']{1,60}$/;
 
 /** A value as shown in error messages. */

@@ -20,7 +20,7 @@ export interface Variant extends Keyword {
   check?(data: object): { readonly expected: string; readonly hint: string } | undefined;
 }
 
-/** Parses one of the variants. `what` names them in messages: `a backoff`. */
+/** Parses one of the variants. `what` describes them in error messages, such as `a backoff`. */
 export function readVariant<T extends { readonly kind: string }>(
   text: string,
   variants: readonly Variant[],
@@ -71,7 +71,7 @@ export function printVariant(data: { readonly kind: string }, variants: readonly
   return parts.length === 0 ? keyword.name : `${keyword.name}(${parts.join(', ')})`;
 }
 
-/** The arguments that must be written to get this data. */
+/** Lists the arguments that must be printed for the text to parse back to the same data. */
 function neededArguments(data: object, keyword: Variant): ReadonlySet<string> {
   const values = data as Readonly<Record<string, Json>>;
   const specs = Object.entries(keyword.arguments);
@@ -114,7 +114,7 @@ export function durationsIn(
     .filter((value): value is number => typeof value === 'number' && value > 1);
 }
 
-/** Variants with one argument reset to its default. */
+/** Lists the simplifications of a variant in which one argument is reset to its default. Shrinking uses them. */
 export const plainerVariants = <T extends { readonly kind: string }>(
   data: T,
   variants: readonly Variant[],

@@ -1,6 +1,6 @@
 /** The stopping rule for the precision of means, which depends only on the order of seeds. */
 import { expect, test } from 'vitest';
-import { precisionOfStations, RUNS_MIN, watchPrecision } from '../../src/experiment/precision.js';
+import { precisionOfStations, RUNS_MIN, trackPrecision } from '../../src/experiment/precision.js';
 import { summarise } from '../../src/experiment/summary.js';
 import { clientGroup, content, many, record, scenario } from './runs.js';
 
@@ -19,7 +19,7 @@ const runOf = (of: typeof one, took: number) =>
   );
 
 test('a few runs are never enough, even if they all agree', () => {
-  const watch = watchPrecision(one, 0.01);
+  const watch = trackPrecision(one, 0.01);
   for (let runs = 1; runs <= RUNS_MIN; runs++) {
     watch.add(runOf(one, 5));
     expect(watch.met).toBe(runs === RUNS_MIN);
@@ -28,7 +28,7 @@ test('a few runs are never enough, even if they all agree', () => {
 });
 
 test('runs with more variance need more runs, and the half-width is that of the mean', () => {
-  const watch = watchPrecision(one, 0.02);
+  const watch = trackPrecision(one, 0.02);
   let runs = 0;
   for (; runs < 1000 && !watch.met; runs++) watch.add(runOf(one, runs % 2 === 0 ? 4 : 6));
   // t * s / sqrt(n) <= 2 % of 5 ms with s = 1 ms: n of about (1.98 / 0.1)^2
@@ -39,7 +39,7 @@ test('runs with more variance need more runs, and the half-width is that of the 
 });
 
 test('every group must reach the precision, and a group without data never does', () => {
-  const watch = watchPrecision(two, 0.5);
+  const watch = trackPrecision(two, 0.5);
   for (let runs = 0; runs < 50; runs++) watch.add(runOf(two, 5));
   expect(watch.met).toBe(false);
   expect(watch.statistics).toEqual([
@@ -49,7 +49,7 @@ test('every group must reach the precision, and a group without data never does'
 });
 
 test('the precision is not reached if there is no metric to estimate', () => {
-  const watch = watchPrecision(scenario([], { clients: [] }), 0.5);
+  const watch = trackPrecision(scenario([], { clients: [] }), 0.5);
   for (let runs = 0; runs < 50; runs++) watch.add(runOf(scenario([], { clients: [] }), 5));
   expect(watch.met).toBe(false);
 });

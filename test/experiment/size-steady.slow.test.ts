@@ -95,7 +95,7 @@ describe('runs that end before queues have settled', () => {
     expect(at(found, 98)).toMatchObject({ verdict: 'fail' });
     expect(at(found, 98)!.duration_s).toBeGreaterThan(100);
     expect(found.notes?.at(-1)).toMatch(
-      /^Runs of 5.00 s end before the busiest queues reach a steady state, so they were lengthened up to .* at \d\d$/,
+      /^Runs of 5.00 s end before the busiest queues reach a steady state, so they were lengthened \(up to .*, for the value \d\d\)$/,
     );
   });
 

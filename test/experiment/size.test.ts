@@ -102,9 +102,7 @@ test('there is no answer if no value passes or none can be decided', async () =>
 
 test('a response that is not monotone is reported', async () => {
   const { notes } = await size({ took: (n) => ((n > 4 && n < 9) || n > 40 ? 5 : 20) }, { goal: 'smallest' });
-  expect(notes).toEqual([
-    expect.stringMatching(/^8 servers passes although \d+ servers fails, so the result is not/),
-  ]);
+  expect(notes).toEqual([expect.stringMatching(/^8 servers passes, but \d+ servers fails .* not monotonic/)]);
 });
 
 test('a size with too few successes is rejected, however low their latency', async () => {

@@ -105,5 +105,5 @@ test('size lengthens its runs until they decide the bound', async () => {
     },
   });
   expect([found.answer?.number, found.nextCheaper?.verdict]).toEqual([9, 'fail']);
-  expect(found.notes).toContainEqual(expect.stringContaining('too few operations for the bound'));
+  expect(found.notes).toContainEqual(expect.stringContaining('too few operations to decide the SLO'));
 });

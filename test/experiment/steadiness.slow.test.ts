@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { runOne } from '../../src/experiment/run-one.js';
 import { changeOf } from '../../src/experiment/steadiness/constant-load.js';
-import { ANY_LENGTH, watchSteadiness } from '../../src/experiment/steadiness.js';
+import { ANY_LENGTH, trackSteadiness } from '../../src/experiment/steadiness.js';
 import { theoryOf } from '../../src/experiment/theory.js';
 import { models, parsed, type QueueText, queueText, resultOf, rowIn } from './queues.js';
 
@@ -12,7 +12,7 @@ const SHORT = { duration: '10s', warmUp: '0s' };
 function found(text: QueueText, { stated = true, runs = 1 } = {}) {
   const scenario = parsed(queueText({ ...SHORT, ...text }));
   const loads = stated ? theoryOf(scenario, models, []).loads : new Map();
-  const watch = watchSteadiness(scenario, loads);
+  const watch = trackSteadiness(scenario, loads);
   for (let seed = 1; seed <= runs; seed++) watch.add(runOne(scenario, models, String(seed)).summary.metrics);
   return watch.steadiness;
 }
@@ -199,7 +199,7 @@ describe('a scenario that changes by design', () => {
 });
 
 test('there is no warning for short runs that are only compared with equally short ones', () => {
-  expect(ANY_LENGTH.worth('users')).toMatchObject({ growing: false, independent: undefined });
+  expect(ANY_LENGTH.reliability('users')).toMatchObject({ growing: false, independent: undefined });
 });
 
 test('a run that is stopped in its warm-up has no verdict', () => {

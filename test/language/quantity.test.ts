@@ -54,7 +54,7 @@ test.each([
   ['duration', 'soon', 'a duration such as 20ms, 1.5s or 2min'],
   ['duration', '', 'a duration such as 20ms, 1.5s or 2min'],
   ['duration', '1e999s', 'virtual time ends after 104 days'],
-  ['duration', '1,5s', 'decimals take a point: 1.5s'],
+  ['duration', '1,5s', 'use a decimal point: 1.5s'],
   ['rate', '500', '500 needs a unit: 500/s or 500/min?'],
   ['rate', '500rps', 'did you mean 500/s?'],
   ['ratio', '150%', 'a share cannot be more than 100%'],

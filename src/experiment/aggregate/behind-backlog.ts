@@ -1,4 +1,4 @@
-/** Stops a time bound from passing while a backlog that it depends on is growing, even if it held during the runs. */
+/** Prevents a bound on a duration from passing when that duration depends on a growing backlog. */
 import { boundedBy, isLowerBetter } from '../../scenario/expectations/bounded.js';
 import { type Expectation, groupOf } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -7,10 +7,11 @@ import type { Steadiness } from '../steadiness.js';
 import type { Pooled } from './pool.js';
 
 /**
- * Corrects the verdict on a model's measure or a keyword expectation when a backlog grows. (`long-run.ts` corrects the
- * verdicts on clients and stations.) An expectation about a group that feeds or drains the backlog fails. A bound on a
- * measure of that group is inconclusive, because the model does not declare whether the measure includes the wait in
- * that queue.
+ * Corrects a passing verdict on a duration when a backlog grows without bound. Bounds on client and station metrics
+ * are corrected in `long-run.ts` instead.
+ *
+ * An expectation about a node group that feeds or drains the backlog fails. A bound on a model's own measure becomes
+ * inconclusive, because the model does not declare whether the measure includes the time spent in the backlog.
  */
 export function behindBacklog(
   expectation: Expectation,

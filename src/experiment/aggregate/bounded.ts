@@ -11,7 +11,7 @@ import type { BoundedMetric } from '../../scenario/expectations/keyword.js';
 import { evaluateMeasured, metricsIn } from '../../scenario/expectations/measured.js';
 import type { AllRuns } from './pool.js';
 import { intervalOf, type Metric } from './statistics.js';
-import { untrusted } from './trust.js';
+import { whyUnreliable } from './trust.js';
 
 /** A metric's value and interval in the unit of results, or why there is no value. */
 export type Estimated = Pick<Row, 'value' | 'ciLow' | 'ciHigh' | 'missing' | 'at_least_ms' | 'succeeded'>;
@@ -72,7 +72,7 @@ export function pooledValue(
   return evaluateMeasured(expectation, metricsIn(expectation, measures.flat())).value;
 }
 
-/** Converts a value to the unit of results. The interval comes from the runs' own values, unless it is given. */
+/** Converts a value and its confidence interval to the result unit. By default, the interval uses the per-run values. */
 export function estimated(
   metric: BoundedMetric,
   value: number | undefined,
@@ -94,8 +94,8 @@ export function estimated(
   };
 }
 
-/** Why a measure has no value, or what share of operations it covers. */
-export function besideOf(measured: Measure): Pick<Row, 'missing' | 'at_least_ms' | 'succeeded'> {
+/** Returns the row fields that say why a value is missing, or what share of the operations succeeded. */
+export function qualifiersOf(measured: Measure): Pick<Row, 'missing' | 'at_least_ms' | 'succeeded'> {
   if (measured.kind === 'too few' || measured.kind === 'no mean') return { missing: measured.kind };
   if (measured.kind === 'unanswered')
     return { missing: measured.why, at_least_ms: measured.atLeast / UNITS.duration.scale };
@@ -126,16 +126,16 @@ function ofBound(
   all: AllRuns,
 ): Estimated {
   const measured = measure(all.merged, bound);
-  const beside = besideOf(measured);
-  if (measured.kind !== 'measured') return { ...NONE, ...beside };
-  const missing = untrusted(bound, all.steadiness);
+  const qualifiers = qualifiersOf(measured);
+  if (measured.kind !== 'measured') return { ...NONE, ...qualifiers };
+  const missing = whyUnreliable(bound, all.steadiness);
   if (missing !== undefined) return { ...NONE, missing };
   const perRun = { runs: evaluations.length, values: valuesOf(evaluations) };
   const around = metric.isMaximum ? undefined : (value: number) => intervalOf(bound, value, perRun, all);
-  return { ...estimated(metric, measured.value, evaluations, around), ...beside };
+  return { ...estimated(metric, measured.value, evaluations, around), ...qualifiers };
 }
 
-/** The key of the standard row that has the metric of a bound. */
+/** Returns the key of the standard result row that reports the bounded metric, if there is such a row. */
 function standardKey(bound: Bound, metrics: readonly Metric[]): MetricResult['row'] | undefined {
   const idOf = ({ metric, of, operation, during, station }: Metric['what']) =>
     JSON.stringify([metric, of, operation, during, station?.resource, station?.statistic]);

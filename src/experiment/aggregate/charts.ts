@@ -52,7 +52,7 @@ function pointOf(
   const { quantile } = metric;
   const name = { of: statistic.of, operation, quantile };
   const theory = predict({ ...name, metric: statistic.metric });
-  const beside = theory === undefined ? {} : { theory_ms: theory };
+  const theoryField = theory === undefined ? {} : { theory_ms: theory };
   return [
     {
       client: statistic.of,
@@ -61,7 +61,7 @@ function pointOf(
       ...latency,
       ciLow_ms: ciLow,
       ciHigh_ms: ciHigh,
-      ...beside,
+      ...theoryField,
     },
   ];
 }
@@ -123,7 +123,7 @@ export function throughputOverTime(
   });
 }
 
-/** Totals over all nodes of a group, averaged over runs. */
+/** Computes each station's load per time window, summed over the nodes of its group and averaged over the runs. */
 function stationsOverTime({ stations, step, duration, runs }: Metrics): Charts['stationsOverTime'] {
   const all = [...stations.values()];
   return all.flatMap((station) => {
@@ -157,7 +157,7 @@ function busiestNodes({ stations }: Metrics): NonNullable<Charts['busiestNodes']
     });
 }
 
-/** The rate in a window, per second and run; `undefined` if the window ends before the warm-up does. */
+/** Returns an outcome's rate per second in a time window, or an empty list if the window lies within the warm-up. */
 function rateIn(
   merged: Metrics,
   window: OperationStats,
@@ -166,7 +166,7 @@ function rateIn(
 ): readonly number[] {
   const { step, duration, warmUp, runs } = merged;
   const measured = Math.min((i + 1) * step, duration) - Math.max(i * step, warmUp);
-  // A valid negative result (`no`) counts as a success.
+  // A valid negative response (outcome `no`), such as a failed compare-and-set, counts as a success.
   const ended = outcome === 'ok' ? succeededOf(window) : window[outcome];
   return measured <= 0 ? [] : [ended / (measured / NS_PER_S) / runs];
 }

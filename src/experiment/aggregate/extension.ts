@@ -5,7 +5,7 @@ import type { Instant } from '../../kernel/time.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { needsOf } from '../simulate/needs.js';
 
-/** Minimum extension to report, as a share of the duration. Nearly every run is extended by its last operation. */
+/** Smaller extensions, as a share of the duration, are not reported: the last operation extends nearly every run. */
 const NOTICEABLE = 0.1;
 
 export function extensionOf(
@@ -21,7 +21,7 @@ export function extensionOf(
   const open = clients.length === 0 ? 'customers' : `operations${requests}`;
   const isLoaded = clients.length === 0 || clients.some(({ until, script }) => until >= duration && !script);
   const load = isLoaded
-    ? ' Arrivals continued meanwhile to keep the load constant, but are not measured.'
+    ? ' Arrivals continued during the extension to keep the load constant, but were not measured.'
     : '';
   return {
     extended:

@@ -8,18 +8,18 @@
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import type { InformationalResult } from '../../analysis/results/result.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
-import { type AllRuns, type Heard, poolExpectation } from './pool.js';
+import { type AllRuns, poolExpectation, type SeedEvaluation } from './pool.js';
 
 const nothingChecked = ({ checked, verdict, idle }: Evaluation): boolean =>
   idle === 'nothing to check' || (checked === 0 && verdict === 'fail');
 
-export function poolEvaluated(
+export function poolObserved(
   expectation: Expectation,
-  heard: readonly Heard[],
+  bySeed: readonly SeedEvaluation[],
   all: AllRuns,
 ): InformationalResult {
-  const relevant = heard.filter(({ evaluation }) => !nothingChecked(evaluation));
-  const first = heard.find((each) => !relevant.includes(each));
+  const relevant = bySeed.filter(({ evaluation }) => !nothingChecked(evaluation));
+  const first = bySeed.find((each) => !relevant.includes(each));
   if (relevant.length === 0) {
     const { text } = expectation;
     const observed = first?.evaluation.observed ?? 'no run';

@@ -1,6 +1,8 @@
 /**
- * Verdicts on latencies and queue lengths refer to the steady state. A metric that is still growing violates its
- * bound. If the runs are too short, the verdict is inconclusive unless the metric is far from the bound.
+ * Adjusts verdicts on latencies and queue lengths so that they describe the steady state.
+ *
+ * A metric that keeps growing fails its upper bound. If the runs are too short to reach the steady state, the verdict
+ * is inconclusive unless the metric is far from the bound.
  */
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { roughRange, shareError } from '../../analysis/stats/independent.js';
@@ -8,11 +10,11 @@ import type { Interval } from '../../analysis/stats/interval.js';
 import type { Bound } from '../../scenario/expectations/bound.js';
 import { holds } from '../../scenario/expectations/holds.js';
 import { formatOf } from '../../scenario/expectations/metrics.js';
-import type { SteadinessWatch } from '../steadiness.js';
-import { isOfQueues, untrusted } from './trust.js';
+import type { SteadinessTracker } from '../steadiness.js';
+import { isOfQueues, whyUnreliable } from './trust.js';
 
-export function inTheLongRun(bound: Bound, evaluated: Evaluation, runs: SteadinessWatch): Evaluation {
-  const why = untrusted(bound, runs);
+export function inSteadyState(bound: Bound, evaluated: Evaluation, runs: SteadinessTracker): Evaluation {
+  const why = whyUnreliable(bound, runs);
   const { value, verdict, observed } = evaluated;
   if (why === undefined || why === 'too few' || value === undefined || value === Infinity) return evaluated;
   // Keep the verdict if it is inconclusive or was decided by failed operations rather than by the value.
@@ -29,7 +31,7 @@ export function inTheLongRun(bound: Bound, evaluated: Evaluation, runs: Steadine
 
 const NEAR = 1.3;
 
-function whileGrowing(bound: Bound, evaluated: Evaluation, { steadiness }: SteadinessWatch): Evaluation {
+function whileGrowing(bound: Bound, evaluated: Evaluation, { steadiness }: SteadinessTracker): Evaluation {
   const inTheEnd = bound.metric.kind === 'delayed' ? 1 : Infinity;
   if (evaluated.verdict === 'fail' || holds(bound, inTheEnd)) return evaluated;
   const backlog = steadiness.kind === 'growing' ? `the backlog of ${steadiness.of}` : 'a backlog';
@@ -39,11 +41,11 @@ function whileGrowing(bound: Bound, evaluated: Evaluation, { steadiness }: Stead
 }
 
 /** Range of possible steady-state values of the metric. */
-function rangeOf(bound: Bound, value: number, runs: SteadinessWatch): Interval {
+function rangeOf(bound: Bound, value: number, runs: SteadinessTracker): Interval {
   const { metric, of, operation, station } = bound;
-  // Stations that are still filling are less loaded than in the steady state.
+  // Utilisation and throughput rise while a station fills, so the observed value is only a lower bound.
   if (!isOfQueues(bound)) return { low: value, high: Infinity };
-  const { independent, missing } = runs.worth(of, station?.resource, operation).rough;
+  const { independent, missing } = runs.reliability(of, station?.resource, operation).rough;
   if (metric.kind === 'delayed') {
     const error = independent === 0 ? 1 : shareError(value, independent);
     return { low: value - error, high: (value + error) / (1 - missing) };

@@ -1,5 +1,5 @@
 /**
- * The models' own measures over all runs: means, quantiles and shares.
+ * Aggregates the measures that models record into means, quantiles and shares over all runs.
  *
  * Values of all runs are pooled before a quantile is taken; the interval comes from the differences between runs.
  */
@@ -35,7 +35,7 @@ const NS_PER_MS = 1e6;
 
 /**
  * Builds the rows of each measure: one for the mean (with quantile `null`) and, unless the measure is a share, one per
- * quantile. `isSteady` is explained in `shares.ts`.
+ * quantile. `isSteady` is true if neither faults nor load changes make the time windows of a run differ.
  */
 export function measureRows(runs: readonly Measured[], isSteady = true): readonly MeasureRow[] {
   return series(runs).flatMap(({ of, key, measure, unit, perRun, theory, after }) => {
@@ -154,7 +154,7 @@ interface Series {
   readonly key: string;
   readonly measure: string;
   readonly unit: MeasureRow['unit'];
-  /** Values by run, in `unit`; empty for a run without the measure. */
+  /** The values of each run, in `unit`. The sample is empty for a run that did not record the measure. */
   readonly perRun: readonly Sample[];
   /** Mean of the runs' theoretical values, if every run has one. */
   readonly theory: number | undefined;

@@ -1,9 +1,9 @@
 /**
  * Computes confidence intervals from a single run, using its time windows after the warm-up as samples.
  *
- * The stations show whether the run is long enough for this (`steadiness.ts`). Without stations, there is an interval
- * only if neighbouring windows are uncorrelated; see `stats/batches.ts`. For metrics without windows, the interval
- * follows from the number of independent observations.
+ * The queueing stations determine whether the run is long enough for this method (`steadiness.ts`). If the scenario
+ * has no stations, neighbouring windows must be uncorrelated (`stats/batches.ts`). For a metric that is not recorded
+ * per window, the interval is computed from the number of independent observations.
  */
 import {
   bucketsOf,
@@ -49,7 +49,7 @@ export function intervalOfOneRun(what: What, value: number, run: OneRun): Interv
 const intervalOf = (found: BatchedInterval | undefined): Interval | undefined =>
   found?.kind === 'independent' ? found.interval : undefined;
 
-/** For a quantile, tests the mean's interval first, because it shows whether the windows are independent. */
+/** Computes the interval of a client metric. For a quantile it uses the mean, only to test the windows for independence. */
 function ofClients(metrics: Metrics, what: What, longEnough: boolean): BatchedInterval | undefined {
   const windows = wholeWindows(metrics, windowsOf(metrics, what.of, what.operation));
   if (windows.reduce((sum, stats) => sum + requestsOf(stats), 0) < OBSERVATIONS_MIN) return undefined;

@@ -1,4 +1,4 @@
-/** The utilisation of stations at peak load, which the mean over a run with varying load hides. */
+/** Reports the utilisation of stations at peak load, because the mean utilisation hides peaks. */
 
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { AT_PEAK } from '../../analysis/metrics/metrics.js';
@@ -8,8 +8,8 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { changeOf } from '../steadiness/constant-load.js';
 import { nameOfStation } from './statistics.js';
 
-/** Minimum ratio of the peak to the mean. */
-const APART = 1.1;
+/** A peak is reported only if it exceeds the mean utilisation by this factor. */
+const PEAK_FACTOR_MIN = 1.1;
 
 /**
  * Builds one row for each station whose busiest time window is much busier than its mean over all runs. There are no
@@ -23,7 +23,7 @@ export function peakRows(scenario: Scenario, { stations, runs, ...windowed }: Me
     if (servers === Infinity) return [];
     const busiest = wholeWindows(windowed, windows).reduce((most, { busy }) => Math.max(most, busy), 0);
     const value = busiest / (windowed.step * runs * servers);
-    if (value <= APART * (areas.busy / (time * servers))) return [];
+    if (value <= PEAK_FACTOR_MIN * (areas.busy / (time * servers))) return [];
     const name = { metric: AT_PEAK, of: nameOfStation(station, all), operation: 'all' };
     return [{ ...name, value: Math.min(1, value), unit: 'ratio', ciLow: null, ciHigh: null, runs }];
   });

@@ -17,13 +17,13 @@ import type { Expectation } from '../../scenario/expectations/index.js';
 import { summaryOf } from '../../scenario/expectations/index.js';
 import { evaluateMeasured, type Measured, metricsIn } from '../../scenario/expectations/measured.js';
 import { seedList } from '../seeds.js';
-import { inTheLongRun } from './long-run.js';
+import { inSteadyState } from './long-run.js';
 import { isAbsolute, isSteady, sampleOfMeasure, withEnough } from './shares.js';
 import { intervalOf, type Together } from './statistics.js';
-import { untrusted } from './trust.js';
+import { whyUnreliable } from './trust.js';
 
 /** A run's evaluation of the expectation. */
-export interface Heard {
+export interface SeedEvaluation {
   readonly seed: string;
   readonly evaluation: Evaluation;
 }
@@ -35,9 +35,13 @@ export interface Pooled {
 }
 
 /** Pools an expectation over runs, which come in the order of their seeds. */
-export function poolExpectation(expectation: Expectation, heard: readonly Heard[], all: AllRuns): Pooled {
-  if (expectation.kind === 'measured') return poolMeasured(expectation, heard, all);
-  return expectation.kind === 'bound' ? poolBound(expectation, heard, all) : poolRuns(expectation, heard);
+export function poolExpectation(
+  expectation: Expectation,
+  bySeed: readonly SeedEvaluation[],
+  all: AllRuns,
+): Pooled {
+  if (expectation.kind === 'measured') return poolMeasured(expectation, bySeed, all);
+  return expectation.kind === 'bound' ? poolBound(expectation, bySeed, all) : poolRuns(expectation, bySeed);
 }
 
 /** Data of all runs together. */
@@ -46,36 +50,36 @@ export interface AllRuns extends Together {
   readonly measures: readonly (readonly MeasureRecord[])[];
 }
 
-function poolBound(bound: Bound, heard: readonly Heard[], all: AllRuns): Pooled {
-  const values = heard.flatMap(({ evaluation }) => evaluation.value ?? []);
+function poolBound(bound: Bound, bySeed: readonly SeedEvaluation[], all: AllRuns): Pooled {
+  const values = bySeed.flatMap(({ evaluation }) => evaluation.value ?? []);
   const { merged, steadiness } = all;
   const extent = { ...merged, isSteady: isSteady(steadiness) };
   const sample = all.shares.sample(bound, extent.isSteady);
   const around = (estimate: number) => {
-    if (untrusted(bound, steadiness) !== undefined || isUniform(sample)) return undefined;
-    return intervalOf(bound, estimate, { runs: heard.length, values }, all);
+    if (whyUnreliable(bound, steadiness) !== undefined || isUniform(sample)) return undefined;
+    return intervalOf(bound, estimate, { runs: bySeed.length, values }, all);
   };
-  const evaluated = inTheLongRun(bound, evaluateBound(bound, merged, around), steadiness);
+  const evaluated = inSteadyState(bound, evaluateBound(bound, merged, around), steadiness);
   const noun = bound.station === undefined ? 'operation' : 'request';
-  return poolMetric(bound, withEnough(bound, evaluated, sample, extent, noun), heard, sample);
+  return poolMetric(bound, withEnough(bound, evaluated, sample, extent, noun), bySeed, sample);
 }
 
 /** Evaluates the pooled values of all runs, with a confidence interval. */
-function poolMeasured(bound: Measured, heard: readonly Heard[], all: AllRuns): Pooled {
+function poolMeasured(bound: Measured, bySeed: readonly SeedEvaluation[], all: AllRuns): Pooled {
   const { measures, merged, steadiness } = all;
-  const values = heard.flatMap(({ evaluation }) => evaluation.value ?? []);
+  const values = bySeed.flatMap(({ evaluation }) => evaluation.value ?? []);
   const extent = { ...merged, isSteady: isSteady(steadiness) };
   const perRun = bound.unit === 'ratio' ? measures.map((run) => metricsIn(bound, run)) : [];
   const sample = sampleOfMeasure(perRun, extent.isSteady);
   const around = (estimate: number) => {
     if (isUniform(sample)) return undefined;
-    if (sample !== undefined && (extent.isSteady || heard.length > 1)) return shareInterval(sample);
-    if (bound.metric.kind === 'max' || values.length < heard.length) return undefined;
+    if (sample !== undefined && (extent.isSteady || bySeed.length > 1)) return shareInterval(sample);
+    if (bound.metric.kind === 'max' || values.length < bySeed.length) return undefined;
     return values.includes(Infinity) ? undefined : sectionedInterval(estimate, values);
   };
   const metrics = metricsIn(bound, measures.flat());
   const evaluated = withEnough(bound, evaluateMeasured(bound, metrics, around), sample, extent, 'value');
-  return poolMetric(bound, evaluated, heard, sample);
+  return poolMetric(bound, evaluated, bySeed, sample);
 }
 
 /** Whether the share is exactly 0 or 100 %. The number of operations is then reported in place of an interval. */
@@ -85,35 +89,37 @@ const isUniform = (sample: ShareSample | undefined): boolean =>
 function poolMetric(
   bound: Bound | Measured,
   pooled: Evaluation,
-  heard: readonly Heard[],
+  bySeed: readonly SeedEvaluation[],
   share: ShareSample | undefined,
 ): Pooled {
   const { text, metric } = bound;
   const { verdict, checked, reason } = pooled;
-  // Such a result describes only these runs: further runs may contain a larger maximum, or the first failure.
+  // A passing maximum, or a share of exactly 0 or 100 %, holds only for these runs. Another run could violate it.
   const isOfTheseRuns = metric.kind === 'max' || (isUniform(share) && isAbsolute(bound));
-  const scope = heard.length === 1 ? 'this run' : 'these runs';
+  const scope = bySeed.length === 1 ? 'this run' : 'these runs';
   const observed = pooled.observed + (verdict === 'pass' && isOfTheseRuns ? `, in ${scope} only` : '');
-  const against = heard.filter(({ evaluation }) => evaluation.verdict === 'fail').map(({ seed }) => seed);
+  const against = bySeed.filter(({ evaluation }) => evaluation.verdict === 'fail').map(({ seed }) => seed);
   const seeds = verdict === 'pass' ? [] : against;
   return { result: { text, verdict, observed, checked, seeds }, reason };
 }
 
-function poolRuns(expectation: Expectation, heard: readonly Heard[]): Pooled {
+function poolRuns(expectation: Expectation, bySeed: readonly SeedEvaluation[]): Pooled {
   const { text } = expectation;
-  const runs = heard.length;
-  const checked = heard.reduce((sum, { evaluation }) => sum + evaluation.checked, 0);
-  const verdict = worst(heard.map(({ evaluation }) => evaluation.verdict));
-  const bad = heard.filter(({ evaluation }) => evaluation.verdict !== 'pass');
+  const runs = bySeed.length;
+  const checked = bySeed.reduce((sum, { evaluation }) => sum + evaluation.checked, 0);
+  const verdict = worst(bySeed.map(({ evaluation }) => evaluation.verdict));
+  const bad = bySeed.filter(({ evaluation }) => evaluation.verdict !== 'pass');
   const seeds = bad.map(({ seed }) => seed);
   const first = bad.find(({ evaluation }) => evaluation.verdict === verdict);
-  if (first === undefined) return poolPassed(expectation, heard, checked);
+  if (first === undefined) return poolPassed(expectation, bySeed, checked);
   if (runs === 1)
     return {
       result: { text, verdict, observed: first.evaluation.observed, checked, seeds },
       reason: first.evaluation.reason,
     };
-  const worstSeeds = heard.filter(({ evaluation }) => evaluation.verdict === verdict).map(({ seed }) => seed);
+  const worstSeeds = bySeed
+    .filter(({ evaluation }) => evaluation.verdict === verdict)
+    .map(({ seed }) => seed);
   const observed = `${verdict === 'fail' ? 'fails' : 'is inconclusive'} in ${formatCount(worstSeeds.length)} of ${formatCount(runs, 'run')}`;
   return {
     result: { text, verdict, observed, checked, seeds },
@@ -126,10 +132,14 @@ function poolRuns(expectation: Expectation, heard: readonly Heard[]): Pooled {
  * change the verdict, because a scenario cannot test every rule. However, an expectation that names a rule fails if
  * that rule was never tested.
  */
-function poolPassed(expectation: Expectation, evaluations: readonly Heard[], checked: number): Pooled {
+function poolPassed(
+  expectation: Expectation,
+  evaluations: readonly SeedEvaluation[],
+  checked: number,
+): Pooled {
   const [one, ...others] = evaluations.map(({ evaluation }) => evaluation.untested);
   const untested = (one ?? []).filter((rule) => others.every((rules) => rules.includes(rule)));
-  // For time limits, shows the longest time.
+  // For an expectation with a time limit, report the run that took longest.
   const longest = evaluations.reduce((a, b) =>
     (b.evaluation.value ?? 0) > (a.evaluation.value ?? 0) ? b : a,
   );

@@ -1,8 +1,8 @@
 /**
  * The verdict over all runs, with all reasons.
  *
- * Includes problems that no expectation covers: invariants violated, faults without effect, runs that were stopped or
- * lost.
+ * The reasons include problems that no expectation covers: violated invariants, faults without effect, and runs that
+ * stopped early or crashed.
  */
 
 import { formatInstant } from '../../analysis/format.js';

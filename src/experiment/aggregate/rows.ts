@@ -49,8 +49,8 @@ export function rowsOf(estimates: readonly Estimate[], runs: readonly RunMetrics
     if (missing !== undefined) {
       const least = 'atLeast' in missing ? { at_least_ms: missing.atLeast / NS_PER_MS } : {};
       const successful = 'successful' in missing ? missing.successful : undefined;
-      const beside = successful === undefined ? {} : { successful_ms: successful / NS_PER_MS };
-      return [{ ...row, missing: missing.why, ...least, ...beside }];
+      const successfulField = successful === undefined ? {} : { successful_ms: successful / NS_PER_MS };
+      return [{ ...row, missing: missing.why, ...least, ...successfulField }];
     }
     const succeeded = shares.get(operationOf(statistic.what)) ?? 1;
     const partly =
@@ -77,7 +77,7 @@ export function countsOf(scenario: Pick<Scenario, 'clients'>, run: RunSummary): 
   return [...outcomes, ...customers(run), events, ...counters(run)];
 }
 
-/** The number of nodes of each station, its arrivals, and customers that left unserved, by reason. */
+/** Counts, for each station, its nodes, its arrivals and the customers that it dropped. */
 function customers({ metrics }: RunSummary): readonly Count[] {
   const stations = [...metrics.stations.values()];
   return stations.flatMap((station): Count[] => {

@@ -2,8 +2,8 @@
  * Handles metrics that are shares, such as an error rate: counts them by run and time window, and evaluates bounds on
  * them.
  *
- * A bound passes or fails only if the one-sided 95 % confidence limit is on the same side as the estimate. Otherwise it
- * is inconclusive, and the reason says how many operations are needed.
+ * A bound passes or fails only if the estimate and its one-sided 95 % confidence limit lie on the same side of the
+ * bound. Otherwise the verdict is inconclusive, and the reason says how many operations are needed.
  */
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { formatBeside, formatCount, formatRatio } from '../../analysis/format.js';
@@ -22,26 +22,26 @@ import {
 } from '../../analysis/stats/share-interval.js';
 import { SECOND } from '../../kernel/time.js';
 import type { Compared } from '../../scenario/expectations/holds.js';
-import { roundUp, type SteadinessWatch } from '../steadiness.js';
+import { roundUp, type SteadinessTracker } from '../steadiness.js';
 
 export interface Shares {
   /** Adds the next run. */
   add(metrics: Metrics): void;
-  /** `undefined` if the metric is not a share, or there were no operations. */
+  /** Returns the counts of all runs, or `undefined` if the metric is not a share or there were no operations. */
   sample(what: What, isSteady: boolean): ShareSample | undefined;
 }
 
 /** The runs that a sample comes from. */
 export interface Extent extends Pick<Metrics, 'duration' | 'warmUp' | 'runs'> {
-  /** False with faults or changing load. Time windows then differ by design, and longer runs would change the share. */
+  /** False if the scenario has faults or changing load. A longer run would then have a different share. */
   readonly isSteady: boolean;
 }
 
 /** The number of operations in a run varies, so recommendations include a margin. */
 const MARGIN = 1.1;
 
-/** Whether all parts of a run have the same distribution. */
-export const isSteady = ({ steadiness: { kind } }: SteadinessWatch): boolean =>
+/** Whether the system behaves the same throughout a run: it has no faults, load changes or growing backlog. */
+export const isSteady = ({ steadiness: { kind } }: SteadinessTracker): boolean =>
   kind !== 'changing' && kind !== 'growing';
 
 /** Collects the counts of those metrics that are shares. */
@@ -73,7 +73,7 @@ export function sampleOfMeasure(perRun: readonly Sample[], isSteady: boolean): S
  */
 export const isAbsolute = ({ bound }: Compared): boolean => bound <= 0 || bound >= 1;
 
-/** Makes an evaluation inconclusive if the sample is too small for the bound. `noun`: what the sample counts. */
+/** Makes an evaluation inconclusive if the sample is too small for the bound. `noun` names what the sample counts. */
 export function withEnough(
   bound: Compared,
   evaluated: Evaluation,

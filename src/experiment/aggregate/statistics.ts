@@ -19,11 +19,11 @@ import { shareInterval } from '../../analysis/stats/share-interval.js';
 import { skewedInterval } from '../../analysis/stats/skewness.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { ClientGroup } from '../../sim/workload/client-group.js';
-import type { SteadinessWatch } from '../steadiness.js';
+import type { SteadinessTracker } from '../steadiness.js';
 import { intervalOfOneRun } from './one-run.js';
 import { isSteady, type Shares } from './shares.js';
 import type { Tails } from './tails.js';
-import { untrusted } from './trust.js';
+import { whyUnreliable } from './trust.js';
 
 export interface Metric {
   readonly what: What;
@@ -36,7 +36,7 @@ export interface Metric {
   readonly scale: number;
   /** Maximum possible value. */
   readonly ceiling: number;
-  /** Whether it appears in the rows of the results, or only as a point of a chart. */
+  /** True if the metric has a row in the results, false if it is only a point in a chart. */
   readonly row: boolean;
 }
 
@@ -86,7 +86,7 @@ export function metricsOf(
   return [...clients, ...stations.flatMap((station) => metricsOfStation(station, stations, classes, curves))];
 }
 
-/** The operations reported for a client group: `undefined` for all together, then each name if there are several. */
+/** Lists the operations to report: `undefined` (all operations together), then each operation if there are several. */
 export const partsOf = ({ operations }: Pick<ClientGroup, 'operations'>): readonly (string | undefined)[] =>
   operations.length === 1 ? [undefined] : [undefined, ...operations.map(({ f }) => f)];
 
@@ -123,14 +123,14 @@ export function estimate(
 ): readonly Estimate[] {
   return readMetrics(metrics, all.merged).map((value, i): Estimate => {
     const metric = metrics[i]!;
-    const why = typeof value === 'number' ? untrusted(metric.what, all.steadiness) : undefined;
+    const why = typeof value === 'number' ? whyUnreliable(metric.what, all.steadiness) : undefined;
     const missing = typeof value === 'object' ? value : why && { why };
     if (typeof value !== 'number' || missing !== undefined)
       return { statistic: metric, value: null, ciLow: null, ciHigh: null, missing };
     const known = runs.flatMap((run) => numberIn(run.statistics[i]));
     const per = { runs: runs.length, values: known.map((each) => each * metric.scale) };
     const interval = intervalOf(metric.what, value * metric.scale, per, all);
-    // An interval that includes failed operations has no upper end.
+    // If the interval of a quantile reaches into the failed operations, it has no upper end and is omitted.
     if (interval === undefined || interval.high === Infinity)
       return { statistic: metric, value, ciLow: null, ciHigh: null, missing };
     const ciLow = Math.max(0, Math.min(value, interval.low / metric.scale));
@@ -144,7 +144,7 @@ export interface Together {
   readonly merged: Metrics;
   readonly tails: Tails;
   readonly shares: Shares;
-  readonly steadiness: SteadinessWatch;
+  readonly steadiness: SteadinessTracker;
 }
 
 /** The values of a metric by run, in the metric's unit. Runs without a value are left out. */
@@ -171,7 +171,7 @@ export function intervalOf(
   if (runs === 1 && steadiness.steadiness.kind === 'changing') return undefined;
   const sample = shares.sample(what, isSteady(steadiness));
   if (sample !== undefined) return shareInterval(sample);
-  const { independent } = steadiness.worth(what.of, what.station?.resource, what.operation);
+  const { independent } = steadiness.reliability(what.of, what.station?.resource, what.operation);
   if (runs === 1) return intervalOfOneRun(what, value, { merged, tails, independent });
   if (metric.kind === 'quantile') return tails.interval(what, metric.quantile, independent !== undefined);
   if (values.length < runs) return undefined;

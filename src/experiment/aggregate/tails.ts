@@ -1,6 +1,6 @@
 /**
- * Data for the confidence intervals of quantiles: how many values of each run lie beyond a given one; see
- * `stats/pooled-quantile.ts`.
+ * Computes confidence intervals of quantiles from the number of values in each run that exceed a threshold (see
+ * `stats/pooled-quantile.ts`).
  *
  * Keeps one histogram per run and quantity. Beyond a thousand runs, consecutive runs are merged into groups to limit
  * memory; the groups are still independent of each other. A single run is split into parts, which take the place of
@@ -29,8 +29,8 @@ export interface Tails {
   /** Adds the next run, in the order of seeds. */
   add(metrics: Metrics): void;
   /**
-   * The interval of a quantile over all runs, in ns; `undefined` if there are too few values. `longEnough`: runs are
-   * known to be long enough that values beyond the quantile come from many bursts; otherwise that is tested.
+   * Returns the confidence interval of a quantile over all runs, in ns, or `undefined` if there are too few values.
+   * Unless `longEnough` is set, it first checks that the values above a high quantile come from many different runs.
    */
   interval(what: What, quantile: number, longEnough?: boolean): Interval | undefined;
 }
@@ -39,7 +39,7 @@ export interface Tails {
 export function createTails(quantities: readonly What[]): Tails {
   const kinds = new Map(quantities.map((what) => [keyOf(what), what]));
   let groups: (readonly Histogram[])[] = [];
-  /** Runs of the group that is not complete yet. */
+  /** The merged histograms of the group that is still being filled. */
   let open: readonly Histogram[] | undefined;
   let [size, inOpen] = [1, 0];
   /** The metrics of the first run, kept only until a second run is added. */
@@ -80,21 +80,22 @@ function intervalIn(
   longEnough: boolean,
 ): Interval | undefined {
   const tailsAt = (value: number) => runs.map((run) => tailOf(run, value));
-  if (!longEnough && quantile >= FAR && !reachedByMany(candidates, tailsAt, quantile)) return undefined;
+  if (!longEnough && quantile >= HIGH_QUANTILE && !reachedByMany(candidates, tailsAt, quantile))
+    return undefined;
   const found = pooledQuantileInterval(candidates, tailsAt, quantile);
   // The quantile may lie anywhere in its bucket, so the lower end of the first possible bucket is used.
   return found && { low: lows[candidates.indexOf(found.low)]!, high: found.high };
 }
 
 /** For this quantile and higher ones, the values beyond the quantile may all come from a few bursts. */
-const FAR = 0.9;
+const HIGH_QUANTILE = 0.9;
 /** For such a high quantile, the minimum share and number of runs that must have values beyond it. */
 const REACHING_SHARE = 0.5;
 const REACHING_MIN = 4;
 
 /**
- * Whether enough runs have values beyond the quantile. For a far quantile, those values may come from a single burst,
- * which says nothing about how frequent bursts are.
+ * Whether enough runs have values above the quantile. If only a few runs do, those values may come from a single
+ * burst, and one burst does not show how often bursts occur.
  */
 function reachedByMany(
   candidates: readonly number[],
@@ -105,7 +106,7 @@ function reachedByMany(
     tails.reduce((sum, { above }) => sum + above, 0) / tails.reduce((sum, { count }) => sum + count, 0);
   const isBelow = (i: number) => shareAbove(tailsAt(candidates[i]!)) > 1 - quantile;
   const low = countHolding(candidates.length - 1, isBelow);
-  // Runs with values above the previous bucket reach the quantile.
+  // Count the runs that have a value in the quantile's bucket or in a higher bucket.
   const tails = low === 0 ? [] : tailsAt(candidates[low - 1]!);
   const reaching = tails.filter(({ above }) => above > 0).length;
   return (
@@ -127,12 +128,12 @@ const keyOf = ({ of, operation, during, station }: What): string =>
 
 const NOTHING = createHistogram();
 
-/** The histogram that a quantile is taken from; it is not modified later. */
+/** Returns the histogram from which the metric's quantiles are computed. */
 export function timesOf(metrics: Metrics, { of, operation, during, station }: What): Histogram {
   if (station === undefined) return statsOf(metrics, of, operation, during).latency;
   const { all, classes } = metrics.stations.get(stationKey(of, station.resource)) ?? {};
-  const visits = operation === undefined ? all : classes?.get(operation);
-  return visits?.[station.statistic] ?? NOTHING;
+  const stats = operation === undefined ? all : classes?.get(operation);
+  return stats?.[station.statistic] ?? NOTHING;
 }
 
 function together(a: readonly Histogram[], b: readonly Histogram[]): readonly Histogram[] {
@@ -144,7 +145,7 @@ function together(a: readonly Histogram[], b: readonly Histogram[]): readonly Hi
   });
 }
 
-/** Ascending values, and how many lie at or below each. */
+/** A cumulative histogram: values in ascending order, and the number of samples at or below each value. */
 interface Cumulated {
   readonly values: readonly number[];
   readonly counts: readonly number[];
@@ -178,7 +179,7 @@ function cumulate(histograms: readonly Histogram[]): Merged {
   return { candidates, lows, runs };
 }
 
-/** Values above the candidate. A candidate is always the upper end of a bucket, so buckets are never split. */
+/** Counts the values above `candidate`, which is always the upper end of a bucket, so that no bucket is split. */
 function tailOf({ values, counts }: Cumulated, candidate: number): Tail {
   const count = counts.at(-1) ?? 0;
   const below = countHolding(values.length, (i) => values[i]! <= candidate);

@@ -27,7 +27,7 @@ export interface Found {
   readonly complete: boolean;
 }
 
-/** @param isGoneWithout runs one trial; `undefined` if the trial is inconclusive */
+/** @param isGoneWithout runs a trial and returns whether the symptom disappeared, or `undefined` if that is unknown */
 export function smallestRemoval(
   count: number,
   isGoneWithout: (removed: Suspects) => boolean | undefined,

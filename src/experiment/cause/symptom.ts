@@ -1,4 +1,4 @@
-/** The symptom whose cause is searched for: a failed expectation, a violated invariant, or else a timeline event. */
+/** Chooses the symptom to explain: a failed expectation, a violated invariant, or else an event of the timeline. */
 import type { Evaluation } from '../../analysis/check/evaluation.js';
 import { firstOf, OF_CLIENTS } from '../../analysis/results/first-to-fail.js';
 import type { Result } from '../../analysis/results/result.js';
@@ -47,7 +47,7 @@ export function symptomOf(
   );
 }
 
-/** The failure of an expectation, whose evaluation in the original run is given. */
+/** Creates the symptom for a failed expectation. `original` is its evaluation in the run with all faults. */
 export const ofExpectation = (expectation: Expectation, index: number, original: Evaluation): Symptom => ({
   kind: 'expectation',
   text: expectation.text,
@@ -56,7 +56,7 @@ export const ofExpectation = (expectation: Expectation, index: number, original:
     const { verdict, checked, value } = run.evaluation(index);
     // An expectation about faults also fails when it has nothing to check. That does not count as the original failure.
     if (verdict === 'fail') return checked > 0 || original.checked === 0;
-    // One run may be too small a sample for a verdict that all runs together support.
+    // A single run may be too small a sample to fail. It shows the symptom if its value violates the bound.
     return (
       verdict === 'inconclusive' && isMetric(expectation) && value !== undefined && !holds(expectation, value)
     );
@@ -89,8 +89,8 @@ const ABSENT: Partial<Record<TimelineEvent['kind'], (at: string) => string>> = {
 
 /** The worst event that begins after the first fault. */
 function ofTimeline(timeline: readonly TimelineEvent[]): Symptom | undefined {
-  const struck = timeline.findIndex(({ kind }) => kind === 'fault');
-  const later = struck < 0 ? [] : timeline.slice(struck);
+  const firstFault = timeline.findIndex(({ kind }) => kind === 'fault');
+  const later = firstFault < 0 ? [] : timeline.slice(firstFault);
   const [event] = SYMPTOMS.flatMap((kind) => firstOf(later, [kind]) ?? []);
   if (event === undefined) return undefined;
   const { kind, at, text, time_s: from, until_s: until = Infinity } = event;

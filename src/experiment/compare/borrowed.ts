@@ -15,7 +15,7 @@ export interface Borrowing {
   checked(run: RunSummary): RunSummary;
 }
 
-/** `undefined` if `own` has a bound on every measure that `other` bounds. */
+/** Returns `undefined` if there is nothing to borrow, because `own` bounds every measure that `other` bounds. */
 export function borrowingOf(own: Scenario, other: Scenario): Borrowing | undefined {
   const names = new Set(own.expect.map(({ text }) => withoutBound(text)));
   const borrowed = other.expect.filter(

@@ -53,7 +53,7 @@ export async function compareScenarios(
   const name = [...new Set(sides.map(({ file }) => file))].join(' and ');
   if (comparison.seeds.length === 0) {
     if (runner.stopped) return undefined;
-    throw new UsageError(`${name}: there is no result, because every pair of runs includes a lost run`);
+    throw new UsageError(`${name}: there is no result, because a run crashed for every seed`);
   }
   const { precision, seeds: counted } = comparison;
   if (!runner.stopped && precision !== undefined && untilCi !== undefined)

@@ -25,14 +25,14 @@ export function circumstances(
   // Ignore the role of a node that is alone in its group.
   const groups = groupedBy(new Set(series.map((point) => point.node)), groupOf);
   const roles = held.filter((point) => groups.get(groupOf(point.node))!.length > 1);
-  const charged = roles.filter(({ value }) => IN_CHARGE.includes(String(value)));
+  const leaders = roles.filter(({ value }) => IN_CHARGE.includes(String(value)));
   const sentences = [
     node === undefined || states.length === 0 ? '' : `At ${formatInstant(at)} ${node} had ${listed(states)}.`,
-    charged.length === 0
+    leaders.length === 0
       ? roles.some(({ value }) => typeof value === 'string')
         ? 'No node considered itself leader at that time.'
         : ''
-      : `${charged.map((point) => `${point.node} was ${point.value} (since ${formatInstant(point.at)})`).join(', ')}.`,
+      : `${leaders.map((point) => `${point.node} was ${point.value} (since ${formatInstant(point.at)})`).join(', ')}.`,
     faultSentences(faults, at, node),
   ];
   return sentences.filter((sentence) => sentence !== '').join(' ');
@@ -54,10 +54,10 @@ function valuesAt(series: readonly SeriesPoint[], at: Instant): readonly SeriesP
 
 function faultSentences(faults: readonly FaultRecord[], at: Instant, node: string | undefined): string {
   if (faults.length === 0) return '';
-  const struck = faults.filter(
+  const injected = faults.filter(
     ({ from, nodes, affected }) => from <= at && (nodes.length > 0 || affected > 0),
   );
-  const active = struck
+  const active = injected
     .filter(({ to }) => at <= to)
     .sort((a, b) => Number(a.incidental ?? false) - Number(b.incidental ?? false));
   const left = aftermath(faults, at, node);
@@ -66,7 +66,7 @@ function faultSentences(faults: readonly FaultRecord[], at: Instant, node: strin
     const more = active.length - shown.length;
     return `Active faults: ${shown.join('; ')}${more > 0 ? `; and ${more} more` : ''}.${left === '' ? '' : ` ${left}`}`;
   }
-  const before = struck.toSorted((a, b) => b.to - a.to)[0];
+  const before = injected.toSorted((a, b) => b.to - a.to)[0];
   if (before === undefined) return 'No fault had been injected yet.';
   const last = named(before, node);
   const over = `${before.from === before.to ? 'was injected' : 'had ended'} at ${formatInstant(before.to)}`;
@@ -77,7 +77,7 @@ function faultSentences(faults: readonly FaultRecord[], at: Instant, node: strin
 const named = (fault: FaultRecord, node: string | undefined): string =>
   `${fault.text}${fault.incidental ? ' (not the cause)' : hit(fault, node)}`;
 
-/** Whether a fault affects the node concerned, or else which nodes it affects. */
+/** Lists the nodes that a fault affected, with `node` first. */
 function hit({ nodes }: FaultRecord, node: string | undefined): string {
   if (nodes.length === 0) return '';
   const ordered =

@@ -1,6 +1,6 @@
 /**
- * Context of a failure that checkers do not see: how stale a read was, which node served it in which role, which node
- * led, and which faults were active.
+ * Adds context that checkers do not have to a failure: how stale a read was, which node served it, which node was the
+ * leader, and which faults were active.
  */
 import type { OperationRef } from '../../analysis/check/evaluation.js';
 import type { Operation } from '../../analysis/history/history.js';
@@ -28,7 +28,7 @@ export function contextOf(record: RunRecord, { window, at, node }: Place): Failu
     return { client, operation: operationOf(record, client, id) };
   });
   const twice = describeDoubleWrite(record, operations);
-  // A value that was written a second time is not stale.
+  // If the write took effect twice, the second write explains the old value, so do not look for a stale read.
   const stale = twice === '' ? findStaleRead(record, operations) : undefined;
   const subject = (stale?.read ?? lastResponded(operations))?.operation;
   const moment = subject?.completedAt ?? at;

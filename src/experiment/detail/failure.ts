@@ -63,7 +63,7 @@ export function failureOf(
       `fault affected nothing: ${idle.text}`,
       `The fault had no effect, so the run did not test it${idle.whyIdle ? `: ${idle.whyIdle}` : ''}.`,
     );
-  // The other reasons are explained from runs that show them.
+  // Only two reasons for a failure remain: a growing backlog, or clients without a successful operation.
   if (bound === undefined) {
     const grows = result.steadiness.kind === 'growing';
     return timeline(
@@ -81,7 +81,7 @@ export function failureOf(
   };
 }
 
-/** The failure of a run with its witness operations, and the other expectations whose violation the run shows. */
+/** Returns the run's main failure, the operations that prove it, and the other expectations that the run violates. */
 export function evidenceOf(scenario: Scenario, record: RunRecord, options: FailureOptions) {
   const failure = failureOf(scenario, record, options);
   const evaluations = [...options.evaluations, ...options.informational];

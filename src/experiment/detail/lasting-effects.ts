@@ -9,7 +9,7 @@ import type { FaultRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
 
 const EFFECTS_MAX = 4;
-/** A clock with a smaller offset counts as correct, in ns. */
+/** A clock whose offset is below this number of nanoseconds counts as correct. */
 const CLOCK_RIGHT = 1000;
 
 /** The parts of a sentence such as `the clock of db/1 was still 200 ms ahead`. */
@@ -62,7 +62,7 @@ function recordsLost(over: readonly FaultRecord[]): readonly Effect[] {
   );
 }
 
-/** Requests of administrators that were carried out, such as a membership change. */
+/** Lists the administrative requests, such as membership changes, that had been carried out by `at`. */
 const carriedOut = (over: readonly FaultRecord[], at: Instant): readonly Effect[] =>
   over.flatMap(({ text, doneAt = Infinity }) => {
     const how = `carried out at ${formatInstant(doneAt)}`;

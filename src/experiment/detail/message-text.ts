@@ -9,7 +9,7 @@ const FIELDS_MAX = 4;
 const VALUE_MAX = 30;
 const TEXT_MAX = 100;
 
-/** `names`: node names by number. */
+/** Formats a message for a diagram. `names` holds the node names, indexed by node number. */
 export function messageText(message: Message, names: readonly string[]): string {
   if (message.kind === 'request') return shortened(requestText(message as Request), TEXT_MAX);
   if (message.kind === 'reply') return shortened(replyText(message as Reply, names), TEXT_MAX);
@@ -32,7 +32,7 @@ function replyText({ status, value, error, to }: Reply, names: readonly string[]
   return error === undefined ? status : `${status}: ${error}`;
 }
 
-/** Sort key of fields: numbers and strings first, because they are most informative; ids last. */
+/** The sort key of a field. Numbers and strings come first because they are most informative, and ids come last. */
 const weight = ([name, value]: readonly [string, unknown]): number =>
   name === 'id' ? 2 : typeof value === 'object' && value !== null ? 1 : 0;
 

@@ -5,7 +5,7 @@ import type { OperationRow } from '../../analysis/results/result.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
 
-/** Maximum number of operations on a page. */
+/** The maximum number of operations in a report. */
 export const OPERATIONS_MAX = 3000;
 /** Share of the selected operations that come before the first fault. */
 const LEAD = 1 / 3;

@@ -43,7 +43,7 @@ export function findStaleRead(
   return found.toSorted((a, b) => b.staleBy - a.staleBy)[0];
 }
 
-/** `app#7 read 471 from key 3. The read began at 10.413 s, 56.0 ms after app#5 had completed a write of 502. …` */
+/** Describes a stale read, as in `app#7 read 471 from key 3. The read began at 10.413 s, 56.0 ms after app#5 had …`. */
 export function explainStaleRead({ read, overwrittenBy, reportedBy, staleBy }: StaleRead): string {
   const { operation } = read;
   const key = operation.key === undefined ? '' : ` from key ${JSON.stringify(operation.key)}`;
@@ -76,7 +76,7 @@ function overwriterOf({ clients }: Pick<RunRecord, 'clients'>, read: Operation):
   const firstRead = firstReads(all);
   const writersOf = (value: string) =>
     writes.filter(({ operation }) => JSON.stringify(writtenBy(operation)) === value);
-  /** A read proves that a write took effect only if no other write had the same value and it is not the initial one. */
+  /** Finds the first operation that proves that a write took effect. A read counts only if the value is unique. */
   const reportedBy = (write: Owned): Owned | undefined => {
     const { outcome, end } = write.operation;
     const value = JSON.stringify(writtenBy(write.operation));

@@ -40,10 +40,10 @@ const MARGIN: Duration = 20 * MILLISECOND;
 const LONGEST: Duration = 2 * SECOND;
 /** Length of the window after a fault: long enough for a failover. */
 const AFTERMATH: Duration = 600 * MILLISECOND;
-/** Maximum number of arrows that are readable; otherwise the window is shortened. */
+/** The maximum number of message arrows in a diagram. A window with more messages is shortened. */
 const MAX_ARROWS = 300;
 
-/** The window to show of this run; `undefined` if nothing happened. */
+/** Chooses the time window to show. Returns `undefined` if the run has no failure and no effective fault. */
 export function spanToShow(record: RunRecord, evaluations: readonly Evaluation[]): Span | undefined {
   const failing = evaluations.find(({ window }) => window.length > 0)?.window ?? [];
   if (failing.length > 0) return spanOfOperations(record, failing);
@@ -144,8 +144,8 @@ export function windowRows(
 }
 
 /**
- * Shortens the window to a readable number of messages: keeps its end if it leads up to a failure, else its start.
- * Includes all messages that arrive in it.
+ * Shortens the window to at most about `MAX_ARROWS` messages. A window that leads up to a failure keeps its end, and
+ * any other window keeps its start.
  */
 function readable(
   { from, to: end, leadsUp }: Span,

@@ -9,7 +9,7 @@ import type {
 } from '../../analysis/results/determinism.js';
 import type { Kernel } from '../../kernel/kernel.js';
 import type { WatchedEvent } from '../../kernel/watched.js';
-import { type Happening, happening, type Recording, STRETCH, seen } from './recording.js';
+import { type RecordedEvent, type Recording, readEvent, STRETCH, seen } from './recording.js';
 
 export class Comparing {
   /** The first difference, if one was found. */
@@ -28,10 +28,10 @@ export class Comparing {
     this.kernel = kernel;
     const { first } = this;
     const index = this.events++;
-    if (index < first.kept) this.compare(index, happening(index, event, kernel));
+    if (index < first.kept) this.compare(index, readEvent(index, event, kernel));
     else if (index >= first.events) {
       if (first.events > first.kept) this.difference = this.stretch();
-      else this.differs(index, undefined, happening(index, event, kernel), ['end']);
+      else this.differs(index, undefined, readEvent(index, event, kernel), ['end']);
     } else if (index % STRETCH === 0) {
       if (first.stretches[this.stretches++] === kernel.digest.glance()) this.agreed = index + 1;
       else this.difference = this.stretch();
@@ -48,7 +48,7 @@ export class Comparing {
     else if (!same) this.effects(events - 1);
   }
 
-  private compare(index: number, second: Happening): void {
+  private compare(index: number, second: RecordedEvent): void {
     const first = this.first.event(index)!;
     const aspects = aspectsOf(first, second);
     if (aspects.length > 0) this.differs(index, first, second, aspects);
@@ -64,8 +64,8 @@ export class Comparing {
 
   private differs(
     index: number,
-    first: Happening | undefined,
-    second: Happening | undefined,
+    first: RecordedEvent | undefined,
+    second: RecordedEvent | undefined,
     differs: readonly Aspect[],
   ): void {
     const difference: EventDifference = {
@@ -74,21 +74,21 @@ export class Comparing {
       differs,
       first: this.caused(this.first.kernel, first),
       second: this.caused(this.kernel, second),
-      before: this.told(index),
+      before: this.earlierEvent(index),
       ended: null,
     };
     this.difference = difference;
   }
 
   /** The event with that number, which is the same in both runs; `null` if the number is before the first event. */
-  private told(number: number): EventSeen | null {
+  private earlierEvent(number: number): EventSeen | null {
     const event = this.first.event(number - 1);
     return event === undefined || this.first.kernel === undefined ? null : seen(this.first.kernel, event);
   }
 
-  private caused(kernel: Kernel | undefined, event: Happening | undefined): EventCaused | null {
+  private caused(kernel: Kernel | undefined, event: RecordedEvent | undefined): EventCaused | null {
     if (kernel === undefined || event === undefined) return null;
-    return { ...seen(kernel, event), by: this.told(event.by) };
+    return { ...seen(kernel, event), by: this.earlierEvent(event.by) };
   }
 
   private stretch(): Difference {
@@ -98,7 +98,7 @@ export class Comparing {
 }
 
 /** The aspects in which two events differ. */
-function aspectsOf(first: Happening, second: Happening): readonly Aspect[] {
+function aspectsOf(first: RecordedEvent, second: RecordedEvent): readonly Aspect[] {
   const aspects: Aspect[] = [];
   if (first.at !== second.at) aspects.push('time');
   if (first.what !== second.what || first.kind !== second.kind) aspects.push('kind');

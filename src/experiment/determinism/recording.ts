@@ -29,7 +29,7 @@ const DIGEST = 6;
 const CELLS = 7;
 
 /** An event, just before it is carried out. */
-export interface Happening {
+export interface RecordedEvent {
   /** The position of the event in the run, counted from 0. */
   readonly index: number;
   readonly at: Instant;
@@ -38,14 +38,14 @@ export interface Happening {
   readonly b: number;
   readonly kind: string;
   readonly content: number;
-  /** Number of the event that scheduled it, from 1; 0 if there was none. */
+  /** The number (from 1) of the event that scheduled this event, or 0 if no event did. */
   readonly by: number;
   /** Digest of all events so far, including this one, and of the effects of all earlier ones. */
   readonly digest: number;
 }
 
 /** Reads an event from the kernel. */
-export function happening(index: number, event: WatchedEvent, kernel: Kernel): Happening {
+export function readEvent(index: number, event: WatchedEvent, kernel: Kernel): RecordedEvent {
   const { what, a, b, payload, by } = event;
   const carried = kernel.describerOf(what)?.carries?.(a, b, payload);
   const kind = (carried as { readonly kind?: unknown } | undefined)?.kind;
@@ -62,8 +62,8 @@ export function happening(index: number, event: WatchedEvent, kernel: Kernel): H
   };
 }
 
-/** Describes the event for readers. */
-export function seen(kernel: Kernel, { index, at, what, a, b, kind }: Happening): EventSeen {
+/** Describes the event in readable text. */
+export function seen(kernel: Kernel, { index, at, what, a, b, kind }: RecordedEvent): EventSeen {
   const text = kernel.describerOf(what)?.describe(a, b, kind) ?? `event of kind ${what} (${a}, ${b})`;
   return { number: index + 1, at, text };
 }
@@ -97,7 +97,7 @@ export class Recording {
       return;
     }
     if (index === this.capacity) this.grow();
-    const event = happening(index, watched, kernel);
+    const event = readEvent(index, watched, kernel);
     const { cells } = this;
     const cell = index * CELLS;
     this.at[index] = event.at;
@@ -116,7 +116,7 @@ export class Recording {
   }
 
   /** The event at `index`, from 0; `undefined` if it was not recorded in full. */
-  event(index: number): Happening | undefined {
+  event(index: number): RecordedEvent | undefined {
     if (index < 0 || index >= this.kept) return undefined;
     const { cells } = this;
     const cell = index * CELLS;

@@ -1,9 +1,9 @@
-/** Which groups call which in a system of services, as stated in the file. */
+/** Derives the call graph between node groups from the scenario file. */
 import { cached } from '../../kernel/cached.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../scenario/scenario.js';
 import { groupsCalled } from '../../sim/steps/parts.js';
 
-/** Node groups that a group calls, each once: in steps, through a parameter, or as a fallback. */
+/** Lists the node groups that a group calls in its steps, names in its parameters, or uses as a fallback. */
 export const groupsCalledBy = ({ params, calls }: NodeGroup): readonly string[] => [
   ...new Set([
     ...Object.values(params).flatMap(groupsNamed),
@@ -11,7 +11,7 @@ export const groupsCalledBy = ({ params, calls }: NodeGroup): readonly string[] 
   ]),
 ];
 
-/** Node groups in a parameter. */
+/** Lists the node groups that a parameter value refers to. */
 export function groupsNamed(setting: ParamSetting): readonly string[] {
   if (typeof setting !== 'object') return [];
   if ('nodes' in setting) return setting.nodes;
@@ -20,7 +20,7 @@ export function groupsNamed(setting: ParamSetting): readonly string[] {
 }
 
 /**
- * Whether the file states how node groups call each other, by steps or policies. False for a store with its clients.
+ * Whether the scenario is a system of services, in which node groups call each other through steps or call policies.
  */
 export const isSystem = ({ nodes }: Pick<Scenario, 'nodes'>): boolean =>
   nodes.some(

@@ -12,17 +12,17 @@ import { defaultSettings } from '../../scenario/read/params.js';
 import { unsentOperations } from '../../scenario/read/unsent.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import type { Scope } from '../../sim/faults/shrink/selectors.js';
-import { afresh } from './candidates/afresh.js';
 import { fewerClients, fewerOperations, laterClients } from './candidates/clients.js';
+import { fromOriginal } from './candidates/from-original.js';
 import { type DefaultsOf, isSmaller, measureOf, measureOfPlan, metricsOf } from './candidates/measure.js';
 import { betterNetwork, constantLatencies } from './candidates/network.js';
-import { fewerNodes, plainerNodes } from './candidates/nodes.js';
+import { fewerNodes, simplerNodes } from './candidates/nodes.js';
 import { fewer, type Plan, type PlanPass, pairs, rounder, shorter, shrink } from './candidates/plans.js';
 import { fewerServices, shrinkServices } from './candidates/services.js';
-import type { Knowledge, ShrinkCandidate } from './candidates/step.js';
-import { earlier, shorterRuns, tidier } from './candidates/times.js';
+import type { ShrinkCandidate, ShrinkContext } from './candidates/step.js';
+import { earlier, shorterRuns, singleRun } from './candidates/times.js';
 
-export type Propose = (scenario: Scenario, knowledge: Knowledge) => Iterable<ShrinkCandidate>;
+export type Propose = (scenario: Scenario, context: ShrinkContext) => Iterable<ShrinkCandidate>;
 
 /** One kind of simplification. */
 interface Pass {
@@ -31,7 +31,7 @@ interface Pass {
    * Whether the pass continues from the same position after a successful step, instead of starting again. This suits
    * passes whose candidates change independent parts.
    */
-  readonly goesOn: boolean;
+  readonly resumes: boolean;
 }
 
 const NO_MODELS: ReadonlyMap<string, AnyModel> = new Map();
@@ -44,18 +44,18 @@ const plans = (pass: PlanPass): Propose =>
 
 const untilFailure: Propose = (scenario, { failedAt }) => shorterRuns(scenario, failedAt);
 
-/** A pass over independent parts: faults, parameters, network features. */
-const partwise = (propose: Propose): Pass => ({ propose: onlySmaller(propose), goesOn: true });
+/** Creates a pass over independent parts, such as faults. After a success it continues with the next part. */
+const continuing = (propose: Propose): Pass => ({ propose: onlySmaller(propose), resumes: true });
 
-/** A pass that starts again with its largest step after each success, like a bisection. */
-const boldly = (propose: Propose): Pass => ({ propose: onlySmaller(propose), goesOn: false });
+/** Creates a pass that returns to its largest simplification after each success, like a bisection. */
+const restarting = (propose: Propose): Pass => ({ propose: onlySmaller(propose), resumes: false });
 
 function onlySmaller(propose: Propose): Propose {
-  return function* (scenario, knowledge) {
-    const defaults = defaultsIn(scenario, knowledge);
+  return function* (scenario, context) {
+    const defaults = defaultsIn(scenario, context);
     const measure = measureOf(scenario, defaults);
-    const unsent = (each: Scenario) => unsentOperations(each, knowledge.models ?? NO_MODELS).length;
-    for (const candidate of propose(scenario, knowledge))
+    const unsent = (each: Scenario) => unsentOperations(each, context.models ?? NO_MODELS).length;
+    for (const candidate of propose(scenario, context))
       if (
         isSmaller(metricsOf(candidate.scenario, defaults), measure) &&
         unsent(candidate.scenario) <= unsent(scenario)
@@ -70,30 +70,28 @@ function onlySmaller(propose: Propose): Propose {
  * duration and latencies.
  */
 export const PASSES: readonly Pass[] = [
-  boldly((scenario, knowledge) =>
-    knowledge.failedAt === undefined ? [] : untilFailure(scenario, knowledge),
-  ),
-  boldly(tidier),
-  partwise(plans(fewer)),
-  boldly((scenario, { models }) => fewerServices(scenario, models ?? NO_MODELS)),
-  boldly(earlier),
-  partwise(plans(shrink)),
-  partwise(plans(shorter)),
-  boldly(fewerOperations),
-  boldly(laterClients),
-  boldly(fewerClients),
-  boldly((scenario, { models }) => fewerNodes(scenario, models ?? NO_MODELS)),
-  partwise((scenario, { models }) => shrinkServices(scenario, models ?? NO_MODELS)),
-  partwise((scenario, { models }) => plainerNodes(scenario, models ?? NO_MODELS)),
-  partwise(betterNetwork),
-  boldly(untilFailure),
-  partwise(constantLatencies),
-  partwise(plans(rounder)),
-  boldly(plans(pairs)),
-  boldly((scenario, { first }) => afresh(scenario, first)),
+  restarting((scenario, context) => (context.failedAt === undefined ? [] : untilFailure(scenario, context))),
+  restarting(singleRun),
+  continuing(plans(fewer)),
+  restarting((scenario, { models }) => fewerServices(scenario, models ?? NO_MODELS)),
+  restarting(earlier),
+  continuing(plans(shrink)),
+  continuing(plans(shorter)),
+  restarting(fewerOperations),
+  restarting(laterClients),
+  restarting(fewerClients),
+  restarting((scenario, { models }) => fewerNodes(scenario, models ?? NO_MODELS)),
+  continuing((scenario, { models }) => shrinkServices(scenario, models ?? NO_MODELS)),
+  continuing((scenario, { models }) => simplerNodes(scenario, models ?? NO_MODELS)),
+  continuing(betterNetwork),
+  restarting(untilFailure),
+  continuing(constantLatencies),
+  continuing(plans(rounder)),
+  restarting(plans(pairs)),
+  restarting((scenario, { first }) => fromOriginal(scenario, first)),
 ];
 
-function defaultsIn({ nodes }: Scenario, { models }: Knowledge): DefaultsOf {
+function defaultsIn({ nodes }: Scenario, { models }: ShrinkContext): DefaultsOf {
   const settings = new Map(
     nodes.map(({ model }) => [model, models?.has(model) ? defaultSettings(models.get(model)!) : undefined]),
   );
@@ -108,7 +106,7 @@ const PLAN_PASSES: readonly PlanPass[] = [fewer, shrink, shorter, rounder, pairs
 /**
  * Generates smaller fault plans, with fewer, simpler or shorter faults.
  *
- * @param scope the groups that can be hit; if omitted, only the first node of each group can be named
+ * @param scope the groups that faults may target; if it is omitted, faults can target only the first node of a group
  */
 export function* shrinkPlans(
   plan: Plan,

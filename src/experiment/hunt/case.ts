@@ -25,13 +25,13 @@ export interface Failure {
   /** Identifies the kind of failure, such as `linearizable(app)` or `invariant(db): leader-completeness`. */
   readonly signature: string;
   readonly explanation: string;
-  /** Context: how stale a read was, which node responded, which one led, which faults were active. */
+  /** Describes the state of the system at the failure, such as the leader and the active faults. */
   readonly context: string;
   /** The time by which the failure had occurred. A run that reproduces it need not be longer. */
   readonly at: Instant;
   /**
-   * The expectations that detect this failure. The list is empty if every run checks for the failure anyway. It is also
-   * emptied in the outcome of a job, which must be transferable between threads.
+   * The expectations that a scenario needs in order to detect this failure. The list is empty if every run detects it
+   * anyway. It is also empty in outcomes sent between threads, because expectations may contain functions.
    */
   readonly expect: readonly Expectation[];
 }
@@ -43,8 +43,8 @@ export interface CaseOutcome {
   readonly events: number;
   readonly operations: number;
   /**
-   * The failures of the case, or an empty list if it passed. Violated rules come before violated histories, because
-   * they are closer to the cause.
+   * The failures of the case, or an empty list if it passed. Invariant violations come before failed history checks,
+   * because they are closer to the cause.
    */
   readonly failures: readonly Failure[];
   /** All expectations that were checked, and the number of operations or checks for each. */
@@ -52,7 +52,7 @@ export interface CaseOutcome {
   /** Why the case is inconclusive, if it is. */
   readonly unknown: string | undefined;
   readonly conditions: readonly ConditionRecord[];
-  /** Planned faults: kind, whether they hit anything, and planned duration. */
+  /** The kind and planned duration of each fault, and whether it had any effect. */
   readonly faults: readonly { readonly kind: string; readonly hit: boolean; readonly length: Duration }[];
 }
 
@@ -78,7 +78,7 @@ function evaluated(scenario: Scenario, record: RunRecord, disturbance: Disturban
   const { seed, digest, events, faults, conditions } = record;
   const failures = mapped(record.violations, (violation) => brokenRule(record, violation));
   let unknown = failures.length > 0 ? undefined : record.stopped;
-  const expectations = watched(record);
+  const expectations = invariantChecks(record);
   const evidence = {
     scenario,
     record,
@@ -143,8 +143,8 @@ function lengthOf({ at, duration = Infinity, action }: Fault, end: Instant): Dur
   return Math.max(0, Math.min(duration, end - at));
 }
 
-/** The implicit invariant of each group with a monitor, and how often its rules were checked. */
-function watched({ rules }: RunRecord): CaseOutcome['expectations'][number][] {
+/** Reports, for each group with a monitor, how many times its invariants were checked. */
+function invariantChecks({ rules }: RunRecord): CaseOutcome['expectations'][number][] {
   const times = new Map<string, number>();
   for (const { group, checked } of rules) times.set(group, (times.get(group) ?? 0) + checked);
   return mapped([...times.keys()], (group) => ({

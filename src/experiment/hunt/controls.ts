@@ -1,8 +1,8 @@
 /**
- * Extra conditions that a shrunk system of services must meet, in addition to failing in the same way.
+ * Rejects shrink candidates that fail for a different reason than the original scenario.
  *
- * If shrinking removes the call that writes to the store, reads contradict writes and the same expectation fails, but for
- * another reason. Such a scenario fails even without faults, message loss and concurrency.
+ * For example, if shrinking removes the call that writes to the store, the consistency check still fails, but only
+ * because nothing is written. Such a candidate is recognised because it fails even without faults and concurrency.
  */
 
 import { type Duration, MILLISECOND, SECOND } from '../../kernel/time.js';
@@ -19,9 +19,8 @@ import { runCase } from './case.js';
 type Control = (scenario: Scenario) => boolean;
 
 /**
- * Returns the check for candidates. It includes only the conditions that the original failing scenario meets.
- *
- * The scenario must be valid as a file, and must not fail without faults.
+ * Returns a function that accepts a candidate if it is a valid scenario file and passes without faults. Each of these
+ * two conditions applies only if the original scenario meets it.
  */
 export function controlsOf(first: Scenario, models: Models, signature: string): Control {
   const reading = { file: 'minimal.yaml', models, families: first.families, readFile: () => undefined };

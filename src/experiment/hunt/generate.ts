@@ -60,9 +60,9 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
   const choose = (purpose: string): Choose => chooseBy(streams.named(`hunt/${purpose}`));
   const drawn = readable && generateVariant(choose, hunting.vary, readable, models);
   const listed = variants.length === 1 ? variants[0]! : oneOf(choose('vary'), variants);
-  // A property test may have other expectations than the file.
+  // Use the expectations of the first variant, because a property test may have replaced those in the file.
   const variant = drawn ? { ...drawn, expect: variants[0]!.expect } : listed;
-  const { base, observed, assumed } = groundOf(variant, models, hunting, probeResults);
+  const { base, observed, assumed } = baseOf(variant, models, hunting, probeResults);
   const cluster = observed !== undefined && chance(choose('habits'), BY_PROBE_RESULTS) ? observed : assumed;
   return {
     ...base,
@@ -84,21 +84,21 @@ export function generateScenario(cases: Cases, models: Models, seed: string): Sc
 }
 
 /** Data common to all seeds of a variant: duration, expectations, and the cluster with and without probe results. */
-const groundOf = cached(
+const baseOf = cached(
   (variant: Scenario, models: Models, hunting: Hunting, probeResults: ProbeResults | undefined) => {
     const [longest] = timesWithin(variant, models);
     const longer = probeResults && longest !== undefined && mayBeLonger(variant, hunting);
     const base = longer ? longerRun(variant, longest, probeResults) : variant;
     return {
-      // A hunt looks only for violations.
-      base: { ...base, expect: [...base.expect, ...promisesOf(base, hunting)], observe: [] },
+      // Drop `observe` expectations, because a hunt reports only failures.
+      base: { ...base, expect: [...base.expect, ...progressExpectations(base, hunting)], observe: [] },
       observed: probeResults && clusterOf(base, models, hunting, probeResults.groups),
       assumed: clusterOf(base, models, hunting),
     };
   },
 );
 
-/** Whether the run may be lengthened with slower clients. It may not if their rate matters or is varied by the file. */
+/** Whether a run may be lengthened by slowing its clients. This is ruled out if the file depends on their rate. */
 const mayBeLonger = ({ expect }: Scenario, { workload, progress, vary }: Hunting): boolean =>
   workload &&
   progress === undefined &&
@@ -115,8 +115,8 @@ function variedIn<T extends object>(section: T, path: string, { vary }: Hunting)
   return Object.fromEntries(Object.entries(section).filter(([key]) => names.includes(key))) as Partial<T>;
 }
 
-/** Expectations added to every generated scenario: client operations succeed again after the faults end. */
-function promisesOf({ clients }: Scenario, { progress }: Hunting): readonly Expectation[] {
+/** Creates the implicit expectations of a hunt: client operations must succeed again after the faults end. */
+function progressExpectations({ clients }: Scenario, { progress }: Hunting): readonly Expectation[] {
   if (progress === undefined) return [];
   return clients
     .filter(({ history }) => history)

@@ -2,9 +2,8 @@
  * Merges the shards of a hunt (`--shard 2/5`) into the result that a single hunt would have, byte for byte, except for
  * the paths of files.
  *
- * Counts and digests can be added in any order, results are positioned by their seed, and other lists are sorted by
- * name. Each shard continues after a failure, because it does not know about failures in other shards. If shards do not
- * belong together, the merge is refused and every mismatch is reported.
+ * Shards may be given in any order, because counts and digests are sums and all lists are sorted. The merge is
+ * refused if the shards do not belong to the same hunt.
  */
 
 import { conditionName } from '../../analysis/format.js';
@@ -61,7 +60,7 @@ function requiredNames(parts: readonly Part[], conditions: HuntResult['condition
   return conditions.map(conditionName).filter((name) => names.has(name));
 }
 
-/** Failures of all parts; the part with the first seed provides the explanation and the minimal scenario. */
+/** Merges the failures of all shards by signature. The earliest seed supplies the explanation and minimal scenario. */
 function failuresOf(parts: readonly Part[], place: (seed: string) => number): readonly FailureGroup[] {
   const merged = new Map<string, FailureGroup>();
   const all = parts.flatMap(({ failures }) => failures);

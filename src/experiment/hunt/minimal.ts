@@ -138,7 +138,7 @@ export function minimalText(
   return `${head.map((line) => `# ${line}`.trimEnd()).join('\n')}\n${text}`;
 }
 
-/** Omits parameters with default values. The digest shows if a default has changed since. */
+/** Omits parameters that have their default values. If a default changes later, the run's digest reveals it. */
 function statedParams(group: NodeGroup, models: Models): NodeGroup['params'] {
   const names = changedParams(group, defaultSettings(models.get(group.model)!));
   return Object.fromEntries(Object.entries(group.params).filter(([name]) => names.includes(name)));

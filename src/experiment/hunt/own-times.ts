@@ -1,9 +1,9 @@
 /**
- * The time parameters of a system: leases, timeouts, heartbeats and sessions of its models, and between services also
- * the times of call policies.
+ * Lists the time parameters of a system, such as leases, timeouts and heartbeat intervals. For a system of services,
+ * the list includes the timeouts of call policies.
  *
- * Protocols fail when a fault lasts about as long as one of these times, or longer. So the durations of faults are
- * chosen near them, and the result of a hunt shows how many faults outlasted each.
+ * Protocols tend to fail when a fault lasts about as long as one of these times. A hunt therefore generates faults of
+ * similar durations, and reports how many faults outlasted each time.
  */
 
 import type { Duration } from '../../kernel/time.js';
@@ -35,7 +35,7 @@ export function ownTimes(system: RequestTiming, models: ReadonlyMap<string, AnyM
         : [],
     ),
   );
-  // The timeouts of a store's clients are not a property of the store.
+  // Include call timeouts only between services. The timeout of a store's client does not affect the store's protocol.
   return [...ofModels, ...(isSystem(system) ? timesOfCalls(system) : [])]
     .filter(({ length }) => length > 0 && length < Infinity)
     .toSorted((a, b) => b.length - a.length);

@@ -4,7 +4,7 @@ import { seedIndex } from '../seeds.js';
 
 /** A problem with one result. */
 export interface MergeProblem {
-  /** Index of the result; `undefined` if the problem concerns all. */
+  /** The index of the result, or `undefined` if the problem concerns the set of results as a whole. */
   readonly at: number | undefined;
   readonly expected: string;
   readonly received: string;
@@ -28,7 +28,7 @@ export function mergeProblems(results: readonly HuntResult[]): readonly MergePro
   );
   if (wholes.length > 0) return wholes;
   const parts = results as readonly Part[];
-  const foreign = parts.flatMap((part, at) => strangers(part, parts[0]!, at));
+  const foreign = parts.flatMap((part, at) => mismatches(part, parts[0]!, at));
   return foreign.length > 0 ? foreign : [...count(parts), ...strays(parts), ...disagreements(parts)];
 }
 
@@ -49,7 +49,7 @@ const COMMON: readonly (readonly [what: string, of: (part: Part) => string, hint
   ],
 ];
 
-const strangers = (part: Part, first: Part, at: number): readonly MergeProblem[] =>
+const mismatches = (part: Part, first: Part, at: number): readonly MergeProblem[] =>
   COMMON.filter(([, of]) => of(part) !== of(first)).map(([what, of, hint]) => ({
     ...{ at, expected: `${what} ${of(first)}`, received: `${what} ${of(part)}`, hint },
   }));

@@ -2,8 +2,7 @@
  * Observes the models of a scenario in a short run before the hunt: which groups exchange messages, read wall clocks or
  * sync disks.
  *
- * Faults without an effect are then not generated, such as a partition between nodes that never communicate, or a jump of a
- * clock that no node reads.
+ * The hunt then skips faults that could have no effect, such as a partition between nodes that never communicate.
  */
 import type { Context } from '../../model/context.js';
 import type { Message } from '../../model/message.js';
@@ -27,7 +26,7 @@ export interface ProbeResults {
   readonly idleShare: number;
 }
 
-/** Maximum number of events of the run; enough for most models to show all their behaviour. */
+/** The maximum number of events in a probe run. Most models show all their behaviour within this many events. */
 const EVENTS_MAX = 10_000;
 /** Maximum number of variants to observe. */
 const VARIANTS_MAX = 10;
@@ -146,8 +145,8 @@ function spy(ctx: AnyContext, seen: ReadonlyMap<string, Set<Act>>): AnyContext {
 }
 
 /**
- * Copies the fields and bound methods of an instance into a plain object. Objects that inherited from the instance
- * would each have their own hidden class, and the model's code would stay slow for the whole hunt.
+ * Copies the fields and bound methods of an instance into a plain object. Inheriting from the instance would give each
+ * wrapper its own V8 hidden class, which would deoptimise the model's code for the rest of the hunt.
  */
 function plain<T extends object>(instance: T): T {
   const methods = Object.entries(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(instance)));

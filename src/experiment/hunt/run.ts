@@ -78,7 +78,7 @@ export async function runHunt(
   const { shard } = request;
   const cases = await casesOf(source, loaded, request);
   const required = request.require ? 'all' : cases.hunting.sometimes;
-  const all = request.all === true || shard !== undefined; // a shard does not know the failures of the others
+  const all = request.all === true || shard !== undefined; // shards always run all their seeds
   const search = createHunt(scenario, { all, required, ownTimes: distinctTimes(scenario, models) });
   const first = request.seed ?? scenario.seed;
   const count = request.seeds ?? (request.for === undefined ? SEEDS_DEFAULT : SEEDS_MAX);
@@ -135,21 +135,21 @@ async function casesOf(
   { scenario, hunting, models }: LoadedScenario,
   { faults, progress, asIs, settings }: HuntRequest,
 ): Promise<Cases> {
-  const said: Hunting = {
+  const configured: Hunting = {
     ...hunting,
     ...(faults && { faults }),
     ...(progress !== undefined && { progress }),
   };
   if (asIs) {
     const nothing = { faults: { min: 0, max: 0 }, network: false, workload: false, vary: [] };
-    return { variants: [scenario], hunting: { ...said, ...nothing } };
+    return { variants: [scenario], hunting: { ...configured, ...nothing } };
   }
-  const vary = stillVaried(said.vary, settings);
+  const vary = stillVaried(configured.vary, settings);
   const variants: Scenario[] = [];
   for (const each of variations(vary, settings)) variants.push((await source.load(each)).scenario);
   return createCases(
     variants,
-    { ...said, vary },
+    { ...configured, vary },
     models,
     readableOf(source, vary, settings, scenario.families, models),
   );

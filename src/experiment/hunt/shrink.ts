@@ -9,14 +9,14 @@ import { createDigest } from '../../kernel/digest.js';
 import type { Instant } from '../../kernel/time.js';
 import { isOwnKeyword } from '../../language/outside.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import type { Knowledge, ShrinkCandidate } from './candidates/step.js';
+import type { ShrinkCandidate, ShrinkContext } from './candidates/step.js';
 import { PASSES, type Propose } from './candidates.js';
 
 export interface Shrunk {
   readonly scenario: Scenario;
   /** Number of candidates that were run. */
   readonly tried: number;
-  /** False if the budget was used up first. */
+  /** False if the budget of runs was used up before the scenario was minimal. */
   readonly finished: boolean;
 }
 
@@ -27,7 +27,7 @@ export interface FailedAgain {
   readonly at: Instant;
 }
 
-export interface ShrinkOptions extends Omit<Knowledge, 'first'> {
+export interface ShrinkOptions extends Omit<ShrinkContext, 'first'> {
   /** Called before each run; returning false ends the search with the best scenario so far. */
   readonly goOn?: ((tried: number) => boolean) | undefined;
   /** Called after each step with a description of the simplification. */
@@ -37,7 +37,7 @@ export interface ShrinkOptions extends Omit<Knowledge, 'first'> {
 /** Maximum number of runs. */
 export const TRIES_MAX = 5000;
 /**
- * Maximum number of candidates that are remembered to avoid running them twice. When it is exceeded, all are forgotten.
+ * The maximum number of candidates that are remembered to avoid repeating a run. The set is cleared when it is full.
  */
 const REMEMBERED_MAX = 100_000;
 
@@ -48,7 +48,7 @@ export function shrink(
   { goOn = (tried) => tried < TRIES_MAX, onStep = () => {}, models, failedAt }: ShrinkOptions = {},
 ): Shrunk {
   let best = scenario;
-  let knowledge: Knowledge = { models, failedAt, first: scenario };
+  let context: ShrinkContext = { models, failedAt, first: scenario };
   let tried = 0;
   let spent = false;
   const known = new Set([keyOf(scenario)]);
@@ -56,7 +56,7 @@ export function shrink(
   /** The first failing candidate of a pass, starting at index `from`. */
   const next = (propose: Propose, from: number): { found: ShrinkCandidate; at: number } | undefined => {
     let at = -1;
-    for (const candidate of propose(best, knowledge)) {
+    for (const candidate of propose(best, context)) {
       at += 1;
       if (at < from || !isNew(known, candidate.scenario)) continue;
       spent = !goOn(tried);
@@ -64,15 +64,15 @@ export function shrink(
       tried += 1;
       const again = fails(candidate.scenario);
       if (again === false) continue;
-      knowledge = { ...knowledge, failedAt: again === true ? undefined : again.at };
+      context = { ...context, failedAt: again === true ? undefined : again.at };
       return { found: candidate, at };
     }
     return undefined;
   };
 
   for (let round = best; ; round = best) {
-    for (const { propose, goesOn } of PASSES) {
-      for (let step = next(propose, 0); step !== undefined; step = next(propose, goesOn ? step.at : 0)) {
+    for (const { propose, resumes } of PASSES) {
+      for (let step = next(propose, 0); step !== undefined; step = next(propose, resumes ? step.at : 0)) {
         best = step.found.scenario;
         onStep(step.found.what, best, tried);
       }

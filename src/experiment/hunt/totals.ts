@@ -20,7 +20,7 @@ export interface Totals {
   sum(): Counted;
 }
 
-/** @param place position of a seed among all, if parts are not added in the order of their seeds */
+/** @param place returns the position of a seed in the hunt; needed only if counts are added out of seed order */
 export function createTotals(place: (seed: string) => number = () => 0): Totals {
   const expectations = new Map<string, number>();
   const conditions = new Map<string, ConditionCoverage>();

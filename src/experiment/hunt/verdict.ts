@@ -1,4 +1,4 @@
-/** The verdict of a hunt with its reasons, whether it ran in one process or in parts. */
+/** Computes the verdict of a hunt and its reasons, for a single process or for merged shards. */
 
 import { conditionName, formatCount } from '../../analysis/format.js';
 import type { ConditionCoverage, HuntResult } from '../../analysis/results/hunt.js';
@@ -73,7 +73,7 @@ const unchecked = ({ inconclusive }: Added): readonly string[] =>
     ([why, runs]) => `inconclusive: ${why} (${seedList(runs.map(({ seed }) => seed))})`,
   );
 
-/** What a run adds to the hunt's digest, which is a sum. The `digest` of a lost run is empty. */
+/** Returns the term that one run contributes to the hunt's digest, which is a sum. For a lost run, `digest` is empty. */
 export function digestOfCase(seed: string, digest: string): string {
   const mixed = createDigest();
   mixed.text(seed);

@@ -9,7 +9,7 @@ import { FROM, TO, WITHIN } from './peak.js';
 
 /** A backlog has drained when it is at most twice its length before the peak, plus this many items. */
 const SLACK = 3;
-/** A backlog that keeps more than this share of its length after the peak does not drain. */
+/** A backlog counts as stuck if, at the last check, it exceeds this share of its length at the end of the peak. */
 const STANDING = 0.9;
 
 /** Extends the recovery time until the last backlog has drained. `metrics` comes from the runs of the overload. */

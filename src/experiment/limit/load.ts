@@ -1,8 +1,9 @@
 /**
  * The load of a scenario as one number, and the settings that scale it.
  *
- * The load is the highest rate of all open-loop client groups together. They are scaled by the same factor, so the mix
- * and the shape of profiles stay the same. Without open loops, the load is the number of closed-loop clients.
+ * The load is the peak of the combined request rate of all open-loop client groups. All groups are scaled by the same
+ * factor, which preserves their proportions. If there are no open-loop clients, the load is the number of closed-loop
+ * clients.
  */
 
 import { type Instant, SECOND } from '../../kernel/time.js';
@@ -26,7 +27,7 @@ export interface Load {
   readonly settingsAt: (load: number) => readonly Setting[];
 }
 
-/** `undefined` if no client group can be scaled: there is none, or all follow traces. */
+/** Returns `undefined` if the scenario has no clients, or only clients that replay traces and so cannot be scaled. */
 export function loadOf({ clients, warmUp, duration }: Scenario): Load | undefined {
   const open = clients.filter(({ arrivals }) => rateOf(arrivals, 0) !== undefined);
   const groups = open.length > 0 ? open : clients.filter(({ arrivals }) => arrivals.kind === 'closed');

@@ -1,7 +1,7 @@
 /**
- * Measures recovery after an overload for metrics that have a bound but that clients do not see, such as consumer lag.
+ * Measures how long server-side metrics, such as consumer lag, take to return within their bounds after an overload.
  *
- * Metrics exclude the warm-up, so an overload is repeated with a warm-up that ends some time after its peak.
+ * To measure only the time after the peak, the overload is repeated with a warm-up that covers the peak.
  */
 import type { Overload } from '../../analysis/results/limit.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
@@ -27,7 +27,7 @@ interface Peak {
 /** Client metrics that the expectation `recovers` does not check. */
 const UNSEEN: readonly string[] = ['degraded', 'aborted', 'deadlocks'];
 
-/** Extends the clients' recovery time until all other bounds hold too; `undefined` if a run is lost or interrupted. */
+/** Extends the recovery time until the other bounds hold too. Returns `undefined` if a run is lost or interrupted. */
 export async function withMetrics(
   ofClients: Recovery,
   expectations: readonly Expectation[],

@@ -6,7 +6,7 @@ import { axisOf, near } from '../size/axis.js';
 import { runSizing, type Sizing } from '../size/run.js';
 import { type Load, loadOf } from './load.js';
 
-/** The search ends at this many times the nodes that a proportional estimate gives. */
+/** The search tries at most this multiple of the node count that linear scaling predicts. */
 const BEYOND = 2;
 
 /**
@@ -22,7 +22,7 @@ export async function needsOf(
   group: string,
   runner: Runner,
 ): Promise<Needs | undefined> {
-  const { source, asked } = sizing;
+  const { source, request } = sizing;
   const nodes = source.loadAgain(sizing.fixed).scenario.nodes.find(({ name }) => name === group);
   const highest = await highestLoad(sizing, load);
   if (nodes === undefined || highest.load <= held) return undefined;
@@ -32,7 +32,7 @@ export async function needsOf(
   const fixed = [...sizing.fixed, ...load.settingsAt(highest.load)];
   if (!accepts(source, [...fixed, ...axis.settingsAt(range.to)])) return undefined;
   const sized = await runSizing(
-    { ...sizing, fixed, axis, asked: { ...asked, goal: 'smallest', precision: 0 } },
+    { ...sizing, fixed, axis, request: { ...request, goal: 'smallest', precision: 0 } },
     runner,
   );
   if (sized === undefined || sized.interrupted) return undefined;
@@ -44,7 +44,7 @@ export async function needsOf(
   };
 }
 
-/** The highest load among the file's own and the named variants in its `sweep` mapping. */
+/** Finds the highest load in the file, including the named variants in its `sweep` mapping. */
 async function highestLoad({ source, fixed }: Sizing, load: Load): Promise<Pick<Needs, 'name' | 'load'>> {
   let highest: Pick<Needs, 'name' | 'load'> = { name: null, load: load.stated };
   for (const { path, values } of await sweepOf(source))

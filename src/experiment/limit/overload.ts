@@ -14,7 +14,7 @@ import { SECOND } from '../../kernel/time.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Setting } from '../../scenario/settings.js';
 import type { ScenarioFile } from '../../scenario/source.js';
-import { besideOf } from '../aggregate/bounded.js';
+import { qualifiersOf } from '../aggregate/bounded.js';
 import { goodputOf, totalOf } from '../goodput.js';
 import { type Runner, summariesOf } from '../runs.js';
 import { withBacklogs } from './backlogs-after.js';
@@ -115,7 +115,7 @@ function metricsOf(metrics: Metrics, slo: readonly Expectation[]) {
     to_s: TO * stepS,
     runs,
     succeeded: totalOf(peak, 'offered') === 0 ? null : totalOf(peak, 'succeeded') / totalOf(peak, 'offered'),
-    p99: { value: p99.kind === 'measured' ? p99.value / 1e6 : null, ...besideOf(p99) },
+    p99: { value: p99.kind === 'measured' ? p99.value / 1e6 : null, ...qualifiersOf(p99) },
     windows: windows.map(({ offered, good }, i) => ({
       time_s: i * stepS,
       offered_per_s: offered / runs / stepS,

@@ -14,7 +14,8 @@ export const [FROM, TO, END] = [9, 15, 60];
 export const WITHIN = [1, 2, 4, 6, 12, 24, 36];
 
 /**
- * Minimum number of operations at the usual load in a period as long as the peak. The last recovery check needs them.
+ * The minimum number of operations, at the usual load, in a period as long as the peak. With fewer operations the last
+ * recovery check would be inconclusive.
  */
 const OPERATIONS_MIN = 400;
 /** Maximum number of operations at the limit in that period, so that their history fits into memory. */
@@ -75,7 +76,7 @@ export function withPeak(
           kind: 'recovers',
           text: `recovers(${client})`,
           client,
-          // `recovers` overlooks about 1 % of slow operations, so each check begins a window early.
+          // Begin each check one window early, because `recovers` tolerates about 1 % of slow operations.
           within: (windows - 1) * step,
         }),
       ),

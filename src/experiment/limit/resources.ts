@@ -13,7 +13,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import { reachedFrom } from '../hunt/called-groups.js';
 import { changeOf } from '../steadiness/constant-load.js';
 
-/** A resource that is held during a call is at least as busy as the resource that serves the call, up to this factor. */
+/** A downstream resource counts as the real bottleneck if its utilisation is at least this share of the highest. */
 const AS_BUSY = 0.95;
 /** A queue is overloaded if it completes less than this share of what is offered. */
 const KEEPS_UP = 0.97;
@@ -83,7 +83,7 @@ function bottleneckBehind(busiest: Used, all: readonly Used[], scenario: Scenari
 function isBehind(other: Used, one: Used, all: readonly Used[], { nodes, clients }: Scenario): boolean {
   const [from, to] = [one.resource.group, other.resource.group];
   if (one.resource.isRate) return false;
-  // A node's first resource is the one that a request holds throughout, and a plain queue waits for any other.
+  // Within a node, a request holds each resource while it uses the later ones. A plain queue precedes all resources.
   if (from === to)
     return (
       one.resource.capacity === Infinity ||

@@ -2,8 +2,8 @@
  * Finds the limit of a design: searches along the load or another parameter, then ranks the resources at the limit
  * and runs two overloads.
  *
- * Close to saturation, runs would have to be arbitrarily long. The search leaves such values undecided, so the answer
- * is a load that is shown to be sustained.
+ * Near saturation, a verdict would need arbitrarily long runs. The search leaves such loads undecided, and reports the
+ * highest load that is proven to be sustained.
  */
 
 import type { LimitResult } from '../../analysis/results/limit.js';
@@ -25,7 +25,7 @@ import { resourcesOf } from './resources.js';
 
 export interface Limited {
   readonly result: LimitResult;
-  /** Whether there is no answer, but some value is undecided. */
+  /** True if the search found no limit, but at least one value was inconclusive. */
   readonly undecided: boolean;
   readonly interrupted: boolean;
 }
@@ -53,8 +53,8 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
       `${source.file} has no load to scale, because no clients have a rate, a profile or a closed loop. Use --vary to search over another parameter`,
     );
   const fixed = [...search.fixed, ...underLoad(search, scenario)];
-  const asked = { runs: RUNS_MAX, ...search.asked, ...(ofLoad && { goal: 'largest' as const }) };
-  const sizing = { source, fixed, axis, asked, farthest };
+  const request = { runs: RUNS_MAX, ...search.request, ...(ofLoad && { goal: 'largest' as const }) };
+  const sizing = { source, fixed, axis, request, farthest };
   const sized = await runSizing({ ...sizing, ...(ofLoad && { isEndless }) }, runner);
   if (sized === undefined) return undefined;
   const { chosen, result: found } = sized;
@@ -92,8 +92,8 @@ export async function runLimit(search: LimitRequest, runner: Runner): Promise<Li
 }
 
 /**
- * Settings for running under high load. Clients keep a history only if an expectation needs it. Their default limit
- * on operations in flight is lifted, so that it is not mistaken for the limit of the design.
+ * Returns the settings for running under high load. They switch off client histories that no expectation needs. They
+ * also lift the default `maxInFlight`, which would otherwise be mistaken for the limit of the design.
  */
 function underLoad(
   { source, fixed }: LimitRequest,
@@ -119,7 +119,7 @@ function loadNotes(scenario: Scenario, { groups }: Load): readonly string[] {
   const others = scenario.clients.filter((group) => !groups.includes(group));
   return [
     groups.length > 1 && `The load is the sum of ${names(groups)}, in the proportions of the file`,
-    others.length > 0 && `Not scaled, and not counted in the load: ${names(others)}`,
+    others.length > 0 && `These clients are not scaled and do not count towards the load: ${names(others)}`,
     changeOf({ ...scenario, clients: groups, faults: [] }) !== undefined &&
       'The load changes during a run. Reported loads refer to its peak, and the SLO is checked over the whole run',
     scenario.faults.some(({ at }) => at > 0) &&
@@ -133,12 +133,12 @@ const operationsPerRun = ({ metrics }: SizeEvaluation): number =>
 /** Number of operations in a run that takes one or two seconds to simulate. */
 const MANY = 200_000;
 
-/** Runs are lengthened up to {@link MANY} operations, or to three times their length. */
+/** Returns the largest factor by which runs may be lengthened: 3, or more if that gives at most `MANY` operations. */
 const farthest = (evaluated: SizeEvaluation): number => Math.max(3, MANY / operationsPerRun(evaluated));
 
 /** Whether to stop the search because runs are already large and no resource is anywhere near saturation. */
 function isEndless(tried: readonly Tried[]): boolean {
-  const { evaluation: evaluated, isForShares, asked, duration } = tried.at(-1)!;
-  const operations = operationsPerRun(evaluated) * (isForShares ? asked / duration : 1);
+  const { evaluation: evaluated, isForShares, requestedDuration, duration } = tried.at(-1)!;
+  const operations = operationsPerRun(evaluated) * (isForShares ? requestedDuration / duration : 1);
   return tried.length > 2 && operations > MANY / 2 && operations > 50 * MANY * (evaluated.load ?? 0);
 }

@@ -8,7 +8,7 @@ import { boundedBy, UNITS } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { BoundedMetric } from '../../scenario/expectations/keyword.js';
 import type { Scenario } from '../../scenario/scenario.js';
-import { besideOf, pooledValue } from '../aggregate/bounded.js';
+import { pooledValue, qualifiersOf } from '../aggregate/bounded.js';
 import type { RunSummary } from '../summary.js';
 
 /** One run or several, with the expectations that were evaluated in them. */
@@ -57,7 +57,7 @@ const ofMetrics = ({ name, unit }: Pick<Metric, 'name' | 'unit'>, what: What): M
   read({ merged }) {
     const found = measure(merged, what);
     if (found.kind === 'measured') return answerOf(found.value, unit);
-    return { value: null, text: formatMissing(besideOf(found)) ?? NONE.text };
+    return { value: null, text: formatMissing(qualifiersOf(found)) ?? NONE.text };
   },
 });
 

@@ -1,4 +1,4 @@
-/** Sensitivity of a run and of a comparison: their main metric and their verdict, paired by seed. */
+/** Sensitivity analysis for `run` and `compare`. Changed and unchanged scenarios are compared seed by seed. */
 import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
 import type { Answer, Sensitivity } from '../../analysis/results/sensitivity.js';
@@ -13,15 +13,15 @@ import { goodputOf, totalOf } from '../goodput.js';
 import { warmedUp } from '../pilots.js';
 import { type Runner, summariesOf } from '../runs.js';
 import { theoryOf } from '../theory.js';
-import type { Design, Guess } from './guesses.js';
+import type { Design, VariedInput } from './inputs.js';
 import { type Metric, metricOf, textOf } from './metric.js';
-import { type Changed, distance, guessesIn, rankGuesses } from './run.js';
+import { type Changed, distance, inputsIn, rankInputs } from './run.js';
 
 interface Measured extends Answer {
   /** The metric's value in each run. */
   readonly perRun: readonly (number | null)[];
   /**
-   * The goodput share, overall and per run. It distinguishes overloaded variants, for which the metric has no value.
+   * The share of operations that succeeded in time. It ranks overloaded variants, in which the metric has no value.
    */
   readonly good: number;
   readonly goodPerRun: readonly number[];
@@ -35,7 +35,7 @@ export async function sensitivityOfRun(
 ): Promise<Sensitivity> {
   const metric = await metricFor([design], seeds, runner);
   const answer = (settings: readonly Setting[]) => run(design, settings, metric, seeds, runner);
-  return rank(metric, await answer([]), await guessesIn(design), answer, runner);
+  return rank(metric, await answer([]), await inputsIn(design), answer, runner);
 }
 
 /** Analyses the sensitivity of a comparison. An input that both designs share is changed in both. */
@@ -48,10 +48,14 @@ export async function sensitivityOfComparison(
   const side = (i: 0 | 1, settings: readonly Setting[] = []) =>
     run(designs[i], settings, metric, seeds, runner);
   const bases = [await side(0), await side(1)] as const;
-  const [ofA, ofB] = [await guessesIn(designs[0]), await guessesIn(designs[1])];
-  const isIn = (all: readonly Guess[], guess: Guess) =>
+  const [ofA, ofB] = [await inputsIn(designs[0]), await inputsIn(designs[1])];
+  const isIn = (all: readonly VariedInput[], guess: VariedInput) =>
     all.some((other) => JSON.stringify(other) === JSON.stringify(guess));
-  const only = (name: string, guess: Guess) => ({ ...guess, label: `${name}: ${guess.label}`, sides: name });
+  const only = (name: string, guess: VariedInput) => ({
+    ...guess,
+    label: `${name}: ${guess.label}`,
+    sides: name,
+  });
   const guesses = [
     ...ofA.map((guess) => (isIn(ofB, guess) ? { ...guess, sides: 'AB' } : only('A', guess))),
     ...ofB.filter((guess) => !isIn(ofA, guess)).map((guess) => only('B', guess)),
@@ -100,7 +104,7 @@ async function metricFor(
   return named(boundedSubjectOf(variants)?.metric?.name ?? shared[0]);
 }
 
-function rank<G extends Guess>(
+function rank<G extends VariedInput>(
   { name, unit }: Metric,
   base: Measured | undefined,
   guesses: readonly G[],
@@ -112,12 +116,12 @@ function rank<G extends Guess>(
       ? ['One run cannot distinguish an effect from noise; use --runs 5 or more']
       : [];
   if (base?.isTooShort)
-    notes.push('These values describe runs of this length, which are too short for a steady state');
+    notes.push('The runs are too short to reach a steady state, so longer runs may give different values');
   const answer = async (settings: readonly Setting[], guess: G) => {
     const other = base && (await measure(settings, guess));
     return base && other && changeOf(base, other);
   };
-  return rankGuesses(
+  return rankInputs(
     { statistic: name, unit: UNITS[unit].unit, base: base ? answerOf(base) : null, guesses, notes, answer },
     runner,
   );

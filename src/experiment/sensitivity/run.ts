@@ -1,35 +1,35 @@
 /**
  * Sensitivity analysis: repeats a command with each input of the file changed, and ranks the inputs by their effect.
  *
- * One number changes at a time, and all repetitions use the same seeds. Effects of two numbers together are not seen.
+ * Only one input changes at a time, so interactions between inputs are not detected. All repetitions use the same seeds.
  */
 import type { Answer, Sensitivity } from '../../analysis/results/sensitivity.js';
 import type { Setting } from '../../scenario/settings.js';
 import { sweepOf } from '../../scenario/source.js';
 import type { Runner } from '../runs.js';
 import { settingText } from '../seeds.js';
-import { type Design, type Guess, guessesOf } from './guesses.js';
+import { type Design, inputsOf, type VariedInput } from './inputs.js';
 
 /** The answer with one input changed, compared with the answer for the unchanged file. */
 export interface Changed extends Answer {
   readonly shown: boolean;
-  /** The size of the change by several criteria; a later one decides only if the earlier ones are equal. */
+  /** The size of the change, as a list of criteria that are compared lexicographically. */
   readonly effect: readonly number[];
 }
 
-export interface SensitivityOptions<G extends Guess> extends Omit<Sensitivity, 'guesses'> {
+export interface SensitivityOptions<G extends VariedInput> extends Omit<Sensitivity, 'guesses'> {
   readonly guesses: readonly G[];
   /** Repeats the command with one input changed. Returns `undefined` if a run is lost or interrupted. */
   answer(settings: readonly Setting[], guess: G): Promise<Changed | undefined>;
 }
 
 /** Lists the inputs of a design that can be varied, with the ranges that its file gives them. */
-export async function guessesIn(design: Design): Promise<readonly Guess[]> {
+export async function inputsIn(design: Design): Promise<readonly VariedInput[]> {
   const { hunting } = await design.source.load(design.settings);
-  return guessesOf(design, [...hunting.vary, ...(await sweepOf(design.source))]);
+  return inputsOf(design, [...hunting.vary, ...(await sweepOf(design.source))]);
 }
 
-export async function rankGuesses<G extends Guess>(
+export async function rankInputs<G extends VariedInput>(
   { guesses, answer, notes, ...about }: SensitivityOptions<G>,
   runner: Runner,
 ): Promise<Sensitivity> {

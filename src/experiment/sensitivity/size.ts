@@ -1,11 +1,11 @@
-/** Sensitivity of a sizing: the search is repeated for each varied input, starting from the answer. */
+/** Sensitivity analysis for `size`. The search is repeated for each changed input, starting at the original answer. */
 import type { Answer, Sensitivity } from '../../analysis/results/sensitivity.js';
 import { percentNotation } from '../../language/quantity-format.js';
 import { ifMistake } from '../../scenario/source.js';
 import type { Runner } from '../runs.js';
 import { near } from '../size/axis.js';
 import { runSizing, type Sized, type Sizing } from '../size/run.js';
-import { distance, guessesIn, rankGuesses } from './run.js';
+import { distance, inputsIn, rankInputs } from './run.js';
 
 /** Inputs change by 20 %, so a finer search would only cost runs. */
 const PRECISION_MIN = 0.05;
@@ -17,15 +17,15 @@ export async function sensitivityOfSize(sizing: Sizing, base: Sized, runner: Run
   const about = { statistic: parameter.label, unit: parameter.unit ?? 'count', base: answerOf(base) };
   if (chosen === undefined || answer === null)
     return { ...about, guesses: [], notes: ['No input was varied, because the search has no answer'] };
-  const coarse = Math.max(PRECISION_MIN, sizing.asked.precision ?? 0);
-  const precision = axis.range.whole ? (sizing.asked.precision ?? 0) : coarse;
+  const coarse = Math.max(PRECISION_MIN, sizing.request.precision ?? 0);
+  const precision = axis.range.whole ? (sizing.request.precision ?? 0) : coarse;
   const search = {
     source,
     axis: near(axis, chosen.number, 1 + 0.9 * coarse),
-    asked: { ...sizing.asked, goal, precision },
+    request: { ...sizing.request, goal, precision },
   };
-  const guesses = await guessesIn({ source, settings: [...fixed, ...axis.settingsAt(chosen.number)] });
-  return rankGuesses(
+  const guesses = await inputsIn({ source, settings: [...fixed, ...axis.settingsAt(chosen.number)] });
+  return rankInputs(
     {
       ...about,
       guesses: guesses.filter(({ path }) => path !== parameter.path),

@@ -1,4 +1,4 @@
-/** The audit of conservation: every operation, call and message that entered a run has ended or is still pending. */
+/** Checks that every operation, call and message that entered a run has either ended or is still pending. */
 
 import type { ViolationRecord } from '../../analysis/run-record.js';
 import { sumOf } from '../../kernel/collect.js';
@@ -7,8 +7,8 @@ import type { Clients } from '../../sim/workload/clients.js';
 import type { World } from '../../sim/world/world.js';
 
 /**
- * A sum that does not add up is a bug in Foretell or in a model, and fails the run. A run that was stopped is not
- * audited, because an exception may have interrupted an event.
+ * Reports a violation for each count that does not balance, which indicates a bug in Foretell or in a model. A stopped
+ * run is not checked, because an exception may have interrupted an event.
  */
 export function auditConservation(world: World, clients: readonly Clients[]): readonly ViolationRecord[] {
   const { nodes, groups, network, callers, kernel } = world;

@@ -19,9 +19,9 @@ export interface Needs {
   readonly convergesWithin: Duration;
   /** The channels and observers of families; `undefined` if none is needed. */
   readonly recordings: Wanted | undefined;
-  /** Whether stations measure each operation separately: if clients send several kinds, or an expectation names one. */
+  /** Whether stations record metrics per operation. They do if clients send several kinds or an expectation names one. */
   readonly byOperation: boolean;
-  /** Node groups with a bound on their stations, whose measured customers must all finish. */
+  /** Node groups with a bound on a station metric. The run waits until their measured customers have finished. */
   readonly stations: ReadonlySet<string>;
 }
 

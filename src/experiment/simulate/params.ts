@@ -1,5 +1,6 @@
 /**
- * Converts parameters to what a node's model sees: constants, and delays that draw from streams of the node.
+ * Converts parameter settings into the values that a model receives. Random delays become functions that draw from
+ * the node's own random streams.
  *
  * The parser has checked the settings, so any mismatch here is a bug in Foretell.
  */

@@ -14,28 +14,28 @@ import { type Needs, needsOf } from './needs.js';
 
 /** Number of samples within the shortest convergence time limit. */
 const CHECKPOINTS_WITHIN = 20;
-/** Maximum number of samples per run over all members. Each member still gets at least `CHECKPOINTS_MIN`. */
+/** The maximum number of samples per run, over all replicas. Each replica still gets at least `CHECKPOINTS_MIN`. */
 const CHECKPOINTS_MAX = 200_000;
 const CHECKPOINTS_MIN = 10;
 
 /** Operations that are still in progress after this multiple of the scenario's duration count as timed out. */
 const WAIT_MAX = 10;
-/** The corresponding limit for customers of stations whose operations have already ended. */
+/** After all operations have ended, the run waits for customers at stations until this multiple of the duration. */
 const WAIT_MAX_WITH_STATIONS = 2;
 
 /**
- * Waits for all operations and customers that arrived in the measured window, because a metric over only the ones that
- * finished in time would favour fast ones. The load continues meanwhile. With clients, the run therefore waits for a
- * station only if an expectation is about it: background work, such as that of consumers, does not extend the run.
+ * Continues the run until all measured operations and customers have finished. Ignoring the unfinished ones would bias
+ * latencies downwards. If the scenario has clients, the run waits for a station only if an expectation refers to it,
+ * so that background work does not extend the run.
  */
 export function awaitResponses(
   scenario: Scenario,
   {
-    looking,
+    driver,
     clients,
     stations,
   }: {
-    readonly looking: Looking;
+    readonly driver: RunDriver;
     readonly clients: readonly Clients[];
     readonly stations: StationRecorders;
   },
@@ -44,16 +44,16 @@ export function awaitResponses(
   const wait = (limit: number, close: (ended: () => void) => number) => {
     let open = close(() => {
       open--;
-      if (open === 0) looking.stop();
+      if (open === 0) driver.stop();
     });
-    if (open > 0) looking.runTo(Math.min(limit * duration, END_OF_TIME));
+    if (open > 0) driver.runTo(Math.min(limit * duration, END_OF_TIME));
   };
   wait(WAIT_MAX, (ended) => clients.reduce((sum, group) => sum + group.close(ended), 0));
   if (groups.length === 0) wait(WAIT_MAX, stations.close);
   else wait(WAIT_MAX_WITH_STATIONS, (ended) => stations.close(ended, needsOf(scenario).stations));
 }
 
-export interface Looking {
+export interface RunDriver {
   /**
    * Runs until the instant `until`, which may already have passed. If replicas are sampled, the run advances in steps.
    * Does nothing if the world or a watcher has ended the run.
@@ -65,7 +65,7 @@ export interface Looking {
   finish(): readonly ContentsRecord[];
 }
 
-export function createLooking(scenario: Scenario, world: World, needs: Needs): Looking {
+export function createRunDriver(scenario: Scenario, world: World, needs: Needs): RunDriver {
   const { duration, maxEvents } = scenario;
   const checkpoints: ReturnType<typeof createCheckpoints>[] = [];
   let members = 0;

@@ -1,4 +1,4 @@
-/** The axis of a search: the number that it varies, and the settings that each value stands for. */
+/** Describes the parameter that a search varies (its axis): its range, and the settings for each value. */
 import type { SizingResult } from '../../analysis/results/sweep.js';
 import type { Setting } from '../../scenario/settings.js';
 import { sweptNumbers } from '../../scenario/swept-number.js';

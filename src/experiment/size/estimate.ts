@@ -19,6 +19,6 @@ export interface BoundEstimate {
   readonly observed: string;
   /** If the sample is too small: an estimate of the runs that are needed. */
   readonly runsNeeded?: number;
-  /** Why there is no value, or what share of operations it covers. */
-  readonly beside: Pick<SizingStep, 'missing' | 'at_least_ms' | 'succeeded'>;
+  /** Says why the value is missing, or what share of the operations succeeded. */
+  readonly qualifiers: Pick<SizingStep, 'missing' | 'at_least_ms' | 'succeeded'>;
 }

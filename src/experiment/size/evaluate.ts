@@ -1,15 +1,13 @@
 /**
- * Evaluates one value of a sizing: adds runs until they show with the required confidence that all bounds hold or that one
- * is violated, or until there are no more runs.
+ * Evaluates one candidate value of a sizing search. It adds runs until they show, with the required confidence, that
+ * all bounds hold or that one bound is violated. It also stops when no seeds are left.
  *
- * Bounds are checked on merged metrics. The confidence comes from differences between runs, and for quantiles from
- * the number of operations beyond the bound. Checks take place after fixed numbers of runs and share the allowed
- * error equally (Bonferroni), so that repeated checks do not inflate the confidence. A failure also splits the error
- * over the bounds. A pass need not, because it requires all of them.
+ * Bounds are checked on the merged metrics, and the confidence comes from the variation between runs. The allowed
+ * error is divided equally among the checks (Bonferroni correction), so that repeated checks do not inflate the
+ * confidence. For a failure it is also divided among the bounds, because any one bound can cause it.
  *
- * A value whose backlog grows fails, even if its metrics are within their bounds so far. Two runs suffice if it grows
- * fast. A value whose runs end before its queues reach a steady state is evaluated with longer runs
- * (`size/steady.ts`).
+ * A value fails if a backlog grows, even if its metrics are still within their bounds. If the runs end before the
+ * queues reach a steady state, the value is evaluated again with longer runs (`size/steady.ts`).
  */
 
 import { countAbove, countOf } from '../../analysis/metrics/histogram.js';
@@ -28,13 +26,13 @@ import type { Measured } from '../../scenario/expectations/measured.js';
 import { metricKeyword } from '../../scenario/expectations/metrics.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isPermanent } from '../../sim/faults/index.js';
-import { besideOf } from '../aggregate/bounded.js';
+import { qualifiersOf } from '../aggregate/bounded.js';
 import { createShares, isAbsolute, isSteady } from '../aggregate/shares.js';
 import { createTails, timesOf } from '../aggregate/tails.js';
 import { goodputOf, totalOf } from '../goodput.js';
 import type { RunOutcome } from '../run-one.js';
 import type { StatedQueue } from '../steadiness/station.js';
-import { watchSteadiness } from '../steadiness.js';
+import { trackSteadiness } from '../steadiness.js';
 import type { BoundEstimate } from './estimate.js';
 import { type Busiest, busiest } from './load.js';
 import { createOthers } from './others.js';
@@ -106,7 +104,7 @@ export function createSizeEvaluator(
   const sections = createSections(scenario);
   // Permanent faults are ignored here, because a system with a permanent fault still has a steady state.
   const faults = scenario.faults.filter((fault) => !isPermanent(fault));
-  const steadiness = watchSteadiness({ ...scenario, faults }, loads);
+  const steadiness = trackSteadiness({ ...scenario, faults }, loads);
   const checks = checkpointsOf(seeds.length);
   const bounded = scenario.expect.filter(isBounded);
   const others = createOthers(scenario, { confidence, checks: checks.length, bounds: bounded.length });
@@ -128,7 +126,7 @@ export function createSizeEvaluator(
     const own = values[i]!.flatMap((value) => value ?? []);
     const ofQuantile = bound.metric.kind === 'quantile';
     const known = own.length === runs || ofQuantile ? own : sections.values(bound);
-    const common = { bound, beside: besideOf(measure(merged, bound)) };
+    const common = { bound, qualifiers: qualifiersOf(measure(merged, bound)) };
     const plain = { ...common, value: finite(pooled.value), low: null, high: null, confidenceReached: null };
     if (pooled.value === undefined) {
       // A load so light that no operation arrived says nothing about the design.
@@ -154,7 +152,7 @@ export function createSizeEvaluator(
       estimate.confidenceReached === undefined
         ? null
         : Math.max(0.5, 1 - tests * (1 - estimate.confidenceReached));
-    // The bound lies in the same histogram bucket as the value.
+    // The verdict is inconclusive if the bound lies in the same histogram bucket as the value.
     const tooClose = pooled.verdict === 'inconclusive';
     return {
       ...common,

@@ -1,4 +1,4 @@
-/** The load of the bottleneck at one value of a sizing. */
+/** Computes the load on the bottleneck for one candidate value of a sizing search. */
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import type { Scenario } from '../../scenario/scenario.js';

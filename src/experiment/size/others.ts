@@ -1,6 +1,6 @@
 /**
- * Evaluates the expectations of a sizing that are not bounds on clients or stations: bounds on measures, and keyword
- * expectations.
+ * Evaluates the remaining expectations of a sizing search: bounds on a model's own measures, and expectations such as
+ * `linearizable`. Bounds on clients and stations are evaluated in `evaluate.ts`.
  *
  * As in `foretell run`, a single run that violates a keyword expectation or an invariant fails the value.
  */
@@ -25,11 +25,11 @@ export interface Others {
   add(run: RunSummary): void;
   /** The estimates of the expectations that have a metric. */
   statistics(isSteady: boolean): readonly BoundEstimate[];
-  /** The sample behind a bound on a measure that is a share. */
+  /** Returns the counts from which a measure's share is computed, or `undefined` if the measure is not a share. */
   shareOf(bound: Measured, isSteady: boolean): ShareSample | undefined;
   /** Why an invariant or an expectation without a metric is violated; `undefined` if none is. */
   violated(): string | undefined;
-  /** The expectations without a metric that had no verdict in some run, each with the reason. */
+  /** Lists the expectations without a metric that were inconclusive in some run, each with the reason. */
   unevaluated(): readonly string[];
 }
 
@@ -152,7 +152,7 @@ function ofExpectation(
   const observed =
     worst?.observed ?? (Number.isFinite(value) ? UNITS[metric.unit].format(value!) : 'no value');
   const statistic = plainMetric(expectation, value, evaluations, observed);
-  // A counterexample needs no confidence level.
+  // A single violating run proves the failure, so no confidence level is needed.
   if (worst?.verdict === 'fail') return { ...statistic, verdict: 'fail' };
   if (worst !== undefined || statistic.value === null) return statistic;
   const values = valuesOf(evaluations);
@@ -172,13 +172,13 @@ function plainMetric(
   observed: string,
 ): BoundEstimate {
   const metric = boundedBy(bound)!;
-  const { value, ciLow, ciHigh, ...beside } = estimated(metric, pooled, evaluations);
+  const { value, ciLow, ciHigh, ...qualifiers } = estimated(metric, pooled, evaluations);
   const unscaled = (shown: number | null) => (shown === null ? null : shown * UNITS[metric.unit].scale);
   const ends = { value: value === null ? null : pooled!, low: unscaled(ciLow), high: unscaled(ciHigh) };
-  return { bound, verdict: 'inconclusive', ...ends, confidenceReached: null, observed, beside };
+  return { bound, verdict: 'inconclusive', ...ends, confidenceReached: null, observed, qualifiers };
 }
 
-/** Tests the runs' values against the limit, with the corrections of `evaluate.ts`. */
+/** Tests the per-run values against the limit, and corrects the confidence for repeated checks. */
 function decided(
   metric: BoundEstimate,
   values: readonly number[],

@@ -33,14 +33,14 @@ export type SizingOutcome = Pick<
 export interface Tried {
   readonly number: number;
   readonly evaluation: SizeEvaluation;
-  /** Duration of each run and of the scenario, in ns. */
+  /** The duration of each run in ns. It exceeds `requestedDuration` if the runs were lengthened. */
   readonly duration: number;
-  readonly asked: number;
+  readonly requestedDuration: number;
   /** Whether the runs were last lengthened to get enough operations for a bound on a share. */
   readonly isForShares?: boolean;
 }
 
-/** A number as text and in the parameter's unit. */
+/** Converts a candidate value to its text and to a number in the parameter's unit. */
 export type Describe = (number: number) => { readonly text: string; readonly number: number };
 
 /** Builds the outcome; `found` is `undefined` if the search was interrupted. */
@@ -94,7 +94,7 @@ function decidingBound(nextCheaper: Tried | undefined, tried: readonly Tried[]):
 }
 
 const isGrowing = ({ bounds }: SizeEvaluation): boolean =>
-  bounds.some(({ beside }) => beside.missing === 'growing');
+  bounds.some(({ qualifiers }) => qualifiers.missing === 'growing');
 
 /**
  * Chooses the bound to report when a growing backlog fails all bounds: a bound that is already violated, or else the
@@ -115,7 +115,7 @@ function worstBound({ bounds, measured }: SizeEvaluation, tried: readonly Tried[
 }
 
 function step(
-  { number, evaluation: evaluated, duration, asked }: Tried,
+  { number, evaluation: evaluated, duration, requestedDuration }: Tried,
   deciding: number,
   scale: number,
   describe: Describe,
@@ -128,7 +128,7 @@ function step(
   const reported = [failed, missed].find(({ length }) => length > 0) ?? bounds;
   // If a backlog grows, report only that, because it is why all bounds fail.
   const all =
-    metric.beside.missing === 'growing' ? [metric.observed] : reported.map(textOf(bounds.length > 1));
+    metric.qualifiers.missing === 'growing' ? [metric.observed] : reported.map(textOf(bounds.length > 1));
   const runsNeeded = Math.max(0, ...missed.map((each) => each.runsNeeded ?? 0));
   const observed = [
     ...(violated === undefined ? all : [violated]),
@@ -138,10 +138,10 @@ function step(
     ...describe(number),
     verdict,
     value: scaled(metric.value),
-    ...metric.beside,
+    ...metric.qualifiers,
     ciLow: scaled(metric.low),
     ciHigh: scaled(metric.high),
-    // Agreement between runs that are too short says nothing about longer ones.
+    // Report no confidence if the runs were too short, because longer runs could give a different result.
     confidenceReached:
       longer === undefined && violated === undefined ? confidenceReachedOf(verdict, bounds) : null,
     observed: observed.join('; '),
@@ -150,7 +150,7 @@ function step(
     ...(resource !== undefined && { resource }),
     runs,
     ...(verdict === 'inconclusive' && runsNeeded > runs && { runsNeeded }),
-    ...(duration === asked ? {} : { duration_s: duration / NS_PER_S }),
+    ...(duration === requestedDuration ? {} : { duration_s: duration / NS_PER_S }),
   };
 }
 
@@ -187,7 +187,7 @@ function notesOf(
   if (clash !== undefined) {
     const [meets, fails] = [describe(clash.meets).text, describe(clash.fails).text];
     notes.push(
-      `${meets} passes although ${fails} fails, so the result is not monotonic. Check the answer with a sweep`,
+      `${meets} passes, but ${fails} fails although it should be safer. The results are not monotonic, so check the answer with a sweep`,
     );
   }
   const { caution } = (answer ?? tried[0])?.evaluation ?? {};
@@ -198,18 +198,18 @@ function notesOf(
 /** A note if runs of the given duration end before queues are in a steady state, or have too few operations. */
 function lengthNote(tried: readonly Tried[], describe: Describe): readonly string[] {
   const longest = tried.reduce<Tried | undefined>(
-    (most, each) => (each.duration > (most?.duration ?? each.asked) ? each : most),
+    (most, each) => (each.duration > (most?.duration ?? each.requestedDuration) ? each : most),
     undefined,
   );
   if (longest === undefined) return [];
-  const [requested, lasts] = [formatDuration(longest.asked), formatDuration(longest.duration)];
+  const [requested, lasts] = [formatDuration(longest.requestedDuration), formatDuration(longest.duration)];
   const at = describe(longest.number).text;
   if (longest.isForShares)
     return [
-      `Runs of ${requested} have too few operations for the bound, and were lengthened up to ${lasts} at ${at}`,
+      `Runs of ${requested} have too few operations to decide the SLO, so they were lengthened (up to ${lasts}, for the value ${at})`,
     ];
   return [
-    `Runs of ${requested} end before the busiest queues reach a steady state, so they were lengthened up to ${lasts} at ${at}`,
+    `Runs of ${requested} end before the busiest queues reach a steady state, so they were lengthened (up to ${lasts}, for the value ${at})`,
   ];
 }
 

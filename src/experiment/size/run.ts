@@ -27,7 +27,7 @@ import { type Goal, type Range, searchSize } from './search.js';
 
 export interface SizingRequest {
   readonly vary?: string;
-  /** Expectations that have a metric. They come first among those of the scenario. */
+  /** The bounds that a value must meet. They are the first expectations of the scenario. */
   readonly slo: readonly string[];
   /** Expectations of the file that are left out, each with the reason. */
   readonly unevaluated?: readonly string[];
@@ -35,7 +35,7 @@ export interface SizingRequest {
   readonly surviving?: readonly string[];
   readonly goal?: Goal;
   readonly confidence: number;
-  /** If omitted, whole numbers are exact and other values within 1 %. */
+  /** The relative precision of the answer. By default, whole numbers are exact and other values are within 1 %. */
   readonly precision?: number;
   readonly set?: readonly string[];
   readonly seed?: string;
@@ -46,44 +46,44 @@ export interface Sized extends Pick<SizingOutcome, 'undecided' | 'interrupted' |
   readonly result: SizingResult;
 }
 
-/** A search in a scenario file. */
-export interface Sizing extends Thrift {
+/** The definition of a sizing search over a scenario file. */
+export interface Sizing extends EffortLimits {
   readonly source: ScenarioFile;
   /** Settings that are the same for all values, including the bounds. */
   readonly fixed: readonly Setting[];
   readonly axis: Axis;
-  readonly asked: SizingRequest;
+  readonly request: SizingRequest;
 }
 
 /** Limits on the effort of a search. */
-interface Thrift {
-  /** Maximum factor by which the runs of a value may be lengthened, given their evaluation at the file's duration. */
+interface EffortLimits {
+  /** Returns the maximum factor by which the runs of a value may be lengthened. */
   readonly farthest?: (evaluated: SizeEvaluation) => number;
-  /** Whether to end the search after these values, none of which fails. */
+  /** Returns true if the search should stop early. It is called only while no value has failed. */
   readonly isEndless?: (tried: readonly Tried[]) => boolean;
 }
 
 const CUT_OFF =
-  'Callers may still send to the failed node. They avoid it only with a second attempt (attempts: 2) or a health check';
+  'Callers may still send requests to the failed node. To avoid that node, they need a second attempt (attempts: 2) or a health check';
 
 /** Default maximum number of runs per value. */
 const RUNS_MAX = 100;
 
 /** Runs the sizing. Returns `undefined` if it was interrupted before the first value was evaluated. */
 export async function runSizing(
-  { source, fixed, axis, asked, ...thrift }: Sizing,
+  { source, fixed, axis, request, ...effortLimits }: Sizing,
   runner: Runner,
 ): Promise<Sized | undefined> {
   const { file } = source;
-  const { confidence, precision = axis.range.whole ? 0 : 0.01, slo, surviving } = asked;
+  const { confidence, precision = axis.range.whole ? 0 : 0.01, slo, surviving } = request;
   const base = await source.load(fixed);
   const { name: scenario, question, seed } = base.scenario;
-  const seeds = seedsOf(asked.seed ?? seed, Math.max(2, asked.runs ?? RUNS_MAX));
+  const seeds = seedsOf(request.seed ?? seed, Math.max(2, request.runs ?? RUNS_MAX));
   const { parameter, describe } = axis;
   const sized = await findSize({
-    ...thrift,
+    ...effortLimits,
     range: { ...axis.range, precision },
-    goal: asked.goal,
+    goal: request.goal,
     goalByDefault: parameter.unit === '1/s' ? 'largest' : 'smallest',
     seeds,
     confidence,
@@ -120,7 +120,7 @@ export async function runSizing(
     ...(isCutOff ? [CUT_OFF] : []),
   ];
   const expected = base.scenario.expect.slice(slo.length).map(({ text }) => text);
-  const unevaluated = [...(asked.unevaluated ?? []), ...(outcome.unevaluated ?? [])];
+  const unevaluated = [...(request.unevaluated ?? []), ...(outcome.unevaluated ?? [])];
   const result: SizingResult = {
     kind: 'sizing',
     scenario,
@@ -136,13 +136,13 @@ export async function runSizing(
     ...outcome,
     ...(unevaluated.length > 0 && { unevaluated }),
     ...(cautions.length > 0 && { notes: cautions }),
-    rerun: rerunOf(file, asked, seeds, runner.options),
+    rerun: rerunOf(file, request, seeds, runner.options),
     files: {},
   };
   return { result, undecided, interrupted, tried, chosen };
 }
 
-export interface SizingOptions extends Omit<EvaluatorOptions, 'loads'>, Thrift {
+export interface SizingOptions extends Omit<EvaluatorOptions, 'loads'>, EffortLimits {
   readonly range: Range;
   /**
    * Whether to find the smallest or the largest value. If `undefined`, the results at both ends of the range decide.
@@ -200,7 +200,7 @@ async function tryValue(
   { scenarioAt, runsOf, seeds: all, confidence, loadsOf = () => new Map(), farthest }: SizingOptions,
 ): Promise<Tried | undefined> {
   let scenario = scenarioAt(number);
-  const asked = scenario.duration;
+  const requestedDuration = scenario.duration;
   let longest: Duration | undefined;
   let seeds = all;
   let isForShares = false;
@@ -216,16 +216,20 @@ async function tryValue(
     const evaluated = evaluate.checked();
     const { longerForShares } = evaluated;
     const longer = evaluated.longer ?? longerForShares ?? 0;
-    longest ??= asked * Math.min(FARTHEST, farthest?.(evaluated) ?? FARTHEST);
-    // If the duration itself is varied, it cannot be changed.
+    longest ??= requestedDuration * Math.min(FARTHEST, farthest?.(evaluated) ?? FARTHEST);
+    // If the search varies the duration itself, the runs cannot be lengthened.
     const isTooLong = longerForShares === undefined && longer > longest;
-    if (longer <= wanted || isTooLong) return { number, evaluation: evaluated, duration, asked, isForShares };
+    if (longer <= wanted || isTooLong)
+      return { number, evaluation: evaluated, duration, requestedDuration, isForShares };
     wanted = longer;
     isForShares = longerForShares !== undefined;
     scenario = scenarioAt(number, longer);
-    // Queues that settle slowly need longer runs but not more operations, so fewer runs keep the total time the same.
+    // Slowly settling queues need longer runs, not more operations. Use fewer runs to keep the total time the same.
     if (!isForShares)
-      seeds = all.slice(0, Math.max(LONGER_RUNS, Math.ceil((all.length * asked) / scenario.duration)));
+      seeds = all.slice(
+        0,
+        Math.max(LONGER_RUNS, Math.ceil((all.length * requestedDuration) / scenario.duration)),
+      );
   }
 }
 

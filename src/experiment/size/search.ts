@@ -1,18 +1,18 @@
 /**
  * Searches a range for the smallest or largest value that meets the bounds.
  *
- * Tries both ends first (or doubles from the lower end if the upper one is only a limit), then bisects until the answer
- * and the next cheaper value are neighbours: consecutive whole numbers, or values within the precision. Undecided
- * values count as not meeting the bounds. Finally tries one value well below and one well above the answer, to detect a
- * response that is not monotonic.
+ * The search first tries both ends of the range, or doubles the value if the range is open-ended. It then bisects
+ * until the answer and the next cheaper value are consecutive whole numbers, or within the precision. An inconclusive
+ * value counts as not meeting the bounds. Finally, the search tries one distant value on each side of the answer, to
+ * detect results that are not monotonic.
  *
- * With an estimate of the answer (`near`), the search steps away from the estimate instead, and tries no distant values.
+ * If an estimate of the answer is given (`near`), the search starts there and tries no distant values.
  */
 import { invariant } from '../../kernel/invariant.js';
 
 export type SizeVerdict = 'pass' | 'fail' | 'inconclusive';
 
-/** For `smallest`, smaller values are cheaper; for `largest`, larger ones. */
+/** Which passing value to find. A value that lies further in the direction of the goal is called "cheaper". */
 export type Goal = 'smallest' | 'largest';
 
 export interface Range {
@@ -22,7 +22,7 @@ export interface Range {
   readonly whole: boolean;
   /** Values with a smaller relative difference count as neighbours. */
   readonly precision: number;
-  /** Whether the upper end is only a limit, possibly far above the answer. */
+  /** Whether the range is open-ended, so that `to` is only a safety limit and may be far above the answer. */
   readonly open: boolean;
   /** An estimate of the answer, and the factor of the first step from there. Steps grow up to a factor of two. */
   readonly near?: { readonly value: number; readonly stride: number };
@@ -168,7 +168,7 @@ function* largest(range: Range, request: Probe): Generator<number, Found, SizeVe
       break;
     } else above = value;
   }
-  // No value tried met the bounds, but one between the lower end and the first failure might.
+  // Even if no value has passed so far, a value between the lower end and the first failure may pass.
   let low = answer ?? ((yield* request(range.from)) === 'fail' ? null : range.from);
   while (low !== null && above !== null) {
     const middle = between(range, low, above);

@@ -1,4 +1,4 @@
-/** Bounds on shares in a sizing: how long runs must be to decide them. */
+/** Computes how long the runs of a sizing search must be to decide a bound on a share, such as an error rate. */
 import { valuesNeeded } from '../../analysis/metrics/histogram.js';
 import { countNeeded, type ShareSample } from '../../analysis/stats/share-interval.js';
 import { type Duration, SECOND } from '../../kernel/time.js';
@@ -14,11 +14,11 @@ export interface Effort extends Extent, Pick<Scenario, 'maxEvents'> {
 }
 
 /**
- * Runs are lengthened until a share equal to the bound would produce this many failures. Such a sample can decide a
- * share that is 30 % below the bound.
+ * Runs are lengthened at most until an error rate equal to the bound would produce this many errors. That sample is
+ * large enough to pass a rate that is 30 % below the bound.
  */
 const FAILURES_MAX = 200;
-/** The largest sample is approached in steps of this factor, because most values are decided much earlier. */
+/** Runs are lengthened by this factor at a time, because most values are decided long before the maximum length. */
 const STEP = 20;
 const GROWTH_MIN = 1.5;
 /** Limits on the effort for one value. */
@@ -42,7 +42,7 @@ export function withAdvice<F extends { readonly bound: Compared; readonly observ
   return { ...metric, observed, ...(needed < Infinity && { runsNeeded: runsOf(needed) }) };
 }
 
-/** The runs that a percentile needs, if these runs have too few values for it. */
+/** Returns the number of runs that a percentile needs, or false if the runs so far have enough values. */
 export const runsForQuantile = (quantile: number, count: number, runs: number) =>
   count > 0 && count < valuesNeeded(quantile) && { runsNeeded: runsFor(valuesNeeded(quantile), count, runs) };
 

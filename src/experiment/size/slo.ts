@@ -1,4 +1,4 @@
-/** What `size` and `limit` require of a candidate: the SLO, and the other expectations of the file. */
+/** Selects the expectations that a candidate value must meet in `size` and `limit`. */
 import { boundedBy, isBounded, isLowerBetter } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';

@@ -6,13 +6,13 @@ import { boundedBy } from '../../scenario/expectations/bounded.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { isOfQueues } from '../aggregate/trust.js';
 import { LONGER_RUNS } from '../steadiness/length.js';
-import { roundUp, type Steadiness, type SteadinessWatch } from '../steadiness.js';
+import { roundUp, type Steadiness, type SteadinessTracker } from '../steadiness.js';
 import type { BoundEstimate } from './estimate.js';
 
 /** Confidence with which a growing queue is detected; see `stats/growth.ts`. */
 const GROWTH_CONFIDENCE = 0.995;
 
-/** The evaluation of a value whose backlog grows: the bound is violated, because latencies grow with the duration. */
+/** Fails an estimate because a backlog grows. Latencies would exceed any bound in a long enough run. */
 export function whileGrowing(
   metric: BoundEstimate,
   { of, certain }: Extract<Steadiness, { kind: 'growing' }>,
@@ -24,7 +24,7 @@ export function whileGrowing(
   return {
     ...metric,
     ...NO_METRIC,
-    ...{ beside: { missing: 'growing' }, verdict: 'fail', confidenceReached, observed: why },
+    ...{ qualifiers: { missing: 'growing' }, verdict: 'fail', confidenceReached, observed: why },
   };
 }
 
@@ -35,7 +35,7 @@ export function whileSettling(metric: BoundEstimate, longer: Duration): BoundEst
     longer === Infinity
       ? 'utilisation is 100 %, so no run is long enough to reach a steady state'
       : `runs are too short; each would have to last ${formatDuration(longer)}`;
-  return { ...metric, ...NO_METRIC, beside: { missing: 'too short' }, verdict: 'inconclusive', observed };
+  return { ...metric, ...NO_METRIC, qualifiers: { missing: 'too short' }, verdict: 'inconclusive', observed };
 }
 
 function dependsOnQueues({ bound }: BoundEstimate): boolean {
@@ -50,7 +50,7 @@ const NO_METRIC = { value: null, low: null, high: null, confidenceReached: null 
 export function longerRuns(
   { duration, warmUp }: Scenario,
   runs: number,
-  { spans }: SteadinessWatch,
+  { spans }: SteadinessTracker,
 ): Duration | undefined {
   const span = duration - warmUp;
   if (spans(runs).start <= span) return undefined;

@@ -1,4 +1,4 @@
-/** The trend of the backlog of any resource, from its queue length in the time windows of all runs. */
+/** Detects whether the backlog of a resource grows, using its queue length in the time windows of all runs. */
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { type ResourceMetrics, resourcesIn } from '../../analysis/metrics/resource.js';
 import { stationKey } from '../../analysis/metrics/station.js';
@@ -16,13 +16,13 @@ export interface BacklogSums
   /** Mean queue lengths before the examined period, and within it. */
   before: number;
   within: number;
-  /** Number of runs in which the queue was never empty for a whole window of that period. */
+  /** The number of runs in which the queue was non-empty in every time window of the period. */
   neverEmpty: number;
-  /** For a rate limit: completions beyond its rate, which only its initial burst allows. */
+  /** For a rate limiter, the number of requests admitted above its rate because its token bucket started full. */
   beyondRate: number;
 }
 
-/** Minimum trend, in standard errors. Fewer than 1 in 200 stable queues exceed it by chance. */
+/** The minimum slope, in standard errors, of a growing backlog. Fewer than 1 in 200 stable queues exceed it. */
 export const GROWTH_MIN = 3.3;
 /**
  * Minimum rise of the queue length per run. A smaller rise can result from the phase of periodic arrivals or from
@@ -32,8 +32,8 @@ const RISE_MIN = 3;
 /** A window with a lower mean queue length counts as empty. */
 const EMPTY = 0.5;
 /**
- * Minimum factor by which a queue must lengthen to count as growing. A steadily filled queue, such as a pipeline, stays
- * below it.
+ * A backlog counts as having built up if the queue is this many times longer than early in the run. This excludes
+ * queues that are long but constant, such as a pipeline.
  */
 const LONGER = 1.5;
 
@@ -87,7 +87,7 @@ export function trendOf({
 /** Maximum share of the work that a rate limit may have admitted only because it started with a full burst. */
 const BURST_MAX = 0.005;
 
-/** The measured time that runs need so that the initial burst of a rate limit does not matter; 0 if `span` is enough. */
+/** Returns the run length at which a rate limiter's initial burst becomes negligible, or 0 if `span` is long enough. */
 export function spanForBurst({ beyondRate, completed }: BacklogSums, span: Duration): Duration {
   const share = beyondRate / Math.max(1, completed);
   return share > BURST_MAX ? Math.ceil((span * share) / BURST_MAX) : 0;

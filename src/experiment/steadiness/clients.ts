@@ -1,4 +1,4 @@
-/** Which stations clients wait for, and how soon all clients of a closed loop have sent a new request. */
+/** Determines which stations each client group waits for, and the correlation time of closed-loop clients. */
 
 import { maxOf, meanOf } from '../../analysis/metrics/histogram.js';
 import { type Metrics, statsOf, succeededOf } from '../../analysis/metrics/metrics.js';
@@ -9,33 +9,33 @@ import type { ClientGroup } from '../../sim/workload/client-group.js';
 import { reachedFrom } from '../hunt/called-groups.js';
 import { type StatedQueue, type StationSums, stayOf } from './station.js';
 
-export interface ClientWatch {
+export interface ClientTracker {
   add(metrics: Metrics): void;
   /** Whether the client group waits for the station. If `operation` is `undefined`, all operations are considered. */
   waitsFor(client: string, operation: string | undefined, station: StationSums): boolean;
-  /** How soon all closed-loop clients have sent a new request. `time` is the total measured time of all runs. */
+  /** Estimates the correlation time of queues under closed-loop clients. `time` is the measured time of all runs. */
   round(time: Duration): Duration;
 }
 
 interface Seen {
   /** The longest latency of each operation. The key `undefined` stands for all operations together. */
   readonly slowest: Map<string | undefined, Duration>;
-  answers: number;
+  successes: number;
   /** Total latency of all successful operations. */
   waited: Duration;
 }
 
-export function watchClients(
+export function trackClients(
   clients: readonly ClientGroup[],
   loads: ReadonlyMap<string, StatedQueue>,
-): ClientWatch {
+): ClientTracker {
   const seen = new Map(
     clients.map(({ name, operations }): [string, Seen] => {
       const kinds = [undefined, ...(operations.length > 1 ? operations.map(({ f }) => f) : [])];
-      return [name, { slowest: new Map(kinds.map((f) => [f, 0])), answers: 0, waited: 0 }];
+      return [name, { slowest: new Map(kinds.map((f) => [f, 0])), successes: 0, waited: 0 }];
     }),
   );
-  const ways = new Map(clients.map(({ name, target }) => [name, wayFrom(target, loads)]));
+  const ways = new Map(clients.map(({ name, target }) => [name, groupsReachedFrom(target, loads)]));
   return {
     add(metrics) {
       for (const [name, sums] of seen) {
@@ -45,32 +45,35 @@ export function watchClients(
         }
         const stats = statsOf(metrics, name, undefined, 'always');
         const succeeded = succeededOf(stats);
-        sums.answers += succeeded;
+        sums.successes += succeeded;
         sums.waited += succeeded * (meanOf(stats.latency) ?? 0);
       }
     },
-    /** Clients whose slowest operation is shorter than the mean time at a station do not wait for that station. */
+    /** If even the slowest operation is shorter than the mean time at a station, the clients cannot be waiting for it. */
     waitsFor(client, operation, station) {
       const { slowest } = seen.get(client)!;
       const longest = slowest.get(operation) ?? slowest.get(undefined)!;
       return (ways.get(client)?.has(station.group) ?? true) && longest >= stayOf(station);
     },
     /**
-     * In a closed loop, the queue returns to its typical length within the clients' think time. A new request waits for
-     * the same other clients, half of their time on average.
+     * In a closed loop, a queue returns to its typical length within one think time, or within half a response time if
+     * that is longer.
      */
     round: (time) =>
       clients.reduce((most, { name, count }) => {
-        const { answers, waited } = seen.get(name)!;
-        const latency = waited / Math.max(1, answers);
-        const think = (count * time) / Math.max(1, answers) - latency;
+        const { successes, waited } = seen.get(name)!;
+        const latency = waited / Math.max(1, successes);
+        const think = (count * time) / Math.max(1, successes) - latency;
         return Math.max(most, think, latency / 2);
       }, 0),
   };
 }
 
-/** The groups that a request may reach; `undefined` if one of them is not a plain station and may call any other. */
-function wayFrom(target: string, loads: ReadonlyMap<string, StatedQueue>): ReadonlySet<string> | undefined {
+/** Lists the groups that a request may reach, or returns `undefined` if it reaches a group with unknown routing. */
+function groupsReachedFrom(
+  target: string,
+  loads: ReadonlyMap<string, StatedQueue>,
+): ReadonlySet<string> | undefined {
   const way = new Set([target]);
   for (const group of way) {
     const stated = loads.get(group);
@@ -80,7 +83,7 @@ function wayFrom(target: string, loads: ReadonlyMap<string, StatedQueue>): Reado
   return way;
 }
 
-/** The groups that the requests of a client group reach only through a message queue, so that no client waits for them. */
+/** Lists the groups that a client group reaches only through a message queue. Clients never wait for those groups. */
 export function behindQueues({ nodes, families }: Scenario, { target }: ClientGroup): ReadonlySet<string> {
   const queues = families.flatMap(({ models }) => models.filter((model) => enqueues.of(model) === true));
   const others = nodes.filter(({ model }) => !queues.some(({ name }) => name === model));

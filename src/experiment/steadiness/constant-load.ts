@@ -28,9 +28,9 @@ export function changeOf(scenario: Scenario): Change | undefined {
   return { why: changes[0]!.why, last: Math.max(...changes.map(({ last }) => last)) };
 }
 
-/** Backlogs are examined only after this share of a run, because all of them grow at the start. */
+/** Backlogs are examined only after this share of a run, because every queue grows while it fills from empty. */
 const BEGINNING = 1 / 3;
-/** If a change lasts until after this share of the run, the rest is too short to detect growth. */
+/** If the last change occurs after this share of the run, the remaining time is too short to detect a growing backlog. */
 const LATEST = 3 / 4;
 
 /** The part of a run after its beginning. */
@@ -40,8 +40,8 @@ const laterPart = ({ duration, warmUp }: Scenario): Period => ({
 });
 
 /**
- * The part of a run in which the trend of a backlog is examined: after the last change, or else before the first fault.
- * `undefined` if both are too short.
+ * Returns the period in which backlog trends are examined. This is the time after the last fault or load change, or
+ * else the time before the first fault. Returns `undefined` if both periods are too short.
  */
 export function examinedPeriod(scenario: Scenario): Period | undefined {
   const { duration, warmUp, faults } = scenario;
@@ -54,7 +54,7 @@ export function examinedPeriod(scenario: Scenario): Period | undefined {
   return to - before.from >= duration * (1 - LATEST) ? before : undefined;
 }
 
-/** A trend needs about this share of the time windows of a run. */
+/** The shortest period in which a trend can be detected, as a share of the run. */
 const SHORTEST = 1 / 10;
 
 /**

@@ -7,9 +7,9 @@ import type { Duration, Instant } from '../../kernel/time.js';
 /** Runs must be long enough for quantiles up to this one. */
 const QUANTILE = 0.99;
 /**
- * Runs that start with empty queues underestimate their metrics at first. This bias is small compared to the confidence
- * interval if the length of each run, in correlation times, is at least this factor times the number of runs (measured
- * for M/M/1 with 10 to 100 runs).
+ * Runs start with empty queues, which biases their metrics downwards. The bias is small compared with the confidence
+ * interval if each run lasts at least `START × runs` correlation times. The factor was measured for M/M/1 queues with
+ * 10 to 100 runs.
  */
 const START = 0.75;
 /** Beyond this many correlation times, the bias is below one percent and does not matter. */
@@ -28,7 +28,7 @@ export interface Runs extends Memory {
   readonly warmUp: Instant;
 }
 
-/** Duration of each run after the warm-up so that starting empty does not matter. */
+/** Returns how long each run must last after the warm-up for the bias from empty initial queues to be negligible. */
 export const startSpan = ({ runs, queues, warmUp, correlation }: Runs): Duration =>
   correlation === 0
     ? 0
@@ -43,6 +43,6 @@ export function missingShare(correlation: Duration, warmUp: Instant, span: Durat
 /** The number of runs to use when runs must be lengthened. */
 export const LONGER_RUNS = 10;
 
-/** Duration of each run after the warm-up so that all together show the steady state. */
+/** Returns how long each run must last after the warm-up for the pooled runs to estimate the steady state. */
 export const steadySpan = (of: Runs): Duration =>
   Math.max((2 * of.correlation * observationsFor(QUANTILE)) / of.runs / of.queues, startSpan(of));

@@ -1,6 +1,6 @@
 /**
- * Correlation time and growth of one station's queue, from the load that the scenario states or that runs have
- * measured.
+ * Estimates the correlation time of a station's queue, and detects whether the queue grows. Both use the load that the
+ * scenario states or, failing that, the measured load.
  */
 
 import { maxOf, meanOf } from '../../analysis/metrics/histogram.js';
@@ -47,7 +47,7 @@ const NS_PER_S = 1e9;
 /** Minimum utilisation of a queue that grows permanently. */
 const BUSY_MIN = 0.98;
 /**
- * If growth exceeds this many standard errors, no further run is needed. Growth in just one run reaches at most 6.2.
+ * If growth exceeds this many standard errors, no further run is needed. A single run can contribute at most 6.2.
  */
 const OVERRUN_MIN = 10;
 const MISSING_MAX = 0.01;
@@ -69,7 +69,7 @@ export function createSums({ group, resource, servers, nodes }: StationMetrics):
   };
 }
 
-/** Adds one run. `from` and `to`: the windows between which growth is measured. */
+/** Adds one run to the sums. Growth is measured between the time windows with the indices `from` and `to`. */
 export function addStation(
   sums: StationSums,
   station: StationMetrics,
@@ -122,7 +122,8 @@ export const isBusy = ({ lateBusy, lateTime, servers }: StationSums): boolean =>
   lateBusy >= BUSY_MIN * lateTime * servers;
 
 /**
- * Whether the station's queue grows. `demand` is the number of clients that wait for a response before they send again.
+ * Whether the station's queue grows without bound. `demand` is the number of closed-loop clients; a queue that is no
+ * longer than that can be explained by those clients alone.
  */
 export function grows(sums: StationSums, stated: StatedQueue | undefined, demand: number): boolean {
   if (stated?.bounded === true || sums.servers === Infinity) return false;
@@ -137,8 +138,8 @@ export const isOverrun = ({ changes }: Pick<StationSums, 'changes'>): boolean =>
   changes.runs > 1 && growthOf(changes) > OVERRUN_MIN;
 
 /**
- * Whether the station has reached its steady state after starting empty: the relative bias of its throughput must be
- * small compared to the threshold or the confidence interval.
+ * Whether the station has filled to its steady-state level. This is the case if starting empty lowers its throughput
+ * by less than 1 %, or by less than the sampling error.
  */
 export function isFilled({ sojourn, served }: StationSums, warmUp: Instant, span: Duration): boolean {
   if (sojourn === 0) return true;

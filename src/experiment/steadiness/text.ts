@@ -1,4 +1,4 @@
-/** Notes in results about steadiness, with recommendations. */
+/** Builds the notes that explain why runs did not reach a steady state, and what to do about it. */
 
 import { formatCount, formatDuration, formatNumber, formatRate } from '../../analysis/format.js';
 import type { SteadinessResult } from '../../analysis/results/result.js';
@@ -55,7 +55,7 @@ export function describeSteadiness(
   }
 }
 
-/** A backlog that grows without bound never passes, whatever the expectations say. */
+/** Returns the reasons for failing a scenario with a growing backlog. It fails even if all expectations hold. */
 export function backlogReasons(
   found: Steadiness,
   { duration }: Pick<Scenario, 'duration'>,
@@ -72,7 +72,7 @@ function unclearText(found: Extract<Steadiness, { kind: 'unclear' }>, duration: 
   const next = `--set duration=${found.needs / NS_PER_S}s`;
   const advice = found.isChanging
     ? 'To decide, let the run continue after the last fault or change of load'
-    : 'Longer runs can decide';
+    : 'To decide, use longer runs';
   return `the backlog of ${nameOf(found)} ${length}, and may grow without bound: ${ratesOf(found)}. ${advice}: ${next}`;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Plans a sweep. The scenario of each point is parsed before the first run, so that errors are reported immediately. If
- * the grid does not fit into memory, only each single value and the points that the result lists are parsed.
+ * Plans a sweep. Each point's scenario is parsed before the first run, so that errors are reported immediately. For a
+ * very large grid, only a sample of the points is parsed in advance.
  */
 
 import { formatCount } from '../../analysis/format.js';
@@ -20,12 +20,12 @@ const FOLLOWED_MAX = 12;
 export interface SweepRequest extends SeedOptions {
   /** The swept parameters from the command line. If there are none, the file's swept parameters are used. */
   readonly set?: readonly string[];
-  /** Whether a report is wanted, which shows the first run of each point as a system. */
+  /** Whether a report will be written. If so, the first run of each point is traced for the system view. */
   readonly report?: boolean;
 }
 
 export interface SweepPlan {
-  /** See `Point`. */
+  /** The seed whose runs get span tracing, if any. */
   readonly followed: string | undefined;
   readonly file: string;
   /** The scenario without swept values. */
@@ -50,7 +50,7 @@ export interface PlannedPoint extends Pick<SweepPoint, 'at'> {
 /** Maximum number of points in a grid. */
 const POINTS_MAX = 10_000_000;
 
-/** @param given `request.set`, parsed */
+/** @param given the parsed form of `request.set` */
 export async function planSweep(
   source: ScenarioFile,
   given: readonly SweptPath[],
@@ -97,6 +97,6 @@ async function checkValues(source: ScenarioFile, given: readonly SweptPath[]): P
       problems.push(error.message); // the other values probably have the same problem
     }
   }
-  // Values may be valid only in combination, so with several parameters each point is checked.
+  // A value may be valid only in combination with another, so fail here only if every parameter has a problem.
   if (given.length > 0 && problems.length === given.length) throw new UsageError(problems.join('\n'));
 }

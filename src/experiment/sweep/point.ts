@@ -11,7 +11,7 @@ import { datasetsOf } from '../../scenario/family.js';
 import type { Scenario } from '../../scenario/scenario.js';
 import { createAggregate } from '../aggregate.js';
 import { withDatasets } from '../datasets.js';
-import { type PrecisionWatch, watchPrecision } from '../precision.js';
+import { type PrecisionTracker, trackPrecision } from '../precision.js';
 import type { LostRun, RunOutcome } from '../run-one.js';
 import { seedList } from '../seeds.js';
 import type { ScenarioTheory } from '../theory.js';
@@ -20,7 +20,7 @@ export interface PointOptions {
   readonly version: string;
   /** The command that runs this point with a single seed. */
   readonly replay: (seed: string) => string;
-  /** Theory to show beside its rows. */
+  /** The theoretical predictions to add to the point's rows. */
   readonly theory?: ScenarioTheory;
   /**
    * Stop when the relative half-width of every mean's interval is below this value. If `undefined`, all seeds are used.
@@ -34,7 +34,7 @@ export interface PointRuns {
   /** Number of outcomes so far. */
   readonly done: number;
   /** Precision of the means, if `untilCi` is set. */
-  readonly precision: PrecisionWatch | undefined;
+  readonly precision: PrecisionTracker | undefined;
   /** The result of the runs so far. */
   result(at: readonly number[]): SweepPoint;
 }
@@ -44,7 +44,7 @@ export function createPointRuns(
   { version, untilCi, theory, replay }: PointOptions,
 ): PointRuns {
   const aggregate = createAggregate(scenario, version, theory);
-  const watch = untilCi === undefined ? undefined : watchPrecision(scenario, untilCi, theory?.loads);
+  const tracker = untilCi === undefined ? undefined : trackPrecision(scenario, untilCi, theory?.loads);
   const lost: LostRun[] = [];
   let finished = 0;
   let system: SweepPoint['system'];
@@ -58,13 +58,13 @@ export function createPointRuns(
       aggregate.add(outcome.summary);
       finished += 1;
       system ??= outcome.system;
-      watch?.add(outcome.summary);
-      return watch?.over ?? false;
+      tracker?.add(outcome.summary);
+      return tracker?.over ?? false;
     },
     get done() {
       return finished + lost.length;
     },
-    precision: watch,
+    precision: tracker,
     result(at) {
       const lostRuns = lost.map(({ seed, why }) => ({ seed, why }));
       if (finished === 0) {

@@ -74,7 +74,7 @@ async function runPoints(
   let runs: PointRuns | undefined;
   for await (const { outcome, job } of runAll('finished', work, runner)) {
     const { point } = job;
-    if (!open.has(point)) continue; // started before the point was complete
+    if (!open.has(point)) continue; // ignore surplus runs of a completed point
     runs ??= start(point);
     if (!runs.take(outcome) && runs.done < seeds.length) continue;
     open.delete(point);

@@ -1,8 +1,8 @@
 /**
  * Predicted latencies of clients: the times at their stations, plus the network delay both ways.
  *
- * The definitions match the measured metrics: percentiles include all operations, with refused and timed-out ones as the slowest; means
- * include only successful ones.
+ * As in the measured metrics, percentiles count refused and timed-out operations as the slowest operations. Means
+ * include only successful operations.
  */
 import type { Scenario } from '../../scenario/scenario.js';
 import type { TheoryResults } from './results.js';
@@ -11,7 +11,7 @@ import { rowKey } from './row-key.js';
 const NS_PER_MS = 1e6;
 /** If at least this share of operations is faster than the timeout, its effect on the mean is negligible. */
 const RARE = 0.9999;
-/** The corresponding condition if only the mean is known: the timeout must be at least this multiple of the mean. */
+/** If only the mean is known, the timeout is negligible when it is at least this multiple of the mean. */
 const MEANS = 20;
 
 export function clientRows(
@@ -29,20 +29,21 @@ export function clientRows(
       const of = quantile === undefined ? {} : { quantile };
       rows.set(rowKey({ metric, of: name, operation: 'all', ...of }), value);
     };
-    const way = seen.messages * latency;
-    const patience = timeout / NS_PER_MS;
+    const networkDelay = seen.messages * latency;
+    const timeoutMs = timeout / NS_PER_MS;
     const successRatio = 1 - seen.refused;
     if (latency === 0 || seen.sameWay) {
       const reached = quantiles.filter((q) => q < successRatio);
       const times = seen.quantiles(reached.map((q) => q / successRatio));
       times.forEach((time, i) => {
-        if (time !== undefined && time + way <= patience) set('latency', time + way, reached[i]);
+        if (time !== undefined && time + networkDelay <= timeoutMs)
+          set('latency', time + networkDelay, reached[i]);
       });
     }
     if (seen.mean === undefined) continue;
     const [slow = MEANS * seen.mean] = seen.quantiles([RARE]);
-    if (slow + way > patience || operations.length === 0) continue;
-    set('latency mean', seen.mean + way);
+    if (slow + networkDelay > timeoutMs || operations.length === 0) continue;
+    set('latency mean', seen.mean + networkDelay);
     set('availability', successRatio);
     set('errors', seen.refused);
   }

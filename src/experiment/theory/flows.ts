@@ -66,7 +66,7 @@ export function flowsOf(
 export const steady = (group: ClientGroup, { duration }: Scenario): boolean =>
   group.from === 0 && group.until >= duration && group.maxOperations === Infinity && callsOnce(group);
 
-/** Whether the policy neither adds requests nor holds them back. */
+/** Whether the call policy sends exactly one request per call, without retries, hedging, limits or fallbacks. */
 export const callsOnce = ({
   attempts,
   deadline,
@@ -85,7 +85,7 @@ export const callsOnce = ({
 
 function closed(group: ClientGroup, { network }: Scenario): ClosedFlow | undefined {
   invariant(group.arrivals.kind === 'closed', 'a closed loop has a think time');
-  // Network delay has the same effect on stations as think time, except for its distribution.
+  // Require a zero network delay, because any delay would change the distribution of the effective think time.
   if (network.latency.kind !== 'constant' || network.latency.value !== 0) return undefined;
   const think = inSeconds(group.arrivals.think);
   return { kind: 'closed', to: group.target, customers: group.count, think, operations: group.operations };
@@ -107,7 +107,7 @@ function ofClient(
     (nodes === 1 || isSingle(batch))
   )
     return flow({ kind: 'poisson', rate: rate / nodes, batch });
-  // With round robin, a node receives every n-th Poisson arrival. This requires a single client, since each rotates independently.
+  // With round-robin balancing, a node receives every n-th arrival. This holds only for a single client.
   const inTurn = balance.kind === 'round-robin' && count === 1 && only && constantLatency;
   if (rate !== undefined && inTurn && isSingle(batch))
     return flow({ kind: 'renewal', interarrival: { kind: 'erlang', shape: nodes, mean: nodes / rate } });

@@ -1,8 +1,7 @@
 /**
- * Predictions for systems with a front node, such as a dispatcher or a fork-join node: the closed form for the stations
- * behind that node, and the latency that clients see.
+ * Computes predictions for stations behind a front node, such as a dispatcher or a fork-join node.
  *
- * Supports one front node, used by all clients, and one group of stations behind it.
+ * All clients must use the same front node, and that node must forward to a single group of stations.
  */
 
 import {
@@ -32,7 +31,7 @@ export interface Behind {
   readonly found: readonly StationTheory[];
   readonly known: Known;
   /** Predicted response times by the clients' target. */
-  readonly answers: ReadonlyMap<string, TheoryResults>;
+  readonly responseTimes: ReadonlyMap<string, TheoryResults>;
 }
 
 interface Front {
@@ -66,7 +65,7 @@ export function behindFront(
     refused,
     messages: 4,
   });
-  return { found, known, answers: new Map(mean === undefined ? [] : [[name, sojourns]]) };
+  return { found, known, responseTimes: new Map(mean === undefined ? [] : [[name, sojourns]]) };
 }
 
 function frontOf(scenario: Scenario, models: Models, stations: readonly TheoryStation[]): Front | undefined {
@@ -78,7 +77,7 @@ function frontOf(scenario: Scenario, models: Models, stations: readonly TheorySt
   const queue = models.get(group.model)?.queue;
   const constant = network.latency.kind === 'constant';
   if (!callsOnce({ ...POLICY_DEFAULTS, ...group.calls[station.name] })) return undefined;
-  if (queue?.kind !== 'front' || !constant || station.next.length > 0 || !station.answers) return undefined;
+  if (queue?.kind !== 'front' || !constant || station.next.length > 0 || !station.responds) return undefined;
   const to = group.params[queue.to];
   const whole =
     typeof to === 'object' && 'nodes' in to && to.nodes.length === 1 && to.nodes[0] === station.name;
@@ -115,7 +114,7 @@ function theoriesOf(front: Front, quantiles: readonly number[]): readonly Statio
         ? alone(rate)
         : each({ kind: 'renewal', interarrival: { kind: 'erlang', shape: nodes, mean: nodes / rate } });
     case 'shortest':
-      // With delayed feedback, a dispatcher sees other queue lengths than the theory assumes.
+      // The theory assumes that the dispatcher knows the current queue lengths, which requires a zero network delay.
       if (service === undefined || !instant || spread.of >= nodes) return [];
       return of(
         station.name,

@@ -1,8 +1,8 @@
-/** Predictions of a scenario, by the rows of results that they belong to. */
+/** Indexes the predictions for a scenario by the result rows that they belong to. */
 import type { Theory } from '../../analysis/stats/theory.js';
 import { rowKey, rowOf } from './row-key.js';
 
-/** A theory and the station that it describes. Theories of networks name their stations in each prediction instead. */
+/** A theory and the station that it describes. For a network of queues, each prediction names its own station. */
 export interface StationTheory {
   /** The node group. */
   readonly of: string | undefined;

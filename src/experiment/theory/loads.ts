@@ -28,7 +28,7 @@ export function statedQueues(
   );
 }
 
-/** The queue at each node, times in seconds; `undefined` if customers may circulate forever. */
+/** Describes each node's queue, with times in seconds. Returns `undefined` if customers may circulate forever. */
 function loadsOf(
   stations: readonly TheoryStation[],
   flows: readonly Flow[],
@@ -48,12 +48,12 @@ function loadsOf(
 }
 
 /** Whether the queue is limited. Customers who retry forever count as queued. */
-const isBounded = ({ queueLimit, patience, orbit }: TheoryStation): boolean =>
-  patience !== undefined || (queueLimit !== Infinity && orbit?.tries !== Infinity);
+const isBounded = ({ queueLimit, queueTimeout, orbit }: TheoryStation): boolean =>
+  queueTimeout !== undefined || (queueLimit !== Infinity && orbit?.tries !== Infinity);
 
 /** Describes a station's queue. Requests forwarded by other stations are assumed to have the same mix of operations. */
 function queueOf(station: TheoryStation, rate: number, flows: readonly Flow[]): LoadedQueue {
-  const { servers, queueLimit, patience } = station;
+  const { servers, queueLimit, queueTimeout } = station;
   let [weights, first, second] = [0, 0, 0];
   for (const flow of flows)
     for (const { f, weight } of flow.operations) {
@@ -67,15 +67,15 @@ function queueOf(station: TheoryStation, rate: number, flows: readonly Flow[]): 
   const service = weights === 0 ? 0 : first / weights;
   const ofServices = service === 0 ? 0 : second / weights / (service * service) - 1;
   // Customers with a queue timeout leave, which makes room for others.
-  const patient = patience === undefined ? Infinity : mean(patience);
-  const impatient = rate * patient + servers;
+  const meanTimeout = queueTimeout === undefined ? Infinity : mean(queueTimeout);
+  const lengthAtTimeout = rate * meanTimeout + servers;
   return {
-    patience: patient,
+    patience: meanTimeout,
     load: (rate * service) / servers,
     service,
     servers,
     variability: (ofServices + Math.max(0, ...flows.map(burstiness))) / 2,
-    room: isBounded(station) ? Math.min(queueLimit + servers, impatient) : Infinity,
+    room: isBounded(station) ? Math.min(queueLimit + servers, lengthAtTimeout) : Infinity,
   };
 }
 
@@ -87,7 +87,7 @@ function rateOf({ arrivals }: Flow): number {
 }
 
 /**
- * Squared coefficient of variation of arrivals. For batches, a customer arrives together with the others of its batch.
+ * Returns the squared coefficient of variation of the interarrival times. Batches increase it.
  */
 function burstiness({ arrivals }: Flow): number {
   if (arrivals.kind === 'renewal') return scvOf(arrivals.interarrival);

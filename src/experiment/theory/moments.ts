@@ -1,10 +1,12 @@
 /**
  * Which moments of waiting times exist when service times have heavy tails.
  *
- * With s spare servers, E[W^p] is finite only if E[S^((s + p) / s)] is (J. Kiefer & J. Wolfowitz, Annals of
- * Mathematical Statistics 27, 1956, for one; A. Scheller-Wolf & R. Vesilo, Queueing Systems 54, 2006, for several):
- * with one server, the mean wait needs the second moment of the service time. All servers are assumed to be spare, so
- * that existing moments are never denied.
+ * With s spare servers, the p-th moment of the waiting time is finite only if moment (s + p) / s of the service time
+ * is finite. For example, with one server a finite mean wait requires a finite second moment. This module treats all
+ * servers as spare, so it never reports a finite moment as infinite.
+ *
+ * Sources: J. Kiefer & J. Wolfowitz, Annals of Mathematical Statistics 27, 1956 (one server); A. Scheller-Wolf &
+ * R. Vesilo, Queueing Systems 54, 2006 (several servers).
  */
 
 import { ALL_MOMENTS, type Moments } from '../../analysis/metrics/station.js';
@@ -13,7 +15,7 @@ import type { Scenario } from '../../scenario/scenario.js';
 import type { Models } from '../../scenario/source.js';
 import { stationsOf, type TheoryStation } from './stations.js';
 
-/** Disciplines where a request may wait for a whole service that began before it arrived. */
+/** The non-preemptive disciplines, under which a request may have to wait for another request's whole service time. */
 const BEHIND: readonly TheoryStation['discipline'][] = ['fifo', 'lifo', 'random', 'priority'];
 
 /** Finds which moments of the waiting time are finite, for each node group that is a station. */
@@ -29,14 +31,14 @@ export function momentsOf(scenario: Scenario, models: Models): ReadonlyMap<strin
 }
 
 function ofTimes(station: TheoryStation, service: number): Moments {
-  const { servers, queueLimit, discipline, patience, orbit } = station;
+  const { servers, queueLimit, discipline, queueTimeout, orbit } = station;
   const endless = queueLimit === Infinity || orbit?.tries === Infinity;
-  const waits = servers !== Infinity && endless && patience === undefined && BEHIND.includes(discipline);
+  const waits = servers !== Infinity && endless && queueTimeout === undefined && BEHIND.includes(discipline);
   const wait = waits ? servers * (service - 1) : Infinity;
   return { wait, sojourn: Math.min(wait, service) };
 }
 
-/** The limit p below which E[X^p] is finite. */
+/** Returns the order from which the moments of a distribution are infinite. */
 function momentsBelow(d: Distribution): number {
   switch (d.kind) {
     case 'pareto':

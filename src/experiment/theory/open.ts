@@ -78,7 +78,7 @@ function queueOf(
   station: TheoryStation,
   operations: ReadonlyMap<string, number>,
 ): Omit<QueueDescription, 'arrivals'> {
-  const { servers, queueLimit, discipline, service, patience, priorities, orbit } = station;
+  const { servers, queueLimit, discipline, service, queueTimeout, priorities, orbit } = station;
   const place = (f: string) => (priorities.includes(f) ? priorities.indexOf(f) : priorities.length);
   const classes = [...operations].map(
     ([name, rate]): PriorityClass => ({ name, rate, service: service(name), priority: place(name) }),
@@ -89,7 +89,7 @@ function queueOf(
     queueLimit,
     discipline,
     classes,
-    ...(patience === undefined ? {} : { patience }),
+    ...(queueTimeout === undefined ? {} : { patience: queueTimeout }),
     ...(orbit === undefined ? {} : { orbit }),
   };
 }

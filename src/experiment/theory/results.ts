@@ -6,7 +6,7 @@ import type { Known } from './known.js';
 import type { TheoryStation } from './stations.js';
 import { visitsOf, waysFrom } from './visits.js';
 
-/** Times in ms, without the network. */
+/** The predicted response times of a station in ms, excluding network delays. */
 export interface TheoryResults {
   /** Share of requests that are refused or leave the queue. */
   readonly refused: number;
@@ -30,7 +30,7 @@ export function theoryResultsOf(
   known: Known,
   at: (quantiles: readonly number[]) => Known,
 ): TheoryResults | undefined {
-  if (!target.answers || known.get('sojourn', target.name) === undefined) return undefined;
+  if (!target.responds || known.get('sojourn', target.name) === undefined) return undefined;
   return target.next.length === 0 ? ofOne(target.name, known, at) : ofSeveral(target, stations, known);
 }
 
@@ -56,7 +56,7 @@ export function ofOne(
   };
 }
 
-/** The mean covers all visits. Quantiles are known only if requests cannot overtake each other. */
+/** Predicts response times through several stations. Quantiles are known only if requests cannot overtake each other. */
 function ofSeveral(
   { name }: TheoryStation,
   stations: readonly TheoryStation[],

@@ -22,8 +22,8 @@ const NAMES: Readonly<Record<string, string>> = { 'loss probability': 'dropped',
 const OF_CLASSES: readonly string[] = ['wait', 'sojourn'];
 
 /**
- * Finds the row that a prediction belongs to, if any. If `of` names a station, a name in the prediction is a class of
- * customers. `of` is `undefined` for predictions about a network, where that name is the station.
+ * Finds the result row that a prediction belongs to, if any. For a single station (`of` is given), `prediction.of`
+ * names a class of customers. For a network of queues (`of` is `undefined`), it names the station.
  */
 export function rowOf(of: string | undefined, prediction: Prediction): RowName | undefined {
   const { metric, quantile } = prediction;

@@ -8,7 +8,7 @@ import type { Models } from '../../scenario/source.js';
 export interface TheoryStation {
   /** The node group. */
   readonly name: string;
-  /** Number of nodes, each a station of its own. */
+  /** The number of nodes. Each node is a separate station. */
   readonly nodes: number;
   readonly servers: number;
   readonly queueLimit: number;
@@ -16,13 +16,13 @@ export interface TheoryStation {
   /** Service time, in seconds. */
   readonly service: (operation: string) => Distribution;
   /** The queue timeout in seconds; `undefined` for no limit. */
-  readonly patience: Distribution | undefined;
+  readonly queueTimeout: Distribution | undefined;
   /** Operations, most urgent first. */
   readonly priorities: readonly string[];
-  /** Retrials of requests that find the queue full, with pauses in seconds; `undefined` without retrials. */
+  /** How requests retry after finding the queue full (a retrial queue), or `undefined` if they do not retry. */
   readonly orbit: { readonly tries: number; readonly after: Distribution } | undefined;
   /** Whether clients get their responses from this station. */
-  readonly answers: boolean;
+  readonly responds: boolean;
   readonly next: readonly { readonly group: string; readonly share: number }[];
 }
 
@@ -40,7 +40,7 @@ function stationOf(
 ): TheoryStation {
   const at = (role: string | undefined): ParamSetting | undefined =>
     role === undefined ? undefined : params[role];
-  const [patience, priorities, next] = [at(queue.queueTimeout), at(queue.priorities), at(queue.next)];
+  const [queueTimeout, priorities, next] = [at(queue.queueTimeout), at(queue.priorities), at(queue.next)];
   const limit = at(queue.queueLimit) as number;
   const [retries, after] = [at(queue.retries), at(queue.retryAfter)];
   const isObject = (setting: ParamSetting | undefined) => typeof setting === 'object';
@@ -51,7 +51,10 @@ function stationOf(
     queueLimit: limit,
     discipline: (at(queue.discipline) ?? 'fifo') as Discipline,
     service: serviceOf(at(queue.service)),
-    patience: isObject(patience) && 'distribution' in patience ? inSeconds(patience.distribution) : undefined,
+    queueTimeout:
+      isObject(queueTimeout) && 'distribution' in queueTimeout
+        ? inSeconds(queueTimeout.distribution)
+        : undefined,
     priorities: isObject(priorities) && 'names' in priorities ? priorities.names : [],
     orbit:
       typeof retries === 'number' &&
@@ -61,14 +64,14 @@ function stationOf(
       'distribution' in after
         ? { tries: retries, after: inSeconds(after.distribution) }
         : undefined,
-    answers: at(queue.answer) !== false,
+    responds: at(queue.answer) !== false,
     next: isObject(next) && 'routes' in next ? next.routes : [],
   };
 }
 
 /** Whether it is a FIFO queue without limit, queue timeout or retrials. */
-export const isPlain = ({ queueLimit, discipline, patience }: TheoryStation): boolean =>
-  discipline === 'fifo' && queueLimit === Infinity && patience === undefined;
+export const isPlain = ({ queueLimit, discipline, queueTimeout }: TheoryStation): boolean =>
+  discipline === 'fifo' && queueLimit === Infinity && queueTimeout === undefined;
 
 /** The service time if it is the same for all of these operations. */
 export function sameService(

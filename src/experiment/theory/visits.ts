@@ -5,7 +5,7 @@ import type { TheoryStation } from './stations.js';
 const ROUNDS_MAX = 100_000;
 const WAYS_MAX = 1000;
 
-/** Mean visits to each station by a request that starts at `first`; `undefined` if it may never leave. */
+/** Returns how often, on average, a request from `first` passes each station, or `undefined` if it may loop forever. */
 export function visitsOf(
   stations: readonly TheoryStation[],
   first: string,

@@ -99,7 +99,7 @@ export function scenarios(loaded: Loaded, options: CaseOptions = {}): fc.Arbitra
       models,
     }),
     passes: ({ scenario }) =>
-      PASSES.map(({ propose, goesOn }) => ({
+      PASSES.map(({ propose, resumes: goesOn }) => ({
         ways: shrinkCases(propose(scenario, { models }), models),
         goesOn,
       })),
@@ -127,7 +127,10 @@ function partPasses<K extends 'clients' | 'network'>(
     for (const { scenario: candidate } of steps)
       if (others.every((key) => candidate[key] === scenario[key])) yield candidate[part];
   }
-  return PASSES.map(({ propose, goesOn }) => ({ ways: alone(propose(scenario, { models })), goesOn }));
+  return PASSES.map(({ propose, resumes: goesOn }) => ({
+    ways: alone(propose(scenario, { models })),
+    goesOn,
+  }));
 }
 
 /** The YAML of one top-level key of the scenario. */

@@ -12,7 +12,7 @@ import { createShares } from '../../experiment/aggregate/shares.js';
 import { createTails } from '../../experiment/aggregate/tails.js';
 import { disturbanceOf } from '../../experiment/disturbance.js';
 import { simulate } from '../../experiment/simulate.js';
-import { watchSteadiness } from '../../experiment/steadiness.js';
+import { trackSteadiness } from '../../experiment/steadiness.js';
 import { summarise } from '../../experiment/summary.js';
 import { unrepeatable } from '../../experiment/unrepeatable.js';
 import { UsageError } from '../../kernel/thrown.js';
@@ -59,7 +59,7 @@ export function evaluateRuns(runs: readonly Run[], expectation: Expectation): Ev
   const merged = emptyMetrics(first.scenario);
   const tails = createTails(isQuantile(expectation) ? [expectation] : []);
   const shares = createShares(expectation.kind === 'bound' ? [expectation] : []);
-  const steadiness = watchSteadiness(first.scenario, new Map());
+  const steadiness = trackSteadiness(first.scenario, new Map());
   const evaluations = runs.map((run) => {
     const { scenario, record } = withNeeds(expectation, run);
     const summary = summarise(

@@ -9,7 +9,7 @@ import { formatCount } from '../../analysis/format.js';
 import { type CaseOutcome, type Failure, isExpectation, runCase } from '../../experiment/hunt/case.js';
 import { controlsOf } from '../../experiment/hunt/controls.js';
 import { TRIES_MAX } from '../../experiment/hunt/shrink.js';
-import { huntsForSomething } from '../../experiment/hunt.js';
+import { hasChecks } from '../../experiment/hunt.js';
 import { UsageError } from '../../kernel/thrown.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -108,7 +108,7 @@ function expectationsOf(loaded: Loaded, expectations: readonly string[] | undefi
     throw new UsageError(
       `${bound.text}: bounds on metrics cannot be checked on random cases; use runScenarios(…) and toMeet(…)`,
     );
-  if (!huntsForSomething({ ...scenario, expect }, models))
+  if (!hasChecks({ ...scenario, expect }, models))
     throw new UsageError(
       `${file}: there is no correctness expectation to check; add one to the file, or pass the option expectations`,
     );

@@ -17,9 +17,9 @@ const GEOMETRIC = 'geometric(mean=3)';
 
 /** Reads `5` or `geometric(mean=3)`. */
 export function readSize(expression: Expression): Read<BatchSize> {
-  const expected = `a batch, such as 5 or ${GEOMETRIC}`;
+  const expected = `a batch size such as 5 or ${GEOMETRIC}`;
   if (expression.kind !== 'call')
-    return andThen(wholeOf(expression, expected, 1, SIZE_MAX), (count) => ok({ kind: 'fixed', count }));
+    return andThen(wholeOf(expression, 'a batch size', 1, SIZE_MAX), (count) => ok({ kind: 'fixed', count }));
   if (expression.name !== 'geometric')
     return fail(expression, expected, expression.name, didYouMean(expression.name, ['geometric']));
   return andThen(bind(expression, ['mean'], 1, GEOMETRIC), (bound) => {

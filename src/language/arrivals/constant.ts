@@ -13,7 +13,8 @@ export interface ConstantRate {
 
 export const constant: SingleProcess<ConstantRate> = {
   name: 'constant',
-  about: 'Operations arrive at equal intervals, at the given rate. The argument batch works as for poisson.',
+  about:
+    'Operations arrive at equal intervals, at the given rate. With batch=5, five operations arrive together each time.',
   example: 'constant(50/s)',
   argument: 'rate',
   read: (argument) =>

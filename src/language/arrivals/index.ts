@@ -43,7 +43,7 @@ const OTHERS: readonly AnyProcess[] = [profile, trace];
 const closed: Keyword = {
   name: 'closed',
   about:
-    'Closed loop: each client sends a request, waits for the response, pauses for the think time and sends the next request. think is a distribution, and is 0s by default.',
+    'Closed loop: each client sends a request, waits for the response, pauses for the think time and sends the next request. The argument think is a duration or a distribution, and defaults to 0s.',
   example: 'closed(think=10ms)',
 };
 

@@ -32,7 +32,7 @@ function read(call: Call): Read<Profile> {
   let [last, beforeLast] = [-1, -1];
   const points = all(call.args, (argument) => {
     if (argument.label === undefined)
-      return fail(argument, 'an instant with its rate, such as 30s 500/s', show(argument.value), EXAMPLE);
+      return fail(argument, 'a time followed by a rate, such as 30s 500/s', show(argument.value), EXAMPLE);
     const { label } = argument;
     return andThen(quantityOf(label, 'duration'), (at) => {
       if (at < last) return fail(label, 'instants in ascending order', show(label));
@@ -48,13 +48,13 @@ function read(call: Call): Read<Profile> {
 }
 
 /**
- * A Poisson process whose rate is linear between the points, and constant before the first and after the
- * last: the integral of the rate is inverted (Law, Simulation Modeling and Analysis, 5th ed., §8.6.2).
+ * Generates Poisson arrivals by inverting the integral of the rate (Law, Simulation Modeling and Analysis, 5th ed.,
+ * §8.6.2). The rate is linear between the points, and constant before the first point and after the last.
  */
 function next({ points }: Profile, draw: Stream): NextArrival {
   invariant(points.length > 0, 'a profile has points');
   return (previous) => {
-    let need = -log1p(-draw()); // expected arrivals to pass
+    let need = -log1p(-draw()); // the integral of the rate until the next arrival
     let at: number = previous;
     for (const segment of segmentsFrom(points, at)) {
       const seconds = (segment.end - at) / SECOND;

@@ -19,7 +19,7 @@ export interface Renewal {
 export const renewal: SingleProcess<Renewal> = {
   name: 'renewal',
   about:
-    'The times between arrivals are drawn from this distribution. The argument batch works as for poisson.',
+    'The times between arrivals are drawn from the given distribution. With batch=5, five operations arrive together each time.',
   example: 'renewal(erlang(2, 10ms))',
   argument: 'interarrival',
   read: (argument, context) =>
@@ -27,7 +27,7 @@ export const renewal: SingleProcess<Renewal> = {
       // With a mean of zero, all operations would arrive at one instant.
       mean(interarrival) > 0
         ? ok({ kind: 'renewal', interarrival })
-        : fail(argument, 'times that are more than zero on average', show(argument)),
+        : fail(argument, 'a distribution with a mean above zero', show(argument)),
     ),
   print: ({ interarrival }) => printDistribution(interarrival),
   next({ interarrival }, draw) {

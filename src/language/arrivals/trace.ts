@@ -14,7 +14,7 @@ export interface Trace {
 export const trace: ArrivalProcess<Trace> = {
   name: 'trace',
   about:
-    'Arrivals at recorded times, from a file with one time per line or from a list such as [1s, 2s]. unit=ms sets the unit of plain numbers.',
+    'Arrivals at recorded times, from a file with one time per line or from a list such as [1s, 2s]. If the file has numbers without a unit, add the unit, as in unit=ms.',
   example: 'trace("arrivals.txt")',
   read: (call, { readFile }) =>
     andThen(valuesOf(call, 'duration', readFile), (at) => {

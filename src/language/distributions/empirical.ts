@@ -13,7 +13,7 @@ import type { DistributionKeyword, Empirical } from './types.js';
 export const empirical: DistributionKeyword<Empirical> = {
   name: 'empirical',
   about:
-    'Measured values, from a file with one value per line or from a list such as [1ms, 2ms]. unit=ms sets the unit of plain numbers.',
+    'A distribution of measured values, from a file with one value per line or from a list such as [1ms, 2ms]. If the file has numbers without a unit, add the unit, as in unit=ms.',
   example: 'empirical("latencies.txt")',
   read: (call, context) =>
     andThen(valuesOf(call, context.of, context.readFile), (values) =>
@@ -27,7 +27,7 @@ export const empirical: DistributionKeyword<Empirical> = {
   divided: ({ values, ...rest }, by) => ({ ...rest, values: values.map((value) => value / by) }),
 };
 
-/** `samples` ascend; sample i is the quantile at i / (n - 1), and the quantile is linear between samples. */
+/** Builds the distribution from n sorted samples. Sample i is the quantile i / (n - 1); other quantiles interpolate. */
 function empiricalLaw(samples: readonly number[]): Law {
   if (samples.length === 1) return constantLaw(samples[0]!);
   const values = Float64Array.from(samples);

@@ -1,6 +1,6 @@
 /**
- * Erlang: the sum of `shape` exponentials. In units of one exponential's mean, P(X <= x) is the incomplete gamma P(k,
- * x).
+ * The Erlang distribution, which is the sum of `shape` exponential distributions. Its CDF is the regularised incomplete
+ * gamma function P(k, x), with x in units of the mean of one phase.
  */
 import { invariant } from '../../kernel/invariant.js';
 import { exp, gammaP, gammaQ } from '../../kernel/math.js';

@@ -13,7 +13,7 @@ export const exponential = plainKeyword<Exponential>({
 });
 
 /**
- * Compiles an exponential distribution. A uniform u is a multiple of 2^-53, so 1 - u is exact and log1p is not needed.
+ * Builds an exponential distribution. It needs no `log1p`, because u is a multiple of 2^-53 and so 1 - u is exact.
  */
 export function exponentialLaw(mean: number): Law {
   return {

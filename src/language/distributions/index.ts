@@ -114,7 +114,7 @@ export function readDistribution(expression: Expression, context: ReadContext): 
       const law = lawOf(read);
       return Number.isFinite(law.quantile(LARGEST_UNIFORM)) && !Number.isNaN(law.mean)
         ? ok(read)
-        : fail(expression, 'draws within the range of a number', 'draws that exceed it');
+        : fail(expression, 'a distribution whose samples are finite', 'samples that overflow');
     },
   );
 }

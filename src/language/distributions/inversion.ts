@@ -1,17 +1,15 @@
 /**
- * Numeric inversion of a cumulative distribution, for the quantiles that have no closed form.
- *
- * Needs only P(X <= x), P(X > x) and a bracket of the quantile.
+ * Inverts a cumulative distribution function numerically, for distributions whose quantiles have no closed form.
  *
  * The search uses the smaller tail, v = min(u, 1 - u), where probabilities keep their relative accuracy. A lazily filled
  * table of knots brackets the quantile to within 1/32 octave of v. From there, Chandrupatla's method needs three
  * evaluations on average (inverse quadratic interpolation with a fallback to bisection; T. R. Chandrupatla, Advances in
  * Engineering Software 28, 1997). The table affects only speed, not accuracy.
  *
- * The result is non-decreasing in u, although it is found by iteration. v is first rounded to 40 significant bits, and a
- * result is accepted only if its probability is within a relative error of 2^-43 of v. The results for neighbouring
- * values of v, which are 2^-40 apart, therefore cannot swap order. At a jump in the distribution, no double is that
- * close. The bracket then shrinks to two adjacent doubles, and the upper one is returned.
+ * The result never decreases as u grows, although it is found by iteration. To guarantee this, v is rounded to 40
+ * significant bits, and a result must match v within a relative error of 2^-43. Results for neighbouring values of v
+ * therefore cannot swap order. Where the distribution jumps, no result matches that closely. The bracket then shrinks
+ * to two adjacent doubles, and the upper one is returned.
  */
 import { invariant } from '../../kernel/invariant.js';
 import { highWord, powerOfTwo } from '../../kernel/math/bits.js';
@@ -141,7 +139,7 @@ function emptyTail(upper: boolean): Tail {
   return { upper, at: new Float64Array(size).fill(NaN), excess: new Float64Array(size) };
 }
 
-/** The next point between a (0) and b (1): inverse quadratic interpolation where that is safe, else halfway. */
+/** Chooses the next point as a fraction of the way from a to b. It interpolates if that is safe, and bisects otherwise. */
 function interpolate(a: number, fa: number, b: number, fb: number, c: number, fc: number): number {
   const xi = (a - b) / (c - b);
   const phi = (fa - fb) / (fc - fb);

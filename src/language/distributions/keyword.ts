@@ -16,7 +16,7 @@ interface Plain<D extends { readonly kind: string }> {
   readonly arguments: Readonly<Record<Exclude<keyof D, 'kind'>, ArgumentSpec>>;
   /** Whether to print `name=value`. */
   readonly named?: true;
-  /** Checks the arguments together; returns what was expected if they are wrong. */
+  /** Validates the combination of arguments. If it is invalid, returns the `expected` text of the error. */
   readonly expected?: (distribution: D) => string | undefined;
   readonly law: (distribution: D) => Law;
 }

@@ -17,7 +17,7 @@ const byLogarithm = { mu: { is: 'number', above: -Infinity }, sigma: { is: 'numb
 export const lognormal: DistributionKeyword<Lognormal> = {
   name: 'lognormal',
   about:
-    'A long-tailed distribution that fits most latencies. Specify p50= and p99=, mean= and sd=, or mu= and sigma= of the logarithm.',
+    'The lognormal distribution, whose long tail fits most latencies. Specify it by the percentiles p50 and p99, by mean and sd (standard deviation), or by mu and sigma of the logarithm.',
   example: EXAMPLE,
   read(call, context) {
     const names = call.args.map(({ name }) => name);
@@ -30,9 +30,11 @@ export const lognormal: DistributionKeyword<Lognormal> = {
         ok({ kind: 'lognormal', ...of }),
       );
     if (names.length > 0 && names.every((name) => name === undefined))
-      return fail(call, 'names for the arguments', show(call), `${EXAMPLE} or ${OTHER_EXAMPLE}`);
+      return fail(call, 'named arguments', show(call), `${EXAMPLE} or ${OTHER_EXAMPLE}`);
     return andThen(readArguments(call, byPercentiles, EXAMPLE, context.of), (of) =>
-      of.p99 >= of.p50 ? ok(lognormalFromPercentiles(of)) : fail(call, 'p99 no less than p50', show(call)),
+      of.p99 >= of.p50
+        ? ok(lognormalFromPercentiles(of))
+        : fail(call, 'a p99 that is at least p50', show(call)),
     );
   },
   print,
@@ -43,7 +45,7 @@ export const lognormal: DistributionKeyword<Lognormal> = {
   divided: ({ mu, ...rest }, by) => ({ ...rest, mu: mu - log(by) }),
 };
 
-/** Prints percentiles if they read back as the same numbers, else `mu` and `sigma`. */
+/** Prints the distribution by its percentiles if that is exact, and otherwise by `mu` and `sigma`. */
 function print({ mu, sigma }: Lognormal, amount: Amount): string {
   const p50 = Math.round(exp(mu));
   const p99 = Math.round(exp(mu + sigma * normalQuantile(0.99)));

@@ -16,7 +16,7 @@ export const pareto = plainKeyword<Pareto>({
     max: { is: 'amount', positive: true, optional: true },
   },
   named: true,
-  expected: ({ min, max = Infinity }) => (max > min ? undefined : 'max above min'),
+  expected: ({ min, max = Infinity }) => (max > min ? undefined : 'a max that is greater than min'),
   law: ({ min, shape: alpha, max = Infinity }) => paretoLaw(min, alpha, max),
 });
 

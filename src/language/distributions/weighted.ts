@@ -1,4 +1,4 @@
-/** Reads arguments with a share in front of each: `90% X, 10% Y`. */
+/** Parses arguments that are each preceded by a weight, as in `90% X, 10% Y`. */
 import { all, andThen, type Call, quantityOf } from '../arguments.js';
 import { type Expression, fail, ok, show } from '../expression.js';
 import type { Read } from '../problem.js';
@@ -18,7 +18,7 @@ export function readWeighted<T>(
     return fail(call, `at most ${BRANCHES_MAX} branches`, String(call.args.length));
   const branches = all(call.args, ({ label, name, value, offset }) => {
     if (label === undefined || name !== undefined)
-      return fail({ offset }, 'a weight in front, such as 90%', show(value), example);
+      return fail({ offset }, 'a weight such as 90% before each value', show(value), example);
     return andThen(quantityOf(label, 'ratio'), (weight) =>
       andThen(read(value), (of) => ok({ weight, value: of })),
     );

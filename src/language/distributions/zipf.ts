@@ -1,5 +1,5 @@
 /**
- * Zipf: ranks 0 .. count - 1, rank i with probability proportional to (i + 1)^-exponent. For the popularity of keys.
+ * The Zipf distribution, which models the popularity of keys. Rank i has a probability proportional to (i + 1)^-exponent.
  */
 import { pow } from '../../kernel/math.js';
 import type { Law } from './law.js';

@@ -19,7 +19,7 @@ const EXAMPLE = 'hot(1000, 10, 90%)';
 export const hot: KeyChoice<HotKeys> = {
   name: 'hot',
   about:
-    'A few hot keys receive a fixed share of the operations. The arguments are the number of keys, the number of hot keys and their share.',
+    'A few hot keys receive a fixed share of the operations. The arguments are the number of keys, the number of hot keys and the share of operations that go to the hot keys.',
   example: EXAMPLE,
   read: (call) =>
     andThen(argumentsOf(call, ['count', 'hot', 'share'], EXAMPLE), (given) =>

@@ -12,7 +12,7 @@ export interface KeyChoice<K extends { readonly kind: string; readonly count: nu
   print(keys: K): string;
   /** Returns a function that picks a key from 0 to count - 1, using at most one random number per key. */
   picker(keys: K, draw: Stream): () => number;
-  /** A shorter definition that yields the same keys for the first `operations` operations. Used in saved failures. */
+  /** Returns a shorter definition that yields the same keys for the first `operations` operations. Shrinking uses it. */
   first?(keys: K, operations: number): K;
 }
 

@@ -1,4 +1,4 @@
-/** All keys in turn, as a backup or a batch job reads them. */
+/** Accesses all keys in sequence, as a backup or a batch job does. */
 import { andThen } from '../arguments.js';
 import { ok } from '../expression.js';
 import { argumentsOf, countOf, type KeyChoice } from './key-choice.js';
@@ -13,7 +13,7 @@ const EXAMPLE = 'scan(10000)';
 export const scan: KeyChoice<ScanKeys> = {
   name: 'scan',
   about:
-    'Visits the given number of keys in order, then starts again from the first. The clients of a group share one scan.',
+    'Accesses the given number of keys in order, then starts again from the first key. All clients of a group share one position in the scan.',
   example: EXAMPLE,
   read: (call) =>
     andThen(argumentsOf(call, ['count'], EXAMPLE), (given) =>

@@ -20,7 +20,7 @@ const GOLDEN = (Math.sqrt(5) - 1) / 2;
 export const shifting: KeyChoice<ShiftingKeys> = {
   name: 'shifting',
   about:
-    'Like zipf, but the popular keys change periodically. The argument every is the number of operations between changes.',
+    'Picks keys with Zipf-distributed popularity, and periodically changes which keys are popular. The arguments are the number of keys, the exponent and the number of operations between changes.',
   example: EXAMPLE,
   read: (call) =>
     andThen(argumentsOf(call, ['count', 'exponent', 'every'], EXAMPLE), (given) =>

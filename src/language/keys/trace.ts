@@ -1,5 +1,5 @@
 /**
- * The keys of a cache trace, in its order.
+ * Replays the keys of a cache trace in their recorded order.
  *
  * A trace can be binary, compressed and very large. The parser therefore requests an excerpt from `readFile`, with a name
  * such as `day.csv.zst?requests=1000&column=0`. Workers, hunts and the browser page receive it like any other data file.
@@ -31,14 +31,14 @@ export interface Excerpt {
 }
 
 const REQUESTS_MAX = 5_000_000;
-/** Whole numbers in a list are the keys themselves. Printed scenarios rely on that. */
+/** In an inline list, whole numbers are used as key numbers without renumbering. Printed scenarios rely on this. */
 const NUMBER = /^(0|[1-9]\d{0,6})$/;
 const EXAMPLE = 'trace("requests.csv")';
 
 export const trace: KeyChoice<TraceKeys> = {
   name: 'trace',
   about:
-    'Replays the keys of a trace in order, and starts again at its end. The trace is a file in any format that foretell cache reads, or a list such as [a, b, a]. The same name refers to the same key in all client groups. first=100000 limits the number of requests that are read, and column=2 selects the column that contains the keys.',
+    'Replays the keys of a trace in order, and starts again at its end. The trace is a list such as [a, b, a], or a file in any format that the command foretell cache reads. Client groups whose traces contain the same name access the same key. The argument first limits the number of requests that are read, and column selects the column that contains the keys.',
   example: EXAMPLE,
   read: (call, { readFile }) =>
     andThen(bind(call, ['file', 'first', 'column'], 1, EXAMPLE), (given) => {
@@ -116,8 +116,8 @@ export function excerptOf(name: string): Excerpt | undefined {
 }
 
 /**
- * The text of an excerpt: the number of requests, the number of keys, the sequence of the keys numbered by their first
- * use, and their names, as in `3 2 0,1,0 ["a","b"]`.
+ * Encodes a trace as text, such as `3 2 0,1,0 ["a","b"]`. The fields are the number of requests, the number of distinct
+ * keys, the sequence of key numbers, and the key names.
  */
 export function packKeys<K>(keys: readonly K[], name: (key: K) => string = String): string {
   const numbers = new Map<K, number>();

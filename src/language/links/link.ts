@@ -13,7 +13,7 @@ export interface Link {
   readonly duplicate: number;
   /** Share of messages whose content is altered. */
   readonly corrupt: number;
-  /** With a checksum, altered messages are dropped on arrival; without, they are delivered altered. */
+  /** If true, corrupted messages are dropped on arrival. If false, they are delivered with their altered content. */
   readonly checksum: boolean;
   /** With `fifo`, messages from one sender to one receiver arrive in the order in which they were sent. */
   readonly order: 'any' | 'fifo';
@@ -22,10 +22,10 @@ export interface Link {
 }
 
 export const linkFields = (outside: Outside) => ({
-  latency: distribution('duration', 'One-way latency of each message.', outside),
-  loss: field({ is: 'ratio', about: 'Share of messages that are lost.' }),
-  duplicate: field({ is: 'ratio', about: 'Share of messages that arrive twice.' }),
-  corrupt: field({ is: 'ratio', about: 'Share of messages that are corrupted in transit.' }),
+  latency: distribution('duration', 'The one-way latency of each message.', outside),
+  loss: field({ is: 'ratio', about: 'The share of messages that are lost.' }),
+  duplicate: field({ is: 'ratio', about: 'The share of messages that arrive twice.' }),
+  corrupt: field({ is: 'ratio', about: 'The share of messages that are corrupted in transit.' }),
   checksum: field({
     is: 'flag',
     about: 'Whether corrupted messages are dropped on arrival. With false, they are delivered corrupted.',
@@ -34,7 +34,7 @@ export const linkFields = (outside: Outside) => ({
     is: 'name',
     options: ['any', 'fifo'],
     about:
-      'With fifo, messages from one node to another arrive in the order in which they were sent. With any, they may be reordered.',
+      'The delivery order of messages. With fifo, messages from one node to another arrive in the order in which they were sent. With any, they may be reordered.',
   }),
   bandwidth: field({
     is: 'bandwidth',

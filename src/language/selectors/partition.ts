@@ -41,7 +41,11 @@ export const PARTITIONS: readonly Keyword[] = [
     example: 'minority(db)',
     about: 'Separates a random minority from all other nodes.',
   },
-  { name: 'ring', example: 'ring(db)', about: 'Each node reaches only two neighbours.' },
+  {
+    name: 'ring',
+    example: 'ring(db)',
+    about: 'Arranges the nodes in a random ring, in which each node reaches only its two neighbours.',
+  },
   {
     name: 'bridge',
     example: 'bridge(db)',
@@ -61,7 +65,7 @@ export const parsePartition = (text: string): Read<Partition> => andThen(parseEx
 
 function partitionOf(expression: Expression): Read<Partition> {
   const known = PARTITIONS.map(({ name }) => name);
-  const expected = `a shape of partition: ${known.join(', ')}`;
+  const expected = `a partition shape: ${known.join(', ')}`;
   if (expression.kind !== 'call') {
     const text = show(expression);
     return fail(

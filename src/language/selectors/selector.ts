@@ -42,12 +42,13 @@ export const SELECTORS: readonly Keyword[] = [
     name: 'leader',
     example: 'leader(db)',
     about:
-      'The nodes that have this role when the fault begins. The command foretell models NAME lists the roles of a model.',
+      'The nodes that have the given role, such as leader, when the fault begins. To list the roles of a model, run foretell models NAME.',
   },
   {
     name: 'random',
     example: 'random(db, 2)',
-    about: 'The given number of these nodes, chosen at random. The default is one.',
+    about:
+      'A random subset of the given nodes. The second argument is the number of nodes, and defaults to 1.',
   },
   { name: 'majority', example: 'majority(db)', about: 'More than half of these nodes, chosen at random.' },
   { name: 'minority', example: 'minority(db)', about: 'Fewer than half of these nodes, chosen at random.' },
@@ -55,7 +56,7 @@ export const SELECTORS: readonly Keyword[] = [
     name: 'others',
     example: 'others(leader(db))',
     about:
-      'The other nodes of the same group. With two arguments, the nodes in the first argument that are not in the second.',
+      'All nodes of a group except the given ones. With two arguments, as in others(all, db), it selects the nodes of the first argument that are not in the second.',
   },
 ];
 
@@ -118,7 +119,7 @@ function othersOf(call: Call): Read<Selector> {
       const groups = groupsOf(first);
       const [group] = groups;
       if (group === undefined || groups.size > 1)
-        return fail(call, 'nodes of one group, or two arguments: others(all, db)', show(call));
+        return fail(call, 'nodes of a single group, or two arguments as in others(all, db)', show(call));
       return ok({ kind: 'others', of: { kind: 'group', group }, but: first });
     }),
   );

@@ -107,7 +107,7 @@ test('a model that exits the process in every run does not pass, even with exit 
   expect(
     stderr.match(/fatal\.yaml: the run with seed \d was lost: its thread ended with exit code 0, twice/g),
   ).toHaveLength(3);
-  expect(stderr).toContain('fatal.yaml: there is no result, because every run was lost');
+  expect(stderr).toContain('fatal.yaml: there is no result, because every run crashed its worker');
   expect({ status, stdout }).toEqual({ status: 64, stdout: '' });
   expect(run(file, '--jobs', '1').status).toBe(2);
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { result } from '../../../src/analysis/results/result.js';
 import type { Sensitivity } from '../../../src/analysis/results/sensitivity.js';
 import { comparisonResult, sizingResult } from '../../../src/analysis/results/sweep.js';
-import { guessesIn } from '../../../src/experiment/sensitivity/run.js';
+import { inputsIn } from '../../../src/experiment/sensitivity/run.js';
 import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { designs } from '../../support/designs.js';
@@ -81,7 +81,7 @@ sweep: { nodes.api.params.cores: [ 8, 1, 2 ] }
 hunt: { vary: { clients.users.timeout: 100ms..5000ms } }
 `),
   );
-  const guesses = await guessesIn({ source, settings: [] });
+  const guesses = await inputsIn({ source, settings: [] });
   expect(Object.fromEntries(guesses.map(({ label, ends }) => [label, ends.map(({ to }) => to)]))).toEqual({
     'api count 2': ['1', '3'],
     'users limit 2': ['1', '3'],

@@ -49,7 +49,7 @@ test.each<Distribution>([
 });
 
 test('draws past the range of a number are refused', () => {
-  expect(() => read('pareto(min=1ms, shape=0.01)')).toThrow('draws within the range of a number');
+  expect(() => read('pareto(min=1ms, shape=0.01)')).toThrow('a distribution whose samples are finite');
   expect(() => read('mixture(50% 1ms, 50% pareto(min=1ms, shape=0.01))')).toThrow('within the range');
 });
 

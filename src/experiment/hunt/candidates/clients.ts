@@ -47,7 +47,7 @@ export function* fewerOperations(scenario: Scenario): Iterable<ShrinkCandidate> 
   }
 }
 
-/** Clients start later, because operations long before the failure may not matter. */
+/** Generates candidates in which clients start later, because operations long before the failure may not matter. */
 export function* laterClients(scenario: Scenario): Iterable<ShrinkCandidate> {
   for (const group of scenario.clients) {
     const { name, from, until } = group;
@@ -72,11 +72,11 @@ export function* fewerClients(scenario: Scenario): Iterable<ShrinkCandidate> {
   }
 }
 
-/** @param named highest number of a client that a selector names */
+/** @param named the highest client number that a fault or link refers to; the group must keep that many clients */
 function* shrinkClients(group: ClientGroup, named: number): Iterable<readonly [ClientGroup, string]> {
   const { operations, keys, count } = group;
   if (operations.length > 1) {
-    for (const { f } of operations) yield [{ ...group, operations: [{ f, weight: 1 }] }, `${f} alone`];
+    for (const { f } of operations) yield [{ ...group, operations: [{ f, weight: 1 }] }, `only ${f}`];
     for (const { f } of operations) yield [{ ...group, operations: mixWithout(operations, f) }, `no ${f}`];
     yield [{ ...group, operations: evenly(operations) }, 'equal shares of operations'];
   }

@@ -108,7 +108,8 @@ const stepsIn = (
   });
 
 /**
- * Number of operations, and how long clients are active. If load matters, clients that are always active are simplest.
+ * Measures the size of the workload: the number of operations and the time during which clients are active. If the
+ * failure depends on load, it counts the client groups that do not send for the whole run.
  */
 function operationsOf(scenario: Scenario): Measure {
   const { clients, duration } = scenario;
@@ -144,7 +145,7 @@ function lengthOf({ at, duration = Infinity, action }: Fault, end: Instant): num
 
 const weightOfSkew = (skew: Distribution): number => (skew.kind === 'constant' && skew.value === 0 ? 0 : 1);
 
-/** Number of special features of a link. Reordering counts only if latencies vary. */
+/** Scores the complexity of a link by its enabled features. Message reordering counts only if latencies vary. */
 function weightOfLink({ latency, loss, duplicate, corrupt, checksum, order, bandwidth }: Link): number {
   const overtaking = latency.kind === 'constant' ? Number(order === 'fifo') : order === 'any' ? 2 : 1;
   const off = [loss > 0, duplicate > 0, corrupt > 0, !checksum, bandwidth !== Infinity];

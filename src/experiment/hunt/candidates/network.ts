@@ -17,7 +17,7 @@ const OFF: readonly (readonly [Partial<Link>, string])[] = [
   [{ loss: 0 }, 'no message loss'],
   [{ duplicate: 0 }, 'no duplication'],
   [{ corrupt: 0 }, 'no corruption'],
-  [{ checksum: true }, 'checksums'],
+  [{ checksum: true }, 'checksums enabled'],
   [{ bandwidth: Infinity }, 'unlimited bandwidth'],
   [{ order: 'fifo' }, 'messages in order'],
   [{ order: 'any' }, 'messages in any order'],

@@ -44,13 +44,13 @@ function inPlaceOf(named: readonly number[], count: number): ReadonlyMap<number,
 
 const ZERO = { kind: 'constant', value: 0 } as const;
 
-export function* plainerNodes(scenario: Scenario, models: Models): Iterable<ShrinkCandidate> {
+export function* simplerNodes(scenario: Scenario, models: Models): Iterable<ShrinkCandidate> {
   for (const group of scenario.nodes)
-    for (const [plainer, what] of waysPlainer(scenario, group, models.get(group.model)))
+    for (const [plainer, what] of simplificationsOf(scenario, group, models.get(group.model)))
       yield { scenario: withNodes(scenario, plainer, models), what: `${group.name}: ${what}` };
 }
 
-function* waysPlainer(
+function* simplificationsOf(
   { nodes }: Scenario,
   group: NodeGroup,
   model: AnyModel | undefined,

@@ -15,7 +15,7 @@ import { isNamed, rerouted } from './refer.js';
 
 type Models = ReadonlyMap<string, AnyModel>;
 
-/** Removes groups of clients or nodes, unless a fault, link or client names them or no group would remain. */
+/** Removes client or node groups. Returns `undefined` if they are still referenced, or if no clients or nodes remain. */
 export function withoutGroups(scenario: Scenario, ...gone: readonly string[]): Scenario | undefined {
   if (gone.some((name) => isNamed(scenario, name))) return undefined;
   const nodes = scenario.nodes
@@ -26,7 +26,7 @@ export function withoutGroups(scenario: Scenario, ...gone: readonly string[]): S
   return nodes.length === 0 || clients.length === 0 ? undefined : { ...scenario, nodes, clients, expect };
 }
 
-/** Whether the load matters, so that the number of requests must not change. */
+/** Whether a failure may depend on the load, in which case shrinking must not reduce the number of requests. */
 export const isAboutLoad = ({ expect }: Scenario): boolean => expect.some(({ kind }) => kind === 'recovers');
 
 /** Whether the parameters of all models are valid, after callees or nodes were removed. */
@@ -69,7 +69,7 @@ const boundsOf = (
 ): Scenario['expect'] =>
   expect.filter((each) => each.kind !== 'bound' || each.of !== group.name || has(each));
 
-/** Ends the run at that instant, and removes everything that begins later. */
+/** Ends the run at `duration`, and removes the faults that begin later. */
 export function endingAt(scenario: Scenario, duration: Instant): Scenario | undefined {
   if (duration <= 0 || scenario.clients.some(({ from }) => from >= duration)) return undefined;
   const { warmUp, warmUpBy } = scenario;

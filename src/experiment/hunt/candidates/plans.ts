@@ -39,7 +39,7 @@ export function* fewer(plan: Plan): Iterable<ShrunkPlan> {
       yield without(plan, (i) => i >= from && i < from + size);
 }
 
-/** Removes two faults together, because one may undo the other; or replaces two by one that lasts as long as both. */
+/** Removes pairs of faults, because one fault may undo the other. Then merges pairs into one fault that spans both. */
 export function* pairs(plan: Plan): Iterable<ShrunkPlan> {
   if (plan.length > PAIRED_MAX) return;
   for (let i = 0; i < plan.length; i++)
@@ -109,5 +109,5 @@ const changed = (plan: Plan, i: number, fault: Fault): ShrunkPlan => ({
   what: `${fault.text}, not ${plan[i]!.text}`,
 });
 
-/** Sorted by time; simultaneous faults keep their order. */
+/** Sorts a plan by start time. Simultaneous faults keep their order. */
 export const inOrder = (plan: Plan): Plan => plan.toSorted((a, b) => a.at - b.at);

@@ -8,7 +8,7 @@ import type { Fault, FaultAction } from '../../../sim/faults/index.js';
 import { faultText, selectorsOf as selectorsOfFault, withSelectors } from '../../../sim/faults/index.js';
 import { asking } from '../../../sim/steps/parts.js';
 
-/** Numbers of the group's nodes that faults or links name, sorted. */
+/** Lists, in ascending order, the numbers of the group's nodes that a fault or link refers to. */
 export function numbersNamed({ faults, network }: Scenario, group: string): readonly number[] {
   const numbers = selectorsOf({ faults, network }).flatMap((selector) => numbersIn(selector, group));
   return [...new Set(numbers)].sort((a, b) => a - b);
@@ -50,8 +50,8 @@ function withFallback<P extends Partial<Policy>>(policy: P, other: (name: string
   return { ...policy, fallback: group === undefined ? { kind: 'none' } : { kind: 'call', group } };
 }
 
-/** The scenario with faults and links of some groups redirected to another group. */
-export const aimedAt = (
+/** Redirects the faults and links that refer to a group in `gone` to the given group. */
+export const retargetFaults = (
   scenario: Scenario,
   gone: ReadonlySet<string>,
   { name, count }: NodeGroup,

@@ -10,7 +10,7 @@ import { shrinkPolicies } from '../../../sim/calls/policy.js';
 import { type OperationSteps, OTHER } from '../../../sim/steps/index.js';
 import { groupsCalledBy } from '../called-groups.js';
 import { isAboutLoad, isSound, withClients, withNodes, withoutGroups } from './parts.js';
-import { aimedAt, rerouted } from './refer.js';
+import { rerouted, retargetFaults } from './refer.js';
 import type { ShrinkCandidate } from './step.js';
 import { shrinkOperations } from './steps.js';
 
@@ -35,9 +35,9 @@ function targetedDirectly(scenario: Scenario): readonly ShrinkCandidate[] {
     .toSorted((a, b) => a.left.size - b.left.size)
     .flatMap(({ front, left }) => {
       const gone = nodes.map(({ name }) => name).filter((name) => !left.has(name));
-      const aimed = aimedAt(scenario, new Set(gone), front);
-      return manners(nodes, front.name).flatMap((manner) => {
-        const retargeted = retargetClients(aimed, fronts, front, manner);
+      const aimed = retargetFaults(scenario, new Set(gone), front);
+      return policiesToTry(nodes, front.name).flatMap((callPolicy) => {
+        const retargeted = retargetClients(aimed, fronts, front, callPolicy);
         const rest = retargeted && withoutGroups(retargeted, ...gone);
         return rest === undefined ? [] : [{ scenario: rest, what: `clients call ${front.name}` }];
       });
@@ -45,9 +45,10 @@ function targetedDirectly(scenario: Scenario): readonly ShrinkCandidate[] {
 }
 
 /**
- * The call policies to try for a service: the clients' current policy, and the policy of each service that calls it.
+ * Lists the call policies that redirected clients may use: the policy of each service that calls `callee`, and an
+ * empty policy, which keeps the clients' own settings.
  */
-const manners = (nodes: readonly NodeGroup[], callee: string): readonly Partial<Policy>[] => [
+const policiesToTry = (nodes: readonly NodeGroup[], callee: string): readonly Partial<Policy>[] => [
   ...nodes.flatMap(({ calls }) => calls[callee] ?? []),
   {},
 ];
@@ -61,15 +62,15 @@ function reachedFrom(nodes: readonly NodeGroup[], front: string): ReadonlySet<st
 }
 
 /**
- * Redirects clients that call one of the groups in `before` to the given service. If the service does not support their
- * operations and only the load matters, the clients switch to a supported operation. If the operations do matter,
+ * Redirects clients from the groups in `before` to the given service. Clients whose operations the service does not
+ * support switch to its first operation. That is allowed only if the failure depends on load; otherwise the function
  * returns `undefined`.
  */
 function retargetClients(
   scenario: Scenario,
   before: ReadonlySet<string>,
   { name, params }: NodeGroup,
-  manner: Partial<Policy> = {},
+  callPolicy: Partial<Policy> = {},
 ): Scenario | undefined {
   const known = Object.values(params).flatMap((each) =>
     typeof each === 'object' && 'steps' in each ? each.steps.map(({ operation }) => operation) : [],
@@ -80,7 +81,7 @@ function retargetClients(
     const fits = first === undefined || client.operations.every(({ f }) => known.includes(f));
     if (!fits && !isAboutLoad(scenario)) return undefined;
     const operations = fits ? client.operations : [{ f: first, weight: 1 }];
-    retargeted = withClients(retargeted, { ...client, ...manner, target: name, operations });
+    retargeted = withClients(retargeted, { ...client, ...callPolicy, target: name, operations });
   }
   return retargeted;
 }
@@ -97,7 +98,7 @@ const bypassing = (scenario: Scenario): readonly ShrinkCandidate[] =>
           group === middle ? group : rerouted(group, (callee) => (callee === name ? behind : callee)),
         );
         const gone = new Set([name]);
-        const retargeted = retargetClients(aimedAt({ ...scenario, nodes }, gone, next), gone, next);
+        const retargeted = retargetClients(retargetFaults({ ...scenario, nodes }, gone, next), gone, next);
         const rest = retargeted && withoutGroups(retargeted, name);
         return rest === undefined
           ? []
@@ -105,10 +106,10 @@ const bypassing = (scenario: Scenario): readonly ShrinkCandidate[] =>
       }),
   );
 
-/** Services with fewer steps or simpler policies. */
+/** Generates candidates in which one service has fewer steps or a simpler call policy. */
 export function* shrinkServices(scenario: Scenario, models: Models): Iterable<ShrinkCandidate> {
   for (const group of scenario.nodes)
-    for (const [candidate, what] of [...doingLess(group), ...withSimplePolicies(group)]) {
+    for (const [candidate, what] of [...withFewerSteps(group), ...withSimplePolicies(group)]) {
       const retargeted = retargetClients(
         withNodes(scenario, candidate, models),
         new Set([group.name]),
@@ -118,7 +119,7 @@ export function* shrinkServices(scenario: Scenario, models: Models): Iterable<Sh
     }
 }
 
-function* doingLess(group: NodeGroup): Iterable<readonly [NodeGroup, string]> {
+function* withFewerSteps(group: NodeGroup): Iterable<readonly [NodeGroup, string]> {
   for (const [key, setting] of Object.entries(group.params)) {
     if (typeof setting !== 'object' || !('steps' in setting)) continue;
     const { steps: all } = setting;

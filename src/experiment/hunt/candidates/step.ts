@@ -9,8 +9,8 @@ export interface ShrinkCandidate {
   readonly what: string;
 }
 
-/** Additional information for simplifications. */
-export interface Knowledge {
+/** Information that shrinking passes need in addition to the current scenario. */
+export interface ShrinkContext {
   /** The models, which are used to look up default parameters. */
   readonly models?: ReadonlyMap<string, AnyModel> | undefined;
   /** The time by which the failure had occurred. Later events do not matter. */

@@ -13,7 +13,7 @@ import type { Step } from '../../../sim/steps/index.js';
 import { insideOf } from '../../../sim/steps/keywords.js';
 import { allSteps, changed, isHollow, timesOf, withoutStep } from '../../../sim/steps/parts.js';
 
-/** Simpler steps for an operation, the largest simplification first. */
+/** Generates simpler lists of steps for an operation, starting with the largest simplification. */
 export function* shrinkOperations(steps: readonly Step[]): Iterable<readonly Step[]> {
   for (const shrunk of shrinkSteps(steps)) if ([...readsNothing(shrunk)].length === 0) yield shrunk;
 }
@@ -38,7 +38,7 @@ function* shrinkInside(step: Step): Iterable<Step> {
       yield changed(step, { time: (each) => (each === part ? candidate : each) });
 }
 
-/** Replaces a time by a constant: a smaller round value, or the mean, which keeps the load. */
+/** Replaces a time distribution by a constant: first by smaller round values, then by its mean. */
 function* shrinkTimes(time: Distribution): Iterable<Distribution> {
   const value = Math.round(mean(time));
   if (value > END_OF_TIME) return;

@@ -17,12 +17,12 @@ const SHORTEST_RUN: Duration = MILLISECOND;
 const WORTHWHILE = 1 / 50;
 
 /** Reduces the scenario to a single run without a warm-up, because shrinking does not measure performance. */
-export function* tidier(scenario: Scenario): Iterable<ShrinkCandidate> {
+export function* singleRun(scenario: Scenario): Iterable<ShrinkCandidate> {
   const plain = { ...scenario, runs: 1, warmUp: 0, warmUpBy: { kind: 'time' } } as const;
   yield { scenario: plain, what: 'one run, without a warm-up' };
 }
 
-/** Ends the run just after the failure, if its time is known; else tries shorter and shorter runs. */
+/** Ends the run just after the failure. If the time of the failure is unknown, it tries a series of shorter runs. */
 export function* shorterRuns(scenario: Scenario, failedAt: Instant | undefined): Iterable<ShrinkCandidate> {
   const { duration } = scenario;
   const known = failedAt !== undefined && failedAt + 1 < duration;
@@ -60,7 +60,7 @@ function movedFrom(scenario: Scenario, first: number, by: Duration): Scenario | 
   const faults = scenario.faults.map((fault, i) =>
     i < first ? fault : withText({ ...fault, at: fault.at - by }),
   );
-  // Clients that stop before the end are moved too, so that they stop equally long after the fault.
+  // If a client group stops before the end of the run, move its stop time too, to keep its distance from the fault.
   const clients = scenario.clients.map((group) => ({
     ...group,
     from: Math.max(0, group.from - by),

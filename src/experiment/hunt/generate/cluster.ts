@@ -14,7 +14,7 @@ import { isSystem } from '../called-groups.js';
 import { ownTimes } from '../own-times.js';
 import type { ProbedBehaviour } from '../probe.js';
 
-/** The models' time parameters (timeouts, leases) that a fault can outlast within the run, longest first. */
+/** Lists the models' timeouts and leases that are short enough for a fault to outlast them, longest first. */
 export const timesWithin = (scenario: Scenario, models: Models): readonly Duration[] =>
   ownTimes(scenario, models)
     .map(({ length }) => length)
@@ -48,11 +48,13 @@ export function clusterOf(
     const never = nevers[i]!;
     const driftMax = driftLeft(scenario, group, assumed[i]!);
     const goneMax = goneMaxOf(scenario, group, assumed[i]!);
-    const lingers = assumed[i]!.goneMax === undefined || !isHeldToGoOn(scenario, name);
+    const lingers = assumed[i]!.goneMax === undefined || !mustStayAvailable(scenario, name);
     const { readsWallClock = true, syncsDisk = true } =
       probeResults?.find((behaviour) => behaviour.group === name) ?? {};
     const works = syncsDisk || resources !== undefined;
-    const talksTo = nodes.map((other) => other.name).filter((other) => talk(probeResults, name, other));
+    const talksTo = nodes
+      .map((other) => other.name)
+      .filter((other) => communicate(probeResults, name, other));
     const near = clients.filter(({ target }) => !system || target === name).map((each) => each.name);
     return [
       {
@@ -75,7 +77,7 @@ export function clusterOf(
 }
 
 /** Whether messages were observed between two groups, in either direction. */
-const talk = (probeResults: readonly ProbedBehaviour[] | undefined, a: string, b: string): boolean =>
+const communicate = (probeResults: readonly ProbedBehaviour[] | undefined, a: string, b: string): boolean =>
   probeResults === undefined ||
   probeResults.some(
     ({ group, sendsTo }) => (group === a && sendsTo.includes(b)) || (group === b && sendsTo.includes(a)),
@@ -85,12 +87,12 @@ const duplicates = ({ network, faults }: Scenario): boolean =>
   [network, ...network.links].some(({ duplicate }) => duplicate > 0) ||
   faults.some(({ action }) => action.kind === 'degrade' && (action.link.duplicate ?? 0) > 0);
 
-/** Length of the phase without faults, relative to the bound on progress. */
+/** The length of the final fault-free phase, as a multiple of the time limit for progress. */
 const CALM = 1.25;
-/** Share of the run that is left for recovery, if it is expected. */
+/** The share of the run that is reserved for observing the recovered system, if the file expects `recovers`. */
 const RECOVERED = 0.25;
 
-/** Time without faults that the expectations need at the end of the run. */
+/** Returns how long the expectations need the end of the run to be free of faults. */
 function calmOf({ duration, expect }: Scenario, { progress }: Hunting): Duration | undefined {
   const all = expect.flatMap((each) =>
     each.kind === 'recovers' ? [each.within + RECOVERED * duration] : [],
@@ -104,7 +106,7 @@ function calmOf({ duration, expect }: Scenario, { progress }: Hunting): Duration
   return all.length === 0 ? undefined : Math.max(...all);
 }
 
-/** End of the fault phase: after the file's own faults, and early enough for clients to make progress again. */
+/** Returns the time by which generated faults must end. It is never before the end of the file's own faults. */
 function healingAt({ duration, faults }: Scenario, calm: Duration | undefined): Instant | undefined {
   if (calm === undefined) return undefined;
   const ends = faults.map((fault) => (fault.duration === undefined ? fault.at : overBy(fault)));
@@ -130,8 +132,8 @@ const largest = (d: Distribution): number => {
   return d.kind === 'uniform' ? d.high : quantile(d)(1 - 1.1102230246251565e-16);
 };
 
-/** Whether the file expects recovery, so that too many failed nodes would violate it. */
-const isHeldToGoOn = ({ clients, expect }: Scenario, group: string): boolean =>
+/** Whether the file expects the group to make progress or converge, which it cannot if too many nodes stay down. */
+const mustStayAvailable = ({ clients, expect }: Scenario, group: string): boolean =>
   expect.some(
     (each) =>
       (each.kind === 'converges' && each.group === group) ||
@@ -139,7 +141,7 @@ const isHeldToGoOn = ({ clients, expect }: Scenario, group: string): boolean =>
         clients.some(({ name, target }) => name === each.client && target === group)),
   );
 
-/** Maximum number of nodes that may fail permanently: a minority, or 0 with pinned clients or membership changes. */
+/** Returns how many nodes may fail permanently: at most a minority, and none if the scenario needs all nodes. */
 function goneMaxOf(
   { clients, faults, expect }: Scenario,
   { name, count }: NodeGroup,
@@ -147,7 +149,7 @@ function goneMaxOf(
 ): number {
   const stuck = clients.some(({ target, balance }) => target === name && balance.kind === 'pinned');
   const changes = faults.some(({ action }) => action.kind === 'request');
-  // With failed members, progress may take longer.
+  // With nodes missing, the system may never return to its earlier performance, as `recovers` expects.
   const recovers = expect.some(({ kind }) => kind === 'recovers');
   const { goneMax = count } = assumed;
   return stuck || changes || recovers ? 0 : Math.min(goneMax, count - Math.floor(count / 2) - 1);

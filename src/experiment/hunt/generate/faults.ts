@@ -70,8 +70,8 @@ const withText = (fault: Drawn): Fault => ({
 });
 
 /**
- * Share of plans that are periodic. It is larger if the models' timeouts are long, because few such faults fit in a
- * run.
+ * Returns the probability that a plan repeats a fault periodically. It is higher if the models have long timeouts,
+ * because a random plan rarely contains a fault that outlasts them.
  */
 const rhythmOf = ({ duration, times }: Cluster): number => (times[0]! > duration / 30 ? 0.8 : 0.2);
 
@@ -108,12 +108,12 @@ function drawSpan(choose: Choose, { duration, healedAt, times }: Cluster): Span 
   return { beginsBefore, endsBy, strict: false, times };
 }
 
-/** Probability that a fault repeats an earlier one, or hits the nodes of a simultaneous one. */
+/** `AGAIN` is the probability that a fault repeats an earlier fault, and `TOGETHER` that it coincides with one. */
 const AGAIN = 0.12;
 const TOGETHER = 0.4;
 const ENDLESS = 0.3;
 
-/** Draws the next fault. Draws two faults if one alone would have no effect. */
+/** Generates the next fault. A restart is generated together with the crash that it needs. */
 function drawNext(
   choose: Choose,
   cluster: HuntedCluster,

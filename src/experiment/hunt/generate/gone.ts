@@ -12,8 +12,8 @@ import { pause } from '../../../sim/faults/pause.js';
 const OFTEN = 0.5;
 
 /**
- * Generates at most one fault that lasts until the end of the run, and only if the run has a phase without other
- * faults.
+ * Generates at most one permanent fault. It does so only if the run ends with a phase in which all other faults have
+ * ended.
  */
 export function generateGone(
   choose: Choose,

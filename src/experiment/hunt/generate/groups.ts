@@ -1,4 +1,4 @@
-/** Chooses the node group that a fault hits, and finds the nodes that another fault can hit too. */
+/** Chooses the node group that a generated fault targets. */
 
 import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
 import { filtered, mapped } from '../../../kernel/collect.js';
@@ -26,7 +26,7 @@ export function generateGroup(choose: Choose, kind: AnyFault, able: readonly Tar
 
 export const isJump = (action: FaultAction): boolean => action.kind === 'clock' && action.drift === 0;
 
-/** The nodes that a fault hits, if they are a fixed subset of one group, so that another fault can target them too. */
+/** Returns the nodes that a fault targets, so that a second fault can target them too. They must be a fixed set. */
 export function victimsOf(
   action: FaultAction,
 ): { readonly nodes: Selector; readonly group: string } | undefined {

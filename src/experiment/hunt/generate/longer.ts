@@ -1,5 +1,5 @@
 /**
- * Lengthens runs for protocols with long timeouts, so that a run contains many of them.
+ * Lengthens the runs of protocols with long timeouts, so that a timeout can expire many times in one run.
  *
  * The number of operations stays the same and their rate is lowered, so a longer run costs hardly more to simulate.
  * Runs are not lengthened if the nodes generate many events even without clients.
@@ -15,12 +15,12 @@ import type { ProbeResults } from '../probe.js';
 const TIMES_PER_RUN = 24;
 const LONGEST = 10;
 /** Maximum share by which the nodes' background events may increase the cost of a lengthened run. */
-const DEARER = 0.25;
+const EXTRA_COST_MAX = 0.25;
 
 /** @param longest the longest of the models' timeouts that fits into a run */
 export function longerRun(scenario: Scenario, longest: number, { idleShare }: ProbeResults): Scenario {
   const { duration, faults, clients } = scenario;
-  const factor = Math.min(LONGEST, (TIMES_PER_RUN * longest) / duration, 1 + DEARER / idleShare);
+  const factor = Math.min(LONGEST, (TIMES_PER_RUN * longest) / duration, 1 + EXTRA_COST_MAX / idleShare);
   const steady = clients.every(({ arrivals, until }) => until === duration && isSteady(arrivals));
   if (factor < 1.2 || faults.length > 0 || !steady) return scenario;
   const end = Math.floor((duration * factor) / MILLISECOND) * MILLISECOND;

@@ -24,7 +24,7 @@ export function generateNetwork(
   const around =
     Math.max(SHORTEST, quantile(network.latency)(0.5)) *
     spread(choose, 0.5, healedAt === undefined ? 3 : 1.5);
-  // If progress is expected, messages must not be late all the time.
+  // Generate no very late messages if the hunt checks progress, because they would delay it.
   const late = healedAt === undefined ? Math.min(LATE, duration / 2) : 0;
   const latency = generateLatency(choose, around, late);
   const loss = generateShare(choose, 0.001, healedAt === undefined ? 0.1 : 0.03);

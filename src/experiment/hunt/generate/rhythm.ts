@@ -2,8 +2,8 @@
  * Generates periodic fault plans, which repeat one type of fault. Each fault lasts about as long as one of the models'
  * timeouts, and the pauses between faults have a similar length.
  *
- * Bugs in leases, sessions and timeouts show only if faults begin and end at certain moments. Many faults in a row find
- * these moments sooner than single ones.
+ * Bugs in leases, sessions and timeouts appear only if a fault begins and ends at particular moments. A series of
+ * faults hits such a moment sooner than a single fault does.
  */
 
 import { type Choose, chance, oneOf, spread, weighted } from '../../../kernel/choose.js';
@@ -29,15 +29,15 @@ type Drawn = Omit<Fault, 'text'>;
 /** Probability that two kinds of faults alternate. */
 const TWO_KINDS = 0.3;
 
-/** Faults that only degrade nodes and links; few protocols fail because of them. */
+/** Faults that only degrade nodes or links. They are chosen less often, because they rarely break a protocol. */
 const HAMPERING: ReadonlySet<AnyFault> = new Set([slow, delay, degrade, disk]);
 
 /** Share of these plans that also contain requests of administrators, such as membership changes. */
 const REQUEST_ANCHOR_CHANCE = 0.8;
 
 /**
- * Share of crashes that end before other nodes detect them. Such crashes test the loss of memory rather than the
- * downtime.
+ * The share of crashes that are too short for other nodes to detect. They test how a node copes with losing its
+ * volatile state.
  */
 const SHORT_CRASH = 0.7;
 

@@ -20,7 +20,7 @@ export interface Readable {
   readonly texts: readonly (readonly [path: string, text: string])[];
   readonly settings: readonly Setting[];
   readonly families: readonly Family[];
-  /** Former names that the settings and the varied values may use. */
+  /** The deprecated key names that are still accepted in settings and varied values. */
   readonly renames: readonly Rename[];
 }
 
@@ -71,7 +71,7 @@ export function generateVariant(
   return undefined;
 }
 
-/** Draws log-uniformly from the range, with two digits. */
+/** Draws a number log-uniformly from the range, and rounds it to two significant digits. */
 export function drawNumber(choose: Choose, { from, to, whole }: Varied): number {
   if (from <= 0) return whole ? choose.integer(from, to) : from + choose.share() * (to - from);
   const exact = whole ? Math.min(to, Math.floor(spread(choose, from, to + 1))) : spread(choose, from, to);

@@ -1,8 +1,8 @@
 /**
  * Generates the workload: number of clients, arrivals, operations, keys, and client policies.
  *
- * The number of operations does not exceed the file's, to limit the cost; keys are few, because only operations on the
- * same key can contradict each other.
+ * To limit the cost of a run, the workload has no more operations than the file's workload. It uses few keys, because
+ * only operations on the same key can conflict.
  */
 
 import { type Choose, chance, oneOf, spread } from '../../../kernel/choose.js';
@@ -16,11 +16,11 @@ import type { ClientGroup } from '../../../sim/workload/client-group.js';
 
 export function generateWorkload(choose: Choose, client: ClientGroup, cluster: Cluster): ClientGroup {
   const longest = longestOf(client);
-  const queueTimeout = chance(choose, 0.3) ? rounded(longest * spread(choose, 0.2, 1)) : longest;
+  const totalTimeout = chance(choose, 0.3) ? rounded(longest * spread(choose, 0.2, 1)) : longest;
   // In a closed loop, more clients would send more operations.
   const crowd = client.arrivals.kind !== 'closed' && chance(choose, 0.3) ? 5 : 1;
   const count = choose.integer(1, Math.max(client.count, crowd));
-  const each = rounded(queueTimeout * spread(choose, 0.05, 0.6));
+  const each = rounded(totalTimeout * spread(choose, 0.05, 0.6));
   const balance = oneOf(choose, BALANCES);
   return {
     ...client,
@@ -28,8 +28,8 @@ export function generateWorkload(choose: Choose, client: ClientGroup, cluster: C
     count,
     operations: drawMix(choose, client.operations),
     keys: drawKeys(choose, client.keys),
-    // Whether clients retry is part of the protocol, so only the delay is drawn.
-    ...(client.attempts === 1 ? { timeout: queueTimeout } : { timeout: each, deadline: queueTimeout }),
+    // Vary only the timeouts. The number of attempts is part of the design under test.
+    ...(client.attempts === 1 ? { timeout: totalTimeout } : { timeout: each, deadline: totalTimeout }),
     // A client that imitates a library keeps that library's default timeouts and balancing.
     ...(client.like !== 'none' && { timeout: client.timeout, deadline: client.deadline }),
     // Balancing by key, or to a fixed node, is part of the protocol, so it is not changed.

@@ -8,7 +8,7 @@ import { suiteOfHunt } from '../../../../reports/pages/ci/hunt-suite.js';
 import { huntSummary } from '../../../../reports/pages/hunt-page.js';
 import type { HuntResult } from '../../../analysis/results/hunt.js';
 import { type HuntRequest, runHunt } from '../../../experiment/hunt/run.js';
-import { huntsForSomething } from '../../../experiment/hunt.js';
+import { hasChecks } from '../../../experiment/hunt.js';
 import type { Runner } from '../../../experiment/runs.js';
 import { tryFolder } from '../../files/read-write.js';
 import { openScenario } from '../../files/scenario-file.js';
@@ -46,7 +46,7 @@ async function huntFile(
   const source = openScenario(file);
   const settings = settingsOf(options.set);
   const loaded = await source.load(settings);
-  if (!huntsForSomething(loaded.scenario, loaded.models))
+  if (!hasChecks(loaded.scenario, loaded.models))
     throw new UsageError(
       `${file}: a hunt needs a correctness expectation; add one under expect, such as linearizable(app)`,
     );

@@ -27,12 +27,12 @@ export async function limit(file: string, options: LimitOptions): Promise<number
   const notes = stated.length > 0 ? [] : [NO_SLO];
   if (slo.length === 0)
     throw new UsageError(`${file} has no clients and no bound under expect, so limit needs --vary and --slo`);
-  const asked = { ...options, slo, unevaluated };
-  const fixed = await fixedOf(source, asked, expected);
+  const request = { ...options, slo, unevaluated };
+  const fixed = await fixedOf(source, request, expected);
   const axis = vary === undefined ? undefined : variedOf(source, vary, fixed);
   const home = homeOf(options.out, file);
   tryFolder(home);
-  const found = await withRunner(options, (runner) => runLimit({ source, fixed, axis, asked }, runner));
+  const found = await withRunner(options, (runner) => runLimit({ source, fixed, axis, request }, runner));
   if (found === undefined) return EXIT.interrupted;
   const result = { ...found.result, notes: [...notes, ...found.result.notes!] };
   await keepAndPrint(

@@ -24,9 +24,9 @@ export async function size(file: string, options: SizeOptions): Promise<number> 
     throw new UsageError(
       `${file} has no bound under expect that size can use; specify an SLO, as in --slo "p99(app) < 200ms"`,
     );
-  const asked = { ...options, slo, unevaluated };
-  const fixed = await fixedOf(source, asked, expected);
-  const sizing = { source, fixed, axis: variedOf(source, options.vary, fixed), asked };
+  const request = { ...options, slo, unevaluated };
+  const fixed = await fixedOf(source, request, expected);
+  const sizing = { source, fixed, axis: variedOf(source, options.vary, fixed), request };
   const home = homeOf(options.out, file);
   tryFolder(home);
   const sized = await withRunner(options, async (runner) => {

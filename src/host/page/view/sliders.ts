@@ -1,5 +1,11 @@
 /** Shows a slider for every number that describes the system or its load. The sliders for the load come first. */
-import { GUESSED, labelOf, NUMBERS_MAX, placeOf, withMix } from '../../../experiment/sensitivity/guesses.js';
+import {
+  labelOf,
+  NUMBERS_MAX,
+  placeOf,
+  VARIED_PATH,
+  withMix,
+} from '../../../experiment/sensitivity/inputs.js';
 import { withValue } from '../../../scenario/edit.js';
 import { type Setting, valuesIn } from '../../../scenario/settings.js';
 import { type NumberIn, numbersIn, scaled, textOf } from '../../../scenario/vary.js';
@@ -30,7 +36,7 @@ export function showSliders(text: string, change: Change): void {
       form.test(path),
     );
   const sliders = valuesIn(text, [])
-    .filter(({ path }) => GUESSED.test(path))
+    .filter(({ path }) => VARIED_PATH.test(path))
     .flatMap(slidersOf)
     .sort((a, b) => rank(a) - rank(b));
   refill(

@@ -1,8 +1,8 @@
 /**
  * Shrinks again from the original scenario, with one fault fewer and the other faults moved or lengthened.
  *
- * Earlier steps may have removed something that a smaller plan needs. A plan with fewer faults counts as smaller even
- * if it restores other parts, which are then shrunk again.
+ * Earlier shrinking steps may have removed a client or node that is needed to fail with fewer faults. This pass
+ * restores those parts, and later passes shrink them again.
  */
 
 import { type Duration, type Instant, MILLISECOND } from '../../../kernel/time.js';
@@ -18,10 +18,10 @@ const FAULTS_MAX = 4;
 const STARTS: readonly Instant[] = [200, 300, 400, 600, 1000].map((ms) => ms * MILLISECOND);
 /** Factors for the duration of faults. */
 const STRETCHES = [1, 5];
-/** Time that a failure may take to show after the last fault. */
+/** How long the run continues after the last fault, so that the failure has time to appear. */
 const AFTERMATH: Duration = 1000 * MILLISECOND;
 
-export function* afresh({ faults }: Scenario, first: Scenario | undefined): Iterable<ShrinkCandidate> {
+export function* fromOriginal({ faults }: Scenario, first: Scenario | undefined): Iterable<ShrinkCandidate> {
   if (first === undefined || faults.length < 2 || faults.length > FAULTS_MAX) return;
   const plan = inOrder(faults);
   for (const gone of plan)

@@ -1,9 +1,8 @@
 /**
- * The inputs that a sensitivity analysis varies ("guesses"): each number that describes the system or its load, with
- * a lower and a higher value.
+ * Lists the inputs that a sensitivity analysis varies: every number that describes the system or its load.
  *
- * A number moves by 20 %, or to the ends of the range that `hunt` or `sweep` gives it. Values that the
- * parser rejects are rounded to another whole number, or left out.
+ * Each number is lowered and raised by 20 %. If `hunt` or `sweep` gives it a range, the ends of that range are used
+ * instead. If the parser rejects a changed value, the value is rounded to a whole number or skipped.
  */
 import { parseQuantity } from '../../language/quantity.js';
 import type { SweptPath } from '../../scenario/read/sweep.js';
@@ -13,13 +12,13 @@ import { written } from '../../scenario/sweep-values.js';
 import { sweptNumbers } from '../../scenario/swept-number.js';
 import { type NumberIn, numbersIn, scaled } from '../../scenario/vary.js';
 
-/** A file with settings. */
+/** A scenario file and the settings that override its values. */
 export interface Design {
   readonly source: ScenarioFile;
   readonly settings: readonly Setting[];
 }
 
-export interface Guess {
+export interface VariedInput {
   readonly path: string;
   readonly label: string;
   /** The lower and then the higher value to try. The list is empty if the number cannot be varied. */
@@ -35,14 +34,14 @@ interface End {
 const FACTORS = [0.8, 1.2];
 /** A value with more numbers than this is treated as a table, such as a load profile, and is scaled as a whole. */
 export const NUMBERS_MAX = 5;
-export const GUESSED = /^(nodes|network|clients|faults)\./;
+export const VARIED_PATH = /^(nodes|network|clients|faults)\./;
 const MIX = /^clients\.[^.]+\.operations\./;
 
 /** Lists the inputs to vary. `ranges` holds, by path, the values that the file's `sweep` or `hunt` mapping gives. */
-export function guessesOf({ source, settings }: Design, ranges: readonly SweptPath[]): readonly Guess[] {
-  const values = source.values(settings).filter(({ path }) => GUESSED.test(path));
+export function inputsOf({ source, settings }: Design, ranges: readonly SweptPath[]): readonly VariedInput[] {
+  const values = source.values(settings).filter(({ path }) => VARIED_PATH.test(path));
   const isValid = (end: End) => accepts(source, [...settings, ...end.settings]);
-  return values.flatMap(({ path, value }): readonly Guess[] => {
+  return values.flatMap(({ path, value }): readonly VariedInput[] => {
     const end = (to: string, text: string): End => ({ to, settings: withMix({ path, value: text }, values) });
     const numbers = numbersIn(value);
     if (numbers.length > NUMBERS_MAX) {
@@ -78,7 +77,7 @@ export function guessesOf({ source, settings }: Design, ranges: readonly SweptPa
   });
 }
 
-/** Moves by at least 1, because 2 ± 20 % rounds to 2. */
+/** Scales a whole number so that it changes by at least 1. Otherwise 2 ± 20 % would round back to 2. */
 const wholeStep = (number: number, by: number): number =>
   Math.round(by * number) === number ? number + Math.sign(by - 1) : Math.round(by * number);
 
@@ -116,7 +115,7 @@ export const placeOf = (path: string): string =>
     .replace(/^(nodes|clients)\.|\.(params|operations|\d+)(?=\.|$)/g, '')
     .replaceAll('.', ' ');
 
-/** The text before a number: `api threads `, `payments wait p50=`. */
+/** Builds the label that precedes a number in the report, such as `api threads ` or `payments wait p50=`. */
 export function labelOf(path: string, one: NumberIn): string {
   const [step] = /^[a-z][\w -]* (?=[\w-]+\(|$)/.exec(one.before) ?? [''];
   const [argument] = /\w+=$/.exec(one.before) ?? [''];

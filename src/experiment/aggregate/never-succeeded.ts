@@ -1,4 +1,4 @@
-/** Finds client groups without a single successful operation, whose runs tested nothing. */
+/** Finds client groups that had no successful operation. A run with such a group has not tested the system. */
 
 import { formatCount, formatDuration } from '../../analysis/format.js';
 import {
@@ -34,8 +34,8 @@ export function neverSucceeded(
 function howOf(stats: OperationStats): string {
   const { timedOut, patience, error } = stats;
   const sent = requestsOf(stats);
-  const gaveUp = `timed out after ${formatDuration(patience)}`;
-  if (timedOut === sent) return `all ${formatCount(sent, 'operation')} ${gaveUp}`;
+  const timeoutText = `timed out after ${formatDuration(patience)}`;
+  if (timedOut === sent) return `all ${formatCount(sent, 'operation')} ${timeoutText}`;
   const failed = `${formatCount(sent - timedOut, 'operation')} failed${error === undefined ? '' : ` (${error})`}`;
-  return timedOut === 0 ? `all ${failed}` : `${failed}, ${formatCount(timedOut)} ${gaveUp} or more`;
+  return timedOut === 0 ? `all ${failed}` : `${failed}, ${formatCount(timedOut)} ${timeoutText} or more`;
 }
