@@ -1,5 +1,5 @@
 /**
- * Converts records with fields, from any format, to history events.
+ * Converts parsed EDN maps or JSON objects to history events.
  *
  * Uses Jepsen's names and meanings of fields.
  */
@@ -20,7 +20,7 @@ export interface HistoryText {
   readonly tuples: number;
   /** Notes on ambiguous events and how they were interpreted. */
   readonly notes: readonly string[];
-  /** Why durations in this history may be wrong. */
+  /** A warning that durations may be wrong, because the unit of the times is uncertain. */
   readonly timesWarning?: string;
 }
 
@@ -38,30 +38,30 @@ const KNOWN: ReadonlySet<string> = new Set([
 /** Collects records in order, and converts them to events. */
 export interface EventCollector {
   add(fields: Fields, line: number): void;
-  complain(problem: HistoryProblem): void;
+  addProblem(problem: HistoryProblem): void;
   /** Reports that the text ends within an event. */
   cutOff(line: number): void;
   finish(tuples: number): HistoryText;
 }
 
-/** @param unit of the times, if stated */
+/** @param unit the unit of the `time` fields, if the user specified it */
 export function createEventCollector(unit?: TimeUnit): EventCollector {
   const drafts: Draft[] = [];
   const problems: HistoryProblem[] = [];
   const notes: string[] = [];
-  const complain = (problem: HistoryProblem) => {
+  const addProblem = (problem: HistoryProblem) => {
     if (problems.length < PROBLEMS_MAX) problems.push(problem);
   };
   return {
     add: (fields, line) => {
       drafts.push({ fields, line });
     },
-    complain,
+    addProblem,
     cutOff: (line) => {
       notes.push(`the file ends in the middle of an event (line ${line}), which was left out`);
     },
     finish(tuples) {
-      const read = toEvents(drafts, complain);
+      const read = toEvents(drafts, addProblem);
       problems.sort((a, b) => (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0));
       const times = readTimes(read.times, unit);
       const timed = read.events.map((event, at) => ({ ...event, time: times.at[at]! }));
@@ -92,14 +92,14 @@ interface ReadEvents {
 /**
  * Converts records to events. If no record has an `f` field, they are treated as transactions, as in Elle's examples.
  */
-function toEvents(drafts: readonly Draft[], complain: (problem: HistoryProblem) => void): ReadEvents {
+function toEvents(drafts: readonly Draft[], addProblem: (problem: HistoryProblem) => void): ReadEvents {
   const processes = readProcesses(drafts.map(({ fields }) => fields));
   const noF = drafts.every(({ fields }) => (fields.f ?? null) === null);
   const events: HistoryEvent[] = [];
   const times: (RawTime | undefined)[] = [];
   for (const [position, { fields, line }] of drafts.entries()) {
     const wrong = (name: string, expected: string, hint: string) =>
-      complain({
+      addProblem({
         line,
         index: position,
         expected: `${name} to be ${expected}`,
@@ -110,7 +110,7 @@ function toEvents(drafts: readonly Draft[], complain: (problem: HistoryProblem) 
     const process = processes.of(fields);
     const f = noF ? 'txn' : fields.f;
     const time = timeIn(fields);
-    if (type === undefined) wrong('type', 'invoke, ok, fail or info', 'every event is one of these four');
+    if (type === undefined) wrong('type', 'invoke, ok, fail or info', '');
     if (process === undefined)
       wrong(
         'process',
@@ -119,7 +119,11 @@ function toEvents(drafts: readonly Draft[], complain: (problem: HistoryProblem) 
       );
     if (typeof f !== 'string') wrong('f', 'the name of an operation', 'such as read, write or cas');
     if (time === undefined)
-      wrong('time', 'a number, a date such as 2026-12-18T17:35:24.123Z, or absent', 'see --time-unit');
+      wrong(
+        'time',
+        'a number, a date such as 2026-12-18T17:35:24.123Z, or absent',
+        'use --time-unit to set the unit of numeric times',
+      );
     if (type === undefined || process === undefined || typeof f !== 'string' || time === undefined) continue;
     const index = typeof fields.index === 'number' ? fields.index : Number.NaN;
     const extra = extraOf(fields);

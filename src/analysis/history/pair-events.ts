@@ -2,10 +2,10 @@
  * Pairs invocations with completions in recorded histories, where completions may be late, duplicated or lack an
  * invocation.
  *
- * A completion belongs to the open invocation of its process with the same operation. Otherwise it is a late completion
- * of an `info` operation, a duplicate, or its invocation is missing. In the last case the operation may have begun at
- * any time since the process's previous completion, so a missing line never causes a false violation. In a history with
- * only completions, each event is both invocation and completion.
+ * A completion belongs to its process's pending invocation of the same operation. If there is none, one of three cases
+ * applies: it is the late completion of an `info` operation, it is a duplicate, or its invocation is missing. A missing
+ * invocation is placed just after the process's previous completion, so that it never causes a false violation. In a
+ * history with only completions, each event is both invocation and completion.
  */
 import { byStart } from '../../kernel/collect.js';
 import type { HistoryEvent, Json } from './history.js';
@@ -93,7 +93,7 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
     }
     const invoked = takeInvocation(session, event, warnings);
     if (invoked === undefined && isRepeated(session, event)) {
-      warnings.add('repeated answer', event);
+      warnings.add('repeated completion', event);
       continue;
     }
     const pair = invoked ?? takeAlike(session, event, warnings);
@@ -101,7 +101,7 @@ export function pairEvents(events: readonly HistoryEvent[]): PairedEvents {
       pair.completion = event;
       pair.end = endOf(event);
       if (event.type === 'info') session.unknown.push(pair);
-      // A duplicate completion has the same value, or belongs to the same request.
+      // Remember both events, because a duplicate completion may repeat the value of either.
       if (pair.invocation !== undefined) completions.push(pair.invocation);
       if (invoked !== undefined) completions.push(event);
     } else if (session.open.length > 0) {
@@ -135,13 +135,16 @@ function invoke(event: HistoryEvent, { open, last }: Session, warnings: HistoryW
     return undefined;
   }
   if (open.length > 0) warnings.add('several open', event);
-  else if (last?.type === 'info') warnings.add('went on after info', event);
+  else if (last?.type === 'info') warnings.add('continued after info', event);
   const pair = { invocation: event, completion: undefined, start: event.index, end: Infinity };
   open.push(pair);
   return pair;
 }
 
-/** Whether two events are duplicates. Without times, events whose values contain `null` (such as reads) are never duplicates. */
+/**
+ * Whether two events are duplicates. In a history without times, events whose values contain `null` never count as
+ * duplicates, because two reads would look the same.
+ */
 const isSameLine = (one: HistoryEvent, other: HistoryEvent): boolean =>
   one.time === other.time &&
   one.f === other.f &&
@@ -165,7 +168,7 @@ function takeInvocation(
   }
   const late = event.type === 'info' ? -1 : unknown.findLastIndex(invoked);
   if (late !== -1) {
-    warnings.add('late answer', event);
+    warnings.add('late completion', event);
     return unknown.splice(late, 1)[0];
   }
   return undefined;
@@ -178,7 +181,7 @@ function takeAlike({ open }: Session, event: HistoryEvent, warnings: HistoryWarn
   const [pair] = open.splice(at, 1) as [Draft];
   const show = (value: Json) => `${event.f} ${excerptOf(value)}`;
   warnings.add(
-    'other answer',
+    'mismatched completion',
     event,
     `invoked ${show(pair.invocation!.value)}, completed ${show(event.value)}`,
   );

@@ -1,6 +1,6 @@
 /**
- * `in-order`: if a message was confirmed before another one of its key was published, it is acknowledged first.
- * Concurrent publishes have no order. Only the first acknowledgement counts; repeats and losses have their own checkers.
+ * `in-order`: if message A was confirmed before message B with the same key was published, A must be acknowledged first.
+ * Concurrent publishes have no order. Only the first acknowledgement counts. Other checkers find duplicates and losses.
  */
 import { groupedBy } from '../../../kernel/collect.js';
 import { firstOk, type MessageHistory, type Transfer } from '../../history/deliveries.js';
@@ -33,8 +33,8 @@ export const inOrder: DeliveryChecker = {
     let checked = 0;
     for (const own of groupedBy(all, ({ message }) => jsonKey(message.key ?? null)).values()) {
       const later = own.toSorted((a, b) => a.published - b.published);
-      // Scan backwards in time. `fastest` is the first acknowledged message among those published after the current
-      // confirmation.
+      // Scan the confirmations backwards in time. Of the messages published after the current confirmation, `fastest`
+      // was acknowledged first.
       let fastest: Done | undefined;
       for (const one of own.toSorted((a, b) => b.confirmed - a.confirmed)) {
         while (later.length > 0 && later.at(-1)!.published > one.confirmed) {
@@ -60,9 +60,9 @@ function doneOf(message: MessageHistory, setting: Setting): Done[] {
       message,
       ack,
       published: publishes[0]!.sent.position,
-      confirmed: firstOk(publishes)?.answered?.position ?? Number.MAX_SAFE_INTEGER,
+      confirmed: firstOk(publishes)?.response?.position ?? Number.MAX_SAFE_INTEGER,
       earliest: acks.reduce((least, each) => Math.min(least, setting.earliest(each)), Infinity),
-      latest: ack.answered!.position,
+      latest: ack.response!.position,
     },
   ];
 }
@@ -71,7 +71,7 @@ function overtaken({ message, ack }: Done, by: Done, setting: Setting): Violatio
   const { when } = setting;
   const explain = () => {
     const first = message.deliveries[0]!;
-    const confirmed = firstOk(message.publishes)!.answered!;
+    const confirmed = firstOk(message.publishes)!.response!;
     const overlap =
       ack.sent.position < by.latest
         ? 'Both were processed concurrently'
@@ -82,9 +82,9 @@ function overtaken({ message, ack }: Done, by: Done, setting: Setting): Violatio
         : `The earlier one was first sent to ${first.to}, which ${outcomeOf(first, setting)}`;
     return (
       `${nameOf(message)} was confirmed ${when(confirmed)}, before ${nameOf(by.message)} was published. But ` +
-      `${by.ack.to} acknowledged the later one ${when(by.ack.answered!)}, and ${ack.to} the earlier one ${when(ack.answered!)}. ` +
-      `${cause}.${faultSentence(setting.fault(confirmed, ack.answered, [first.to, first.from]))}`
+      `${by.ack.to} acknowledged the later one ${when(by.ack.response!)}, and ${ack.to} the earlier one ${when(ack.response!)}. ` +
+      `${cause}.${faultSentence(setting.fault(confirmed, ack.response, [first.to, first.from]))}`
     );
   };
-  return { messages: [message, by.message], moment: ack.answered!, explain };
+  return { messages: [message, by.message], moment: ack.response!, explain };
 }

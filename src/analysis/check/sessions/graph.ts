@@ -1,5 +1,5 @@
 /**
- * A graph of which version must come before which, with reasons; finds the shortest contradiction.
+ * A graph of ordering constraints between versions. A cycle in it is a contradiction.
  *
  * Nodes are numbers. An edge has two nodes, a reason, and the operation that is the evidence for it. Finding a
  * contradiction takes time linear in the number of edges.
@@ -81,11 +81,11 @@ export function createGraph(nodes: number): Graph {
         if (best === undefined || back.length + 1 < best.length) best = [e, ...back];
       }
       if (best === undefined) return undefined;
-      const circle = best.map(edge);
-      const wanted = circle.filter(({ reason }) => reason === 'wanted');
+      const cycle = best.map(edge);
+      const wanted = cycle.filter(({ reason }) => reason === 'wanted');
       const last = wanted.reduce((latest, each) => (when(each.by) > when(latest.by) ? each : latest));
-      const first = circle.indexOf(last);
-      return [...circle.slice(first), ...circle.slice(0, first)];
+      const first = cycle.indexOf(last);
+      return [...cycle.slice(first), ...cycle.slice(0, first)];
     },
   };
 }
