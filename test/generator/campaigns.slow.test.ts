@@ -29,9 +29,10 @@ function sourceOf({ scenario }: System) {
 async function limitOf(system: System) {
   const source = sourceOf(system);
   const { slo, expected, unevaluated } = await requirementsOf(source, { confidence: 0.95 });
-  const asked = { slo, unevaluated, confidence: 0.95 };
-  const fixed = await fixedOf(source, asked, expected);
-  const { load, resources } = (await runLimit({ source, fixed, axis: undefined, asked }, runnerOf()))!.result;
+  const request = { slo, unevaluated, confidence: 0.95 };
+  const fixed = await fixedOf(source, request, expected);
+  const { load, resources } = (await runLimit({ source, fixed, axis: undefined, request }, runnerOf()))!
+    .result;
   return { held: load?.held ?? 0, named: `${resources[0]?.group} ${resources[0]?.resource}` };
 }
 
