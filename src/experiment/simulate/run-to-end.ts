@@ -91,7 +91,7 @@ export function createRunDriver(scenario: Scenario, world: World, needs: Needs):
         const done = world.run(Math.min(until, nextCheckpoint), maxEvents - kernel.events);
         over = !done && !arrived;
         if (!done || kernel.now < nextCheckpoint) continue;
-        for (const each of checkpoints) each.look();
+        for (const each of checkpoints) each.sample();
         nextCheckpoint += every;
       }
     },
@@ -100,7 +100,7 @@ export function createRunDriver(scenario: Scenario, world: World, needs: Needs):
       kernel.stop();
     },
     finish() {
-      for (const each of checkpoints) each.look();
+      for (const each of checkpoints) each.sample();
       return checkpoints.map((each) => each.record(every));
     },
   };
