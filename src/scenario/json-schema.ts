@@ -43,10 +43,7 @@ const DRAFT = 'https://json-schema.org/draft/2020-12/schema';
 const MODEL_FILE = '^\\.\\.?/';
 const GROUP_NAME = '^[A-Za-z][A-Za-z0-9_-]*$';
 
-/**
- * Returns the schema of a scenario file. Its `$defs` also contain the schemas of the JSON that commands print with
- * `--json`.
- */
+/** Returns the schema of a scenario file. Its `$defs` also contain the schemas of the commands' JSON output. */
 export function scenarioJsonSchema(
   families: readonly Family[],
   options: { readonly charts?: readonly string[] } = {},
@@ -369,15 +366,11 @@ function paramSchema(spec: ParamSpec): Schema {
       return { ...common, type: 'boolean' };
     case 'choice':
       return { ...common, enum: [...new Set(spec.options.flatMap((each) => [each.split('@')[0]!, each]))] };
-    case 'nodes':
-      return {
-        description: spec.doc,
-        anyOf: [{ type: 'string' }, { type: 'array', items: { type: 'string' } }],
-      };
     case 'routes': {
       const share = { type: ['string', 'number'], pattern: quantityPattern('ratio') };
       return { description: spec.doc, ...namedValues, additionalProperties: share };
     }
+    case 'nodes':
     case 'list':
       return {
         description: spec.doc,
