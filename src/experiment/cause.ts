@@ -84,7 +84,7 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
       : indexed.map((fault) => ({ text: fault.text, occurrences: [fault] }));
   const indicesOf = (some: Suspects) =>
     new Set(some.flatMap((i) => suspects[i]!.occurrences.map(({ index }) => index)));
-  const isOfTimeline = symptom.kind === 'story';
+  const isOfTimeline = symptom.kind === 'timeline';
   const trial = (removed: Suspects, follow: boolean) =>
     trialOf(setup, run.record, indicesOf(removed), follow);
   const expectations = expect.flatMap((each, i) =>
@@ -171,7 +171,7 @@ function describe(
   const named = (texts: readonly string[]) => firstFew(texts, NAMED_MAX);
   if (faults.length === 0)
     return complete
-      ? `No fault is the cause: with seed ${seed}, ${symptom.kind === 'story' ? 'the symptom' : 'this failure'} also occurs without faults.`
+      ? `No fault is the cause: with seed ${seed}, ${symptom.kind === 'timeline' ? 'the symptom' : 'this failure'} also occurs without faults.`
       : `The cause is unknown: with seed ${seed}, the run without faults was stopped before its end.`;
   const them = faults.length === 1 ? 'it' : 'them';
   const others =
@@ -181,7 +181,7 @@ function describe(
   const cut = complete
     ? ''
     : ` The search stopped after ${formatCount(runs, 'run')}; fewer faults may be enough.`;
-  const lead = symptom.kind === 'story' ? 'The main symptom in this run is caused by' : 'Cause:';
+  const lead = symptom.kind === 'timeline' ? 'The main symptom in this run is caused by' : 'Cause:';
   return `${lead} ${named(faults)}. Without ${them}, ${symptom.absent} (seed ${seed}).${others}${cut}`;
 }
 

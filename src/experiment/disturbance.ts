@@ -46,7 +46,7 @@ function lastOfFault({ text, from, to, settledAt = to }: FaultRecord, end: Insta
   return { what: `the last fault (${text}, ended at ${formatInstant(settledAt)})`, over: settledAt };
 }
 
-/** The end of the group's last peak; 0 if its load is constant. */
+/** The end of the group's last peak, or 0 if its load is constant. */
 function lastOfPeak(group: ClientGroup, { clients, duration }: Scenario): Last {
   const changes = group.arrivals.kind === 'profile' ? lastOfLoad(group.arrivals, duration) : 0;
   const over = stopsEarly(group, clients) ? group.until : changes;

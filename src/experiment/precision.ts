@@ -30,7 +30,7 @@ export const RUNS_MIN = LONGER_RUNS;
 export interface Precision {
   /** The name of the metric, such as `mean latency of app`. */
   readonly what: string;
-  /** Half-width of the interval relative to the mean; `null` if unknown. */
+  /** Half-width of the interval relative to the mean, or `null` if unknown. */
   readonly relative: number | null;
 }
 

@@ -24,7 +24,7 @@ export type Outcome = FinishedRun | LostRun | PilotRun | CaseOutcome;
 
 /** Executes runs in this thread, in others or on other machines. The same job always has the same outcome. */
 export interface Executor {
-  /** Maximum number of concurrent runs; may change. */
+  /** The maximum number of concurrent runs. It may change while jobs are running. */
   readonly atOnce: number;
   /** Number of workers, if it is a fleet. */
   readonly workers?: number;
@@ -47,7 +47,7 @@ export interface Runner {
   readonly version: string;
   /** True after Ctrl-C. No further run is started then. */
   readonly stopped: boolean;
-  /** @param runs expected number; `undefined` if unknown */
+  /** @param runs expected number, or `undefined` if unknown */
   executor(runs: number | undefined): Promise<Executor>;
   /** Shows progress until `end` is called. */
   progress(work: Pick<Work, 'label' | 'runs' | 'atMost' | 'limitMs'>): Progress;
@@ -68,7 +68,7 @@ export interface Work<P extends Point = Point> {
   readonly label: string;
   /** The next job is requested only when it can start, so it may depend on earlier outcomes. */
   readonly jobs: Iterable<Job<P>>;
-  /** Expected or maximum number of runs; `undefined` if unknown. */
+  /** Expected or maximum number of runs, or `undefined` if unknown. */
   readonly runs: number | undefined;
   readonly atMost?: boolean;
   /** No run starts after this many milliseconds. */
@@ -149,7 +149,7 @@ export async function* runAll<K extends Outcome['kind'], P extends Point>(
   }
 }
 
-/** The summaries of one point's runs, in the order of seeds; fewer if runs are lost or interrupted. */
+/** Yields the summaries of one point's runs in seed order, skipping runs that were lost or interrupted. */
 export async function* summariesOf(
   point: Point,
   seeds: readonly string[],

@@ -23,9 +23,9 @@ import { stationsOf, type TheoryStation } from './theory/stations.js';
 
 export interface ScenarioTheory {
   readonly theories: ReportData['theories'];
-  /** Loads of stations by node group, as stated in the scenario; missing if unknown. */
+  /** The load that the scenario states for each node group's stations. Groups with an unknown load have no entry. */
   readonly loads: ReadonlyMap<string, StatedQueue>;
-  /** The predicted value of a row in its unit; `undefined` without a theory. */
+  /** The predicted value of a row in its unit, or `undefined` without a theory. */
   predict(row: RowName): number | undefined;
   /** Whether the prediction for a client or node group is exact or an approximation. */
   holds(of: string): Row['theory_is'];

@@ -12,7 +12,7 @@ import type { Scenario } from '../scenario/scenario.js';
 import { compareRuns } from './determinism.js';
 import type { Models } from './simulate.js';
 
-/** Creates the error; repeats the seed twice to find the first event that differs. */
+/** Creates the error. It runs the seed twice more to find the first event that differs. */
 export function unrepeatable(scenario: Scenario, models: Models, seed: string): Error {
   const own = [...new Set(scenario.nodes.map(({ model }) => model))].filter((name) => name.startsWith('.'));
   if (own.length === 0) return new InvariantViolation(`seed ${seed} gave two different runs`);

@@ -21,7 +21,7 @@ export interface Pilot {
   /** The latencies of each client group, or the response times of each station, in order of completion. */
   readonly series: ReadonlyMap<string, BatchSeries>;
   /**
-   * If the warm-up is a number of operations, the time at which the last of them arrived; `undefined` if it never did.
+   * If the warm-up is a number of operations, the time at which the last of them arrived, or `undefined` if it never did.
    */
   readonly reachedAt: Instant | undefined;
 }

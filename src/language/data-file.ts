@@ -10,7 +10,7 @@ import type { Read } from './problem.js';
 import { parseQuantity, type ReadKind, unitsOf } from './quantity.js';
 import { didYouMean, oneOf } from './suggest.js';
 
-/** Returns the text of a file, by its path in the scenario; `undefined` if it cannot be read. */
+/** Returns the text of a file, by its path in the scenario, or `undefined` if it cannot be read. */
 export type ReadFile = (path: string) => string | undefined;
 
 /** Maximum number of values. */

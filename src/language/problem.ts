@@ -9,7 +9,7 @@ export interface Problem {
   readonly line: number;
   /** The column, counted from 1 in UTF-16 code units, as editors count it. */
   readonly column: number;
-  /** Path such as `clients.app.operations.read` or `faults[0].at`; empty for the whole file. */
+  /** Path such as `clients.app.operations.read` or `faults[0].at`, or empty for the whole file. */
   readonly path: string;
   readonly expected: string;
   readonly received: string;

@@ -149,7 +149,7 @@ const KINDS: Readonly<Record<ReadKind, Kind>> = {
 };
 
 const NUMBER = /^([+-]?(?:\d+(?:\.\d*)?|\.\d+))(?:e([+-]?\d{1,4}))?\s*(.*)$/;
-/** Maximum length of a quantity's text; keeps error messages short. */
+/** The maximum length of a quantity's text. The limit keeps error messages short. */
 const LONGEST = 60;
 
 /** What an error message expects for this kind: `a duration such as 20ms, 1.5s or 2min`. */

@@ -62,7 +62,7 @@ export function createShares(metrics: readonly What[]): Shares {
   };
 }
 
-/** The sample of a model's measure, from its values by run; `undefined` unless all values are 0 or 1. */
+/** The sample of a model's measure, from its values by run, or `undefined` unless all values are 0 or 1. */
 export function sampleOfMeasure(perRun: readonly Sample[], isSteady: boolean): ShareSample | undefined {
   const runs = perRun.filter(({ values }) => values.length > 0).map(countsOfValues);
   return runs.every((run) => run !== undefined) ? sampleOf(runs, isSteady) : undefined;

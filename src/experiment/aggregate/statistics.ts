@@ -90,7 +90,7 @@ export function metricsOf(
 export const partsOf = ({ operations }: Pick<ClientGroup, 'operations'>): readonly (string | undefined)[] =>
   operations.length === 1 ? [undefined] : [undefined, ...operations.map(({ f }) => f)];
 
-/** Value of a metric; `undefined` if there was nothing to measure. */
+/** Value of a metric, or `undefined` if there was nothing to measure. */
 export type Reading = number | Missing | undefined;
 
 /** Values of all statistics, from the data of one run or of merged runs. */

@@ -161,7 +161,7 @@ interface Merged {
 function cumulate(histograms: readonly Histogram[]): Merged {
   const merged = createHistogram();
   for (const histogram of histograms) mergeHistogram(merged, histogram);
-  // A run's minimum and maximum narrow its own buckets; the merged buckets determine the boundaries.
+  // Take the bucket boundaries from the merged histogram, because each run clips its buckets to its own extremes.
   const pooled = bucketsOf(merged);
   const candidates = pooled.map(({ high }) => high);
   const lows = pooled.map(({ low }) => low);

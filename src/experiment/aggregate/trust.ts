@@ -13,7 +13,7 @@ export const isOfQueues = ({ metric }: What): boolean => OF_QUEUES.includes(metr
 /** The highest quantile for which a run length is recommended. */
 const HIGH_QUANTILE = 0.99;
 
-/** The text to report in place of a value; `undefined` if the value is reliable. */
+/** The text to report in place of a value, or `undefined` if the value is reliable. */
 export function whyUnreliable(
   what: What,
   runs: SteadinessTracker,

@@ -16,14 +16,14 @@ export interface Findings {
 }
 
 export interface Symptom {
-  readonly kind: 'expectation' | 'invariant' | 'story';
+  readonly kind: 'expectation' | 'invariant' | 'timeline';
   readonly text: string;
   /** A phrase that describes the absence of the symptom. It completes the sentence "without this fault, …". */
   readonly absent: string;
   isIn(run: Findings): boolean;
 }
 
-/** The symptom that the report explains first; `undefined` if the run has none. */
+/** The symptom that the report explains first, or `undefined` if the run has none. */
 export function symptomOf(
   expectations: readonly Expectation[],
   result: Pick<Result, 'expectations' | 'verdict'>,
@@ -101,5 +101,5 @@ function ofTimeline(timeline: readonly TimelineEvent[]): Symptom | undefined {
     other.time_s >= later[0]!.time_s &&
     other.time_s < until &&
     (other.until_s ?? Infinity) > from;
-  return { kind: 'story', text, absent: ABSENT[kind]!(at), isIn: (run) => run.timeline().some(isSame) };
+  return { kind: 'timeline', text, absent: ABSENT[kind]!(at), isIn: (run) => run.timeline().some(isSame) };
 }

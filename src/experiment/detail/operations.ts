@@ -65,7 +65,7 @@ function sample(all: readonly Owned[], { faults }: RunRecord): readonly Owned[] 
   return all.filter((owned) => near.has(owned));
 }
 
-/** Index of the first operation that began with or after the first fault; 0 without faults. */
+/** Index of the first operation that began with or after the first fault, or 0 without faults. */
 function firstAt(all: readonly Owned[], faults: RunRecord['faults']): number {
   const from = faults.reduce((least, fault) => Math.min(least, fault.from), Infinity);
   const found = all.findIndex(({ operation }) => operation.invokedAt >= from);

@@ -80,7 +80,7 @@ export class Comparing {
     this.difference = difference;
   }
 
-  /** The event with that number, which is the same in both runs; `null` if the number is before the first event. */
+  /** The event with that number, which is the same in both runs, or `null` if the number is before the first event. */
   private earlierEvent(number: number): EventSeen | null {
     const event = this.first.event(number - 1);
     return event === undefined || this.first.kernel === undefined ? null : seen(this.first.kernel, event);

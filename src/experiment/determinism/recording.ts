@@ -115,7 +115,7 @@ export class Recording {
     return Math.min(this.events, this.keptMax);
   }
 
-  /** The event at `index`, from 0; `undefined` if it was not recorded in full. */
+  /** The event at `index`, from 0, or `undefined` if it was not recorded in full. */
   event(index: number): RecordedEvent | undefined {
     if (index < 0 || index >= this.kept) return undefined;
     const { cells } = this;

@@ -136,7 +136,7 @@ function brokenExpectation(record: RunRecord, expectation: Expectation, evaluati
   };
 }
 
-/** Duration of a fault within the run; for a clock jump, its size. */
+/** Returns how long a fault lasts within the run. For a clock jump, it returns the size of the jump. */
 function lengthOf({ at, duration = Infinity, action }: Fault, end: Instant): Duration {
   if (action.kind === 'restart' || action.kind === 'request') return 0;
   if (action.kind === 'clock' && action.drift === 0) return Math.abs(action.jump);

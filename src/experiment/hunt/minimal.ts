@@ -93,7 +93,7 @@ export interface Provenance {
   readonly foundBy: string;
   readonly version: string;
   readonly signature: string;
-  /** Converts paths of user-defined models to be relative to the new file; unchanged by default. */
+  /** Makes the path of a user-defined model relative to the new file. By default, paths are left unchanged. */
   readonly modelPath?: (path: string) => string;
 }
 

@@ -55,7 +55,7 @@ export function loadOf({ clients, warmUp, duration }: Scenario): Load | undefine
 
 export const isActive = ({ from, until }: ClientGroup, at: Instant): boolean => from <= at && at < until;
 
-/** Mean operations per second at an instant; `undefined` if the arrivals state no rate. */
+/** Mean operations per second at an instant, or `undefined` if the arrivals state no rate. */
 export function rateOf(arrivals: Arrivals, at: Instant): number | undefined {
   switch (arrivals.kind) {
     case 'poisson':

@@ -83,7 +83,7 @@ const wholeStep = (number: number, by: number): number =>
 
 const shown = ({ number, unit }: NumberIn): string => `${written(number)}${unit}`;
 
-/** The numbers in the lowest and the highest of these values; empty unless exactly one number differs. */
+/** The numbers in the lowest and the highest of these values, or empty unless exactly one number differs. */
 function endsOf(values: readonly string[]): readonly (readonly NumberIn[])[] {
   const numbers = sweptNumbers(values).numbers.filter((number) => number !== null);
   if (numbers.length < 2) return [];

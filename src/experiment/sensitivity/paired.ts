@@ -49,16 +49,16 @@ export async function sensitivityOfComparison(
     run(designs[i], settings, metric, seeds, runner);
   const bases = [await side(0), await side(1)] as const;
   const [ofA, ofB] = [await inputsIn(designs[0]), await inputsIn(designs[1])];
-  const isIn = (all: readonly VariedInput[], guess: VariedInput) =>
-    all.some((other) => JSON.stringify(other) === JSON.stringify(guess));
-  const only = (name: string, guess: VariedInput) => ({
-    ...guess,
-    label: `${name}: ${guess.label}`,
+  const isIn = (all: readonly VariedInput[], input: VariedInput) =>
+    all.some((other) => JSON.stringify(other) === JSON.stringify(input));
+  const only = (name: string, input: VariedInput) => ({
+    ...input,
+    label: `${name}: ${input.label}`,
     sides: name,
   });
   const guesses = [
-    ...ofA.map((guess) => (isIn(ofB, guess) ? { ...guess, sides: 'AB' } : only('A', guess))),
-    ...ofB.filter((guess) => !isIn(ofA, guess)).map((guess) => only('B', guess)),
+    ...ofA.map((input) => (isIn(ofB, input) ? { ...input, sides: 'AB' } : only('A', input))),
+    ...ofB.filter((input) => !isIn(ofA, input)).map((input) => only('B', input)),
     // A value that the command sets is the design decision under test, so it is not varied.
   ].filter(({ path, sides }) => sides === 'AB' || !designs[1].settings.some((set) => set.path === path));
   return rank(
@@ -108,7 +108,7 @@ function rank<G extends VariedInput>(
   { name, unit }: Metric,
   base: Measured | undefined,
   guesses: readonly G[],
-  measure: (settings: readonly Setting[], guess: G) => Promise<Measured | undefined>,
+  measure: (settings: readonly Setting[], input: G) => Promise<Measured | undefined>,
   runner: Runner,
 ): Promise<Sensitivity> {
   const notes =
@@ -117,8 +117,8 @@ function rank<G extends VariedInput>(
       : [];
   if (base?.isTooShort)
     notes.push('The runs are too short to reach a steady state, so longer runs may give different values');
-  const answer = async (settings: readonly Setting[], guess: G) => {
-    const other = base && (await measure(settings, guess));
+  const answer = async (settings: readonly Setting[], input: G) => {
+    const other = base && (await measure(settings, input));
     return base && other && changeOf(base, other);
   };
   return rankInputs(

@@ -20,7 +20,7 @@ export interface Changed extends Answer {
 export interface SensitivityOptions<G extends VariedInput> extends Omit<Sensitivity, 'guesses'> {
   readonly guesses: readonly G[];
   /** Repeats the command with one input changed. Returns `undefined` if a run is lost or interrupted. */
-  answer(settings: readonly Setting[], guess: G): Promise<Changed | undefined>;
+  answer(settings: readonly Setting[], input: G): Promise<Changed | undefined>;
 }
 
 /** Lists the inputs of a design that can be varied, with the ranges that its file gives them. */
@@ -35,11 +35,11 @@ export async function rankInputs<G extends VariedInput>(
 ): Promise<Sensitivity> {
   const ranked = [];
   let missing = 0;
-  for (const guess of guesses) {
+  for (const input of guesses) {
     const ends = [];
     let largest: readonly number[] = [];
-    for (const { to, settings } of guess.ends) {
-      const changed = runner.stopped ? undefined : await answer(settings, guess);
+    for (const { to, settings } of input.ends) {
+      const changed = runner.stopped ? undefined : await answer(settings, input);
       if (changed === undefined) {
         missing += 1;
         continue;
@@ -49,12 +49,12 @@ export async function rankInputs<G extends VariedInput>(
       if (largerFirst(largest, rank) > 0 || ends.length === 0) largest = rank;
       ends.push({ to, settings: settings.map(settingText), ...found });
     }
-    if (ends.length > 0) ranked.push({ largest, guess: { path: guess.path, label: guess.label, ends } });
+    if (ends.length > 0) ranked.push({ largest, input: { path: input.path, label: input.label, ends } });
   }
   const fixed = guesses.filter(({ ends }) => ends.length === 0).map(({ label }) => label);
   return {
     ...about,
-    guesses: ranked.sort((a, b) => largerFirst(a.largest, b.largest)).map(({ guess }) => guess),
+    guesses: ranked.sort((a, b) => largerFirst(a.largest, b.largest)).map(({ input }) => input),
     notes: [
       ...notes,
       ...(missing > 0
@@ -72,6 +72,6 @@ function largerFirst(a: readonly number[], b: readonly number[]): number {
   return i < 0 ? 0 : b[i]! - a[i]!;
 }
 
-/** How far apart two values are; infinitely far if only one of them exists. */
+/** Returns the absolute difference of two values, or `Infinity` if exactly one of them is `null`. */
 export const distance = (a: number | null, b: number | null): number =>
   a === b ? 0 : a === null || b === null ? Infinity : Math.abs(a - b);

@@ -17,7 +17,7 @@ export interface Needs {
   /** Node groups whose replicas are compared, and the shortest time in which they must converge. */
   readonly contents: ReadonlySet<string>;
   readonly convergesWithin: Duration;
-  /** The channels and observers of families; `undefined` if none is needed. */
+  /** The channels and observers of families, or `undefined` if none is needed. */
   readonly recordings: Wanted | undefined;
   /** Whether stations record metrics per operation. They do if clients send several kinds or an expectation names one. */
   readonly byOperation: boolean;

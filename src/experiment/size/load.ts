@@ -6,7 +6,7 @@ import { reachedFrom } from '../hunt/called-groups.js';
 import { resourcesOf } from '../limit/resources.js';
 
 export interface Busiest {
-  /** Offered load of the bottleneck, relative to its capacity; `null` if no resource is limited. */
+  /** Offered load of the bottleneck, relative to its capacity, or `null` if no resource is limited. */
   readonly load: number | null;
   /** The name of the bottleneck, such as `api threads`. */
   readonly resource: string | undefined;

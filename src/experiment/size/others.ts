@@ -27,7 +27,7 @@ export interface Others {
   statistics(isSteady: boolean): readonly BoundEstimate[];
   /** Returns the counts from which a measure's share is computed, or `undefined` if the measure is not a share. */
   shareOf(bound: Measured, isSteady: boolean): ShareSample | undefined;
-  /** Why an invariant or an expectation without a metric is violated; `undefined` if none is. */
+  /** Why an invariant or an expectation without a metric is violated, or `undefined` if none is. */
   violated(): string | undefined;
   /** Lists the expectations without a metric that were inconclusive in some run, each with the reason. */
   unevaluated(): readonly string[];

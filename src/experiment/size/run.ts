@@ -193,7 +193,7 @@ export async function findSize(options: SizingOptions): Promise<SizingOutcome> {
   return outcomeOf(step.done === true ? step.value : undefined, tried, describe, goal ?? goalByDefault);
 }
 
-/** Evaluates a value, with longer runs if these are too short; `undefined` if interrupted. */
+/** Evaluates a value, with longer runs if these are too short, or `undefined` if interrupted. */
 async function tryValue(
   number: number,
   tried: number,

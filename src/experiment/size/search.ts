@@ -32,7 +32,7 @@ export interface Found {
   readonly goal: Goal;
   /** `null` if no value meets the bounds. */
   readonly answer: number | null;
-  /** The next cheaper value that fails; `null` if there is none in the range. */
+  /** The next cheaper value that fails, or `null` if there is none in the range. */
   readonly nextCheaper: number | null;
 }
 
@@ -199,7 +199,7 @@ function* probeAround(
 /** If the ends differ by at least this factor, bisection uses their geometric mean instead of their arithmetic mean. */
 const WIDE = 4;
 
-/** A value strictly between two others; `undefined` if they are neighbours. */
+/** A value strictly between two others, or `undefined` if they are neighbours. */
 function between({ whole, precision }: Range, low: number, high: number): number | undefined {
   if (high - low <= precision * Math.abs(high)) return undefined;
   const middle = low > 0 && high / low > WIDE ? Math.sqrt(low * high) : (low + high) / 2;

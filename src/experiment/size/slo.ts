@@ -12,7 +12,7 @@ export interface Required {
 }
 
 export interface Search {
-  /** The SLO of the command line; by default, the bounds that the file expects. */
+  /** The SLO from the command line. If it is `undefined`, the bounds in the scenario file are used. */
   readonly slo: readonly string[] | undefined;
   /** Whether the load is varied. */
   readonly ofLoad: boolean;

@@ -46,7 +46,7 @@ function dependsOnQueues({ bound }: BoundEstimate): boolean {
 
 const NO_METRIC = { value: null, low: null, high: null, confidenceReached: null } as const;
 
-/** The duration that each run needs if starting with empty queues distorts the metrics; `undefined` if it does not. */
+/** The duration that each run needs if starting with empty queues distorts the metrics, or `undefined` if it does not. */
 export function longerRuns(
   { duration, warmUp }: Scenario,
   runs: number,

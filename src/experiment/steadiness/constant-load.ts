@@ -8,7 +8,7 @@ import type { ClientGroup } from '../../sim/workload/client-group.js';
 export interface Change {
   /** A description of the change, phrased for use within a sentence. */
   readonly why: string;
-  /** When the last change takes place; `Infinity` if unknown. */
+  /** When the last change takes place, or `Infinity` if unknown. */
   readonly last: Instant;
 }
 

@@ -15,7 +15,7 @@ import { missingShare } from './length.js';
 
 /** What a scenario states about a group's queues. */
 export interface StatedQueue {
-  /** Load of each node's queue; `undefined` if arrivals are unknown. */
+  /** Load of each node's queue, or `undefined` if arrivals are unknown. */
   readonly load: LoadedQueue | undefined;
   /** Whether the queue length is limited. */
   readonly bounded: boolean;

@@ -45,7 +45,7 @@ export function closedTheories(
   return [{ of: undefined, theory }];
 }
 
-/** Mean think time; its distribution does not matter. */
+/** Returns the mean think time. Mean-value analysis does not depend on the shape of its distribution. */
 function meanThink(think: ClosedFlow['think']): number | undefined {
   if (think.kind === 'constant') return think.value;
   return think.kind === 'exponential' ? think.mean : undefined;

@@ -14,7 +14,7 @@ export interface TheoryResults {
   readonly mean: number | undefined;
   /** Quantiles over successful requests, in the order requested. */
   readonly quantiles: (quantiles: readonly number[]) => readonly (number | undefined)[];
-  /** Mean number of messages between request and response; each adds the network's latency. */
+  /** The mean number of network messages from request to response. Each message adds one network latency. */
   readonly messages: number;
   /**
    * Whether all requests need the same number of messages. If so, network latency shifts the quantiles as much as the
@@ -92,7 +92,7 @@ function ofSeveral(
   };
 }
 
-/** Mean service time; in a network it is exponential and the same for all operations. */
+/** Returns the mean service time. In a supported network, service times are exponential and equal for all operations. */
 function meanService({ service }: TheoryStation): number {
   const each = service('');
   return each.kind === 'exponential' ? each.mean : Number.NaN;

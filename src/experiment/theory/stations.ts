@@ -1,4 +1,4 @@
-/** The stations of a scenario as queueing theory describes them; times in seconds. */
+/** Describes a scenario's stations in the terms of queueing theory. All times are in seconds. */
 import type { Distribution } from '../../language/distributions/index.js';
 import { inSeconds } from '../../language/distributions/index.js';
 import type { Discipline, Queue } from '../../model/model.js';
@@ -15,7 +15,7 @@ export interface TheoryStation {
   readonly discipline: Discipline;
   /** Service time, in seconds. */
   readonly service: (operation: string) => Distribution;
-  /** The queue timeout in seconds; `undefined` for no limit. */
+  /** The queue timeout in seconds, or `undefined` for no limit. */
   readonly queueTimeout: Distribution | undefined;
   /** Operations, most urgent first. */
   readonly priorities: readonly string[];
@@ -26,7 +26,7 @@ export interface TheoryStation {
   readonly next: readonly { readonly group: string; readonly share: number }[];
 }
 
-/** Node groups that are plain stations; others are omitted. */
+/** Lists the node groups whose models are plain queueing stations. */
 export function stationsOf({ nodes }: Scenario, models: Models): readonly TheoryStation[] {
   return nodes.flatMap((group) => {
     const queue = models.get(group.model)?.queue;

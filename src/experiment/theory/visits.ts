@@ -33,7 +33,7 @@ export interface Way {
   readonly stations: readonly TheoryStation[];
 }
 
-/** All routes from `first` to the end; `undefined` if two of them join, or one is a cycle. */
+/** All routes from `first` to the end, or `undefined` if two of them join, or one is a cycle. */
 export function waysFrom(stations: readonly TheoryStation[], first: string): readonly Way[] | undefined {
   const seen = new Set<string>();
   const ways: Way[] = [];

@@ -61,10 +61,10 @@ export const quantile = (d: Distribution): ((u: number) => number) => lawOf(d).q
 /** P(X <= x). */
 export const cdf = (d: Distribution): ((x: number) => number) => lawOf(d).below;
 
-/** Variance; `Infinity` where it does not exist. */
+/** Variance, or `Infinity` where it does not exist. */
 export const variance = (d: Distribution): number => lawOf(d).variance;
 
-/** Mean; `Infinity` where it does not exist. */
+/** Mean, or `Infinity` where it does not exist. */
 export const mean = (d: Distribution): number => lawOf(d).mean;
 
 /** Prints a distribution, such as `uniform(150ms, 300ms)`. A constant is printed as its value alone. */

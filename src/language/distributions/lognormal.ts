@@ -56,13 +56,13 @@ function print({ mu, sigma }: Lognormal, amount: Amount): string {
   return `lognormal(mu=${mu}, sigma=${sigma})`;
 }
 
-/** The lognormal whose median is `p50` and whose 99th percentile is `p99`; 0 < p50 <= p99. */
+/** Builds the lognormal distribution with the given median and 99th percentile. Requires 0 < p50 <= p99. */
 export function lognormalFromPercentiles(of: { readonly p50: number; readonly p99: number }): Lognormal {
   const mu = log(of.p50);
   return { kind: 'lognormal', mu, sigma: log(of.p99 / of.p50) / normalQuantile(0.99) };
 }
 
-/** The lognormal of this mean and standard deviation; mean > 0, sd >= 0. */
+/** Builds the lognormal distribution with the given mean and standard deviation. Requires mean > 0 and sd >= 0. */
 export function lognormalFromMoments(of: { readonly mean: number; readonly sd: number }): Lognormal {
   const ratio = of.sd / of.mean;
   const sigmaSquared = log1p(ratio * ratio);

@@ -41,7 +41,7 @@ export function zipfLaw(count: number, exponent: number): Law {
   };
 }
 
-/** P(rank <= i) at index i; the last is exactly 1. */
+/** Builds the cumulative table, which holds P(rank <= i) at index i. Its last entry is exactly 1. */
 function cumulativeZipf(count: number, exponent: number): Float64Array {
   const cumulative = new Float64Array(count);
   let sum = 0;

@@ -109,7 +109,7 @@ export function numberedTogether(traces: readonly TraceKeys[]): readonly TraceKe
   });
 }
 
-/** The excerpt that a file name describes; `undefined` for an ordinary path. */
+/** The excerpt that a file name describes, or `undefined` for an ordinary path. */
 export function excerptOf(name: string): Excerpt | undefined {
   const [, path, requests, column] = /^(.*)\?requests=(\d+)&column=(\d+)$/.exec(name) ?? [];
   return path === undefined ? undefined : { path, requests: Number(requests), column: Number(column) };

@@ -17,7 +17,7 @@ export interface Link {
   readonly checksum: boolean;
   /** With `fifo`, messages from one sender to one receiver arrive in the order in which they were sent. */
   readonly order: 'any' | 'fifo';
-  /** Bytes per second; `Infinity` for no limit. Messages queue for the link. */
+  /** Bytes per second, or `Infinity` for no limit. Messages queue for the link. */
   readonly bandwidth: number;
 }
 
@@ -63,7 +63,7 @@ export const LINK_DEFAULTS = {
 
 export const LINK_KEYS = Object.keys(LINK_DEFAULTS) as readonly (keyof Link)[];
 
-/** The properties as text; undefined ones are omitted. */
+/** Formats the properties of a link in scenario notation, omitting undefined properties. */
 export function printLink(link: Partial<Link>): { readonly [key in keyof Link]?: string | boolean } {
   const { latency, loss, duplicate, corrupt, checksum, order, bandwidth } = link;
   const ratio = (value: number | undefined) => (value === undefined ? undefined : notation('ratio', value));

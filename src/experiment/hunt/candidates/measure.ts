@@ -30,7 +30,7 @@ import { weightOfSteps } from './steps.js';
 
 export type Measure = readonly number[];
 
-/** Default parameters of a group; `undefined` if unknown. */
+/** Default parameters of a group, or `undefined` if unknown. */
 export type DefaultsOf = (group: NodeGroup) => Readonly<Record<string, ParamSetting>> | undefined;
 
 /** Whether measure `a` is smaller than `b`. `a` is evaluated only as far as necessary. */
@@ -97,7 +97,7 @@ export function changedParams(
   );
 }
 
-/** The steps of a group by operation; empty if they are the default. */
+/** The steps of a group by operation, or empty if they are the default. */
 const stepsIn = (
   group: NodeGroup,
   defaults: Readonly<Record<string, ParamSetting>> | undefined,

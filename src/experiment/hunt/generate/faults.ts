@@ -27,9 +27,9 @@ import {
   type HuntedCluster,
 } from '../../../sim/faults/index.js';
 import { restart } from '../../../sim/faults/restart.js';
-import { generateGone } from './gone.js';
 import { generateGroup, isJump, victimsOf } from './groups.js';
-import { generateRhythm } from './rhythm.js';
+import { generatePeriodic } from './periodic.js';
+import { generatePermanent } from './permanent.js';
 
 export { clusterOf } from './cluster.js';
 
@@ -47,12 +47,17 @@ export function generateFaults(
   const kinds = drawKinds(choose, cluster);
   const span = drawSpan(choose, cluster);
   const lasting = lastingKinds(cluster);
-  if (span.times.length > 0 && !span.strict && lasting.length > 0 && chance(choose, rhythmOf(cluster))) {
-    const rhythm = generateRhythm(choose, cluster, lasting, span, max);
-    if (rhythm.length >= min) return mapped(rhythm, withText);
+  if (
+    span.times.length > 0 &&
+    !span.strict &&
+    lasting.length > 0 &&
+    chance(choose, periodicChanceOf(cluster))
+  ) {
+    const periodic = generatePeriodic(choose, cluster, lasting, span, max);
+    if (periodic.length >= min) return mapped(periodic, withText);
   }
   const plan: Drawn[] = [];
-  if (count > 0) plan.push(...generateGone(choose, cluster, kinds, span));
+  if (count > 0) plan.push(...generatePermanent(choose, cluster, kinds, span));
   // Sometimes no further fault is possible, for example because clocks have no tolerance left.
   for (let tries = 0; kinds.length > 0 && plan.length < count && tries < 4 * count; tries++)
     plan.push(...drawNext(choose, cluster, span, kinds, plan, count - plan.length));
@@ -73,7 +78,7 @@ const withText = (fault: Drawn): Fault => ({
  * Returns the probability that a plan repeats a fault periodically. It is higher if the models have long timeouts,
  * because a random plan rarely contains a fault that outlasts them.
  */
-const rhythmOf = ({ duration, times }: Cluster): number => (times[0]! > duration / 30 ? 0.8 : 0.2);
+const periodicChanceOf = ({ duration, times }: Cluster): number => (times[0]! > duration / 30 ? 0.8 : 0.2);
 
 /** The probability that a given kind of fault is enabled in a plan. */
 const ON = 0.4;

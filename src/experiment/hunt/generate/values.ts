@@ -27,7 +27,7 @@ export interface Readable {
 /** Maximum number of attempts to draw a valid combination. */
 const TRIES = 20;
 
-/** The data for parsing the file again; `undefined` if it has no ranges. */
+/** The data for parsing the file again, or `undefined` if it has no ranges. */
 export function readableOf(
   source: Pick<ScenarioFile, 'file' | 'sources' | 'renames'>,
   vary: Hunting['vary'],

@@ -42,7 +42,7 @@ const REQUEST_ANCHOR_CHANCE = 0.8;
 const SHORT_CRASH = 0.7;
 
 /** Generates as many periodic faults as fit into the run, up to `count`. */
-export function generateRhythm(
+export function generatePeriodic(
   choose: Choose,
   cluster: HuntedCluster,
   possible: readonly AnyFault[],

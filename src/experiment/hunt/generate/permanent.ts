@@ -15,7 +15,7 @@ const OFTEN = 0.5;
  * Generates at most one permanent fault. It does so only if the run ends with a phase in which all other faults have
  * ended.
  */
-export function generateGone(
+export function generatePermanent(
   choose: Choose,
   cluster: HuntedCluster,
   kinds: readonly AnyFault[],
