@@ -2,11 +2,14 @@
 
 import {
   type Caller,
+  type CallResult,
   type Context,
   type ParamsOf,
   type Process,
   type Request,
   steps,
+  type Ticket,
+  type Wait,
 } from '../../src/model/index.js';
 import { checkOverload, overloadOf, overloadParams } from './overload.js';
 import { serverParams, shared } from './params.js';
@@ -69,13 +72,58 @@ export const serviceResources = ({ threads, queueLimit, cores, discipline, ...re
 });
 
 /** Serves a request, which holds a thread from its first step until its response, including while it waits. */
-export function* serve(request: Request, ctx: Ctx, caller?: Caller): Process {
-  const { priorities, operations }: Params = ctx.params;
-  const thread = yield* ctx.acquire('threads', urgencyOf(request.f, priorities));
-  if (thread === undefined) return ctx.fail(request, 'no thread is free');
-  const result = yield* operations(request, ctx, caller);
-  ctx.release('threads', thread, 'finished');
-  ctx.respond(request, result);
+export const serve = (request: Request, ctx: Ctx, caller?: Caller): Process =>
+  new Serving(request, ctx, caller);
+
+const DONE = { done: true, value: undefined } as const;
+
+/** The process of `serve`. It is not a generator, because resuming one for every event of every request is slow. */
+class Serving implements Process {
+  private hasQueued = false;
+  private thread: Ticket = 0;
+  private steps: Process<CallResult> | undefined = undefined;
+
+  constructor(
+    private readonly request: Request,
+    private readonly ctx: Ctx,
+    private readonly caller: Caller | undefined,
+  ) {}
+
+  next(result?: unknown): IteratorResult<Wait, void> {
+    const { request, ctx } = this;
+    if (this.steps === undefined) {
+      const { priorities, operations }: Params = ctx.params;
+      if (!this.hasQueued) {
+        this.hasQueued = true;
+        const options = urgencyOf(request.f, priorities);
+        return { done: false, value: { kind: 'acquire', resource: 'threads', options } };
+      }
+      if (result === undefined) {
+        ctx.fail(request, 'no thread is free');
+        return DONE;
+      }
+      this.thread = result as Ticket;
+      this.steps = operations(request, ctx, this.caller);
+    }
+    const step = this.steps.next(result);
+    if (step.done !== true) return step;
+    ctx.release('threads', this.thread, 'finished');
+    ctx.respond(request, step.value);
+    return DONE;
+  }
+
+  return(): IteratorResult<Wait, void> {
+    this.steps?.return(undefined as never);
+    return DONE;
+  }
+
+  throw(error: unknown): never {
+    throw error;
+  }
+
+  [Symbol.iterator](): this {
+    return this;
+  }
 }
 
 function urgencyOf(operation: string, priorities: readonly string[]) {

@@ -87,7 +87,7 @@ export {
   steps,
 } from './params.js';
 export type { Callee, Policy } from './policy.js';
-export type { Call, Process } from './process.js';
+export type { Call, Process, Wait } from './process.js';
 export type { Access, Buffered, Condition, MicroOp, ScanPurpose } from './transaction.js';
 export {
   completed,

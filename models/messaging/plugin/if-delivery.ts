@@ -1,7 +1,7 @@
 /** The consumer steps `if redelivered` and `if first delivery`, which test the broker's redelivery flag. */
 
 import type { Step, StepKeyword } from '../../../src/plugin.js';
-import { nothing, stepsIn } from '../../../src/plugin.js';
+import { stepsIn } from '../../../src/plugin.js';
 import { delivery } from '../api.js';
 
 function keyword<K extends string>(
@@ -24,7 +24,7 @@ function keyword<K extends string>(
     compile({ steps }, node) {
       const go = node.inOrder(steps);
       return (execution) =>
-        delivery.of(execution.request)?.redelivered === redelivered ? go(execution) : nothing();
+        delivery.of(execution.request)?.redelivered === redelivered ? go(execution) : undefined;
     },
     withParts: (step, other) => ({ ...step, steps: other.steps(step.steps) }),
   };

@@ -1,7 +1,7 @@
 /** `publish`: sends a message to a broker, and waits for its confirmation. */
 
 import type { StepKeyword } from '../../../src/plugin.js';
-import { andThen, callFor, fail, ok, readCallee } from '../../../src/plugin.js';
+import { andThen, fail, ok, readCallee } from '../../../src/plugin.js';
 import { brokerTrait } from '../api.js';
 
 interface Publish {
@@ -32,7 +32,7 @@ export const publish: StepKeyword<Publish> = {
   print: ({ group }) => ({ args: group }),
   compile({ group }, node) {
     const members = node.members(group);
-    return (execution) => callFor(execution, members, 'publish');
+    return (execution) => execution.call(members, 'publish');
   },
   withParts: (step, { group }) => ({ ...step, group: group(step.group) }),
 };

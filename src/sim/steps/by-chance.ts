@@ -6,7 +6,6 @@ import { parseQuantity } from '../../language/quantity.js';
 import { notation } from '../../language/quantity-format.js';
 import { join } from '../../language/section.js';
 import { SHARE_TOLERANCE } from '../../model/params.js';
-import { nothing } from './execution.js';
 import type { Phrase, Step, StepKeyword } from './step.js';
 
 interface ByChance {
@@ -47,16 +46,17 @@ export const byChance: StepKeyword<ByChance> = {
   }),
   compile({ ways }, node) {
     const all = ways.map(({ share, steps }) => ({ share, go: node.inOrder(steps) }));
+    const counter = node.counter();
+    const first = `${node.name}/1`;
     return (execution) => {
-      execution.rounds.byStep ??= new Map();
-      const round = (execution.rounds.byStep.get(node.name) ?? 0) + 1;
-      execution.rounds.byStep.set(node.name, round);
-      let draw = execution.ctx.draw(execution.request, `${node.name}/${round}`);
+      // A step that runs again for the same request, as inside `repeat`, makes a new choice.
+      const round = execution.count(counter);
+      let draw = execution.ctx.draw(execution.request, round === 1 ? first : `${node.name}/${round}`);
       for (const { share, go } of all) {
         if (draw < share) return go(execution);
         draw -= share;
       }
-      return nothing();
+      return undefined;
     };
   },
   withParts: ({ kind, ways }, other) => ({

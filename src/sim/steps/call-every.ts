@@ -1,7 +1,8 @@
 /** `call every`: calls all nodes of a group concurrently, as a search does with its shards (scatter and gather). */
-import { callFor, printCallee, readCallee } from './callee.js';
+import { printCallee, readCallee } from './callee.js';
 import { concurrently } from './concurrently.js';
-import type { Callee, OnNode, RunStep, StepKeyword } from './step.js';
+import type { RunStep } from './execution.js';
+import type { Callee, OnNode, StepKeyword } from './step.js';
 
 interface CallEvery extends Callee {
   readonly kind: 'call every';
@@ -26,5 +27,5 @@ export const callEvery: StepKeyword<CallEvery> = {
 };
 
 function branches({ group, f }: CallEvery, node: OnNode): readonly RunStep[] {
-  return node.members(group).map((member) => (execution) => callFor(execution, member, f));
+  return node.members(group).map((member) => (execution) => execution.call(member, f));
 }

@@ -1,5 +1,5 @@
 /** `call`: calls another node group with the policy from `calls`, and waits for the response. */
-import { callFor, printCallee, readCallee } from './callee.js';
+import { printCallee, readCallee } from './callee.js';
 import type { Callee, StepKeyword } from './step.js';
 
 interface CallStep extends Callee {
@@ -20,7 +20,7 @@ export const call: StepKeyword<CallStep> = {
   print: (step) => ({ args: printCallee(step) }),
   compile({ group, f }, node) {
     const members = node.members(group);
-    return (execution) => callFor(execution, members, f);
+    return (execution) => execution.call(members, f);
   },
   withParts: (step, { group }) => ({ ...step, group: group(step.group) }),
 };

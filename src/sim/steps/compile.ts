@@ -1,13 +1,12 @@
-/** Compiles steps into the function that a node runs for each operation. */
+/** Compiles steps, once for each node, into the linked instructions that an `Execution` runs. */
 
 import type { Distribution } from '../../language/distributions/index.js';
 import type { StepsByOperation } from '../../model/context.js';
-import type { CallResult, NodeId, Request } from '../../model/message.js';
+import type { NodeId, Request } from '../../model/message.js';
 import type { Caller, Draw } from '../../model/params.js';
-import type { Process } from '../../model/process.js';
-import { newExecution, responseOf } from './execution.js';
+import { Execution, type Instruction, type RunStep, type Sequence } from './execution.js';
 import { keywordOf } from './keywords.js';
-import type { Execution, OnNode, RunStep, Step } from './step.js';
+import type { OnNode, Step } from './step.js';
 
 /** What steps need from their node. */
 export interface StepsPort {
@@ -29,84 +28,71 @@ export const OTHER = 'other';
 /** Compiles the steps of one node. */
 export function compileSteps(operations: readonly OperationSteps[], port: StepsPort): StepsByOperation {
   const all = new Map(
-    operations.map(({ operation, steps }) => [operation, inOrder(steps, operation, port, new Map())]),
+    operations.map(({ operation, steps }) => [
+      operation,
+      inOrder(steps, { operation, port, seen: new Map(), counters: 0 }, undefined),
+    ]),
   );
-  const other = all.get(OTHER);
+  const other = all.get(OTHER) ?? missing;
   const run = (request: Request, ctx: Execution['ctx'], caller?: Caller) =>
-    runOperation(all.get(request.f) ?? other, request, ctx, caller);
+    new Execution(all.get(request.f) ?? other, request, ctx, caller);
   return Object.assign(run, { operations: [...all.keys()] });
 }
 
-/**
- * Runs the steps of one operation. It is a top-level generator and not a closure, because V8 is slow to resume
- * generators that come from many different closures.
- */
-function* runOperation(
-  go: RunStep | undefined,
-  request: Request,
-  ctx: Execution['ctx'],
-  caller: Caller | undefined,
-): Process<CallResult> {
-  if (go === undefined) return { ok: false, status: 'failed', error: `no operation ${request.f}` };
-  const execution = newExecution(request, ctx, caller);
-  yield* go(execution);
-  return responseOf(execution);
+const missing: RunStep = (execution) => {
+  execution.response = { ok: false, status: 'failed', error: `no operation ${execution.request.f}` };
+  return undefined;
+};
+
+/** The state of compiling one operation. */
+interface Program {
+  readonly operation: string;
+  readonly port: StepsPort;
+  /** Counts the steps so far by keyword. The counts are used to name random streams. */
+  readonly seen: Map<string, number>;
+  /** The number of counters that steps have reserved. */
+  counters: number;
 }
 
-/** The response to a request whose deadline passed before its next step. */
-const LATE: CallResult = { ok: false, status: 'failed', error: 'deadline exceeded' };
-
-/**
- * Compiles a sequence of steps. `seen` counts the operation's earlier steps by keyword, and is used to name random
- * streams.
- */
+/** Compiles steps into a linked sequence of instructions. After the last one, execution continues after `parent`. */
 function inOrder(
   steps: readonly Step[],
-  operation: string,
-  port: StepsPort,
-  seen: Map<string, number>,
+  program: Program,
+  parent: Instruction | undefined,
+  repeats?: Sequence['repeats'],
 ): RunStep {
-  const all = steps.map((step) => {
+  const sequence: Sequence = { kind: 'sequence', first: undefined, parent, repeats };
+  let previous: Instruction | undefined;
+  for (const step of steps) {
     const { compile, testsResult = false } = keywordOf(step);
-    const go = compile(step, onNode(step, operation, port, seen));
-    return { testsResult, go };
-  });
-  return (execution) => runInOrder(all, execution);
-}
-
-interface CompiledStep {
-  readonly testsResult: boolean;
-  readonly go: RunStep;
-}
-
-function* runInOrder(steps: readonly CompiledStep[], execution: Execution): Process {
-  for (let i = 0; i < steps.length; i++) {
-    const { testsResult, go } = steps[i]!;
-    if (execution.open && !testsResult) execution.response = execution.last;
-    else if (execution.response === undefined && execution.ctx.timeLeft(execution.request) === 0)
-      execution.response = LATE;
-    if (execution.response !== undefined) return;
-    yield* go(execution);
+    const instruction: Instruction = { run: missing, testsResult, sequence, next: undefined };
+    instruction.run = compile(step, onNode(step, program, instruction));
+    if (previous === undefined) sequence.first = instruction;
+    else previous.next = instruction;
+    previous = instruction;
   }
+  return () => sequence;
 }
 
-function onNode({ kind }: Step, operation: string, port: StepsPort, seen: Map<string, number>): OnNode {
+function onNode({ kind }: Step, program: Program, instruction: Instruction | undefined): OnNode {
+  const { operation, port, seen } = program;
   const nth = (seen.get(kind) ?? 0) + 1;
   seen.set(kind, nth);
   const name = `${operation}/${kind}/${nth}`;
   return {
     name,
+    counter: () => program.counters++,
     draw: (distribution) => port.draw(distribution, name),
     uniform: port.uniform(name),
     members: port.members,
     exit: port.exit,
-    inOrder: (inner) => inOrder(inner, operation, port, seen),
+    inOrder: (inner, repeats) => inOrder(inner, program, instruction, repeats),
     branches: (inner) =>
-      inner.flatMap((step) => {
-        const { branches } = keywordOf(step);
-        return (
-          branches?.(step, onNode(step, operation, port, seen)) ?? [inOrder([step], operation, port, seen)]
-        );
-      }),
+      inner.flatMap(
+        (step) =>
+          keywordOf(step).branches?.(step, onNode(step, program, undefined)) ?? [
+            inOrder([step], program, undefined),
+          ],
+      ),
   };
 }

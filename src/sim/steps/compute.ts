@@ -21,7 +21,7 @@ export const compute: StepKeyword<Compute> = {
   print: ({ time }) => ({ args: printDistribution(time) }),
   compile({ time }, node) {
     const draw = node.draw(time);
-    return ({ ctx }) => ctx.work('cores', draw());
+    return () => ({ kind: 'serve', resource: 'cores', duration: draw(), options: undefined });
   },
   withParts: (step, { time }) => ({ ...step, time: time(step.time) }),
 };

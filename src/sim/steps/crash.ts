@@ -24,7 +24,7 @@ export const crash: StepKeyword<Crash> = {
     return ({ ctx }) => {
       node.exit(ctx.self, draw());
       // Suspend the handler. The node crashes before this sleep ends.
-      return ctx.sleep(1);
+      return { kind: 'sleep', duration: 1 };
     };
   },
   withParts: (step, { time }) => ({ ...step, time: time(step.time) }),

@@ -25,10 +25,11 @@ export const fails: StepKeyword<Fail> = {
   },
   mayEnd: ({ share }) => share > 0,
   print: ({ share }) => (share === 1 ? {} : { args: notation('ratio', share) }),
-  compile: ({ share }, node) =>
-    // biome-ignore lint/correctness/useYield: it takes no time
-    function* (execution) {
-      if (share < 1 && node.uniform() >= share) return;
-      execution.response = { ok: false, status: 'failed', error: 'internal error' };
+  compile:
+    ({ share }, node) =>
+    (execution) => {
+      if (share === 1 || node.uniform() < share)
+        execution.response = { ok: false, status: 'failed', error: 'internal error' };
+      return undefined;
     },
 };

@@ -1,6 +1,6 @@
 /** `if`: steps that run only after a certain result of the last call. */
 import type { CallResult } from '../../model/message.js';
-import { KNOWN_NULL, nothing } from './execution.js';
+import { KNOWN_NULL } from './execution.js';
 import { stepsIn } from './shared-syntax.js';
 import type { Step, StepKeyword } from './step.js';
 
@@ -29,7 +29,7 @@ const keyword = <K extends `if ${string}`>(
   compile({ steps }, node) {
     const go = node.inOrder(steps);
     return (execution) => {
-      if (execution.last === undefined || !isSo(execution.last)) return nothing();
+      if (execution.last === undefined || !isSo(execution.last)) return undefined;
       execution.open = false;
       return go(execution);
     };

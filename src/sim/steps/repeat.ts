@@ -29,13 +29,12 @@ export const repeat: StepKeyword<Repeat> = {
   contains: ({ steps }) => ({ how: 'again', ways: [steps] }),
   print: ({ times, steps }, inner) => ({ args: String(times), inside: inner(steps) }),
   compile({ times, steps }, node) {
-    const go = node.inOrder(steps);
-    return function* (execution) {
-      for (let round = 0; round < times && execution.response === undefined; round++) {
-        // A failure ends the repetition.
-        if (execution.open) return;
-        yield* go(execution);
-      }
+    const counter = node.counter();
+    // A failure ends the repetition.
+    const go = node.inOrder(steps, (execution) => !execution.open && execution.count(counter) < times);
+    return (execution) => {
+      execution.resetCount(counter);
+      return go(execution);
     };
   },
   withParts: (step, other) => ({ ...step, steps: other.steps(step.steps) }),

@@ -22,10 +22,9 @@ export const respond: StepKeyword<ResponseStep> = {
     ),
   mayEnd: () => true,
   print: (step) => ({ args: step.ok ? 'ok' : 'no' }),
-  compile: (step) =>
-    // biome-ignore lint/correctness/useYield: it takes no time
-    function* (execution) {
-      const { value, degraded } = execution;
-      execution.response = step.ok ? { ok: true, value, degraded } : { ok: false, status: 'no', error: 'no' };
-    },
+  compile: (step) => (execution) => {
+    const { value, degraded } = execution;
+    execution.response = step.ok ? { ok: true, value, degraded } : { ok: false, status: 'no', error: 'no' };
+    return undefined;
+  },
 };

@@ -11,11 +11,10 @@ import type { Node } from '../../language/document.js';
 import type { Keyword } from '../../language/keyword.js';
 import type { Read } from '../../language/problem.js';
 import type { ParseContext } from '../../language/section.js';
-import type { Context } from '../../model/context.js';
-import type { CallResult, NodeId, Request } from '../../model/message.js';
-import type { Caller, Draw } from '../../model/params.js';
-import type { Process } from '../../model/process.js';
+import type { NodeId } from '../../model/message.js';
+import type { Draw } from '../../model/params.js';
 import type { Groups } from '../declared-groups.js';
+import type { Execution, RunStep } from './execution.js';
 
 /** Data of a step; each keyword adds its own fields. */
 export interface Step {
@@ -104,32 +103,10 @@ export interface OnNode {
   members(group: string): readonly NodeId[];
   /** Crashes the node after the current event, and keeps it down for `down` ns. */
   exit(node: NodeId, down: number): void;
-  /** Compiles nested steps to run in order. */
-  inOrder(steps: readonly Step[]): RunStep;
+  /** Reserves a counter that each request has for this step, and returns its index for `Execution.count`. */
+  counter(): number;
+  /** Compiles nested steps to run in order. They run again for as long as `repeats` returns true after the last step. */
+  inOrder(steps: readonly Step[], repeats?: (execution: Execution) => boolean): RunStep;
   /** Compiles nested steps to run concurrently. */
   branches(steps: readonly Step[]): readonly RunStep[];
-}
-
-/** Runs one step for one request. */
-export type RunStep = (execution: Execution) => Process<unknown>;
-
-/** State of one request while its steps run. */
-export interface Execution {
-  readonly request: Request;
-  // biome-ignore lint/suspicious/noExplicitAny: only the model's resources matter here
-  readonly ctx: Context<any>;
-  readonly caller: Caller;
-  /** Result of the last call. */
-  last: CallResult | undefined;
-  /** Whether the last call failed or returned `no`, and no `if` has tested that result yet. */
-  open: boolean;
-  /** The response. Once it is set, no further step begins. */
-  response: CallResult | undefined;
-  /** Value returned by the calls so far. */
-  value: Json;
-  degraded: boolean;
-  /** Whether a call has changed something, or may have. */
-  changed: boolean;
-  /** How often each `by chance` step has run for this request, so that each repetition makes a new choice. */
-  readonly rounds: { byStep?: Map<string, number> };
 }

@@ -20,7 +20,7 @@ export const wait: StepKeyword<Wait> = {
   print: ({ time }) => ({ args: printDistribution(time) }),
   compile({ time }, node) {
     const draw = node.draw(time);
-    return ({ ctx }) => ctx.work('waits', draw());
+    return () => ({ kind: 'serve', resource: 'waits', duration: draw(), options: undefined });
   },
   withParts: (step, { time }) => ({ ...step, time: time(step.time) }),
 };
