@@ -61,7 +61,7 @@ export const headersOf = (tokens: readonly string[]): HttpHeaders =>
       .map(([name, seconds]) => [name, seconds === undefined || Number(seconds)]),
   );
 
-/** A cache has supplied a value. For a `write`, the cache has acknowledged the write before the store received it. */
+/** Reports that a cache served a value. For a `write`, it reports that the cache acknowledged the write before the store did. */
 export interface CacheHit {
   readonly request: Pick<Request, 'f' | 'key'>;
   readonly value: Json;
@@ -71,5 +71,5 @@ export interface CacheHit {
   readonly took: Duration | null;
 }
 
-/** Emit each hit, so that the explanation of a stale read can name the cache. */
+/** Cache models emit each hit on this channel, so that the explanation of a stale read can name the cache. */
 export const cacheHits = defineChannel<CacheHit>('caching/hits');

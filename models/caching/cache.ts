@@ -32,20 +32,20 @@ const params = {
   partitioner: shared.partitioner(
     [...ALGORITHMS.map(({ name }) => name), 'none'],
     'rendezvous',
-    'With none, each node caches the keys that are requested from it',
+    'With none, keys are not sharded, and any node can cache any key',
   ),
-  replicas: shared.replicas(1, 'A smaller group stores each key on all its nodes'),
+  replicas: shared.replicas(1, 'If the group has fewer nodes than this, every node stores every key'),
   warmFor: orNone(
     duration(
       'none',
-      'Length of the warm-up period after a node starts. During this period, the node tries the other replicas first on a miss',
+      'Length of the warm-up period after a node starts. During this period, the node looks for a missing key on the other replicas before it fetches the key from the store',
       {
         unlimited: true,
       },
     ),
     0,
   ),
-  threads: shared.threads(4, 'A request that is waiting for upstream does not hold a thread'),
+  threads: shared.threads(4, 'A request that is waiting for the backing store does not hold a thread'),
   service: shared.service('20us'),
 };
 
@@ -57,22 +57,32 @@ interface Server extends Caching {
 
 export const cache: Model<Server> = {
   name: 'caching/cache',
-  about: 'A read-through or cache-aside server that is sharded, replicated, and empty after a restart.',
+  about: 'A sharded and replicated cache server, used read-through or cache-aside. A restart empties a node.',
   ...common,
   leavesOut:
     'snapshots on disk; membership changes (the keys of a failed node are served only by their replicas); value sizes ' +
-    'that differ by key; the load bound of the bounded partitioner, which acts as a plain ring here',
+    'that differ by key; bounded loads (the partitioner "bounded" behaves like "ring" in this model)',
   params,
   callees: ['named', 'peers'],
   appliesWhen,
   checkParams: (p, groupsOf) => [
     ...checkPatterns(p, groupsOf),
-    rule(p.partitioner === 'none' && p.replicas > 1, 'replicas', '1, or a partitioner', 'partitioner'),
-    rule(p.warmFor > 0 && p.replicas === 1, 'warmFor', 'none, or at least 2 replicas', 'replicas'),
+    rule(
+      p.partitioner === 'none' && p.replicas > 1,
+      'replicas',
+      '1, because partitioner is none (choose a partitioner to use replicas)',
+      'partitioner',
+    ),
+    rule(
+      p.warmFor > 0 && p.replicas === 1,
+      'warmFor',
+      'none, because there is no other replica to copy entries from (set replicas to 2 or more)',
+      'replicas',
+    ),
     rule(
       p.warmFor > 0 && p.leases,
       'warmFor',
-      'none, because with leases a node cannot detect that a replica is stale',
+      'none, because leases is true and leases do not protect against stale copies from a replica',
     ),
   ],
   resources: ({ threads }) => ({ threads: { servers: threads, queueLimit: Infinity } }),
@@ -91,7 +101,7 @@ export const cache: Model<Server> = {
     *request(state, request, ctx) {
       if (respondToPeer(state, request, ctx)) return;
       const holders = state.placement.holders(request.key ?? null);
-      if (!holders.includes(ctx.self)) return yield* passOn(request, holders, ctx);
+      if (!holders.includes(ctx.self)) return yield* forwardToHolders(request, holders, ctx);
       yield* ctx.work('threads', ctx.params.service());
       if (request.f === 'invalidate') yield* serveInvalidate(state, request, ctx);
       else if (ctx.params.upstream.length === 0) yield* serveAside(state, request, ctx);
@@ -100,7 +110,7 @@ export const cache: Model<Server> = {
   },
 };
 
-/** The nodes that hold a key, the owner first. */
+/** Returns a function that lists the nodes that cache a key, starting with the key's owner. */
 function holdersIn(
   group: Pick<Context<Server>, 'params' | 'members' | 'name'>,
 ): (key: Json) => readonly NodeId[] {
@@ -117,12 +127,12 @@ function holdersIn(
   return (key) => placesOf(keyOf(String(key), layout.settings.hash)).map((place) => members[place]!);
 }
 
-/** Tries the key's nodes in order. A write that may have arrived is not sent to another node. */
-function* passOn(request: Request, holders: readonly NodeId[], ctx: Context<Server>): Process {
+/** Forwards a request to the key's nodes, one after another. A write is not retried if it may already have been applied. */
+function* forwardToHolders(request: Request, holders: readonly NodeId[], ctx: Context<Server>): Process {
   for (const holder of holders) {
     const result = yield* ctx.relay(request, holder);
-    const goesOn =
+    const triesNext =
       !result.ok && result.broken !== undefined && (result.status === 'failed' || isRead(request, ctx));
-    if (!goesOn || holder === holders.at(-1)) return ctx.respond(request, result);
+    if (!triesNext || holder === holders.at(-1)) return ctx.respond(request, result);
   }
 }

@@ -1,8 +1,8 @@
 /**
  * An HTTP origin server. It responds with a status and cache headers, which the fault `respond` can override.
  *
- * The content comes from an upstream group of any model. Without one, the content is the time of the request in ms, so
- * that a history shows which fetch a client received.
+ * The content comes from an upstream group of any model. Without an upstream group, the content is the time of the
+ * request in ms, so that the history shows which fetch produced each response.
  */
 
 import { count, defineModel, list, MILLISECOND } from '../../src/model/index.js';
@@ -15,16 +15,17 @@ const NO_TIMEOUT = { timeout: Infinity };
 
 export const httpOrigin = defineModel({
   name: 'caching/http-origin',
-  about: 'An HTTP server that responds with a status and cache headers, standalone or in front of any model.',
+  about:
+    'An HTTP origin server that responds with a status and cache headers. Another model can supply the content.',
   source: 'RFC 9111 §5; RFC 5861',
   leavesOut: 'headers that differ by key, ETag and 304, Expires, Vary, the time to send a body',
   params: {
     headers: list('Cache headers of the responses, such as [max-age=60, stale-if-error=600]', readHeaders),
     status: count(200, 'HTTP status of the responses', { min: 200, max: 599 }),
-    service: shared.service('10ms', 'It does not include the time spent waiting for upstream'),
+    service: shared.service('10ms', 'It does not include the time spent waiting for the upstream group'),
     ...serverParams(),
     upstream: shared.upstream(
-      'If set, these groups provide the content. Error responses from them carry no cache headers',
+      'If set, these groups supply the content of the responses. Their errors are passed on without cache headers',
     ),
   },
   checkParams: (_, groupsOf) => [
@@ -40,8 +41,8 @@ export const httpOrigin = defineModel({
     *request(_state, request, ctx) {
       const { upstream, service } = ctx.params;
       const injected = ctx.fault(injectedResponse);
-      const { status, headers: words } = injected ?? ctx.params;
-      const sent = headersOf(words);
+      const { status, headers: tokens } = injected ?? ctx.params;
+      const sent = headersOf(tokens);
       const content = Math.round(ctx.wallClock() / MILLISECOND);
       if (!(yield* ctx.work('workers', injected?.service ?? service())))
         return ctx.fail(request, 'HTTP 503: no worker is free');

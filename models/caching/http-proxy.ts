@@ -1,7 +1,7 @@
 /**
  * A caching HTTP proxy, or one tier of a CDN, in front of any model. docs/how-to/http-proxies.md describes the parameters.
  *
- * Each node has a cache of its own, which is empty after a restart.
+ * Each node has a separate cache, which is empty after a restart.
  */
 import { duration, type Model, OWN_QUEUE, overTime, READS, share } from '../../src/model/index.js';
 import { createCache } from '../kit/cache.js';
@@ -16,7 +16,7 @@ import type { HttpProxy } from './http-proxy/types.js';
 export const httpProxy: Model<HttpProxy> = {
   name: 'caching/http-proxy',
   about:
-    'A caching HTTP proxy or a tier of a CDN; it can behave like Varnish, nginx, Squid or Traffic Server.',
+    'A caching HTTP proxy or a tier of a CDN. It can behave like Varnish, nginx, Squid or Traffic Server.',
   source:
     'RFC 9111; RFC 5861; measurements and manuals of Varnish 7.1.1, nginx 1.22.1, Squid 5.7 and Traffic Server 9.2',
   leavesOut:
@@ -59,11 +59,11 @@ export const httpProxy: Model<HttpProxy> = {
     request(state, request, ctx) {
       if (PURGES.includes(request.f)) return purge(state, request, ctx);
       if (!state.cached.includes(request.f)) return pass(state, request, ctx);
-      // Other clients may depend on a fetch, so it outlives the deadline and the cancellation of its own client.
-      const lasting = { ...request, until: undefined, revocable: undefined };
+      // Drop the client's deadline and cancellation, because other clients may be waiting for the same fetch.
+      const detached = { ...request, until: undefined, revocable: undefined };
       const url = urlOf(request.f, request.key);
       const read = {
-        request: lasting,
+        request: detached,
         url,
         arrivedAt: ctx.monotonicClock(),
         rounds: 0,

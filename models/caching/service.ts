@@ -1,4 +1,4 @@
-/** A service with an in-process cache, which all calls from its steps to `upstream` go through. See docs/how-to/caches.md. */
+/** A service with an in-process cache. All calls to `upstream` go through the cache. See docs/how-to/caches.md. */
 import type { Model } from '../../src/model/index.js';
 import { rule } from '../kit/rule.js';
 import { checkService, serve, serviceParams, serviceResources } from '../kit/service.js';
@@ -18,14 +18,18 @@ export const cachingService: Model<CachingService> = {
   name: 'caching/service',
   about: 'A service in which each node caches the responses of one upstream group in its own memory.',
   ...common,
-  leavesOut: 'the time of a lookup; garbage collection; value sizes that differ by key',
+  leavesOut: 'the time that a cache lookup takes; garbage collection; value sizes that differ by key',
   params,
   callees: ['named', 'peers'],
   appliesWhen,
   checkParams: (p, groupsOf) => [
     ...checkService(p),
     ...checkPatterns(p, groupsOf),
-    rule(p.upstream.length !== 1, 'upstream', 'exactly one node group, whose responses are cached'),
+    rule(
+      p.upstream.length !== 1,
+      'upstream',
+      'the name of exactly one node group (the service caches the responses of that group)',
+    ),
   ],
   resources: serviceResources,
   init: (_durable, ctx) => createState(ctx),

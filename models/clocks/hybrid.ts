@@ -3,7 +3,7 @@
  *
  * Sandeep Kulkarni et al., "Logical Physical Clocks and Consistent Snapshots in Globally Distributed Databases",
  * OPODIS 2014, figure 5. `time` is the largest physical time seen, and `count` orders timestamps with the same time.
- * The functions are pure. They take the physical time as an argument, and that time may stand still or go back.
+ * The functions are pure. They take the physical time as an argument, and that time may stall or jump backwards.
  */
 import type { Instant } from '../../src/model/index.js';
 

@@ -1,8 +1,8 @@
 /**
- * Nodes that timestamp their events and notify each other, with any of the clocks in this folder.
+ * Nodes that timestamp their events and exchange messages, using any of the clocks in this folder.
  *
  * Each request is a write. The node timestamps it, waits if the clock requires it, responds, and notifies a random peer.
- * Receiving that notification is also an event, so some events are causally related and others only ordered in real time.
+ * Receiving a notification is also an event. Some pairs of events are therefore causally related, and others are concurrent.
  */
 import type { AnyModel, Model, Request } from '../../src/model/index.js';
 import {
@@ -36,12 +36,12 @@ export const stampsWith = (clockOf: ClockOf): Model<Stamps> => ({
     const last = durable as Event | undefined;
     if (last !== undefined) ctx.sometimes('a node restarts from its last timestamp');
     const { clock, uncertainty } = ctx.params;
-    return { clock, uncertainty, last, answered: 0 };
+    return { clock, uncertainty, last, acknowledged: 0 };
   },
   on: {
     request(state, request, ctx) {
       const clock = clockOf(state.clock);
-      const write = happen(state, clock.event(lastStamp(clock, state), readingOf(ctx)), ctx);
+      const write = recordEvent(state, clock.event(lastStamp(clock, state), readingOf(ctx)), ctx);
       commit(clock, state, { request, write }, ctx);
     },
     commit: (state, held, ctx) => commit(clockOf(state.clock), state, held, ctx),
@@ -50,7 +50,7 @@ export const stampsWith = (clockOf: ClockOf): Model<Stamps> => ({
       const [last, reading] = [lastStamp(clock, state), readingOf(ctx)];
       const stamp = clock.receipt(last, write.stamp, reading);
       if (clock.isBefore(clock.event(last, reading), stamp)) ctx.sometimes('a message advances a clock');
-      happen(state, stamp, ctx, write);
+      recordEvent(state, stamp, ctx, write);
     },
   },
   bytes: (message) => 64 + (message.kind === 'news' ? bytesOf(message.write.stamp) : 0),
@@ -71,7 +71,7 @@ const readingOf = (ctx: Ctx): Reading => ({
 });
 
 /** Records a new event of the node and persists it, because the next timestamp depends on it. */
-function happen(state: State, stamp: Stamp, ctx: Ctx, cause?: EventId): Event {
+function recordEvent(state: State, stamp: Stamp, ctx: Ctx, cause?: EventId): Event {
   if (typeof stamp === 'object' && 'count' in stamp && stamp.count > 0)
     ctx.sometimes('the logical counter orders events with the same time');
   state.last = {
@@ -98,7 +98,7 @@ function commit(
     ctx.after(wait, { kind: 'commit', request, write });
     return;
   }
-  state.answered = write.number;
+  state.acknowledged = write.number;
   ctx.ok(request, request.value ?? null);
   ctx.send(ctx.randomPeer(), { kind: 'news', write });
 }

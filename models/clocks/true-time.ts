@@ -1,8 +1,8 @@
 /**
  * TrueTime: a clock with an explicit error bound, and the commit wait that makes timestamps follow real time.
  *
- * James Corbett et al., "Spanner: Google's Globally-Distributed Database", OSDI 2012, §3 and §4.1.2. Correct as long as
- * the error of each clock stays within its uncertainty. Pure functions.
+ * James Corbett et al., "Spanner: Google's Globally-Distributed Database", OSDI 2012, §3 and §4.1.2. The timestamps are
+ * correct as long as the error of each clock stays within its uncertainty.
  */
 import type { Duration, Instant } from '../../src/model/index.js';
 
@@ -19,8 +19,8 @@ export const trueTime = (wall: Instant, uncertainty: Duration): TrueTime => ({
 });
 
 /**
- * Returns the timestamp of a transaction that commits now. It exceeds all earlier timestamps of the node (§4.1.2,
- * start).
+ * Returns the timestamp of a transaction that commits now. It exceeds all earlier timestamps of the node (the Start rule
+ * in §4.1.2).
  */
 export const commitStamp = (now: TrueTime, lastStamp: Instant): Instant =>
   Math.max(now.latest, lastStamp + 1);

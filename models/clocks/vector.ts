@@ -2,18 +2,16 @@
  * Vector clocks: one counter per node, which determine the happened-before relation exactly.
  *
  * Colin Fidge, "Timestamps in Message-Passing Systems That Preserve the Partial Ordering", 1988; Friedemann Mattern,
- * "Virtual Time and Global States of Distributed Systems", 1989. Nodes that a vector does not contain count as 0. Pure
- * functions over JSON.
+ * "Virtual Time and Global States of Distributed Systems", 1989. A node that is missing from a vector has the count 0.
  */
 
-/** Pairs of node and count, sorted by node; no count is 0. */
+/** Pairs of node and count, sorted by node. Nodes with the count 0 are omitted. */
 export type Vector = readonly (readonly [node: number, count: number])[];
 
 export type Relation = 'before' | 'after' | 'equal' | 'concurrent';
 
 export const ORIGIN: Vector = [];
 
-/** The count of a node. */
 export const countOf = (vector: Vector, node: number): number =>
   vector.find(([each]) => each === node)?.[1] ?? 0;
 
@@ -28,7 +26,7 @@ export const withCount = (vector: Vector, node: number, count: number): Vector =
 export const advance = (vector: Vector, node: number): Vector =>
   withCount(vector, node, countOf(vector, node) + 1);
 
-/** The elementwise maximum: a receiver's clock before its own event is counted. */
+/** Returns the elementwise maximum of two vectors. */
 export function join(a: Vector, b: Vector): Vector {
   const joined: (readonly [number, number])[] = [];
   let i = 0;

@@ -1,12 +1,12 @@
 /**
- * Version vectors: which versions of an object are newer than others, and which are in conflict.
+ * Version vectors, which determine whether one version of an object supersedes another or conflicts with it.
  *
  * D. Stott Parker et al., "Detection of Mutual Inconsistency in Distributed Systems", IEEE TSE 9(3), 1983. A version
- * vector has the same structure as a vector clock, but counts only writes. Pure functions over JSON.
+ * vector has the same structure as a vector clock, but counts only writes.
  */
 import { isAtLeast, join, ORIGIN, type Vector, withCount } from './vector.js';
 
-/** A version with the vector of all writes that it includes, including the write that created it. */
+/** A version of an object. The vector `past` covers the write that created the version and all writes before it. */
 export interface Versioned {
   readonly past: Vector;
 }
@@ -18,7 +18,7 @@ export const descends = (newer: Versioned, older: Versioned): boolean => isAtLea
 export const pastOf = (versions: readonly Versioned[]): Vector =>
   versions.reduce((past, each) => join(past, each.past), ORIGIN);
 
-/** The vector of a new write: the node's write number `count`, made by a client that had read the versions `seen`. */
+/** Returns the vector of write number `count` at `node`. `seen` holds the versions that the writing client had read. */
 export const successor = (seen: readonly Versioned[], node: number, count: number): Vector =>
   withCount(pastOf(seen), node, count);
 

@@ -1,5 +1,5 @@
 /**
- * Raft: a replicated key-value store by consensus, as in the paper and the dissertation.
+ * A key-value store that is replicated with the Raft consensus algorithm.
  *
  * Diego Ongaro and John Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended
  * Version)", 2014: elections (§5.2), replication with conflict back-up (§5.3), safety (§5.4), membership
@@ -7,8 +7,8 @@
  * Theory and Practice", 2014: leadership transfer (§3.10), disruptive servers (§4.2.3), check-quorum
  * (§6.2), read leases (§6.4.1), pre-vote (§9.6), writing to disk in parallel (§10.2.1).
  *
- * The protocol is in `kit/raft/`. Comments with a section number mark the line that implements the rule. `storage.ts`
- * writes everything that must survive a crash.
+ * The protocol is implemented in `kit/raft/`, where section numbers in comments refer to these two sources.
+ * `kit/raft/storage.ts` writes all state that must survive a crash.
  */
 import type { Model, NodeId, NodeView } from '../../src/model/index.js';
 import { entriesOf, OPERATIONS } from '../kit/key-value.js';
@@ -40,7 +40,7 @@ export const raft: Model<Raft> = {
   measures,
   rules: RULES,
   checkParams: ({ heartbeat, lease }) => [
-    heartbeat >= lease && { param: 'heartbeat', problem: 'must be shorter than the lease' },
+    heartbeat >= lease && { param: 'heartbeat', problem: 'a time shorter than the parameter "lease"' },
   ],
   init: (_durable, ctx) => start(ctx),
   after: syncLog,
@@ -55,7 +55,7 @@ export const raft: Model<Raft> = {
   monitor,
 };
 
-/** The voters of the latest configuration. Spare servers store nothing, and removed servers receive no more entries. */
+/** Returns the voters of the latest cluster configuration. Spare and removed servers do not count as replicas. */
 function replicas(nodes: readonly NodeView<State>[]): readonly NodeId[] {
   const states = nodes.flatMap(({ state }) => state ?? []);
   if (states.length === 0) return [];
@@ -65,7 +65,7 @@ function replicas(nodes: readonly NodeView<State>[]): readonly NodeId[] {
 
 const configIndex = ({ configs }: State): number => configs[configs.length - 1]!.index;
 
-/** Approximate sizes: a header, and 64 bytes for each entry, key or session. */
+/** Estimates the size of a message as a 64-byte header plus 64 bytes for each entry, key or session. */
 function bytes(message: RaftMessage): number {
   if (message.kind === 'append') return 64 + 64 * message.entries.length;
   if (message.kind !== 'installSnapshot') return 64;

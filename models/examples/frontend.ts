@@ -1,7 +1,8 @@
 /**
  * A service that calls two others concurrently, with a timeout for each, and combines their responses.
  *
- * The handler is a generator. The profile is required; without recommendations the response is degraded.
+ * The handler is a generator. If the profile call fails, the request fails. If only the recommendations call fails, the
+ * response is degraded.
  */
 import { defineModel, delay, nodes } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
@@ -9,7 +10,7 @@ import { shared } from '../kit/params.js';
 export const frontend = defineModel({
   name: 'examples/frontend',
   about:
-    'A service that calls two others in parallel with a timeout, and returns a degraded response if the second fails.',
+    'A service that calls two others in parallel with a timeout, and returns a degraded response if the optional call fails.',
   source: 'Dean and Barroso, The Tail at Scale, CACM 56(2), 2013, on fan-out and good-enough responses',
   leavesOut: 'Retries, hedged requests and circuit breakers. The scenario file defines them under `calls`.',
   params: {

@@ -1,7 +1,7 @@
 /**
  * Gossip: each node periodically sends a random peer the highest version it has received.
  *
- * Runs with ten thousand nodes, because it keeps no state per peer.
+ * The model scales to ten thousand nodes, because a node keeps no state per peer.
  */
 import { type Context, delay, type Model, type NodeId, type Request } from '../../src/model/index.js';
 

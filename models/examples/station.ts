@@ -1,5 +1,5 @@
 /**
- * A station: requests wait for one of `c` servers, are served for a random time, and get a response.
+ * A queueing station. Each request waits for one of `c` servers, is served for a random time, and then gets a response.
  *
  * With exponential service and Poisson arrivals it is the M/M/c queue.
  */

@@ -1,4 +1,4 @@
-/** A cache of JSON keys and any values for models, and its parameters (`foretell/cache`). See docs/how-to/eviction-policies.md. */
+/** A cache with JSON keys for use in models, published as `foretell/cache`. See docs/how-to/eviction-policies.md. */
 
 import type { Json } from '../../src/model/index.js';
 import { type CacheSettings, cacheParams, policyOf } from './cache/params.js';
@@ -7,7 +7,7 @@ import { mix32 } from './partitioners/index.js';
 
 export { type CacheSettings, cacheParams, checkCacheParams } from './cache/params.js';
 
-/** The clock in ns and the random numbers of a cache. A model passes its `ctx`. */
+/** Provides a cache with the time in ns and with random numbers. A model passes its `ctx`. */
 export interface Host {
   monotonicClock(): number;
   random(): number;
@@ -34,7 +34,7 @@ export interface Cache<V> {
   /** Returns whether the key was cached. */
   delete(key: Json): boolean;
   entries(): Entry<V>[];
-  /** Entries in memory, including expired ones that nothing has removed yet. */
+  /** The number of entries in memory, including expired entries that have not been removed yet. */
   count(): number;
   /** The bytes in use if the cache has a `memory` limit, otherwise the number of entries. */
   used(): number;
@@ -75,7 +75,7 @@ export function createCache<V = Json>(
     keys.advance(host.monotonicClock());
     return keys;
   };
-  /** Two keys with the same hash displace each other, but never get each other’s value. */
+  /** Returns the entry only if its key matches, because two different keys can hash to the same id. */
   const entryOf = (id: number, key: Json) => {
     const entry = entries.get(id)!;
     return entry.key === key || JSON.stringify(entry.key) === JSON.stringify(key) ? entry : undefined;
@@ -109,7 +109,7 @@ export function createCache<V = Json>(
   };
 }
 
-/** An integer is its own id; other keys are hashed to 53 bits, so that policies recognise keys that they evicted. */
+/** Maps a key to a stable numeric id. An integer key is used unchanged, and any other key is hashed to 53 bits. */
 function idOf(key: Json): number {
   if (Number.isSafeInteger(key)) return key as number;
   const text = typeof key === 'string' ? key : JSON.stringify(key);

@@ -1,5 +1,5 @@
 /**
- * Group commit: one sync at a time, and the next sync covers all writes that were issued meanwhile.
+ * Group commit. Only one disk sync runs at a time, and the next sync covers all writes that were issued meanwhile.
  *
  * A model adds 1 to `writes` for each write, calls {@link startSync} after every handler, and passes the message
  * `synced` to {@link finishSync}. Write number `n` is durable when `durableWrites >= n`.
@@ -18,12 +18,13 @@ export interface GroupCommit {
   durableWrites: number;
   /** The last write that the sync in progress covers; 0 if there is none. */
   syncingWrites: number;
-  /** When that sync began, by the monotonic clock, and how long it may take. */
+  /** The start time of the sync in progress, on the monotonic clock. */
   syncingSince: Duration;
+  /** The time after which the sync in progress is replaced by a new one. */
   syncTimeout: Duration;
 }
 
-/** The writes up to this number are durable. */
+/** The message that reports a completed sync. All writes up to number `writes` are durable. */
 export type Synced = { readonly kind: 'synced'; readonly writes: number };
 
 /** The parts of `Context` that group commit uses. */

@@ -1,4 +1,4 @@
-/** Messages that a node receives when its writes are durable: group commit for models without a periodic timer. */
+/** Notifies a node when its writes are durable. This is group commit for models that have no periodic timer. */
 import { type Duration, type Message, MILLISECOND } from '../../src/model/index.js';
 import {
   finishSync,

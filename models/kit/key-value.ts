@@ -1,7 +1,7 @@
 /**
- * A key-value store as a replicated state machine, with the last operation of each client session.
+ * A key-value store as a replicated state machine. It remembers the last operation of each client session.
  *
- * Deterministic: the same operations in the same order give the same state and results on all replicas. A retried
+ * The same operations in the same order give the same state and results on all replicas. A retried
  * operation is applied once and returns its first result again: Ongaro & Ousterhout, "In Search of an Understandable
  * Consensus Algorithm", USENIX ATC 2014, §8; C. Lee et al., "RIFL", SOSP 2015.
  */
@@ -17,12 +17,11 @@ export interface Operation {
   readonly value: Json;
 }
 
-/** The outcome of an operation. */
 export type Outcome =
   | { readonly ok: true; readonly value: Json }
   | { readonly ok: false; readonly error: string };
 
-/** The last operation of a session and its outcome, for retries. */
+/** The last operation of a session and its outcome, which is returned again if the client retries. */
 export interface Session {
   readonly operation: Operation;
   readonly outcome: Outcome;
@@ -41,9 +40,8 @@ export interface Machine {
 }
 
 /**
- * Maximum number of sessions. Beyond it, all replicas drop the least recently used session at the same operation. A
- * retry that arrives after that would be applied again. Recency is tracked only above half of this number, which avoids
- * reordering the map for each write.
+ * Maximum number of sessions. Beyond this limit, every replica drops the least recently used session. A later retry from
+ * a dropped session is applied a second time. For speed, recency is tracked only once the table is half full.
  */
 export const SESSIONS_MAX = 100_000;
 
@@ -70,7 +68,8 @@ export const OPERATIONS = {
 
 /** Converts a request to an operation, or returns what is wrong with it. */
 export function operationOf({ f, session: client, sequence, key, value }: Request): Operation | string {
-  if (f === 'cas' && !(Array.isArray(value) && value.length === 2)) return 'cas needs [old, new]';
+  if (f === 'cas' && !(Array.isArray(value) && value.length === 2))
+    return 'the value of a cas operation must be [old, new]';
   if (!Object.hasOwn(OPERATIONS, f)) return `unknown operation ${f}`;
   return { kind: 'operation', client, sequence, f, key: key ?? null, value: value ?? null };
 }
@@ -94,7 +93,7 @@ export function applyAndReport(
   return { outcome, left: f === 'cas' ? (value as readonly Json[])[1]! : value };
 }
 
-/** The earlier outcome of this operation; `undefined` if it is new. */
+/** Returns the outcome that was recorded when this operation was first applied, or `undefined` if it is new. */
 export function answered({ sessions }: Machine, operation: Operation): Outcome | NoOutcome | undefined {
   const session = sessions.get(operation.client);
   if (session === undefined || session.operation.sequence < operation.sequence) return undefined;
@@ -111,7 +110,7 @@ export const isSameOperation = (a: Operation, b: Operation): boolean =>
     same(a.key, b.key) &&
     same(a.value, b.value));
 
-/** Sends a client the outcome of its operation. `token`: the session's token, see `ctx.ok`. */
+/** Sends a client the outcome of its operation. `token` is the session token to pass to `ctx.ok`. */
 export function answer(
   request: Request,
   outcome: Outcome | NoOutcome | undefined,
@@ -125,7 +124,7 @@ export function answer(
   else ctx.no(request, outcome.error);
 }
 
-/** Error for a client whose session had another operation with this number. */
+/** The error for a request that reuses the sequence number of a different operation in the same session. */
 export const REUSED = 'the session already used this sequence number for another operation';
 
 const WRITTEN: Outcome = { ok: true, value: null };

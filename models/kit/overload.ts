@@ -13,22 +13,28 @@ export const overloadParams = {
   lifoAfter: orNone(
     duration(
       'none',
-      'Threshold for adaptive LIFO. While the oldest request has waited longer than this, the newest is served first',
+      'Waiting time at which the queue switches from FIFO to LIFO order (adaptive LIFO). The queue uses LIFO while its oldest request has waited longer than this',
     ),
     Infinity,
   ),
   codelTarget: orNone(
     duration(
       'none',
-      'Target waiting time for CoDel (RFC 8289 recommends 5ms). If waiting times stay above it for codelInterval, the oldest requests are dropped at an increasing rate',
+      'Target waiting time for CoDel queue management (RFC 8289 recommends 5ms). If waiting times exceed the target for `codelInterval`, the queue drops its oldest requests at an increasing rate',
     ),
     Infinity,
   ),
-  codelInterval: orNone(duration('none', 'Interval for CoDel. If not set, it is 20 times codelTarget'), 0),
+  codelInterval: orNone(
+    duration(
+      'none',
+      'Time for which waiting times must exceed `codelTarget` before CoDel starts to drop requests. The default is 20 times `codelTarget`',
+    ),
+    0,
+  ),
   shed: choice(
     ['newest', 'by-priority'],
     'newest',
-    'Which request a full queue rejects. With `by-priority`, a new request displaces the lowest-priority waiting request if the new request has a higher priority',
+    'Which request a full queue rejects. With `newest`, it rejects the arriving request. With `by-priority`, it rejects the request with the lowest priority, even if that request is already waiting',
   ),
 };
 
@@ -56,27 +62,27 @@ export function checkOverload<Limit extends string>(
     rule(
       p.lifoAfter < Infinity && p.discipline !== 'fifo',
       'lifoAfter',
-      'none, unless discipline is fifo',
+      'none, because lifoAfter works only if discipline is fifo',
       'discipline',
     ),
     rule(p.codelTarget === 0, 'codelTarget', 'a time above 0, such as 5ms'),
     rule(
       p.codelTarget < Infinity && !waits,
       'codelTarget',
-      'none, because no request waits',
+      `none, because requests never wait in a queue if ${limit} is 0 or discipline is processor-sharing`,
       limit,
       'discipline',
     ),
     rule(
       p.codelInterval > 0 && p.codelTarget === Infinity,
       'codelInterval',
-      'none, unless codelTarget is set',
+      'none, because CoDel is off (set codelTarget to turn it on)',
       'codelTarget',
     ),
     rule(
       p.shed !== 'newest' && !(waits && p[limit] < Infinity),
       'shed',
-      'newest, unless requests wait in a queue of limited length',
+      `newest, because by-priority needs a queue that can fill up (a finite ${limit} above 0, and no processor-sharing)`,
       limit,
       'discipline',
     ),

@@ -1,9 +1,9 @@
 /**
  * Definitions of the parameters that several families use, so that one name has one meaning.
  *
- * A definition fixes the kind and the first sentence of the description. A model passes its default (and the options of
- * a choice), then optionally `more`: further sentences, without the final full stop. Where a feature can be turned off,
- * the model wraps the result in `orNone`.
+ * Each definition fixes the parameter's type and the first sentence of its description. A model supplies the default
+ * value, and the options if the parameter is a choice. It can extend the description through `more`, which must not end
+ * with a full stop. If the feature can be turned off, the model wraps the result in `orNone`.
  */
 import {
   choice,
@@ -56,7 +56,7 @@ export const shared = {
   cores: sharedCount('Number of processor cores of each node', { min: 1, ...UNLIMITED }),
   servers: sharedCount('Number of servers, each of which serves one request at a time', { min: 1 }),
   reply: () => flag(true, 'Whether the sender receives a response'),
-  queueLimit: sharedCount('Maximum length of the queue', { min: 0, ...UNLIMITED }),
+  queueLimit: sharedCount('Maximum number of requests that can wait in the queue', { min: 0, ...UNLIMITED }),
   queueTimeout: sharedDelay('Maximum time that a request waits in the queue', UNLIMITED),
   discipline: sharedChoice('Order in which waiting requests are served'),
   priorities: (more?: string) =>
@@ -72,23 +72,27 @@ export const shared = {
   attempts: sharedCount('Maximum number of attempts for an upstream request, including the first', {
     min: 1,
   }),
-  randomBackoff: sharedDelay('Distribution of the pause before a request is sent again'),
-  backoff: sharedDuration('Pause before a message that was not acknowledged is sent again'),
+  randomBackoff: sharedDelay('Delay before a request is retried, given as a fixed time or a distribution'),
+  backoff: sharedDuration('Delay before an unacknowledged message is sent again'),
   balance: sharedChoice('Algorithm that selects the upstream node for a request'),
-  choices: sharedCount('Number of nodes that power-of-d samples for a request', { min: 1 }),
+  choices: sharedCount('Number of random nodes that the power-of-d algorithm compares for each request', {
+    min: 1,
+  }),
 
   // Replication and failure detection
   heartbeat: sharedDuration('Interval between heartbeats'),
   electionTimeout: sharedDelay(
     'Time without a message from the leader after which a follower starts an election',
   ),
-  nodeTimeout: sharedDuration('Time without a message from a node after which it is considered dead'),
+  nodeTimeout: sharedDuration(
+    'Time after the last message from a node at which that node is considered dead',
+  ),
   replicas: sharedCount('Number of nodes that store each key', { min: 1 }),
   replication: sharedChoice('How writes are replicated'),
   reads: sharedChoice('How reads are served'),
   conflicts: sharedChoice('How concurrent writes to the same key are resolved'),
   maxBatch: sharedCount('Maximum number of entries that are sent in one batch', { min: 1 }),
-  initialMembers: sharedCount('Number of nodes that are members at the start'),
+  initialMembers: sharedCount('Number of nodes that are members of the cluster when the run starts'),
   lease: sharedDuration('Duration of a lease'),
   antiEntropy: sharedDuration(
     'Interval at which a node compares its data with a random peer and repairs differences',
@@ -117,7 +121,7 @@ export const serverParams = (threads: number | 'unlimited' = 'unlimited') => ({
   queueLimit: shared.queueLimit('unlimited', 'Requests that arrive at a full queue are rejected'),
 });
 
-/** The node groups behind a proxy, and its timeout for them. `more` describes the groups. */
+/** The parameters `upstream` and `timeout` of a proxy. `more` extends the description of `upstream`. */
 export const upstreamParams = <const D extends string>(timeout: D, more?: string) => ({
   upstream: shared.upstream(more),
   timeout: shared.timeout(timeout, undefined, UNLIMITED),

@@ -35,13 +35,13 @@ export type LogMessage = Exclude<RaftMessage, Request>;
 
 /** The state machine. Its functions are called only from `flush`, and may propose commands. */
 export interface StateMachine<Command, Saved> {
-  /** Applies a committed command: on every replica in the same order, and again after a restart. */
+  /** Applies a committed command. All replicas apply commands in the same order, and replay them after a restart. */
   apply(command: Command, index: number): void;
   /** A copy of the state for a snapshot. Replicas share it, so it must never change. */
   save(): Saved;
   /** Replaces the state by a copy of `saved`. */
   restore(saved: Saved): void;
-  /** Called when this node has become leader and has applied all commands of earlier leaders that will ever commit. */
+  /** Called when this node has become leader and has applied all committed commands from earlier terms. */
   lead(): void;
   /** Called when this node is no longer the leader. Commands that it proposed may still commit. */
   resign(): void;
@@ -66,7 +66,7 @@ type Host = Pick<
 const SAVED = 'state';
 
 export class ReplicatedLog<Command, Saved = unknown> {
-  /** True between the machine's `lead` and `resign`. Another leader may exist already: only a commit proves leadership. */
+  /** True between the calls of `lead` and `resign`. A newer leader may already exist, so only a commit proves leadership. */
   isLeader = false;
   private readonly raft: State;
   private readonly ctx: Ctx;
@@ -170,7 +170,7 @@ export function logHandlers<S>(logOf: (state: S) => Pick<ReplicatedLog<never>, '
   return Object.fromEntries(kinds.map((kind) => [kind, pass])) as Record<LogMessage['kind'], typeof pass>;
 }
 
-/** Raft's view of the node. Raft gets no requests here, so it needs nothing for responses, reads or membership changes. */
+/** Builds the context for Raft. It omits responses, reads and membership changes, because Raft gets no requests here. */
 function raftContext(host: Host, members: readonly NodeId[]): Ctx {
   const { electionTimeout, heartbeat, preVote = true } = host.params;
   const ctx: Omit<Partial<Ctx>, 'params'> & { params: Partial<Ctx['params']> } = {

@@ -1,4 +1,4 @@
-/** Reports as the resource `replication` how many entries the followers of a node have not confirmed yet. */
+/** Reports the number of log entries that followers have not confirmed yet, as the queue of the resource `replication`. */
 import { type Context, type Duration, type ModelTypes, SECOND } from '../../src/model/index.js';
 
 /** The positions of one follower: the last entry that it should get, and the last one that it has confirmed. */
@@ -9,13 +9,14 @@ export interface StreamPosition {
 }
 
 /**
- * For each follower, its last position, the time when it last advanced or was up to date, and its backlog at that time.
+ * The last known position of each follower. `at` is the last time that the follower made progress or was up to date,
+ * and `backlog` is the number of entries that it lacked then.
  */
 export type Streams = Map<number, StreamPosition & { readonly at: Duration; readonly backlog: number }>;
 
 const SPEC = { name: 'replication' };
 /**
- * A follower that makes no progress for this long is treated as down or partitioned, like a queue without consumers.
+ * A follower that makes no progress for this long is assumed to be unreachable, and its backlog is no longer reported.
  */
 const STALLED_AFTER = SECOND;
 
@@ -33,7 +34,7 @@ export function reportReplication(
   for (const { id, end, confirmed } of positions) {
     const last = streams.get(id);
     if (last !== undefined) {
-      // A new leader starts without a follower's position. The first position reported covers earlier replication.
+      // A new leader does not know a follower's position yet. Do not count the first confirmed position as new progress.
       const from =
         last.confirmed === 0 && last.backlog === 0 ? Math.min(confirmed, last.end) : last.confirmed;
       meter.offered(Math.max(0, end - last.end));

@@ -1,6 +1,9 @@
-/** One rule of a model's `checkParams`. */
+/** A helper for validating parameters in a model's `checkParams`. */
 
-/** Returns a problem with `param` if the rule is broken. With `causes`, `param` has no effect because of these parameters. */
+/**
+ * Returns a validation error for `param` if `broken` is true. `problem` describes the expected value. `causes` names the
+ * parameters whose values make `param` ineffective.
+ */
 export const rule = <const P extends string>(
   broken: boolean,
   param: P,

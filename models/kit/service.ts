@@ -1,4 +1,4 @@
-/** The parts of a model that runs the scenario's steps with limited threads and cores. */
+/** The parameters and the request handler of services, which run the scenario's steps on limited threads and cores. */
 
 import {
   type Caller,
@@ -15,7 +15,7 @@ import { rule } from './rule.js';
 export const serviceParams = {
   ...serverParams(),
   discipline: shared.discipline(['fifo', 'lifo', 'priority'], 'fifo'),
-  priorities: shared.priorities('If the list is empty, the priority of the client applies'),
+  priorities: shared.priorities('If the list is empty, each request keeps the priority that its client set'),
   ...overloadParams,
   cores: shared.cores('unlimited', 'Each compute step occupies one core'),
   operations: steps(
@@ -28,7 +28,7 @@ type Params = ParamsOf<typeof serviceParams>;
 // biome-ignore lint/suspicious/noExplicitAny: steps work for every model that has these resources
 type Ctx = Context<any>;
 
-/** The parameters of the queue for threads, and their values for an ordinary unlimited queue. */
+/** The parameters of the queue in which requests wait for a thread, with their default values. */
 const ORDINARY_QUEUE = {
   queueLimit: Infinity,
   discipline: 'fifo',
@@ -43,20 +43,20 @@ export const checkService = (p: Params) => [
     rule(
       p.threads === Infinity && p[param] !== ORDINARY_QUEUE[param],
       param,
-      'a limit on threads as well, because this parameter applies to requests that wait for a thread',
+      `a finite value for threads, because ${param} affects only requests that wait for a thread (set threads, or remove ${param})`,
       'threads',
     ),
   ),
   rule(
     p.queueLimit === 0 && p.discipline !== 'fifo',
     'discipline',
-    'fifo, because no request waits',
+    'fifo, because no request waits in the queue if queueLimit is 0',
     'queueLimit',
   ),
   rule(
     p.priorities.length > 0 && p.discipline !== 'priority' && p.shed === 'newest',
     'priorities',
-    'discipline: priority or shed: by-priority as well, because priorities has no effect otherwise',
+    'an empty list, because nothing uses the priorities (to use them, set discipline to priority or shed to by-priority)',
     'discipline',
     'shed',
   ),
@@ -68,7 +68,7 @@ export const serviceResources = ({ threads, queueLimit, cores, discipline, ...re
   waits: { servers: Infinity, queueLimit: 0 },
 });
 
-/** Serves a request, which holds a thread from its first step until its response, including while it waits. */
+/** Serves a request. The request holds a thread until it gets its response, even while a step is waiting. */
 export function* serve(request: Request, ctx: Ctx, caller?: Caller): Process {
   const { priorities, operations }: Params = ctx.params;
   const thread = yield* ctx.acquire('threads', urgencyOf(request.f, priorities));

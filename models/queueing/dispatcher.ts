@@ -1,8 +1,8 @@
 /**
- * A dispatcher: forwards each request to one of several servers, or to several and returns the first response.
+ * A dispatcher forwards each request to one server, or sends copies to several servers and returns the first response.
  *
- * Responses pass through it, so it knows the number of outstanding requests of each server. It only uses `ctx.forward`
- * with a policy, so any model can do the same.
+ * Responses pass through the dispatcher, so it knows how many requests are outstanding at each server. All balancing is
+ * done by `ctx.forward`, which any model can use.
  */
 import { choice, defineModel, type Policy } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
@@ -12,14 +12,18 @@ const params = {
   balance: shared.balance(
     ['random', 'round-robin', 'least-connections', 'power-of-d', 'redundant'],
     'least-connections',
-    '`least-connections` picks the node with the fewest outstanding requests from this dispatcher. `power-of-d` does so ' +
+    '`least-connections` picks the node with the fewest outstanding requests from this dispatcher. `power-of-d` picks the least loaded node ' +
       'among `choices` random nodes. `redundant` sends copies to `choices` random nodes and uses the first response',
   ),
-  choices: shared.choices(2, 'With `redundant`, it is the number of copies', { max: 10_000 }),
+  choices: shared.choices(
+    2,
+    'With `balance: redundant`, this parameter is the number of copies of each request',
+    { max: 10_000 },
+  ),
   cancel: choice(
     ['never', 'on-start', 'on-completion'],
     'on-completion',
-    'When redundant copies are cancelled: never, when one copy starts service, or when one copy completes',
+    'When the other copies of a redundant request are cancelled: never, when one copy starts service, or when one copy completes',
   ),
   timeout: shared.timeout('10s'),
 };
@@ -41,7 +45,10 @@ export const dispatcher = defineModel({
   checkParams: ({ upstream, balance, choices }) => [
     upstream.length === 0 && { param: 'upstream', problem: 'at least one node group' },
     balance === 'redundant' &&
-      choices < 2 && { param: 'choices', problem: 'at least 2 with balance: redundant' },
+      choices < 2 && {
+        param: 'choices',
+        problem: 'at least 2, because balance is redundant and choices is the number of copies',
+      },
   ],
   queue: {
     kind: 'front',

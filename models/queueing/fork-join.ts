@@ -1,8 +1,9 @@
 /**
- * Fork-join: sends a request to many leaves and responds when enough of them have responded.
+ * Fork-join sends each request to many leaf servers, and responds when enough of them have responded.
  *
- * The slowest needed leaf determines the latency, so the tail of one leaf becomes the median of many. Hedging sends a
- * late request to another leaf as well. The resource `join` measures the time from fork to join.
+ * The slowest required leaf determines the latency, so a large fan-out turns the tail latency of a leaf into the typical
+ * latency. With hedging, a slow request is also sent to another leaf. The resource `join` measures the time from fork
+ * to join.
  */
 import {
   type Callee,
@@ -19,28 +20,43 @@ import { shared } from '../kit/params.js';
 import { rule } from '../kit/rule.js';
 
 const params = {
-  upstream: shared.upstream('Their nodes are the leaves'),
-  fanOut: count(0, 'Number of randomly chosen leaves that receive each request. 0 means all leaves', {
-    min: 0,
-  }),
-  quorum: count(0, 'Number of leaves that must respond. 0 means all leaves that received the request', {
-    min: 0,
-  }),
+  upstream: shared.upstream('The nodes of these groups are the leaf servers, to which each request fans out'),
+  fanOut: count(
+    0,
+    'Number of randomly chosen leaf servers that receive each request. With 0, all leaf servers receive it',
+    {
+      min: 0,
+    },
+  ),
+  quorum: count(
+    0,
+    'Number of leaf servers that must respond before the request succeeds. With 0, every contacted server must respond',
+    {
+      min: 0,
+    },
+  ),
   hedgeAfter: orNone(
-    duration('none', 'Time without a response after which the request is also sent to another leaf'),
+    duration(
+      'none',
+      'Time to wait for a leaf server before a hedged copy of the request is sent to another one',
+    ),
     Infinity,
   ),
   cancelLosers: flag(
     false,
     'Whether outstanding requests to leaves are cancelled once their responses are no longer needed',
   ),
-  timeout: shared.timeout('unlimited', 'Set it if leaves can crash', { unlimited: true }),
+  timeout: shared.timeout(
+    'unlimited',
+    'Set a timeout if leaf servers can crash, or requests will wait forever',
+    { unlimited: true },
+  ),
 };
 
 interface State {
   /** All leaves in random order, starting with those chosen for the latest request. */
   readonly drawn: NodeId[];
-  /** Callees for each leaf: the leaf itself, and others for hedging. */
+  /** For each leaf, the nodes to call. With hedging, the leaf is followed by the other leaves. */
   readonly callees: ReadonlyMap<NodeId, Callee>;
   readonly policy: Partial<Policy>;
 }
@@ -66,7 +82,8 @@ export const forkJoin = defineModel({
       'timeout',
     ),
     upstream.length === 0 && { param: 'upstream', problem: 'at least one node group' },
-    fanOut > 0 && quorum > fanOut && { param: 'quorum', problem: `at most fanOut, ${fanOut}` },
+    fanOut > 0 &&
+      quorum > fanOut && { param: 'quorum', problem: `at most ${fanOut}, which is the value of fanOut` },
   ],
   resources: () => ({ join: { servers: Infinity, queueLimit: 0 } }),
   queue: {

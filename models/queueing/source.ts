@@ -1,7 +1,7 @@
 /**
- * A source: generates requests, singly or in batches, and sends them without waiting for responses.
+ * A source generates requests, singly or in batches, and sends them without waiting for responses.
  *
- * This is the cheapest open-loop workload: it records no history, and the stations measure the requests. Set
+ * This is the cheapest open-loop workload, because it records no history. The stations measure the requests instead. Set
  * `reply: false` at the stations to avoid unused responses.
  */
 import { type Context, count, delay, type Model, names } from '../../src/model/index.js';
@@ -13,7 +13,7 @@ const params = {
   upstream: shared.upstream(),
   balance: shared.balance(['random', 'round-robin'], 'random'),
   operationNames: names(
-    'Operations to send, all equally likely. If the list is empty, the operation is `request`',
+    'Names of the operations to send. Each request picks one at random. If the list is empty, every request has the operation name `request`',
   ),
 };
 

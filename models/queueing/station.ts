@@ -1,11 +1,11 @@
 /**
- * A station: requests wait for one of `c` servers, are served, and then complete or move to the next station.
+ * A queueing station. Requests wait for one of `c` servers, are served, and then complete or move to the next station.
  *
  * Supports service disciplines, queue limits, priorities, balking, reneging, retrials and contention. Without these features,
  * each request allocates only its completion message.
  *
- * Use `queueing/source` for requests that need no response. A finite population is a client group with `arrivals:
- * closed(think=…)` and one client per member; add `next` to model a closed network.
+ * Use `queueing/source` for requests that need no response. To model a finite population, use a client group with
+ * `arrivals: closed(think=…)`. To model a closed queueing network, also set the parameter `next`.
  */
 import type { Model, NodeId, Route } from '../../src/model/index.js';
 import { checkOverload, overloadOf } from '../kit/overload.js';
@@ -81,8 +81,7 @@ export const station: Model<Station> = {
 };
 
 /**
- * The Universal Scalability Law: with n jobs in service, throughput is n / (1 + sigma (n - 1) + kappa n (n - 1)) times
- * that of one job.
+ * Returns the speed of each of n concurrent jobs, relative to a job that runs alone, by the Universal Scalability Law.
  */
 const usl =
   (sigma: number, kappa: number) =>

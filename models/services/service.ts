@@ -1,4 +1,4 @@
-/** A service: runs the scenario's steps for each operation. Steps are defined in `src/sim/steps`. */
+/** A service that runs the scenario's steps for each operation. The steps are implemented in `src/sim/steps`. */
 import { defineModel } from '../../src/model/index.js';
 import { checkService, serve, serviceParams, serviceResources } from '../kit/service.js';
 

@@ -1,7 +1,7 @@
 /**
- * A gateway with a rate limit: forwards a request, holds it, or refuses it.
+ * A rate-limiting gateway, which forwards, delays or rejects each request.
  *
- * A request keeps its identity, tokens and deadline. Counters are in memory, so a crash resets them.
+ * A forwarded request keeps its id, session tokens and deadline. Counters are in memory, so a crash resets them.
  * See docs/how-to/overload.md for the parameters.
  */
 import {
@@ -41,7 +41,7 @@ type Ctx = Context<Gateway>;
 export const gateway: Model<Gateway> = {
   name: 'traffic/gateway',
   about:
-    'A rate limiter in front of servers. The limit is global, per key or per tenant, and is counted on each node or in a shared store.',
+    'A rate limiter in front of servers. The limit can be global, per key or per tenant. The counters are kept on each node or in a shared store.',
   source:
     'ITU-T I.371 for GCRA; RFC 6585 §4 and RFC 9110 §10.2.3 for refusals; measurements of nginx 1.22.1 and HAProxy 2.6.12',
   leavesOut:
@@ -83,7 +83,7 @@ export const gateway: Model<Gateway> = {
       if (ctx.params.limit === Infinity) return forward(state, request, ctx);
       state.meter!.offered();
       if (ctx.params.limiterStore.length > 0) return callStore(state, request, ctx);
-      return obey(state, request, decide(state, request, ctx), ctx);
+      return applyDecision(state, request, decide(state, request, ctx), ctx);
     },
   },
 };
@@ -129,7 +129,7 @@ function* callStore(state: State, request: Request, ctx: Ctx): Process {
   const decision = result.ok && !result.degraded ? (result.value as Decision) : undefined;
   ctx.measure('unchecked', decision === undefined);
   if (decision !== undefined || onStoreFailure === 'local')
-    yield* obey(state, request, decision ?? decide(state, request, ctx), ctx) ?? [];
+    yield* applyDecision(state, request, decision ?? decide(state, request, ctx), ctx) ?? [];
   else if (onStoreFailure === 'open') {
     state.meter!.completed(1, meterKeyOf(request, ctx));
     forward(state, request, ctx);
@@ -140,7 +140,7 @@ function* callStore(state: State, request: Request, ctx: Ctx): Process {
 }
 
 /** Carries out the rate limiter's decision. Returns a process only if the request must wait. */
-function obey(state: State, request: Request, decision: Decision, ctx: Ctx): Process | undefined {
+function applyDecision(state: State, request: Request, decision: Decision, ctx: Ctx): Process | undefined {
   if (decision.allowed) state.meter!.completed(1, meterKeyOf(request, ctx));
   else state.meter!.rejected();
   if (decision.delay > 0) return hold(state, request, decision.delay, ctx);

@@ -1,4 +1,4 @@
-/** Shared counters for gateways. Like a Redis script, each decision is atomic, single-threaded and uses the store's clock. */
+/** Shared rate-limit counters for gateways. As with a Redis script, each decision is atomic and uses the store's clock. */
 
 import { defineModel } from '../../src/model/index.js';
 import { ALGORITHMS, createLimiter, type Key, type Limiter } from '../kit/limiters.js';
@@ -8,10 +8,14 @@ import { type Rule, timeFor } from './gateway/rule.js';
 export const limiterStore = defineModel({
   name: 'traffic/limiter-store',
   about:
-    'A store that holds the counters for all nodes of a traffic/gateway. With several nodes, the keys are sharded.',
+    'A store that holds the counters for all nodes of a traffic/gateway. If the store has several nodes, the counters are sharded by key.',
   source: 'the command CL.THROTTLE of redis-cell',
-  leavesOut: 'replicas, persistence (a crash resets all counters), eviction; a repeated request counts again',
-  operations: { throttle: 'decides whether a gateway may forward one request; the value is the rate limit' },
+  leavesOut:
+    'replicas, persistence (a crash resets all counters), eviction, deduplication (a retried request is counted again)',
+  operations: {
+    throttle:
+      'decides whether a gateway may forward one request; the request carries the rate limit as its value',
+  },
   params: { service: shared.service('50us') },
   callees: [],
   resources: () => ({ threads: { servers: 1, queueLimit: Infinity } }),

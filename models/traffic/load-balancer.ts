@@ -1,8 +1,8 @@
 /**
- * A load balancer: picks a server for each request, watches the health of servers, queues and retries.
+ * A load balancer. It picks a server for each request, checks the health of the servers, and queues and retries requests.
  *
- * A request keeps its identity, tokens and deadline, so a store behind the balancer keeps its guarantees. Nodes of the
- * group share nothing, like the workers of nginx without `zone`. See docs/how-to/load-balancers.md.
+ * A forwarded request keeps its id, session tokens and deadline, so a store behind the balancer keeps its guarantees.
+ * The balancer's nodes share no state, like nginx workers without a `zone`. See docs/how-to/load-balancers.md.
  */
 import { type Model, OWN_QUEUE, type Process, type Request } from '../../src/model/index.js';
 import { administer, isCommand } from './load-balancer/admin.js';
@@ -27,7 +27,7 @@ import type { Ctx, LoadBalancer, State } from './load-balancer/types.js';
 export const loadBalancer: Model<LoadBalancer> = {
   name: 'traffic/load-balancer',
   about:
-    'A load balancer with health checks, slow start, queues and retries; it can behave like nginx or HAProxy.',
+    'A load balancer with health checks, slow start, queues and retries. It can behave like nginx or HAProxy.',
   source:
     'measurements and manuals of nginx 1.22.1 and HAProxy 2.6.12; the manual of Envoy for outlier ejection, panic ' +
     'threshold and priority levels; Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, IEEE TPDS ' +

@@ -6,7 +6,7 @@ import { type Ctx, isRead, isSet, nameOf, ok, type State } from './state.js';
 import { versionOf } from './versions.js';
 import { invalidate } from './write.js';
 
-/** A cached null. Steps treat it as the value null, not as a miss. */
+/** The response for a key whose cached value is null. It lets the steps of a service distinguish that value from a miss. */
 const CACHED_NULL: CallResult = {
   ok: false,
   status: 'no',
@@ -15,14 +15,15 @@ const CACHED_NULL: CallResult = {
 };
 
 /**
- * The token that a miss returns and that the following fill sends back. A session keeps only its largest token, which
- * comes from the first miss of its latest operation. The leases in that token therefore predate every fetch of the
- * operation.
+ * The session token that the cache returns on a miss. The caller sends it back with the `fill` that follows.
+ *
+ * A session keeps only its largest token. The order of the fields makes that the first miss of the latest operation, so
+ * its leases were granted before any fetch of that operation began.
  */
 type Miss = readonly [
   sequence: number,
   minusMissedAt: number,
-  askedAt: number,
+  requestedAt: number,
   version: number,
   ...leases: number[],
 ];
@@ -39,7 +40,10 @@ export function* serveAside(state: State, request: Request, ctx: Ctx): Process {
     const change = isSet(request, ctx) ? { name, value } : { name };
     ctx.respond(request, yield* invalidate(state, key, change, isSet(request, ctx), ctx));
   } else
-    ctx.fail(request, `a cache without upstream supports read, fill, write and invalidate, but not ${f}`);
+    ctx.fail(
+      request,
+      `a cache without a backing store (upstream) supports read, fill, write and invalidate, but not ${f}`,
+    );
 }
 
 function* read(state: State, request: Request, ctx: Ctx): Process {
@@ -60,7 +64,7 @@ function* read(state: State, request: Request, ctx: Ctx): Process {
   ctx.ok(request, null, [sequence, -missedAt, requestedAt, version, ...leases] satisfies Miss);
 }
 
-/** Ignores a fill unless the same operation had a miss before. */
+/** Stores the value that the caller fetched. The fill is ignored unless it follows a miss in the same operation. */
 function fill(state: State, request: Request, ctx: Ctx): void {
   const miss = ctx.token(request) as Miss | undefined;
   if (miss === undefined) return;
@@ -68,7 +72,7 @@ function fill(state: State, request: Request, ctx: Ctx): void {
   if (sequence !== request.sequence) return;
   const { key = null, value } = request;
   const name = nameOf(key, version);
-  // The clock resets when the node restarts.
+  // Clamp at 0, because the monotonic clock resets when the node restarts.
   const since = (time: number) => Math.max(0, ctx.monotonicClock() - time);
   ctx.measure('wait', since(requestedAt));
   state.locks.delete(name);

@@ -14,7 +14,7 @@ export function leaseOf({ leases }: State, name: Json, ctx: Ctx): number {
   return leases.get(name)!;
 }
 
-/** Stores a fetched response, unless its lease has ended or its key is held off. */
+/** Stores a fetched response, unless its lease was revoked or the fetch began before the key's `holdOff` period ended. */
 export function fill(state: State, name: Json, item: Item, lease: number, ctx: Ctx, ttl?: number): void {
   if (ctx.params.leases && state.leases.get(name) !== lease) {
     ctx.sometimes('a fill has lost its lease');
@@ -34,9 +34,15 @@ export function applyChange(state: State, change: Change, ctx: Ctx): void {
   else state.entries.delete(change.name);
 }
 
-function put({ entries }: State, name: Json, { result, took }: Item, ctx: Ctx, most = ctx.params.ttl): void {
+function put(
+  { entries }: State,
+  name: Json,
+  { result, took }: Item,
+  ctx: Ctx,
+  maxTtl = ctx.params.ttl,
+): void {
   const isNegative = !result.ok || result.value === null;
-  const ttl = isNegative ? Math.min(most, ctx.params.negativeTtl) : most;
+  const ttl = isNegative ? Math.min(maxTtl, ctx.params.negativeTtl) : maxTtl;
   if (ttl > 0) entries.set(name, { result, took, storedAt: ctx.monotonicClock() }, { ttl });
   else entries.delete(name);
 }

@@ -1,4 +1,4 @@
-/** The parts of a model that a cache server and a service with a cache have in common. */
+/** Message handlers and model fields that `caching/cache` and `caching/service` share. */
 import type {
   CallResult,
   Handler,
@@ -23,7 +23,7 @@ export const requestThrough = (
 ): Process<CallResult> =>
   isRead(spec, ctx) ? readThrough(state, spec, request, ctx) : write(state, spec, request, ctx);
 
-/** Handles the operation `invalidate`, which is for writes that bypassed the cache. */
+/** Handles the operation `invalidate`, which a caller sends after it has written to the store directly. */
 export function* serveInvalidate(state: State, request: Request, ctx: Ctx): Process {
   const { key = null } = request;
   ctx.respond(request, yield* invalidate(state, key, { name: nameOf(key) }, false, ctx));

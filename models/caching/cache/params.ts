@@ -23,23 +23,23 @@ import { rule } from '../../kit/rule.js';
 
 export const patternParams = {
   upstream: shared.upstream(
-    'They are the backing store of the cache. If none is set, the cache server is used cache-aside: its callers fetch values and fill the cache',
+    'These groups are the backing store of the cache. Without a backing store, callers must fetch missing values and fill the cache themselves (cache-aside)',
   ),
   cachedOperations: cachedOperations(
-    'All other operations are writes. The default is read, r, get, peek and request',
+    'The cache treats all other operations as writes. By default, it caches the operations `read`, `r`, `get`, `peek` and `request`',
   ),
   setOperations: names(
-    'Operations that replace the value of their key, in addition to write, put and set. Write-behind applies only to operations that replace a value',
+    'Additional operations that overwrite the value of a key, as `write`, `put` and `set` do. Write-behind buffers only operations that overwrite a value',
   ),
   ...cacheParams,
   negativeTtl: negativeTtl(
     'unlimited',
-    'A response is negative if it is `null` or `no`. If `ttl` is shorter, `ttl` applies. With 0s, negative responses are not cached',
+    'A negative response is a null value or a "not found" result. It is never kept longer than `ttl`. With 0s, negative responses are not cached',
   ),
   writePolicy: choice(
     ['around', 'through', 'behind'],
     'around',
-    'How writes are handled. around: the write goes only to the store. through: it goes to the store and then to the cache. behind: it is acknowledged immediately and goes to the store after flushAfter',
+    'How the cache handles writes. With `around`, a write goes only to the store. With `through`, it goes to the store and then to the cache. With `behind`, the cache acknowledges it immediately and sends it to the store after `flushAfter`',
   ),
   flushAfter: duration(
     '100ms',
@@ -48,11 +48,13 @@ export const patternParams = {
   invalidation: choice(
     ['sync', 'event', 'ttl', 'versioned-keys'],
     'sync',
-    'How stale entries are removed after a write. sync: all nodes delete them before the write is acknowledged. event: an asynchronous message deletes them. ttl: they expire. versioned-keys: the write changes the version of the key, and each read looks up that version first',
+    'How stale entries are removed after a write. With `sync`, all nodes delete the entry before the write is acknowledged. With `event`, they delete it when an asynchronous message arrives. With `ttl`, the entry stays until it expires. With `versioned-keys`, each write gives the key a new version, and each read first looks up the current version',
   ),
   eventDelay: delay('0s', 'Delay of each invalidation event. Random delays can reorder events'),
   eventLoss: ratio('0%', 'Share of the invalidation events that are lost'),
-  versionStore: nodes('Key-value store that holds the versions for versioned-keys. The default is upstream'),
+  versionStore: nodes(
+    'Node group that stores the current version of each key when `invalidation` is `versioned-keys`. By default, the backing store is used',
+  ),
   leases: flag(
     false,
     'Whether the cache refuses to store a fetched value if its key was invalidated after the miss',
@@ -60,20 +62,27 @@ export const patternParams = {
   holdOff: orNone(
     duration(
       'none',
-      'How long the cache refrains from storing newly fetched values of a key after the key is invalidated. Use it if the replicas of the store lag',
+      'Time after the invalidation of a key during which fetched values of that key are not cached. This keeps stale values from lagging store replicas out of the cache',
     ),
     0,
   ),
   stampede: choice(
     ['none', 'lock', 'single-flight', 'xfetch'],
     'none',
-    'Protection against cache stampedes. none: every miss causes a fetch. lock: one read fetches while the others poll. single-flight: one read fetches and the others share its response. xfetch: reads miss at random shortly before the entry expires',
+    'Protection against cache stampedes. With `none`, every miss causes a fetch. With `lock`, one read fetches the key while the other reads poll the cache. With `single-flight`, concurrent reads share one fetch. With `xfetch`, a randomly chosen read refreshes the entry shortly before it expires',
   ),
-  lockRetry: duration('20ms', 'Interval at which a read that waits for the lock polls the cache'),
+  lockRetry: duration(
+    '20ms',
+    'Interval at which a read polls the cache while another read holds the lock and fetches the key',
+  ),
   lockTimeout: lockTimeout('1s', 'The lock expires after this time, and the read fetches the value itself'),
-  beta: count(1, 'How early xfetch refreshes an entry, as a multiple of the duration of the last fetch', {
-    min: 1,
-  }),
+  beta: count(
+    1,
+    'Factor that controls how early xfetch refreshes an entry. On average, a read treats the entry as expired this many fetch durations early',
+    {
+      min: 1,
+    },
+  ),
   refreshAhead: orNone(
     duration(
       'none',
@@ -87,7 +96,7 @@ export const measures = {
   hit: overTime(share('reads served from the cache')),
   fetch: overTime(share('reads that caused a fetch')),
   wait: overTime(duration('waiting time after a miss')),
-  lost: count('acknowledged writes not yet flushed at a crash'),
+  lost: count('acknowledged writes lost unflushed in a crash'),
 };
 
 type Params = ParamsOf<typeof patternParams>;
@@ -103,7 +112,7 @@ export function checkPatterns(p: Params, groupsOf: (param: string) => readonly N
     rule(
       p.memory > 0 && p.capacity !== cacheParams.capacity.default && p.capacity < Infinity,
       'capacity',
-      'either capacity or memory, because memory overrides capacity',
+      'either capacity or memory, but not both, because memory overrides capacity',
       'memory',
     ),
     rule(
@@ -119,38 +128,52 @@ export function checkPatterns(p: Params, groupsOf: (param: string) => readonly N
     rule(
       isVersioned && isQueue(p.versionStore.length > 0 ? 'versionStore' : 'upstream'),
       'versionStore',
-      'a key-value store, because a queue would treat each version as a message',
+      'a key-value store, because a message queue cannot store the versions of keys',
     ),
-    rule(isAside && p.writePolicy !== 'around', 'writePolicy', 'around, unless upstream is set'),
-    rule(isAside && p.refreshAhead > 0, 'refreshAhead', 'none, unless upstream is set', 'upstream'),
+    rule(
+      isAside && p.writePolicy !== 'around',
+      'writePolicy',
+      'around, because the cache has no backing store to write to (set upstream to add one)',
+    ),
+    rule(
+      isAside && p.refreshAhead > 0,
+      'refreshAhead',
+      'none, because the cache has no backing store to refresh from (set upstream to add one)',
+      'upstream',
+    ),
     rule(
       isAside && p.stampede === 'single-flight',
       'stampede',
-      'lock, because single-flight requires upstream',
+      'lock, because single-flight needs a backing store (set upstream to add one)',
     ),
     rule(
       isAside && isVersioned && p.versionStore.length === 0,
       'versionStore',
-      'the node group that stores the versions',
+      'the name of a node group, because versioned-keys needs a store for the versions of keys',
     ),
     rule(
       !hasDeletes && p.holdOff > 0,
       'holdOff',
-      'none, unless invalidation is sync or event',
+      'none, because holdOff works only if invalidation is sync or event',
       'invalidation',
     ),
     rule(
       p.ttl === Infinity && p.stampede === 'xfetch',
       'stampede',
-      'a ttl as well, because xfetch acts before an entry expires',
+      'a value other than xfetch, because entries never expire (set ttl to use xfetch)',
       'ttl',
     ),
-    rule(p.refreshAhead > 0 && p.ttl === Infinity, 'refreshAhead', 'none, unless ttl is set', 'ttl'),
+    rule(
+      p.refreshAhead > 0 && p.ttl === Infinity,
+      'refreshAhead',
+      'none, because entries never expire (set ttl to use refreshAhead)',
+      'ttl',
+    ),
     rule(p.refreshAhead > 0 && p.refreshAhead >= p.ttl, 'refreshAhead', 'none, or a time shorter than ttl'),
     rule(
       p.negativeTtl < Infinity && p.negativeTtl > p.ttl,
       'negativeTtl',
-      'at most ttl, which limits all entries',
+      'a time no longer than ttl, because ttl also limits negative responses',
       'ttl',
     ),
     rule(p.lockRetry === 0, 'lockRetry', 'a time above 0, such as 20ms'),

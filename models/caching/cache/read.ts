@@ -14,10 +14,7 @@ import { fillAll, takeLeases, warm } from './replicas.js';
 import { type Ctx, type Item, nameOf, ok, type State } from './state.js';
 import { versionOf } from './versions.js';
 
-/**
- * Serves a read from the cache, or from the store on a miss. `request` is the incoming request that the read belongs
- * to.
- */
+/** Serves a read from the cache, or from the store on a miss. `request` is the incoming request that caused the read. */
 export function* readThrough(
   state: State,
   spec: RequestSpec,
@@ -54,8 +51,8 @@ export function* readThrough(
 }
 
 /**
- * Runs a fetch. With single flight, joins the fetch in progress instead, unless the leases show that the fetch began
- * before an invalidation.
+ * Runs the fetch `work`. With `stampede: single-flight`, concurrent fetches of a key share one call. The lease is part
+ * of the sharing key, so a read never joins a fetch that began before an invalidation.
  */
 export const shared = (state: State, name: Json, work: () => Process<Item>, ctx: Ctx): Process<Item> =>
   ctx.params.stampede === 'single-flight' ? ctx.share(`${name} ${leaseOf(state, name, ctx)}`, work) : work();
@@ -108,7 +105,7 @@ export function* fetch(state: State, request: RequestSpec, name: Json, ctx: Ctx)
 function tryLock({ locks }: State, name: Json, ctx: Ctx): boolean {
   const now = ctx.monotonicClock();
   if (now < (locks.get(name) ?? 0)) return false;
-  // Without `stampede: lock`, only a refresh takes the lock, and holds it until its fetch ends.
+  // Without `stampede: lock`, only background refreshes take the lock. They hold it until their fetch ends.
   locks.set(name, ctx.params.stampede === 'lock' ? now + ctx.params.lockTimeout : Infinity);
   return true;
 }

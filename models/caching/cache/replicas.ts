@@ -11,8 +11,8 @@ import {
 import { applyChange, fill, leaseOf, NO_LEASE } from './entries.js';
 import { type Change, type Ctx, type Item, ok, type State } from './state.js';
 
-/** A miss stops waiting for a replica that has not responded within this time. */
-const BRIEFLY = { timeout: 50 * MILLISECOND };
+/** The call policy for requests to replicas during a miss. The timeout is short, because the client is waiting. */
+const SHORT_TIMEOUT = { timeout: 50 * MILLISECOND };
 
 /** A cache entry with its remaining time to live, which is `null` if the entry never expires. */
 type Shared = Item & { readonly left: number | null };
@@ -52,8 +52,8 @@ function* sendToAll(
 }
 
 /**
- * Applies a change on all nodes that hold the key. Returns false if a node may have missed the change. A crashed node
- * cannot miss it, because it restarts without the entry.
+ * Applies a change on all nodes that hold the key. Returns false if some node may still hold the old entry. A crashed
+ * node counts as updated, because it restarts with an empty cache.
  */
 export function* changeAll(state: State, key: Json, change: Change, ctx: Ctx): Process<boolean> {
   applyChange(state, change, ctx);
@@ -66,7 +66,7 @@ export function* changeAll(state: State, key: Json, change: Change, ctx: Ctx): P
   return results.every((each) => each.ok || each.code === 'refused');
 }
 
-/** Obtains one lease from each replica, in order. The fetch must start afterwards. */
+/** Obtains a lease on the key from each replica. Call this before the fetch starts, so that later writes revoke the leases. */
 export function* takeLeases(state: State, key: Json, name: Json, ctx: Ctx): Process<readonly number[]> {
   if (!ctx.params.leases) return [];
   const own = leaseOf(state, name, ctx);
@@ -75,7 +75,7 @@ export function* takeLeases(state: State, key: Json, name: Json, ctx: Ctx): Proc
     { f: 'peer-lease', key: name },
     own,
     ctx,
-    BRIEFLY,
+    SHORT_TIMEOUT,
   );
   return results.map((each) => (each.ok ? (each.value as number) : NO_LEASE));
 }
@@ -102,7 +102,7 @@ export function* warm(state: State, key: Json, name: Json, ctx: Ctx): Process {
     { f: 'peer-read', key: name },
     null,
     ctx,
-    BRIEFLY,
+    SHORT_TIMEOUT,
   );
   const [shared] = results.flatMap((each) =>
     each.ok && each.value !== null ? [each.value as unknown as Shared] : [],

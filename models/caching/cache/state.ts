@@ -31,17 +31,18 @@ export interface Placement {
   holders(key: Json): readonly NodeId[];
   /** The nodes that receive the values that this node fetches, including this node. */
   replicas(key: Json): readonly NodeId[];
-  /** How long after starting a node tries its replicas before it fetches from the store. */
+  /** Time after a node starts during which it looks for a missing key on the replicas before it fetches from the store. */
   readonly warmFor: Duration;
 }
 
-/** Maps are keyed by {@link nameOf}. Times are on the node's monotonic clock. */
+/** The state of a cache node. The maps are keyed by {@link nameOf}, and times are on the node's monotonic clock. */
 export interface State {
   readonly placement: Placement;
   readonly entries: Cache<Item & { readonly storedAt: Duration }>;
   readonly leases: Map<Json, number>;
-  /** When each lock and each hold-off ends. */
+  /** The expiry time of each key's fetch lock. */
   readonly locks: Map<Json, Duration>;
+  /** For each invalidated key, the time until which fetched values are not cached. */
   readonly holdOffs: Map<Json, Duration>;
   /** The writes that the store has not confirmed yet. Defined only with `writePolicy: behind`. */
   readonly unflushed: Map<Json, Unflushed> | undefined;
@@ -66,7 +67,7 @@ export interface Caching {
   conditions: 'a read hits' | 'a fill has lost its lease';
 }
 
-/** `Omit` makes the type structural, so that it accepts models with further parameters and resources. */
+/** The context of a cache node. `Omit` makes the type structural, so that models with more parameters can pass theirs. */
 export type Ctx = Omit<Context<Caching>, 'work'>;
 
 export const createState = (ctx: Ctx, placement = unsharded(ctx)): State => ({
@@ -79,7 +80,7 @@ export const createState = (ctx: Ctx, placement = unsharded(ctx)): State => ({
   overdue: new Set(),
 });
 
-/** The placement without a partitioner: each node caches the keys that are requested from it. */
+/** The placement without a partitioner, in which any node can cache any key. */
 const unsharded = ({ members, self }: Ctx): Placement => ({
   holders: () => members,
   replicas: () => [self],

@@ -1,7 +1,7 @@
 /**
  * Versioned keys: an entry is cached under its key and the key's current version, and each write sets a new version.
- * A slow fill is therefore stored under a name that no later read uses. Versions are random, because a lost counter
- * would repeat.
+ * A value from a slow fetch is therefore stored under an old version, which no later read uses. Versions are random
+ * numbers, because a counter would repeat old versions if the version store lost it.
  */
 import type { Json, Process } from '../../../src/model/index.js';
 import type { Ctx } from './state.js';
@@ -18,12 +18,12 @@ export function* versionOf(key: Json, ctx: Ctx): Process<number | undefined> {
   return typeof result.value === 'number' ? result.value : yield* newVersion(key, ctx);
 }
 
-/** Returns `undefined` if the new version may not have been stored. */
+/** Writes a new version of the key to the version store and returns it. Returns `undefined` if the write is not confirmed. */
 export function* newVersion(key: Json, ctx: Ctx): Process<number | undefined> {
   const value = 1 + Math.floor(ctx.random() * 2 ** 48);
-  const ask = { f: 'write', key: keyOf(key), value };
-  // This write needs its own identity. With the request's identity, the store would discard a retry's version as a
-  // duplicate.
-  const stored = yield* ctx.share(`version ${value}`, () => ctx.call(storeOf(ctx), ask));
+  const write = { f: 'write', key: keyOf(key), value };
+  // `ctx.share` gives this write its own request id. If it used the id of the incoming request, the store would discard
+  // the new version from a retry as a duplicate.
+  const stored = yield* ctx.share(`version ${value}`, () => ctx.call(storeOf(ctx), write));
   return stored.ok ? value : undefined;
 }

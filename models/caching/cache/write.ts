@@ -25,10 +25,14 @@ const UNCONFIRMED: CallResult = {
   error: unknownOutcome('the invalidation was not confirmed'),
 };
 
-/** The queue of this resource excludes writes that are only waiting for `flushAfter`. */
+/** The resource that reports the write-behind backlog. A write counts as queued only once its flush is due. */
 const BUFFER = { name: 'write-behind buffer' };
 
-const UNFLUSHED: CallResult = { ok: false, status: 'failed', error: 'a write of the key is not flushed yet' };
+const UNFLUSHED: CallResult = {
+  ok: false,
+  status: 'failed',
+  error: 'an earlier write of this key has not been flushed to the store yet',
+};
 
 export function* write(state: State, spec: RequestSpec, request: Request, ctx: Ctx): Process<CallResult> {
   if (spec.f === TXN && Array.isArray(spec.value)) return yield* transact(state, spec, ctx);
@@ -44,7 +48,7 @@ export function* write(state: State, spec: RequestSpec, request: Request, ctx: C
   return ok();
 }
 
-/** A transaction goes around the cache, and then invalidates each key that it writes. */
+/** Sends a transaction directly to the store, and then invalidates each key that the transaction writes. */
 function* transact(state: State, request: RequestSpec, ctx: Ctx): Process<CallResult> {
   if (keysOf(request).some((key) => state.unflushed?.has(nameOf(key)))) return UNFLUSHED;
   let outcome = yield* ctx.call(ctx.params.upstream, request);
@@ -80,8 +84,9 @@ function* writeToStore(state: State, request: RequestSpec, ctx: Ctx): Process<Ca
   const result = yield* ctx.call(store, request);
   if (!result.ok && result.status !== 'unknown') return result;
   const caches = writes !== 'around' && result.ok && !result.degraded;
-  // Read the value back where needed. Responses to concurrent writes may arrive in a different order than the store
-  // applied the writes, so only a read shows which write was last.
+  // With leases or versioned keys, cache the result of a new read instead of the written value. Responses to concurrent
+  // writes can arrive out of order, so only a read shows which write the store applied last. Operations such as `append`
+  // also need the read, because the request does not contain the resulting value.
   const readsBack = caches && (leases || invalidation === 'versioned-keys' || !isSet(request, ctx));
   const change = caches && !readsBack ? { name: nameOf(key), value } : { name: nameOf(key) };
   if (invalidation !== 'ttl') {
@@ -94,14 +99,14 @@ function* writeToStore(state: State, request: RequestSpec, ctx: Ctx): Process<Ca
 }
 
 /**
- * Propagates a change to the nodes that hold the key. With `atOnce`, this node applies it without waiting for an
- * event.
+ * Propagates a change to the nodes that hold the key. If `localFirst` is true, this node applies the change immediately,
+ * even with `invalidation: event`.
  */
 export function* invalidate(
   state: State,
   key: Json,
   change: Change,
-  atOnce: boolean,
+  localFirst: boolean,
   ctx: Ctx,
 ): Process<CallResult> {
   const { invalidation, eventDelay, eventLoss } = ctx.params;
@@ -109,7 +114,7 @@ export function* invalidate(
     return (yield* newVersion(key, ctx)) === undefined ? UNCONFIRMED : ok();
   if (invalidation !== 'event') return (yield* changeAll(state, key, change, ctx)) ? ok() : UNCONFIRMED;
   for (const to of state.placement.holders(key)) {
-    if (atOnce && to === ctx.self) applyChange(state, change, ctx);
+    if (localFirst && to === ctx.self) applyChange(state, change, ctx);
     else if (ctx.random() >= eventLoss) ctx.after(eventDelay(), { kind: 'event-due', to, change });
   }
   return ok();

@@ -3,7 +3,7 @@ import { type Process, type Request, SECOND } from '../../../src/model/index.js'
 import { copyFor, copyOf, isPersonal, obeyed } from './freshness.js';
 import { lookUp, stopWaiting } from './look-up.js';
 import { NGINX, TRAFFICSERVER, VARNISH } from './programs.js';
-import { answer, respondWithCopy } from './respond.js';
+import { respondTo, respondWithCopy } from './respond.js';
 import { isError, type Response, responseOf, withStatus } from './response.js';
 import { find, replace } from './store.js';
 import type { Copy, Ctx, Fetch, Read, State } from './types.js';
@@ -22,7 +22,7 @@ export function* fetchFromOrigin(state: State, id: number, ctx: Ctx): Process {
   const fetch = state.fetches.get(id)!;
   const { read, flight, mode, beganAt } = fetch;
   state.fetches.delete(id);
-  const response = yield* ask(state, read.request, ctx);
+  const response = yield* requestFromOrigin(state, read.request, ctx);
   const substitute = mode === 'bypass' ? undefined : substituteFor(state, read, response, ctx);
   const fetched = { ...fetch, response, copy: copyOf(state, response, beganAt, ctx), substitute };
   const isCurrent = state.flights.get(read.url) === flight;
@@ -35,7 +35,7 @@ export function* fetchFromOrigin(state: State, id: number, ctx: Ctx): Process {
   if (--flight.fetches === 0 && isCurrent) state.flights.delete(read.url);
 }
 
-function* ask({ programDefaults }: State, request: Request, ctx: Ctx): Process<Response> {
+function* requestFromOrigin({ programDefaults }: State, request: Request, ctx: Ctx): Process<Response> {
   const { upstream: origin, timeout, attempts } = ctx.params;
   for (let attempt = 1; ; attempt++) {
     ctx.count('fetches');
@@ -59,7 +59,7 @@ function substituteFor(state: State, { url }: Read, { http, broken }: Response, 
 }
 
 function deliver(state: State, read: Read, { response, copy, substitute = copy }: Fetched, ctx: Ctx): void {
-  if (substitute === undefined) answer(read, response, false, ctx);
+  if (substitute === undefined) respondTo(read, response, false, ctx);
   else respondWithCopy(state, read, substitute, ctx);
 }
 
@@ -68,7 +68,7 @@ function store(state: State, fetched: Fetched, ctx: Ctx): void {
   const { response, copy, flight, mode, read } = fetched;
   const put = (stored: Copy) => replace(state, fetched, stored, ctx);
   if (like === VARNISH && response.broken && copy === undefined) {
-    // Varnish hands the failure to waiting reads by caching it.
+    // Varnish briefly caches the failure, so that the waiting reads receive it too.
     if (flight.waiters.size > 0) put(copyFor(response, SECOND, 5 * SECOND, ctx));
   } else if (like === NGINX) {
     if (copy === undefined) return;

@@ -1,4 +1,4 @@
-/** Whether a response may be stored, and for how long it is fresh or may be served stale (RFC 9111 §3, §4.2; RFC 5861). */
+/** Decides whether a response is cacheable, and how long it may be served fresh or stale (RFC 9111 §3, §4.2; RFC 5861). */
 import { type Duration, type Instant, SECOND } from '../../../src/model/index.js';
 import type { HttpHeaders } from '../api.js';
 import { NGINX, SQUID, VARNISH } from './programs.js';
@@ -12,7 +12,7 @@ export const ignores = ({ programDefaults }: State, name: string, ctx: Ctx): boo
 export const obeyed = (state: State, { http }: Response, ctx: Ctx): HttpHeaders =>
   Object.fromEntries(Object.entries(http.headers).filter(([name]) => !ignores(state, name, ctx)));
 
-/** Whether the response is for one client only. RFC 9111 §7.3 allows sharing a cookie, but few proxies do. */
+/** Whether the response must not be shared between clients. As in most proxies, this includes responses that set a cookie. */
 export const isPersonal = (headers: HttpHeaders): boolean =>
   (headers.private ?? headers['no-store'] ?? headers['set-cookie']) === true;
 
@@ -46,7 +46,7 @@ export function copyOf(state: State, response: Response, beganAt: Duration, ctx:
   };
 }
 
-/** Creates a copy or an uncacheable marker. The given times are relative to now. */
+/** Creates a cache entry that is fresh for `ttl` from now. Without a response, the entry marks the URL as uncacheable. */
 export function copyFor(
   response: Response | undefined,
   ttl: Duration,
@@ -77,8 +77,8 @@ function lifetimeOf({ programDefaults }: State, status: number, headers: HttpHea
 }
 
 /**
- * Computes how long a copy may be served stale. A header overrides the corresponding parameter. However, Squid uses the
- * shorter of the two times, and nginx uses the longer time, except for a 5xx.
+ * Computes how long a copy may be served stale. Normally a response header overrides the corresponding parameter. Squid
+ * uses the shorter of the two times instead. nginx uses the longer time, and ignores the header after a 5xx response.
  */
 function staleTimesOf(headers: HttpHeaders, { params }: Ctx) {
   const { like, staleWhileRevalidate, staleIfError, staleIfDown } = params;

@@ -3,10 +3,10 @@ import type { Json, Process, Request } from '../../../src/model/index.js';
 import { urlOf } from './store.js';
 import type { Ctx, State } from './types.js';
 
-/** The operations that purge all nodes of the group and a single node. */
+/** `purge` applies to all nodes of the group, and `purge-node` only to the node that receives it. */
 export const PURGES = ['purge', 'purge-node'];
 
-/** Removes the key, or all entries if there is no key. An administrator passes the key as `value`. */
+/** Removes one key from the cache, or all entries if no key is given. Admin requests carry the key in `value`. */
 export function* purge(state: State, request: Request, ctx: Ctx): Process {
   const key = request.key ?? request.value ?? null;
   if (key !== null) forget(state, urlsOf(state, key), ctx);
@@ -31,7 +31,7 @@ const urlsOf = ({ cached }: State, key: Json | undefined) => cached.map((f) => u
 function forget(state: State, urls: readonly string[], ctx: Ctx): void {
   for (const url of urls) {
     state.store.delete(url);
-    // Discard the fetches in progress, because they may return the old content. Varnish stores that content anyway.
+    // Do not cache the results of fetches in progress, because they may be outdated. The real proxies cache them anyway.
     if (ctx.params.like === 'none') state.flights.delete(url);
   }
 }

@@ -5,7 +5,7 @@ import { respondWithCopy } from './respond.js';
 import { find } from './store.js';
 import type { Copy, Ctx, Fetch, Flight, Read, State, Waiter } from './types.js';
 
-/** Returns whether the read starts its own fetch. `waiter` is its entry in the waiting list, if it has one. */
+/** Looks up a read, and returns true if it starts a fetch. `waiter` is set if the read is already waiting for a fetch. */
 export function lookUp(state: State, read: Read, ctx: Ctx, waiter?: Waiter): boolean {
   const { like, collapse, backgroundUpdate, lockAge, lockTimeout } = ctx.params;
   const now = ctx.monotonicClock();
@@ -20,8 +20,8 @@ export function lookUp(state: State, read: Read, ctx: Ctx, waiter?: Waiter): boo
     return false;
   }
   read.waited = true;
-  // If the URL is marked as uncacheable, no read waits for another. The nginx lock applies only to URLs that are not in
-  // the cache.
+  // Reads of a URL that is marked as uncacheable do not wait for each other. In nginx, reads wait only for URLs that are
+  // not in the cache at all.
   const passes =
     found !== undefined && (found.response === undefined || (like === NGINX && !found.response.broken));
   const collapses = isLocked && collapse && read.mayWait && !passes;

@@ -19,17 +19,19 @@ import { NGINX, PROGRAMS, SQUID, TRAFFICSERVER, VARNISH } from './programs.js';
 const unlimited = { unlimited: true };
 const { eviction, capacity, memory, valueSize } = cacheParams;
 const staleTime = (when: string) =>
-  orNone(
-    duration('none', `Time after its expiry during which a response is still served ${when}`, unlimited),
-    0,
-  );
+  orNone(duration('none', `How long an expired response may still be served ${when}`, unlimited), 0);
 export const params = {
   like: shared.like(PROGRAMS, 'none', 'With none, the proxy follows RFC 9111 and RFC 5861'),
-  ...upstreamParams('60s', 'This is an origin, the next cache tier, or any other model'),
+  ...upstreamParams(
+    '60s',
+    'The upstream group can be an origin server, the next cache tier, or any other model',
+  ),
   attempts: shared.attempts(1, 'A fetch is retried only if its connection is refused or breaks', {
     max: 100,
   }),
-  cachedOperations: cachedOperations('read and get are always cached, and all other operations pass through'),
+  cachedOperations: cachedOperations(
+    'The operations `read` and `get` are always cached. Unlisted operations are forwarded without caching',
+  ),
   invalidate: flag(
     true,
     'Whether a node removes a key from its cache when it forwards an uncached operation on that key, such as a write',
@@ -47,17 +49,20 @@ export const params = {
   staleWhileRevalidate: staleTime('while it is being refreshed'),
   backgroundUpdate: flag(
     true,
-    'Whether the client that triggers a refresh also receives the expired response',
+    'Whether an expired response is refreshed in the background. If false, the request that triggers the refresh waits for the new response',
   ),
   staleIfError: staleTime('in place of a 5xx response'),
   staleIfDown: staleTime('if the fetch is refused, is disconnected or times out'),
-  errorsReplace: flag(false, 'Whether a 5xx response to a background refresh removes the expired response'),
+  errorsReplace: flag(
+    false,
+    'Whether a 5xx response to a background refresh removes the expired response from the cache',
+  ),
 
-  collapse: flag(true, 'Whether requests wait for a fetch of their key that is already in progress'),
+  collapse: flag(true, 'Whether concurrent requests for the same key share one fetch (request collapsing)'),
   lockTimeout: lockTimeout('unlimited', 'After this time, the request bypasses the cache', unlimited),
   lockAge: duration(
     'unlimited',
-    'When a fetch has been in progress for this long, one more request may fetch the same key',
+    'Maximum time for which one fetch blocks other fetches of the same key. After this time, one more request may fetch the key',
     unlimited,
   ),
   lockPoll: orNone(
@@ -69,7 +74,7 @@ export const params = {
   ),
   rush: count(
     'unlimited',
-    'Number of waiting requests that may start a fetch after each uncacheable response',
+    'Maximum number of waiting requests that are released to fetch a key themselves each time an uncacheable response arrives',
     {
       min: 1,
       unlimited: true,
@@ -77,7 +82,7 @@ export const params = {
   ),
   uncacheableTtl: duration(
     '120s',
-    'How long the proxy stops collapsing requests for a key after it receives an uncacheable response for that key',
+    'How long the proxy remembers that a key is uncacheable. During this time, requests for the key do not wait for each other',
     unlimited,
   ),
 
@@ -87,7 +92,7 @@ export const params = {
   valueSize,
   inactive: duration(
     'unlimited',
-    'Time without a request after which a response is removed, even if it is still fresh',
+    'Maximum time that an unused response stays in the cache, even if it is still fresh',
     unlimited,
   ),
 };
@@ -129,7 +134,7 @@ export const DEFAULTS_LIKE = {
 
 export function checkParams(p: Params, groupsOf: (param: string) => readonly NamedGroup[]) {
   return [
-    rule(p.upstream.length === 0, 'upstream', 'a node group'),
+    rule(p.upstream.length === 0, 'upstream', 'the name of the node group that the proxy fetches from'),
     rule(
       groupsOf('upstream').some(({ isOwn }) => isOwn),
       'upstream',
@@ -138,7 +143,7 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
     rule(
       p.ignoreHeaders.some((name) => !HEADERS.includes(name)),
       'ignoreHeaders',
-      `some of ${HEADERS.join(', ')}`,
+      `header names from this list: ${HEADERS.join(', ')}`,
     ),
     rule(p.timeout === 0, 'timeout', 'more than 0s'),
     rule(p.valueSize === 0, 'valueSize', 'more than 0B'),

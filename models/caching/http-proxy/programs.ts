@@ -13,15 +13,15 @@ export interface ProgramDefaults {
   readonly ignores: readonly string[];
   /** The only statuses that the proxy ever stores, or `undefined` if it can store any status. */
   readonly statuses: readonly number[] | undefined;
-  /** Statuses that get `defaultTtl`. */
+  /** The statuses that are cached for `defaultTtl` if the response has no `max-age`. */
   readonly byDefault: readonly number[];
-  /** Lifetime as a share of the time since `last-modified` (RFC 9111 §4.2.2). */
+  /** The lifetime of a response without `max-age`, as a fraction of the time since `last-modified` (RFC 9111 §4.2.2). */
   readonly heuristic: number;
   /** Whether the duration of the fetch counts towards the age (RFC 9111 §4.2.3). */
   readonly countsFetch: boolean;
-  /** With a clock of whole seconds, a response expires when the second of its expiry begins, or when it ends. */
+  /** How the expiry time is rounded. Proxies that count whole seconds round it to the start or the end of the second. */
   readonly expires: 'exactly' | 'second begins' | 'second ends';
-  /** Status for a broken connection, and for a timeout. */
+  /** The statuses that the proxy returns after a broken connection and after a timeout, in that order. */
   readonly failed: readonly [number, number];
   readonly blockBytes: number;
 }

@@ -7,7 +7,7 @@ import type { Response } from './response.js';
 import { relayedOf } from './response.js';
 import type { Copy, Ctx, Read, State } from './types.js';
 
-export function answer(read: Read, response: Response, isStale: boolean, ctx: Ctx): void {
+export function respondTo(read: Read, response: Response, isStale: boolean, ctx: Ctx): void {
   const { request, waited, fetched, arrivedAt } = read;
   ctx.measure('hit', !waited);
   ctx.measure('fetch', fetched);
@@ -34,5 +34,5 @@ export function respondWithCopy(state: State, read: Read, copy: Copy, ctx: Ctx):
       age: now - copy.storedAt,
       took: copy.took,
     });
-  answer(read, ignores(state, 'age', ctx) ? response : { ...response, http }, now >= copy.freshUntil, ctx);
+  respondTo(read, ignores(state, 'age', ctx) ? response : { ...response, http }, now >= copy.freshUntil, ctx);
 }

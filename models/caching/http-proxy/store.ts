@@ -1,4 +1,4 @@
-/** The stored copies of each URL. */
+/** Finds and replaces the cached responses of a URL. */
 import type { Json } from '../../../src/model/index.js';
 import { VARNISH } from './programs.js';
 import type { Copy, Ctx, Fetch, State } from './types.js';
@@ -26,8 +26,8 @@ export function find({ store }: State, url: string, ctx: Ctx): Copy | undefined 
 }
 
 /**
- * Stores the result of a fetch. Varnish replaces only the copy that the fetch found. So concurrent uncacheable responses
- * each leave a marker, and one of those markers becomes visible whenever a later response expires.
+ * Stores the result of a fetch. Varnish replaces only the copy that was found before the fetch began. Concurrent
+ * uncacheable responses therefore each leave a marker. When a later response expires, lookups find these markers again.
  */
 export function replace({ store }: State, { read, found }: Fetch, copy: Copy, ctx: Ctx): void {
   const now = ctx.monotonicClock();

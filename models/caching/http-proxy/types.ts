@@ -15,12 +15,11 @@ export interface Copy {
   /** The time at which the response's age was 0. */
   readonly bornAt: Duration;
   readonly freshUntil: Duration;
-  /**
-   * The next three fields say until when the copy may be served stale: during a refresh, after a 5xx, and after a
-   * failed fetch.
-   */
+  /** Until this time, the copy may be served stale during a refresh. */
   readonly graceUntil: Duration;
+  /** Until this time, the copy may be served stale in place of a 5xx response. */
   readonly ifErrorUntil: Duration;
+  /** Until this time, the copy may be served stale if the origin is unreachable. */
   readonly ifDownUntil: Duration;
 }
 
@@ -29,8 +28,9 @@ export interface Read {
   readonly request: Request;
   readonly url: string;
   readonly arrivedAt: Duration;
-  /** Whether the read has waited for any fetch, and how many fetches of other reads it has waited for to completion. */
+  /** Whether the read has waited for any fetch. */
   waited: boolean;
+  /** The number of fetches by other reads that ended while this read was waiting. */
   rounds: number;
   mayWait: boolean;
   fetched: boolean;
@@ -59,7 +59,7 @@ export interface Waiter {
 /** The fetches in progress for one URL. */
 export interface Flight {
   fetches: number;
-  /** The fetches that other requests wait for, and when the latest one began. */
+  /** The fetches that other requests wait for. `lockedAt` is the start time of the latest of these fetches. */
   readonly locks: Set<Fetch>;
   lockedAt: Duration;
   readonly waiters: Set<Waiter>;

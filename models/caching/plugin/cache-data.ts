@@ -1,4 +1,4 @@
-/** Chart data of a system with a cache: hits, fetches, the load on the store and what clients saw, over time. */
+/** Collects time series for the cache charts: hits, fetches, the load on the store, and client latency. */
 
 import type { Metrics, OperationStats } from '../../../src/analysis/toolkit.js';
 import {
@@ -80,7 +80,7 @@ function cacheOverTime(
       fetches: total('fetch', 'sum'),
       waited_ms: total('wait', 'sum') / MILLISECOND,
       atStore: store === undefined ? null : (store.windows[i]?.present ?? 0) / length / runs.length,
-      ...seenBy(clients.name, clients.windows[i]),
+      ...clientMetrics(clients.name, clients.windows[i]),
     };
   });
   return {
@@ -105,7 +105,7 @@ function storeOf({ nodes }: Scenario, { stations }: Metrics, cache: string, cach
   const calledBy = (name: string) => nodes.filter((group) => group.name === name).flatMap(groupsCalledBy);
   const readers = nodes.filter((group) => groupsCalledBy(group).includes(cache));
   const called = new Set([...calledBy(cache), ...readers.flatMap(calledIfMissing)]);
-  // The loop also visits the groups that it adds.
+  // This is a breadth-first search: the loop also iterates over the groups that it adds to the set.
   for (const name of called) {
     const own = caches.has(name) ? [] : [...stations.values()].filter(({ group }) => group === name);
     if (own.length > 0) return greatest(own, ({ areas }) => areas.present);
@@ -120,7 +120,7 @@ const calledIfMissing = ({ params }: NodeGroup): readonly string[] =>
     .flatMap(({ steps }) => [...allSteps(steps)])
     .flatMap((step) => (step.kind === 'if missing' ? groupsCalled([step]) : []));
 
-function seenBy(of: string, window: OperationStats | undefined) {
+function clientMetrics(of: string, window: OperationStats | undefined) {
   if (window === undefined || countOf(window.latency) === 0)
     return { answered: null, max_ms: null, p99_ms: null };
   const metric = { kind: 'quantile', quantile: 0.99 } as const;

@@ -8,7 +8,9 @@ export const cacheOverTime = record(
   {
     cache: text('Node group of the cache.'),
     clients: text('The busiest client group.'),
-    store: text('The node group that is called after a miss, if it has a queue.').exactOptional(),
+    store: text(
+      'The node group that serves cache misses. Absent if that group reports no queue metrics.',
+    ).exactOptional(),
     storeServers: numberOrNull(
       'Number of requests that the store can serve concurrently; null if unlimited.',
     ),
@@ -25,14 +27,14 @@ export const cacheOverTime = record(
       }),
     ),
     windows: list(
-      'Time windows. Numbers are means over the runs.',
+      'The metrics of each time window, averaged over the runs.',
       record('A window.', {
         time_s: number('Start time of the window.'),
         reads: number('Number of reads from the cache.'),
         hits: number('Number of reads served without waiting for a fetch.'),
         fetches: number('Number of reads that caused a fetch.'),
         waited_ms: number('Total waiting time of the reads that finished waiting in this window.'),
-        atStore: numberOrNull('Requests at the store, queued or in service.'),
+        atStore: numberOrNull('Mean number of requests at the store, queued or in service.'),
         answered: numberOrNull('Share of the client operations that succeeded.'),
         max_ms: numberOrNull('Highest latency of a successful operation; null if over 1 % did not succeed.'),
         p99_ms: numberOrNull(

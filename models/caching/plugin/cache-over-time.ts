@@ -38,7 +38,7 @@ const about = {
   title: 'The cache over time',
   question: 'When does the cache miss, and what does that do to the store and to the clients?',
   howToRead: () =>
-    'Read from the top: when the hit ratio falls, more requests reach the store. When they exceed its concurrency limit, they queue, latency rises, and clients time out. Values are aggregated over all runs.',
+    'Read from the top: when the hit ratio falls, more requests reach the store. When the store reaches its concurrency limit, requests queue, latency rises, and clients time out. Values are aggregated over all runs.',
 };
 
 export const cacheOverTime: FamilyChart = {
@@ -60,7 +60,7 @@ export const cacheOverTime: FamilyChart = {
 export const cacheByVariant: FamilyChart<SweepResult> = {
   ...about,
   name: 'cache-by-variant',
-  needs: 'cache metrics over time, which a sweep records if this chart is listed under report',
+  needs: 'cache metrics over time (list this chart under "report" in the scenario to record them)',
   applies: (result) => cachesOf(result).length > 0,
   spec(result) {
     const all = cachesOf(result);
@@ -95,9 +95,9 @@ function remarks(variants: readonly Variant[]): Remarks {
     'Read from the top: misses go to the store, and its queue makes clients wait.',
     faults.length > 0 && `Vertical lines: ${faults.length > FAULTS_MAX ? 'faults' : faults.join('; ')}.`,
     variants.some(({ storeServers }) => storeServers !== null) &&
-      'Dashed: the concurrency limit of the store.',
+      'The dashed line is the concurrency limit of the store.',
     variants.some((each) => measuredOf(each).some(isFailing)) &&
-      'Red: over 1 % of the requests failed or timed out. A fetch that times out does not fill the cache.',
+      'In the red periods, over 1 % of the requests failed or timed out. A fetch that times out does not fill the cache.',
   ];
 }
 

@@ -1,4 +1,4 @@
-/** Reads the cache headers of an HTTP response: `[max-age=60, set-cookie]`, or the same as one text. */
+/** Parses the cache headers of an HTTP response from a list such as `[max-age=60, set-cookie]` or from a single string. */
 import * as z from 'zod';
 import type { QuantityProblem } from '../../../src/plugin.js';
 import { didYouMean, oneOf } from '../../../src/plugin.js';
@@ -21,7 +21,7 @@ export function readHeaders(given: unknown): readonly string[] | QuantityProblem
     const name = names[i]!;
     const problem = (expected: string, hint?: string) => ({ expected, received, hint });
     if (!HEADERS.includes(name)) return problem(oneOf(HEADERS), didYouMean(name, HEADERS));
-    if (names.indexOf(name) < i) return problem(`${name} only once`);
+    if (names.indexOf(name) < i) return problem(`at most one ${name} header`);
     if (!takesSeconds(name) && received !== name) return problem(`${name} without a value`);
     if (takesSeconds(name) && !/^[^=]+=\d{1,10}$/.test(received))
       return problem(`whole seconds without a unit, as in HTTP: ${name}=60`);

@@ -85,5 +85,5 @@ function findingOf(result: SweepResult): string {
       const [first] = namesIn(rows, 'series').sort((a, b) => sum(b) - sum(a));
       return panel === '' ? first! : `${first} for ${panel}`;
     });
-  return `Most hits on average: ${listed(best)}`;
+  return `Highest mean hit ratio: ${listed(best)}`;
 }

@@ -18,7 +18,7 @@ export const products: readonly Product[] = [
     like: redis@7.0
     capacity: 100000
     ttl: 5min
-    # Name the group behind the cache here. Without it, the caller must fill the cache with call cache.fill.
+    # Set upstream to the backing store. Otherwise callers must fill the cache with the step "call cache.fill".
     # upstream: db`,
   },
   {
@@ -32,7 +32,7 @@ export const products: readonly Product[] = [
     like: redis@7.0
     capacity: 100000
     ttl: 5min
-    # Name the group behind the cache here. Without it, the caller must fill the cache with call cache.fill.
+    # Set upstream to the backing store. Otherwise callers must fill the cache with the step "call cache.fill".
     # upstream: db`,
   },
   {
@@ -46,7 +46,7 @@ export const products: readonly Product[] = [
     like: memcached@1.6
     capacity: 100000
     ttl: 5min
-    # Name the group behind the cache here. Without it, the caller must fill the cache with call cache.fill.
+    # Set upstream to the backing store. Otherwise callers must fill the cache with the step "call cache.fill".
     # upstream: db`,
   },
   {

@@ -31,7 +31,7 @@ export const respond = hitsNodes<Respond>({
   name: 'respond',
   about: 'An HTTP origin responds with a different status and headers, or closes connections.',
   example: 'respond: origin, status: 503',
-  hits: `Nodes of ${ORIGIN} that send this response to requests that arrive during the fault. If several such faults overlap, the one that started last applies. Hunts generate this fault only if it is listed in kinds.`,
+  hits: `The ${ORIGIN} nodes whose responses are replaced during the fault. If several such faults overlap, the one that started last applies. Hunts generate this fault only if it is listed under "kinds".`,
   hitsModel: ORIGIN,
   fields: () => ({
     status: byDefault(field({ is: 'count', min: 200, max: 599, about: 'The HTTP status.' }), 200),

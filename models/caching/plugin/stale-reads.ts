@@ -21,7 +21,7 @@ export const staleReads: Explainer = {
   },
 };
 
-/** The hits of the groups that the checked clients can reach, group by group. */
+/** Returns the cache hits of all node groups that the checked clients can reach, ordered by group. */
 const hitsOf = (record: Record) =>
   record.orders
     .flatMap(({ group }) => eventsOf(record, cacheHits).filter((each) => each.group === group))
@@ -33,7 +33,7 @@ const hitsOf = (record: Record) =>
       key: request.key ?? null,
     }));
 
-/** Returns sentences that each start with a space, or an empty string if no cache was involved. */
+/** Describes the cache's part in a stale read. The text starts with a space, or is empty if no cache was involved. */
 function describeCache({ read, missed }: StaleRead, all: readonly Hit[]): string {
   const ofKey = all.filter(({ key }) => jsonKey(key) === jsonKey(read.key ?? null));
   const behind = ofKey.find(({ f, value }) => f === 'write' && jsonKey(value) === jsonKey(missed.input));
@@ -52,7 +52,7 @@ function describeCache({ read, missed }: StaleRead, all: readonly Hit[]): string
   return (
     `${early} The cache at ${hit.node} ${causeOf(hit, missed)}. It served the old value ` +
     `${formatCount(stale.length, 'time')}, until ${formatDuration(last.at - written)} after the write` +
-    `${isLast ? ', which was its last hit of this key in the run' : ''}.`
+    `${isLast ? '. The key had no later hits on this node' : ''}.`
   );
 }
 
@@ -63,9 +63,9 @@ function causeOf({ at, age, took }: Hit, { invokedAt, completedAt }: Operation):
   if (storedAt < invokedAt)
     return `had held this value since ${stored}, and had not invalidated it for ${write}`;
   if (took === null)
-    return `was set to this value at ${stored}, which ${storedAt > completedAt! ? 'undid' : 'raced with'} ${write}`;
+    return `stored this value from another write at ${stored}. That update ${storedAt > completedAt! ? 'overwrote' : 'raced with'} ${write}`;
   const began = storedAt - took;
   return began > completedAt!
-    ? `fetched this value at ${formatInstant(began)}, after ${write}: its source was stale, and the cache kept that response`
-    : `fetched this value from ${formatInstant(began)} to ${stored}: the fill raced with ${write}`;
+    ? `fetched this value at ${formatInstant(began)}, after ${write}. The store returned a stale value, and the cache kept it`
+    : `fetched this value from ${formatInstant(began)} to ${stored}. This fill raced with ${write}`;
 }

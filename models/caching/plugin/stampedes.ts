@@ -18,7 +18,7 @@ import { cachesOf, measuredOf, type Variant } from './cache-over-time.js';
 
 const VARIANTS_MAX = 30;
 const HOW_TO_READ =
-  'Each row is one design, and shorter bars are better. A read waits for its own fetch or for the fetch of another read. Values are means over the runs and exclude the warm-up.';
+  'Each row is one design, and shorter bars are better. A read counts as waiting if it fetches the value itself or waits for another fetch. Values are means over the runs and exclude the warm-up.';
 
 export const stampedes: FamilyChart<SweepResult> = {
   name: 'stampedes',
@@ -27,7 +27,7 @@ export const stampedes: FamilyChart<SweepResult> = {
   question:
     'How many fetches does each design cause, how many reads wait, and how high is the load on the store?',
   howToRead: () => HOW_TO_READ,
-  needs: 'cache metrics over time, which a sweep records if this chart is listed under report',
+  needs: 'cache metrics over time (list this chart under "report" in the scenario to record them)',
   applies: (result) => cachesOf(result).length > 1,
   spec,
 };

@@ -17,10 +17,14 @@ export interface Reading {
 }
 
 /**
- * `clock-condition`: an event that happened before another has the smaller timestamp (Lamport 1978). `concurrency`:
- * concurrent events have concurrent timestamps (Mattern 1989). `near-clocks`: a timestamp's time is the highest reading of any
- * clock in the event's causal past (Kulkarni et al. 2014, theorem 2). `external-consistency`: a write that began
- * after another was acknowledged has the larger timestamp (Corbett et al. 2012, §4.1.2).
+ * The invariants that a clock can guarantee.
+ *
+ * - `clock-condition`: if event a happened before event b, then a has the smaller timestamp (Lamport 1978).
+ * - `concurrency`: concurrent events have concurrent timestamps (Mattern 1989).
+ * - `near-clocks`: the physical part of a timestamp equals the highest clock reading in the event's causal past
+ *   (Kulkarni et al. 2014, theorem 2).
+ * - `external-consistency`: if write b began after write a was acknowledged, then b has the larger timestamp
+ *   (Corbett et al. 2012, §4.1.2).
  */
 export const RULES = ['clock-condition', 'concurrency', 'near-clocks', 'external-consistency'] as const;
 export type Rule = (typeof RULES)[number];
@@ -39,7 +43,7 @@ export interface Clock<S> {
   timeOf?(stamp: S): Instant;
 }
 
-const atOnce = (): Duration => 0;
+const noWait = (): Duration => 0;
 const isLess = (a: number, b: number): boolean => a < b;
 
 const wall: Clock<number> = {
@@ -48,7 +52,7 @@ const wall: Clock<number> = {
   event: (_last, reading) => reading.wall,
   receipt: (_last, _seen, reading) => reading.wall,
   isBefore: isLess,
-  wait: atOnce,
+  wait: noWait,
   timeOf: (stamp) => stamp,
 };
 
@@ -58,7 +62,7 @@ const lamport: Clock<number> = {
   event: tick,
   receipt: witness,
   isBefore: isLess,
-  wait: atOnce,
+  wait: noWait,
 };
 
 const hybrid: Clock<HybridStamp> = {
@@ -67,7 +71,7 @@ const hybrid: Clock<HybridStamp> = {
   event: (last, reading) => stampEvent(last, reading.wall),
   receipt: (last, seen, reading) => stampReceipt(last, seen, reading.wall),
   isBefore: (a, b) => compareHybrid(a, b) < 0,
-  wait: atOnce,
+  wait: noWait,
   timeOf: ({ time }) => time,
 };
 
@@ -77,7 +81,7 @@ const vector: Clock<Vector> = {
   event: (last, { self }) => advance(last, self),
   receipt: (last, seen, { self }) => advance(join(last, seen), self),
   isBefore: (a, b) => relation(a, b) === 'before',
-  wait: atOnce,
+  wait: noWait,
 };
 
 const now = (reading: Reading) => trueTime(reading.wall, reading.uncertainty);

@@ -6,7 +6,7 @@ import { type Known, TESTS, type Test } from './rules.js';
 import { createTruth, type Happened } from './truth.js';
 import type { Stamps, State } from './types.js';
 
-/** Number of recent events that each new one is compared with to find concurrent pairs. */
+/** To find concurrent pairs, each new event is compared with this many recent events. */
 const RECENT_MAX = 32;
 
 type Name = (node: NodeId) => string;
@@ -16,7 +16,7 @@ export const monitor =
   ({ members, name, check, measure }: Watched<Stamps>): Monitor<Stamps> => {
     const truth = createTruth(members);
     const responses = new Map<NodeId, number>();
-    let known: Known = { truth, recent: [], answered: undefined, topmost: undefined };
+    let known: Known = { truth, recent: [], acknowledged: undefined, maxAcknowledged: undefined };
 
     function evaluate(clock: Clock<Stamp>, it: Happened): Violation<Rule> | undefined {
       let found: Violation<Rule> | undefined;
@@ -27,9 +27,9 @@ export const monitor =
     }
 
     function checkResponse(clock: Clock<Stamp>, write: Happened, state: State, now: Instant): void {
-      const { topmost = write } = known;
-      const isLater = clock.isBefore(topmost.event.stamp, write.event.stamp);
-      known = { ...known, answered: write, topmost: isLater ? write : topmost };
+      const { maxAcknowledged = write } = known;
+      const isLater = clock.isBefore(maxAcknowledged.event.stamp, write.event.stamp);
+      known = { ...known, acknowledged: write, maxAcknowledged: isLater ? write : maxAcknowledged };
       // The commit wait is twice the uncertainty, ignoring the nanosecond that makes a timestamp unique.
       const theory = state.clock === 'true-time' ? 2 * state.uncertainty : 0;
       measure('wait', now - write.at, { theory });
@@ -44,9 +44,9 @@ export const monitor =
           measureEvent(measure, clock, it, known);
           known = { ...known, recent: [...known.recent, it].slice(-RECENT_MAX) };
         }
-        if (state.answered > 0 && responses.get(node) !== state.answered) {
-          responses.set(node, state.answered);
-          checkResponse(clock, truth.find({ node, number: state.answered })!, state, now);
+        if (state.acknowledged > 0 && responses.get(node) !== state.acknowledged) {
+          responses.set(node, state.acknowledged);
+          checkResponse(clock, truth.find({ node, number: state.acknowledged })!, state, now);
         }
         return violation;
       },

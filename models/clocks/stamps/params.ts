@@ -1,4 +1,4 @@
-/** Parameters of the nodes. */
+/** The parameters of `clocks/stamps`. */
 import { choice, duration } from '../../../src/model/index.js';
 import type { ClockName } from './clocks.js';
 

@@ -2,14 +2,14 @@
 import type { Clock, Rule, Stamp } from './clocks.js';
 import type { Happened, Truth } from './truth.js';
 
-/** The earlier events that new ones are compared with. */
+/** The earlier events against which a new event is checked. */
 export interface Known {
   readonly truth: Truth;
   readonly recent: readonly Happened[];
   /** The write that was acknowledged last. */
-  readonly answered: Happened | undefined;
+  readonly acknowledged: Happened | undefined;
   /** The acknowledged write with the largest timestamp. */
-  readonly topmost: Happened | undefined;
+  readonly maxAcknowledged: Happened | undefined;
 }
 
 export interface Test {
@@ -44,16 +44,16 @@ export const TESTS: Readonly<Record<Rule, TestsOf>> = {
     {
       holds: clock.timeOf?.(it.event.stamp) === Math.max(0, it.clockMax),
       other: undefined,
-      should: `its time should equal the latest clock reading in its causal past, ${it.clockMax}`,
+      should: `the physical part of its timestamp should equal the latest clock reading in its causal past, ${it.clockMax}`,
     },
   ],
-  'external-consistency': (clock, it, { topmost }) =>
-    it.event.cause !== undefined || topmost === undefined
+  'external-consistency': (clock, it, { maxAcknowledged }) =>
+    it.event.cause !== undefined || maxAcknowledged === undefined
       ? []
       : [
           {
-            holds: isBefore(clock, topmost, it),
-            other: topmost,
+            holds: isBefore(clock, maxAcknowledged, it),
+            other: maxAcknowledged,
             should: 'its timestamp should be later than that of a write that had already been acknowledged,',
           },
         ],

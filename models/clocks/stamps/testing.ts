@@ -5,8 +5,8 @@ import type { params } from './params.js';
 type Settings = SettingsOf<typeof params>;
 
 /**
- * TrueTime needs clocks that stay within their uncertainty, which a jump or a long drift violates. The other clocks do
- * not depend on physical time. All of them need the last timestamp on disk.
+ * TrueTime requires each clock to stay within its uncertainty, so it tolerates neither clock jumps nor drift. The other
+ * clocks tolerate both. Every clock requires that the last timestamp on disk is not lost.
  */
 export const assumes = ({ clock }: Settings): Assumptions => ({
   never: ['message-altered', 'record-lost', ...(clock === 'true-time' ? (['clock-jump'] as const) : [])],

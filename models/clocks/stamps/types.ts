@@ -33,7 +33,7 @@ export interface State {
   /** The node's latest event, which is stored on disk. */
   last: Event | undefined;
   /** Number of the last write that was acknowledged. */
-  answered: number;
+  acknowledged: number;
 }
 
 export type Message =

@@ -17,23 +17,34 @@ const NAMES = POLICIES.filter(({ needs }) => needs !== 'future').map(({ name }) 
 
 /** A model spreads all or some of these parameters into its `params`. */
 export const cacheParams = {
-  like: shared.like(['none', 'redis@7.0', 'memcached@1.6'], 'none', 'It determines eviction and expiry'),
+  like: shared.like(
+    ['none', 'redis@7.0', 'memcached@1.6'],
+    'none',
+    'The program determines how entries are evicted and how they expire',
+  ),
   eviction: choice(NAMES, 'lru', 'Eviction policy'),
   capacity: count(10_000, 'Maximum number of entries', { min: 0, unlimited: true }),
   memory: orNone(size('none', 'Memory limit in bytes. If set, it overrides capacity'), 0),
   valueSize: shared.valueSize('1000B', 'It applies to values that do not specify a size'),
   ttl: shared.ttl('unlimited', undefined, { unlimited: true }),
-  jitter: ratio('0%', 'Maximum share by which each time to live is shortened at random'),
-  admitAfter: count(1, 'Number of recent misses that a key needs before the cache stores it', {
-    min: 1,
-    max: 255,
-  }),
-  admitShare: ratio('100%', 'Probability that a new key is stored'),
-  admitSize: orNone(size('none', 'Size of the largest value that is stored'), 0),
+  jitter: ratio(
+    '0%',
+    'Maximum random reduction of the time to live of each entry, as a percentage. Jitter keeps entries from expiring at the same time',
+  ),
+  admitAfter: count(
+    1,
+    'Number of times that a key must miss before the cache stores it. With 1, a key is stored on its first miss',
+    {
+      min: 1,
+      max: 255,
+    },
+  ),
+  admitShare: ratio('100%', 'Probability that the cache stores a key that is not cached yet'),
+  admitSize: orNone(size('none', 'Maximum size of a cached value. Larger values are not stored'), 0),
   samples: count(5, 'Number of keys that Redis samples for each eviction', { min: 1, max: 64 }),
 };
 
-// Cache servers and HTTP proxies both have the next three parameters, with different details.
+// Cache servers and HTTP proxies share the next three parameters. Each model appends its own details in `more`.
 export const cachedOperations = (more: string) =>
   names(`Operations whose responses are cached by key. ${more}`);
 
@@ -69,7 +80,7 @@ export function checkCacheParams(
     return [
       {
         param: 'memory',
-        problem: `more than the ${REDIS_EMPTY_BYTES / 1e6}MB that an empty Redis server uses, or a capacity in entries instead`,
+        problem: `more than the ${REDIS_EMPTY_BYTES / 1e6}MB that an empty Redis server uses (or remove memory and set capacity)`,
       },
     ];
   if (NAMES.includes(policyOf(settings))) return [];

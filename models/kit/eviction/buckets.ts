@@ -1,4 +1,4 @@
-/** A set of entries in chained hash buckets, newest first, for policies whose results depend on such a layout. */
+/** A chained hash table of cache entries, with the newest entry first in each bucket. Some policies evict by bucket. */
 import { Column } from './column.js';
 import type { Store } from './store.js';
 import { hash, NONE, type Slot, type Table } from './table.js';
@@ -56,7 +56,7 @@ export class Buckets {
     return this.heads[this.hand]!;
   }
 
-  /** Samples up to `count` entries from consecutive buckets, starting at a random one. The last bucket is sampled uniformly. */
+  /** Samples up to `count` entries from consecutive buckets, starting at a random bucket. Excess entries are dropped at random. */
   sample(count: number, random: () => number): Slot[] {
     const slots: Slot[] = [];
     let bucket = Math.floor(random() * this.heads.length);

@@ -1,12 +1,12 @@
-/** A cache of numeric keys without values: expiry and admission around an eviction policy. */
+/** A cache that stores only numeric keys. It adds expiry and admission control to an eviction policy. */
 import { type Admission, admissionOf } from './admission.js';
 import { type Cause, type Settings, Store } from './store.js';
 import { NONE, type Slot, type Table } from './table.js';
 import type { Eviction, Policy } from './types.js';
 
 /**
- * Keys are safe integers, sizes whole numbers (0 counts as 1), times in ns. `next` is the position of the key’s next request in
- * the trace, or `Infinity`; only `belady` reads it.
+ * Keys are safe integers, sizes are whole numbers (0 counts as 1), and times are in ns. The argument `next` is the
+ * position of the key’s next request in the trace, or `Infinity`. Only the policy `belady` uses `next`.
  */
 export class KeyCache {
   private readonly store: Store;
@@ -16,7 +16,7 @@ export class KeyCache {
   private readonly admitSize: number;
   private readonly ttl: number;
   private readonly jitter: number;
-  /** True while there is no admission control and no entry has had a time to live, so that `request` can skip both. */
+  /** True if neither admission control nor expiry has been used, in which case `request` takes a fast path. */
   private plain: boolean;
   private maintenanceAt = 0;
   /** How many insertions failed because the entry was too large, or because nothing could be evicted. */
@@ -33,7 +33,7 @@ export class KeyCache {
     this.plain = !this.admits && !this.eviction.written && Math.min(this.ttl, this.admitSize) === Infinity;
   }
 
-  /** The number of entries, including expired ones that nothing has removed yet. */
+  /** The number of entries, including expired entries that have not been removed yet. */
   get count(): number {
     return this.store.count;
   }
@@ -43,7 +43,7 @@ export class KeyCache {
     return this.store.used;
   }
 
-  /** Sets the clock, which starts at 0 and never goes back, and runs the background work that is due. */
+  /** Advances the clock to `now` and runs the background work that is due. The clock starts at 0. */
   advance(now: number): void {
     const { store } = this;
     while (this.maintenanceAt <= now) {
@@ -65,17 +65,17 @@ export class KeyCache {
     return false;
   }
 
-  /** Announces that the `PREFETCH` keys from `keys[from]` on come next. Changes no result, but speeds up a large cache. */
+  /** Loads the next `PREFETCH` keys, starting at `keys[from]`, into the CPU cache. This affects only speed. */
   prefetch(keys: ArrayLike<number>, from: number): void {
     this.table.prefetch(keys, from);
   }
 
-  /** Whether the key is cached. Counts as a use, which in some policies evicts other entries. */
+  /** Returns whether the key is cached. The policy counts this as a use, and some policies then evict other entries. */
   lookup(key: number, next = Infinity): boolean {
     return this.read(this.find(key), next);
   }
 
-  /** Whether the key is cached. Changes nothing. */
+  /** Returns whether the key is cached, without counting this as a use. */
   has(key: number): boolean {
     const slot = this.table.find(key);
     return this.holds(slot) && !this.store.expired(slot);

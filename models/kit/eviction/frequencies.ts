@@ -1,6 +1,6 @@
 /**
- * The sketch of W-TinyLFU: a counting Bloom filter for 0.1 % false positives. Size and hash functions are libCacheSim’s,
- * because different hash collisions alone change a miss ratio by half a percentage point.
+ * The frequency sketch of W-TinyLFU: a counting Bloom filter with 0.1 % false positives. It uses the same size and hash
+ * functions as libCacheSim, because different hash collisions can change the miss ratio by half a percentage point.
  */
 import { xxh64 } from '../partitioners/index.js';
 import { Column } from './column.js';
@@ -14,8 +14,8 @@ const FIRST_SEED = { high: 0, low: 0x12345678 };
 const STEP_SEED = { high: 0, low: 0x12344321 };
 
 /**
- * Approximate counts, sized for `keys` keys but with at most `countersMax` counters. A filter that hits this limit increments only
- * the smallest counters of a key, which makes up for most of the lost precision.
+ * Creates a sketch for `keys` keys, with at most `countersMax` counters. If that cap applies, the sketch increments only
+ * the smallest counters of a key (conservative update), which recovers most of the lost precision.
  */
 export function createFrequencies(keys: number, countersMax: number) {
   const wanted = Math.max(Math.ceil(keys * COUNTERS_PER_KEY), HASHES);
@@ -38,7 +38,7 @@ export function createFrequencies(keys: number, countersMax: number) {
   }
 
   return {
-    /** Hashes the key of a new entry, once. */
+    /** Computes and stores the hashes of a new entry's key. */
     assign(slot: Slot, key: number): void {
       view.setInt32(0, key, true);
       view.setInt32(4, Math.floor(key / 2 ** 32), true);

@@ -12,7 +12,7 @@ export function createSegments(store: Store, limits: readonly number[]) {
       const level = table.queueOf(slot).id - lowest.id + 1;
       table.move(slot, queues[Math.min(level, queues.length - 1)]!);
       if (level === queues.length) return;
-      // The lowest segment may use what the others leave free, until an entry moves down into it.
+      // Push overflow downwards. The lowest segment may exceed its limit until an entry is pushed into it.
       for (let i = level; i >= 0 && queues[i]!.used > limits[i]!; i--) {
         const queue = queues[i]!;
         while (queue.used > limits[i]!) {

@@ -9,24 +9,24 @@ export type Cause = 'evicted' | 'expired';
 export interface Settings {
   /** The maximum total size of all entries; `Infinity` for no limit. */
   readonly capacity: number;
-  /** Whether sizes are in bytes. Otherwise each size is 1. Only sketches and the policies of real programs use this. */
+  /** Whether sizes are in bytes. If false, every entry has size 1. Only W-TinyLFU, Redis and memcached use this flag. */
   readonly bytes?: boolean;
   /**
-   * Repairs two flaws that are reproduced from libCacheSim: segments of tiny caches are rounded down to nothing, and `lirs`
-   * can hold more than its capacity. Default `false`.
+   * Whether to fix two libCacheSim flaws that are otherwise reproduced. In libCacheSim, the segments of a tiny cache can
+   * have size 0, and `lirs` can exceed its capacity. The default is `false`.
    */
   readonly repair?: boolean;
   /**
-   * The share (0..1, default 1) of a larger cache that this cache represents. A smaller share gives a smaller sketch.
+   * The sampling rate (0..1, default 1) if this cache simulates a sample of the keys. It scales the frequency sketch.
    */
   readonly sample?: number;
   /** Time to live of entries that do not specify one; default `Infinity`. */
   readonly ttl?: number;
   /** The largest share (0..1, default 0) by which a time to live is shortened. The actual share is uniformly random. */
   readonly jitter?: number;
-  /** A key is stored when it is inserted for the n-th time in the recent past; default 1. */
+  /** The number of recent insertion attempts that a key needs before it is stored. The default is 1. */
   readonly admitAfter?: number;
-  /** 0..1: the probability that a new key is stored; default 1. */
+  /** The probability (0..1, default 1) that a new key is stored. */
   readonly admitShare?: number;
   /** Larger entries are not stored; default `Infinity`. */
   readonly admitSize?: number;
@@ -57,7 +57,7 @@ export class Store {
     this.onEvict = settings.onEvict;
   }
 
-  /** The size of a segment that has this share of the whole, rounded down. */
+  /** Returns the size of a segment that takes `share` of `whole`, rounded down. */
   segment(share: number, whole = this.capacity): number {
     return Math.max(Math.floor(share * whole), this.repair ? Math.min(1, whole) : 0);
   }

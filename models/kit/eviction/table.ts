@@ -12,21 +12,22 @@ export const NONE: Slot = 0;
 /** How many keys `prefetch` looks ahead. */
 export const PREFETCH = 128;
 
-// An entry consists of 8 integers, the first two of which hold the key as a double. Entry 0 is a dummy that absorbs
-// writes to `NONE`.
-/** The next entry of the bucket, and the index of the integer that refers to this entry. */
+// An entry consists of 8 integers. The first two hold the key as a double, and the constants below are the offsets of
+// the others. Entry 0 is a dummy that absorbs writes to `NONE`.
+/** Offset of the next entry in the same hash bucket. */
 const CHAIN = 2;
+/** Offset of the back pointer, which is the array index of the integer that points to this entry. */
 const REFERRER = 3;
 const NEWER = 4;
 const OLDER = 5;
 /** Offset of the entry's size, which is stored as -1 if it is 2 GiB or more. */
 const SIZE = 6;
-/** The number of the entry’s queue, and in the low 8 bits a counter for the policy. */
+/** Offset of the entry's state. The low 8 bits are a counter for the policy, and the other bits are the queue's id. */
 const STATE = 7;
 const FIRST_BITS = 4;
 const SLOTS_MAX = 2 ** 27;
 
-/** Entries from oldest to newest. An entry is in one queue at most. */
+/** A linked list of entries, from oldest to newest. An entry is in at most one queue. */
 export interface Queue {
   readonly id: number;
   /** Whether the queue holds only the keys of evicted entries. */
@@ -42,7 +43,7 @@ export interface Queue {
  * use.
  */
 export class Table {
-  /** The entries, followed by four buckets for each. */
+  /** One array that holds the entries, followed by the hash buckets. There are four buckets per entry. */
   private ints = new Int32Array(12 << FIRST_BITS);
   private doubles = new Float64Array(this.ints.buffer);
   private firstBucket = 8 << FIRST_BITS;
@@ -66,7 +67,7 @@ export class Table {
     return slot;
   }
 
-  /** Reads the memory that finding these keys will need. No branch depends on it, so the CPU loads it in parallel. */
+  /** Loads the buckets and entries of upcoming keys into the CPU cache. The loops do not branch, so the loads overlap. */
   prefetch(keys: ArrayLike<number>, from: number): void {
     this.ahead ??= new Int32Array(PREFETCH);
     const { ints, ahead } = this;
@@ -90,7 +91,7 @@ export class Table {
     return slot;
   }
 
-  /** Returns the entry’s size. */
+  /** Deletes an entry and returns its size. */
   delete(slot: Slot): number {
     const { ints } = this;
     const queue = this.queueOf(slot);
@@ -171,7 +172,9 @@ export class Table {
   /** Enlarges the table. Called only when all slots are in use. */
   private grow(): void {
     if (this.slots === SLOTS_MAX)
-      throw new RangeError(`a cache holds fewer than ${SLOTS_MAX} entries and ghosts`);
+      throw new RangeError(
+        `a cache must hold fewer than ${SLOTS_MAX} keys, including evicted keys that its policy remembers`,
+      );
     const entries = this.ints.subarray(0, this.firstBucket);
     this.ints = new Int32Array(2 * this.ints.length);
     this.ints.set(entries);

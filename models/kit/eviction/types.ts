@@ -6,8 +6,8 @@ import type { Slot } from './table.js';
 export interface Eviction {
   hit(slot: Slot, next: number): void;
   /**
-   * Makes room and adds an entry, whose size may exceed the capacity. `ghost` is the key’s slot in a queue of ghosts, or
-   * `NONE`. Returns the new slot, or `NONE` if the entry is refused.
+   * Makes room and adds an entry. Returns the new slot, or `NONE` if the entry is refused, for example because it exceeds
+   * the capacity. `ghost` is the key’s slot if the policy still remembers the key from an eviction, and `NONE` otherwise.
    */
   insert(key: number, size: number, ghost: Slot, next: number): Slot;
   /** Called before an entry is removed or expires. The store takes it out of its queue afterwards. */

@@ -1,4 +1,4 @@
-/** Limiters that allow a steady rate and a burst. A refused request changes nothing. */
+/** Limiters that allow a steady rate and a burst. A refused request does not count towards the limit. */
 import { MILLISECOND, SECOND } from '../../../src/model/index.js';
 import { Table } from './table.js';
 import { decision, type Limiter, type Quota } from './types.js';
@@ -11,7 +11,8 @@ export const tokenBucket = (quota: Quota): Limiter =>
 export const leakyBucket = (quota: Quota): Limiter => bucket(quota, (quota.burst ?? 0) + 1, quota.delay ?? 0);
 
 /**
- * A bucket whose level rises by `period` per request and drains by `limit` per ns, so that integer settings stay exact.
+ * Creates a bucket limiter. To keep the arithmetic in integers, the level is scaled by `period`: each request adds
+ * `period`, and `limit` drains away per ns.
  */
 function bucket({ limit, period }: Quota, size: number, undelayed: number): Limiter {
   const table = new Table(2);
@@ -45,7 +46,7 @@ export function gcra({ limit, period, burst = 0 }: Quota): Limiter {
   };
 }
 
-/** nginx' `limit_req`: a leaky bucket in whole ms and whole thousandths of a request, which it rounds down. */
+/** Models `limit_req` in nginx, a leaky bucket that rounds times down to ms and levels down to 0.001 requests. */
 export function nginx({ limit, period, burst = 0, delay = 0 }: Quota): Limiter {
   const table = new Table(2);
   const perS = Math.max(1, Math.floor((1000 * limit * SECOND) / period));

@@ -5,7 +5,7 @@ import type { Key } from './types.js';
 const DIRECT_KEYS = 2 ** 21;
 
 export class Table {
-  /** The array that holds the row that was found last. */
+  /** The array that holds the row from the latest call of `find`. */
   cells: Float64Array = new Float64Array(0);
   private readonly arrays = [this.cells, this.cells];
   private readonly rows = new Map<Key, number>();

@@ -4,12 +4,12 @@ import type { Duration, Instant } from '../../../src/model/index.js';
 export type Key = number | string;
 
 export type Quota = {
-  /** Requests in each `period`. */
+  /** The number of requests that are allowed in each `period`. */
   readonly limit: number;
   readonly period: Duration;
   /**
-   * For `token-bucket`, the bucket size (`limit` if 0 or absent). For other buckets, the burst allowed beyond one
-   * request.
+   * For `token-bucket`, this is the bucket size, which defaults to `limit`. For the other bucket algorithms, it is the
+   * number of extra requests that may arrive at the same time as the first.
    */
   readonly burst?: number;
   /** `leaky-bucket` and `limit-req`: the number of requests in a burst that are not delayed. Default 0. */
@@ -20,7 +20,7 @@ export type Quota = {
 
 export type Decision = {
   readonly allowed: boolean;
-  /** How many requests an unused key may make in one burst. */
+  /** The largest burst of requests that a key can make after being idle. */
   readonly limit: number;
   /** How many more requests this key may make now. */
   readonly remaining: number;
@@ -31,7 +31,7 @@ export type Decision = {
    * `limit`.
    */
   readonly retryAfter: Duration;
-  /** How long an allowed request must be held. */
+  /** How long the caller must delay an allowed request before forwarding it. */
   readonly delay: Duration;
 };
 
@@ -42,8 +42,7 @@ export type Decision = {
 export type Limiter = (key: Key, now: Instant, cost?: number) => Decision;
 
 /**
- * Builds a decision, rounded to whole requests and ns. `wait` is used only for a refused request that fits within the
- * limit.
+ * Builds a decision, rounded to whole requests and ns. `wait` becomes `retryAfter` if the request is refused.
  */
 export const decision = (
   allowed: boolean,

@@ -3,7 +3,7 @@ import type { Instant } from '../../../src/model/index.js';
 import { Table } from './table.js';
 import { decision, type Key, type Limiter, type Quota } from './types.js';
 
-/** Windows begin at multiples of the period, so twice the limit can pass around a boundary. */
+/** A fixed-window limiter. Windows begin at multiples of the period, so twice the limit can pass near a boundary. */
 export function fixedWindow({ limit, period, countRefused }: Quota): Limiter {
   const table = new Table(2);
   return (key, now, cost = 1) => {
@@ -42,13 +42,14 @@ export function slidingLog({ limit, period, countRefused }: Quota): Limiter {
  */
 export const slidingCounter = (quota: Quota): Limiter => twoCounters(quota, false);
 
-/** HAProxy's `http_req_rate`: a sliding counter, but a key's first request starts its window, and the sum is rounded down. */
+/** Models `http_req_rate` in HAProxy. Unlike `slidingCounter`, it starts a window at a key's first request and rounds down. */
 export const haproxy = (quota: Quota): Limiter => twoCounters(quota, true);
 
 function twoCounters({ limit, period, countRefused }: Quota, isHaproxy: boolean): Limiter {
   const table = new Table(3);
   /**
-   * How long before the current window ends the weight of `count` requests from the previous window falls to `room`.
+   * The `count` requests of the previous window lose weight as the current window passes. Returns the time that is left
+   * in the current window when their weighted count has fallen to `room`.
    */
   const fits = (count: number, room: number) =>
     isHaproxy ? Math.ceil(((room + 1) * period) / count) - 1 : Math.floor((room * period) / count);

@@ -1,22 +1,22 @@
 /**
- * How evenly keys, or the space of all hashes, are distributed over members.
+ * Measures how evenly keys are distributed over members.
  *
- * A member's load is a multiple of its fair share, which is proportional to its weight. Pure functions.
+ * A member's load is expressed as a multiple of its fair share, which is proportional to its weight.
  */
 import { invariant } from '../../../src/kernel/invariant.js';
 import type { Keys, Member, Partitioner } from './types.js';
 
 export interface Balance {
-  /** The mean over members with a positive weight. */
+  /** The mean load of the members that have a positive weight. */
   readonly mean: number;
   readonly maxOverMean: number;
   readonly minOverMean: number;
   /**
-   * Standard deviation of the loads, as multiples of the fair share, as in Lamping & Veach 2014, table 1. Divided by
-   * the number of members, because they are not a sample.
+   * The population standard deviation of the loads, relative to the fair share. Lamping & Veach 2014, table 1, call this
+   * the standard error.
    */
   readonly standardError: number;
-  /** Quantiles at 0.5 % and 99.5 %, between which 99 % of the members lie. */
+  /** The 0.5 % and 99.5 % quantiles of the relative loads. */
   readonly low99: number;
   readonly high99: number;
 }
@@ -56,6 +56,6 @@ export function loadsOf(owners: Int32Array, members: number): readonly number[] 
   return loads;
 }
 
-/** The quantile `q`: the smallest value that is at least as large as a share `q` of the values. */
+/** Returns the quantile `q` of the sorted values, using the nearest-rank method. */
 const quantile = (sorted: readonly number[], q: number): number =>
   sorted[Math.max(0, Math.ceil(q * sorted.length) - 1)] ?? 1;

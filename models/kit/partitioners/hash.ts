@@ -1,8 +1,8 @@
 /**
  * Hash functions by name.
  *
- * Standard definitions with seed 0, over the text's UTF-8. 32-bit functions return a number below 2^32; of longer
- * hashes, the leading 64 bits are used.
+ * Each function hashes the UTF-8 encoding of a text, with seed 0. Hashes longer than 64 bits are cut to their leading 64
+ * bits.
  */
 import { utf8 } from './hash/bytes.js';
 import { crc32 } from './hash/crc32.js';
@@ -40,7 +40,7 @@ export const HASHES = {
     const [first, second] = md5(bytes);
     return word(swap(first), swap(second));
   }),
-  // The first four bytes, little-endian, as used by memcached clients.
+  // memcached clients use the first four bytes of the MD5 digest, in little-endian order.
   ketama: of32((bytes) => md5(bytes)[0]),
 } as const satisfies Record<string, HashFunction>;
 

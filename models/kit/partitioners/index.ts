@@ -17,17 +17,17 @@ export { HASHES, type HashName } from './hash.js';
 export { bitsOf, keyOf, rawKey } from './key.js';
 export { algorithmOf, changed, DEFAULTS, layoutOf, member, partitionerOf } from './layout.js';
 export { type Movement, movementOf } from './movement.js';
-export { looksOf } from './probes.js';
+export { probeCounter } from './probes.js';
 export { createReplicas, replicasOf } from './replicas.js';
-/** Set membership with false positives. */
+/** A Bloom filter, which tests set membership and can return false positives. */
 export * as bloom from './sketches/bloom.js';
-/** Frequencies of items, with overestimates only. */
+/** A Count-Min sketch, which estimates the frequency of items and never underestimates it. */
 export * as countMin from './sketches/count-min.js';
-/** Set membership with removal. */
+/** A cuckoo filter, which tests set membership and supports removal. */
 export * as cuckoo from './sketches/cuckoo.js';
 export { hashOf } from './sketches/hashed.js';
-/** Cardinality: the number of distinct items. */
+/** A HyperLogLog sketch, which estimates the number of distinct items. */
 export * as hyperLogLog from './sketches/hyperloglog.js';
-/** The most frequent items. */
+/** A Space-Saving sketch, which finds the most frequent items. */
 export * as spaceSaving from './sketches/space-saving.js';
 export type { Algorithm, Change, Key, Keys, Layout, Member, Partitioner, Settings } from './types.js';

@@ -1,4 +1,4 @@
-/** Keys: hashed texts, or hashes that are given directly. */
+/** Creates partitioning keys, either by hashing a text or by parsing a hash value. */
 import { HASHES, type HashName } from './hash.js';
 import type { Key, Settings } from './types.js';
 
@@ -21,5 +21,5 @@ export function rawKey(text: string): Key | undefined {
   return value < TWO_64 ? { text, high: Number(value / TWO_32), low: Number(value % TWO_32) } : undefined;
 }
 
-/** Number of bits of keys. */
+/** Returns the width of the key hashes in bits. */
 export const bitsOf = ({ hash, raw }: Settings): 32 | 64 => (raw ? 64 : HASHES[hash].bits);

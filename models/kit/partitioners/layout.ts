@@ -1,4 +1,4 @@
-/** Creates layouts, applies changes of members, and derives partitioners. Pure functions over JSON. */
+/** Creates layouts, applies membership changes to them, and builds partitioners from them. */
 import { invariant } from '../../../src/kernel/invariant.js';
 import { ALGORITHMS } from './algorithms.js';
 import { withMembers } from './change.js';
@@ -18,14 +18,14 @@ export const DEFAULTS: Settings = {
 
 export function algorithmOf(name: string): Algorithm {
   const found = ALGORITHMS.find((each) => each.name === name);
-  invariant(found !== undefined, `there is an algorithm ${name}`);
+  invariant(found !== undefined, `a partitioning algorithm named ${name} exists`);
   return found;
 }
 
 /** A member, by default with weight 1 and without a zone. */
 export const member = (id: string, weight = 1, zone = ''): Member => ({ id, weight, zone });
 
-/** The layout for these members; their order matters for modulo, jump and range. */
+/** Creates the initial layout. The order of the members matters for the algorithms modulo, jump and range. */
 export function layoutOf(
   algorithm: string,
   members: readonly Member[],

@@ -1,8 +1,4 @@
-/**
- * Which keys move when members change, and how many of them unnecessarily.
- *
- * Pure functions over owners.
- */
+/** Counts the keys that move in a membership change, and how many of those moves were unnecessary. */
 import type { Member } from './types.js';
 
 export interface Movement {
@@ -25,7 +21,7 @@ export interface Flow {
   readonly keys: number;
 }
 
-/** Owners of the same keys, before and after. */
+/** The members and the owner of each key, either before or after a change. */
 interface Owned {
   readonly members: readonly Member[];
   readonly owners: Int32Array;
@@ -62,7 +58,7 @@ export function movementOf(before: Owned, after: Owned): Movement {
   };
 }
 
-/** Growth of each member's fair share. */
+/** Returns how much each member's fair share grows. The value is negative if the share shrinks. */
 function gainsOf(before: readonly Member[], after: readonly Member[]): ReadonlyMap<string, number> {
   const [old, now] = [fairShares(before), fairShares(after)];
   const ids = new Set([...old.keys(), ...now.keys()]);

@@ -1,8 +1,8 @@
 /**
- * The cost of lookups: number of points or bounds compared, members hashed, table entries read, and jumps.
+ * Counts the cost of a lookup in probes. A probe is one comparison with a ring point or range bound, one hash of a
+ * member, one read of a table entry, or one jump.
  *
- * Counted for the published algorithms, with binary search over sorted points, and not for the optimisations here. The
- * benchmarks measure time.
+ * The counts are for the published algorithms, which use binary search. They ignore the optimisations in this folder.
  */
 import { createAnchor } from './algorithms/anchor.js';
 import { bucketOf } from './algorithms/jump.js';
@@ -10,8 +10,8 @@ import { ketamaPoints } from './algorithms/ketama.js';
 import { pointsOf } from './algorithms/ring.js';
 import type { Key, Layout } from './types.js';
 
-/** The cost of looking up a key; `undefined` if it is not defined for the algorithm. */
-export function looksOf(layout: Layout): ((key: Key) => number) | undefined {
+/** Returns a function that counts the probes for a key, or `undefined` if the algorithm has no probe count. */
+export function probeCounter(layout: Layout): ((key: Key) => number) | undefined {
   const { algorithm, members, settings } = layout;
   const always = (probes: number) => () => probes;
   switch (algorithm) {
@@ -43,21 +43,21 @@ export function looksOf(layout: Layout): ((key: Key) => number) | undefined {
 
 function anchorProbes(layout: Layout): (key: Key) => number {
   const find = createAnchor(layout);
-  const counts = { looks: 0 };
+  const counts = { probes: 0 };
   return (key) => {
     find(key, counts);
-    return counts.looks;
+    return counts.probes;
   };
 }
 
-/** Number of steps of a binary search among this many places. */
+/** Returns the number of steps that a binary search needs for this many items. */
 export function halvings(places: number): number {
   let count = 0;
   for (let left = places; left > 0; left >>= 1) count++;
   return count;
 }
 
-/** Number of jumps: the sizes at which the key moves to the newest bucket. */
+/** Counts how often jump hashing moves a key as the number of buckets grows from 1 to `buckets`. */
 export function jumps({ high, low }: Key, buckets: number): number {
   let count = 0;
   let last = -1;

@@ -2,8 +2,8 @@
  * Replica sets: the members that store the copies of a key.
  *
  * Members are chosen in the partitioner's order, as in Dynamo's preference lists (DeCandia et al., SOSP 2007, §4.3).
- * One member from each zone comes first, followed by the skipped members in order, as Cassandra's
- * NetworkTopologyStrategy does with racks.
+ * Replicas are spread over zones as Cassandra's NetworkTopologyStrategy spreads them over racks. A member is skipped if
+ * its zone already has a replica. Once every zone has one, the skipped members are used in order.
  */
 import type { Key, Partitioner } from './types.js';
 

@@ -1,8 +1,8 @@
 /**
  * Types for partitioning: keys, members, layouts and partitioners.
  *
- * A `Layout` is JSON, which models store and send. A `Partitioner` is derived from it, with lookup tables, and must be
- * rebuilt after each change.
+ * A `Layout` is plain JSON, so models can store and send it. A `Partitioner` holds the lookup tables for a layout, and
+ * must be rebuilt whenever the layout changes.
  */
 import type { HashName } from './hash.js';
 
@@ -18,20 +18,20 @@ export interface Member {
   readonly id: string;
   /** Relative capacity; default 1. */
   readonly weight: number;
-  /** Failure domain: a rack or a data centre. Empty if not given. */
+  /** The member's failure domain, such as a rack or a data centre. It is empty if unspecified. */
   readonly zone: string;
 }
 
 /** The settings of all algorithms. Each algorithm uses only some of them. */
 export interface Settings {
   readonly hash: HashName;
-  /** Whether keys are given as hashes: 64 bits, or 32 if the algorithm supports no more. */
+  /** Whether keys are supplied as hash values instead of as texts to hash. */
   readonly raw: boolean;
   /** Virtual nodes per unit of weight on a ring. */
   readonly points: number;
   /** Number of probes in multi-probe hashing. */
   readonly probes: number;
-  /** Size of Maglev's table: a prime. */
+  /** The size of Maglev's lookup table, which must be prime. */
   readonly tableSize: number;
   /** For bounded loads, the maximum load relative to the mean (c = 1 + ε in the paper). */
   readonly bound: number;
@@ -43,7 +43,7 @@ export interface Settings {
   readonly shardSize: number;
 }
 
-/** The members, and the history that some algorithms need. */
+/** Describes a partitioning: the algorithm, its members and settings, and any state left by earlier changes. */
 export interface Layout {
   readonly algorithm: string;
   readonly members: readonly Member[];
@@ -67,17 +67,17 @@ export type Change =
 export interface Partitioner {
   readonly members: readonly Member[];
   readonly owner: (key: Key) => number;
-  /** Members in order of preference for the key: the owner first, then all others once. */
+  /** Lists each member once, in order of preference for the key, starting with the owner. */
   readonly order: (key: Key) => Iterable<number>;
   /** The share of all possible hashes that each member owns, if known exactly. */
   readonly shares?: () => readonly number[];
-  /** Points of the members on the ring, in order: 64-bit places, or 32-bit ones padded with zeros. */
+  /** Lists the points on the ring in order. A 32-bit position is padded with zeros to 64 bits. */
   readonly points?: () => readonly (Omit<Key, 'text'> & { readonly member: number })[];
   /** Assigns a batch of keys, for algorithms in which a key's owner depends on the other keys. */
   readonly assign?: (keys: Keys) => Int32Array;
 }
 
-/** A sequence of keys, created on demand: the result of `at` is valid until the next call. */
+/** A sequence of keys that are created on demand. The result of `at` is valid only until the next call. */
 export interface Keys {
   readonly length: number;
   readonly at: (index: number) => Key;
@@ -92,7 +92,7 @@ export interface Algorithm {
   readonly weighted: boolean;
   /** The settings that the algorithm uses. */
   readonly reads: readonly (keyof Settings)[];
-  /** Defaults that differ from the common ones. */
+  /** Overrides of the default settings for this algorithm. */
   readonly defaults?: Partial<Settings>;
   /** Whether a change moves keys only from members whose share shrinks to members whose share grows. */
   readonly movesLeast: boolean;
@@ -100,12 +100,11 @@ export interface Algorithm {
   readonly removesLast?: boolean;
   /** Whether a lookup computes a value for every member. */
   readonly probesAll?: boolean;
-  /** Whether a key can be held only by certain members, even if all others have failed. */
+  /** Whether each key is restricted to a fixed subset of the members, and cannot fail over to the others. */
   readonly confines?: boolean;
   readonly build: (layout: Layout) => Partitioner;
-  /**
-   * Computes the initial state of a layout, and the state after a change, if the algorithm needs more than the members.
-   */
+  /** Computes the initial state of a layout. Only algorithms that keep state besides the members define this. */
   readonly start?: (layout: Layout) => Layout;
+  /** Computes the layout after a membership change. By default, only the list of members is updated. */
   readonly change?: (layout: Layout, change: Change) => Layout;
 }

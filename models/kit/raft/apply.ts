@@ -13,9 +13,9 @@ export function applyCommitted(state: State, ctx: Ctx): void {
     if (entry === undefined) break;
     state.lastApplied += 1;
     if (entry.command.kind !== 'operation') continue;
-    if (entry.command.f === 'read' && state.pending.length === 0) continue; // no client waits for it here
+    if (entry.command.f === 'read' && state.pending.length === 0) continue; // no client of this node waits for the result
     const { outcome, left } = applyAndReport(state.machine, entry.command);
-    // A leader applies each entry before any follower does.
+    // Only the leader reports the new version, because it applies each entry before any follower does.
     if (left !== undefined && state.role === 'leader') ctx.version(entry.command.key, left, [entry.index]);
     if (state.pending.length > 0) respondToPending(state, entry.index, outcome, ctx);
   }
@@ -28,19 +28,19 @@ function respondToPending(state: State, index: number, outcome: Outcome | NoOutc
 }
 
 /**
- * Handles the removal of unapplied entries from index `from` on. Another leader may still commit them, so their clients
- * get the result `unknown`.
+ * Ends the pending requests whose entries, from index `from` on, are removed from the log. Their outcome is reported as
+ * unknown, because another leader may still commit the entries.
  */
 export function forgetPending(state: State, from: number, ctx: Ctx): void {
   const { pending } = state;
   for (let left = pending.length; left > 0; left--) {
     const { index, request } = pending.shift()!;
     if (index < from) pending.push({ index, request });
-    else ctx.unknown(request, 'overwritten by another leader');
+    else ctx.unknown(request, 'the log entry was overwritten by another leader');
   }
 }
 
-/** §7: stores the state, and removes the entries that led to it. */
+/** Saves the state machine as a snapshot, and removes the log entries that the snapshot covers (§7). */
 export function takeSnapshot(state: State, ctx: Ctx): void {
   const index = state.lastApplied;
   const snapshot: Snapshot = {
@@ -66,7 +66,7 @@ export function restore(state: State, snapshot: Snapshot): void {
   state.lastApplied = snapshot.index;
 }
 
-/** The configuration in force after the entry at `index`. */
+/** Returns the cluster configuration that applies at log index `index`. */
 function configAt(state: State, index: number): Config {
   let { config } = state.configs[0]!;
   for (const change of state.configs) if (change.index <= index) config = change.config;

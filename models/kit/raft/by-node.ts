@@ -1,4 +1,4 @@
-/** A map from nodes to values, on arrays: leaders and the monitor use one in every step, where a `Map` is slow. */
+/** An array-backed map from node ids to values. It is used on hot paths, where a `Map` would be too slow. */
 import { type NodeId, objectList } from '../../../src/model/index.js';
 
 export class ByNode<T extends { readonly id: NodeId }> {
@@ -18,7 +18,7 @@ export class ByNode<T extends { readonly id: NodeId }> {
     return this.all.map(({ id }) => id);
   }
 
-  /** Adds the value of a node that has none. */
+  /** Adds a value. The map must not already contain the value's node. */
   add(value: T): void {
     while (this.byId.length <= value.id) this.byId.push(undefined);
     this.byId[value.id] = value;

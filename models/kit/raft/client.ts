@@ -1,4 +1,4 @@
-/** Client requests (§8): the leader executes each request once, in log order. */
+/** Handles client requests (§8). The leader executes each request exactly once, in log order. */
 import type { Request } from '../../../src/model/index.js';
 import { answer, answered, operationOf } from '../key-value.js';
 import { lastIndex } from './log.js';
@@ -9,7 +9,7 @@ import type { State } from './state.js';
 import { holdBack, onTransfer } from './transfer.js';
 import type { Ctx } from './types.js';
 
-/** Maximum number of uncommitted entries; beyond it clients are told to retry later. */
+/** The maximum number of uncommitted entries. At this limit, the leader makes clients retry later. */
 const UNCOMMITTED_MAX = 10_000;
 
 export function onRequest(state: State, request: Request, ctx: Ctx): void {
@@ -37,12 +37,12 @@ function propose(state: State, request: Request, ctx: Ctx): void {
   }
   const known = operation.f === 'read' ? undefined : answered(state.machine, operation);
   if (known !== undefined) {
-    ctx.sometimes('a retried request is answered from its session');
+    ctx.sometimes('a retried request gets the response stored in its session');
     answer(request, known, ctx); // §8: repeats the earlier response
     return;
   }
   if (lastIndex(state.log) - state.commitIndex >= UNCOMMITTED_MAX) {
-    ctx.redirect(request, state.id); // not `fail`: an earlier attempt may be in the log
+    ctx.redirect(request, state.id); // `fail` would be wrong, because an earlier attempt may be in the log
     return;
   }
   const entry = appendCommand(state, operation, ctx);

@@ -15,23 +15,23 @@ import { configOf, type State } from './state.js';
 import { sendDurably, storeVote } from './storage.js';
 import type { Ctx } from './types.js';
 
-/** Handles an election timeout: first checks whether the node could win an election. */
+/** Handles an election timeout by starting a pre-vote round, or an election if pre-votes are off. */
 export function onElectionTimeout(state: State, ctx: Ctx): void {
   if (state.role === 'leader') return;
   if (state.role === 'candidate') ctx.sometimes('an election has no winner');
   redrawElectionTimeout(state, ctx);
   resetElectionTimer(state, ctx);
-  if (!mayStand(state)) return;
+  if (!mayCampaign(state)) return;
   if (hearsLeader(state, ctx)) return;
   if (ctx.params.preVote) startPreVote(state, ctx);
   else campaign(state, false, ctx);
 }
 
 /**
- * Dissertation §4.2.2, figure 4.6: a node outside the latest configuration can still become a candidate until that
- * configuration is committed. Otherwise the cluster could be without an electable node, if only this one has the configuration in its log.
+ * Whether this node may become a candidate. A removed node may still do so until its removal is committed, because it may
+ * be the only node whose log is recent enough to win (dissertation §4.2.2, figure 4.6).
  */
-function mayStand({ configs, commitIndex, id }: State): boolean {
+function mayCampaign({ configs, commitIndex, id }: State): boolean {
   for (let i = configs.length - 1; i >= 0; i--) {
     const { index, config } = configs[i]!;
     if (isVoter(config, id)) return true;
@@ -40,7 +40,7 @@ function mayStand({ configs, commitIndex, id }: State): boolean {
   return false;
 }
 
-/** Dissertation §9.6: no new term before a majority would vote for this node. */
+/** Starts a pre-vote round. The node increments its term only if a majority would vote for it (dissertation §9.6). */
 function startPreVote(state: State, ctx: Ctx): void {
   becomeFollower(state, state.term, undefined, ctx);
   state.role = 'pre-candidate';
@@ -48,7 +48,7 @@ function startPreVote(state: State, ctx: Ctx): void {
   state.preVotes.clear();
   state.preVotes.set(state.id, true);
   const { log } = state;
-  const ask: PreVote = {
+  const request: PreVote = {
     kind: 'preVote',
     term: state.term + 1,
     lastIndex: lastIndex(log),
@@ -56,21 +56,21 @@ function startPreVote(state: State, ctx: Ctx): void {
     attempt: state.attempt,
   };
   for (const to of ctx.members) {
-    if (to !== state.id && isVoter(configOf(state), to)) ctx.send(to, ask);
+    if (to !== state.id && isVoter(configOf(state), to)) ctx.send(to, request);
   }
   countPreVotes(state, ctx);
 }
 
-/** Whether this node would vote for the sender. Changes nothing. */
-export function onPreVote(state: State, ask: Received<PreVote>, ctx: Ctx): void {
+/** Replies whether this node would vote for the sender, without changing the node's state. */
+export function onPreVote(state: State, request: Received<PreVote>, ctx: Ctx): void {
   const granted =
-    ask.term > state.term &&
+    request.term > state.term &&
     !hearsLeader(state, ctx) && // §9.6: not while this node is in contact with its leader
-    isUpToDate(state.log, ask.lastIndex, ask.lastTerm); // §5.4.1
+    isUpToDate(state.log, request.lastIndex, request.lastTerm); // §5.4.1
   if (!granted) ctx.sometimes('a pre-vote is refused');
-  const term = granted ? ask.term : state.term;
-  const reply: PreVoteReply = { kind: 'preVoteReply', term, granted, attempt: ask.attempt };
-  ctx.send(ask.from, reply);
+  const term = granted ? request.term : state.term;
+  const reply: PreVoteReply = { kind: 'preVoteReply', term, granted, attempt: request.attempt };
+  ctx.send(request.from, reply);
 }
 
 export function onPreVoteReply(state: State, reply: Received<PreVoteReply>, ctx: Ctx): void {
@@ -87,7 +87,7 @@ function countPreVotes(state: State, ctx: Ctx): void {
   else if (result === 'lost') becomeFollower(state, state.term, undefined, ctx);
 }
 
-/** §5.2: starts a new term, votes for itself, and requests votes from all others once that is durable. */
+/** Starts an election in a new term (§5.2). The node requests votes once its vote for itself is durable. */
 export function campaign(state: State, byTransfer: boolean, ctx: Ctx): void {
   ctx.count('elections-started');
   state.role = 'candidate';
@@ -102,7 +102,7 @@ export function campaign(state: State, byTransfer: boolean, ctx: Ctx): void {
   redrawElectionTimeout(state, ctx);
   resetElectionTimer(state, ctx);
   const { log } = state;
-  const ask: Vote = {
+  const request: Vote = {
     kind: 'vote',
     term: state.term,
     lastIndex: lastIndex(log),
@@ -110,7 +110,7 @@ export function campaign(state: State, byTransfer: boolean, ctx: Ctx): void {
     transfer: byTransfer,
   };
   for (const to of ctx.members) {
-    if (to !== state.id && isVoter(configOf(state), to)) sendDurably(state, to, ask, ctx);
+    if (to !== state.id && isVoter(configOf(state), to)) sendDurably(state, to, request, ctx);
   }
 }
 
@@ -121,24 +121,24 @@ export function countOwnVote(state: State, ctx: Ctx): void {
   countVotes(state, ctx);
 }
 
-export function onVote(state: State, ask: Received<Vote>, ctx: Ctx): void {
-  if (!ask.transfer && hearsLeader(state, ctx)) return; // dissertation §4.2.3: ignores even the term
-  observeTerm(state, ask.term, ctx);
+export function onVote(state: State, request: Received<Vote>, ctx: Ctx): void {
+  if (!request.transfer && hearsLeader(state, ctx)) return; // dissertation §4.2.3: does not even adopt the higher term
+  observeTerm(state, request.term, ctx);
   const granted =
-    ask.term === state.term && // §5.1: not for a past term
-    (state.votedFor === undefined || state.votedFor === ask.from) && // §5.2: one vote per term
-    isUpToDate(state.log, ask.lastIndex, ask.lastTerm); // §5.4.1
-  if (!isUpToDate(state.log, ask.lastIndex, ask.lastTerm))
+    request.term === state.term && // §5.1: not for a past term
+    (state.votedFor === undefined || state.votedFor === request.from) && // §5.2: one vote per term
+    isUpToDate(state.log, request.lastIndex, request.lastTerm); // §5.4.1
+  if (!isUpToDate(state.log, request.lastIndex, request.lastTerm))
     ctx.sometimes('a candidate with an older log is refused');
   if (granted) {
     if (state.votedFor === undefined) {
-      state.votedFor = ask.from;
-      storeVote(state, ctx); // figure 2: before the response is sent
+      state.votedFor = request.from;
+      storeVote(state, ctx); // figure 2: the vote must be durable before the reply is sent
     }
     resetElectionTimer(state, ctx);
   }
   const reply: VoteReply = { kind: 'voteReply', term: state.term, granted };
-  sendDurably(state, ask.from, reply, ctx);
+  sendDurably(state, request.from, reply, ctx);
 }
 
 export function onVoteReply(state: State, reply: Received<VoteReply>, ctx: Ctx): void {
@@ -157,7 +157,7 @@ function countVotes(state: State, ctx: Ctx): void {
   }
 }
 
-/** Dissertation §3.10: the leader instructs this node to take over, without waiting for an election timeout. */
+/** Starts an election immediately, because the leader is transferring leadership to this node (dissertation §3.10). */
 export function onTimeoutNow(state: State, message: TimeoutNow, ctx: Ctx): void {
   if (message.term !== state.term || state.role === 'leader') return;
   if (isVoter(configOf(state), state.id)) campaign(state, true, ctx);

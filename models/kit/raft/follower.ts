@@ -1,4 +1,4 @@
-/** The follower: handles entries and heartbeats (§5.3) and snapshots (§7) from its leader. */
+/** Handles the entries, heartbeats (§5.3) and snapshots (§7) that a follower receives from its leader. */
 import type { Received } from '../../../src/model/index.js';
 import { applyCommitted, forgetPending, restore } from './apply.js';
 import { termAt } from './log.js';
@@ -19,7 +19,7 @@ export function onAppend(state: State, message: Received<Append>, ctx: Ctx): voi
     refuse(state, message, ctx);
     return;
   }
-  // Figure 2: commits no further than the last entry known to agree with the leader's.
+  // Commit only up to the last entry that is known to match the leader's log (figure 2).
   const commit = Math.min(message.commit, agreed);
   if (commit > state.commitIndex) {
     state.commitIndex = commit;
@@ -36,7 +36,7 @@ export function onInstallSnapshot(state: State, message: Received<InstallSnapsho
   followSender(state, message, ctx);
   const { snapshot } = message;
   if (snapshot.index > state.commitIndex) {
-    // Figure 13: entries after the snapshot are kept if the log agrees with its last one.
+    // Keep the entries after the snapshot only if the log contains the snapshot's last entry (figure 13).
     if (termAt(state.log, snapshot.index) === snapshot.term) storeSnapshot(state, snapshot, ctx);
     else {
       forgetPending(state, 0, ctx);
@@ -54,5 +54,5 @@ export function onInstallSnapshot(state: State, message: Received<InstallSnapsho
 function forgetApplied(state: State, ctx: Ctx): void {
   const { pending } = state;
   while (pending.length > 0 && pending.first!.index <= state.lastApplied)
-    ctx.unknown(pending.shift()!.request, 'applied by a snapshot');
+    ctx.unknown(pending.shift()!.request, 'the result was lost when the node installed a snapshot');
 }

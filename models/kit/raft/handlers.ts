@@ -1,4 +1,4 @@
-/** Raft's handlers. The most frequent kinds come first: they are looked up in this order. */
+/** Raft's message handlers. Dispatch searches them in order, so the most frequent kinds of message come first. */
 import type { Model } from '../../../src/model/index.js';
 import { onRequest } from './client.js';
 import {

@@ -1,4 +1,4 @@
-/** The leader: starts its term, sends heartbeats, counts acknowledgements, commits (§5.3, §5.4.2). */
+/** Implements the Raft leader, which sends heartbeats, counts acknowledgements and commits entries (§5.3, §5.4.2). */
 import type { Received } from '../../../src/model/index.js';
 import { reportReplication } from '../replication-meter.js';
 import { applyCommitted } from './apply.js';
@@ -15,7 +15,7 @@ import type { Ctx } from './types.js';
 
 const HEARTBEAT: RaftMessage = { kind: 'heartbeat' };
 
-/** Starts leading with an entry of its own term (§8), which also commits the entries of earlier leaders. */
+/** Makes this node the leader. It appends a no-op entry, whose commit also commits the entries of earlier terms (§8). */
 export function lead(state: State, ctx: Ctx): void {
   state.role = 'leader';
   state.leader = state.id;
@@ -37,7 +37,7 @@ export function lead(state: State, ctx: Ctx): void {
   ctx.setTimer(HEARTBEAT, ctx.params.heartbeat);
 }
 
-/** §5.2: sends a heartbeat to all others, if a quorum still responds. */
+/** Sends heartbeats to all followers (§5.2), or steps down if a quorum has stopped responding. */
 export function onHeartbeatTimer(state: State, ctx: Ctx): void {
   if (state.role !== 'leader') return;
   if (hasLostQuorum(state, ctx)) {
@@ -98,7 +98,7 @@ function advanceCommit(state: State, ctx: Ctx): void {
   onCommitted(state, ctx);
 }
 
-/** §5.4.2, figure 8: records that entries of an earlier leader have a quorum, but are not committed by counting. */
+/** Records for test coverage whether entries from an earlier term were committed or had to wait (§5.4.2, figure 8). */
 function noteEarlierTerm(state: State, agreed: number, ctx: Ctx): void {
   if (state.commitIndex >= state.noopIndex - 1) return;
   if (agreed < state.noopIndex) ctx.sometimes('an entry of an earlier term is not committed by counting');

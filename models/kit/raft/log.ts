@@ -1,5 +1,5 @@
 /**
- * The log in memory: the entries after the snapshot, found by index (§5.3).
+ * The in-memory Raft log, which holds the entries after the latest snapshot (§5.3).
  *
  * Indices start at 1; a lookup outside the log returns `undefined` or term -1.
  */
@@ -31,7 +31,8 @@ export function termAt(log: Log, index: number): number {
 }
 
 /**
- * §5.4.1: a log is at least as up to date as this one if its last term is later, or equal and it is at least as long.
+ * Whether a candidate's log is at least as up to date as `log`. The last terms are compared first, then the lengths
+ * (§5.4.1).
  */
 export function isUpToDate(log: Log, candidateIndex: number, candidateTerm: number): boolean {
   const ownTerm = lastTerm(log);
@@ -46,7 +47,7 @@ export function entriesFrom(log: Log, index: number, max: number): readonly Entr
   return log.entries.slice(start, start + max);
 }
 
-/** The first index whose term is at least `term`; one after the end if there is none. */
+/** Returns the first index whose term is at least `term`, or the last index plus 1 if there is none. */
 export function firstOfTerm(log: Log, term: number): number {
   let low = 0;
   let high = log.entries.length;

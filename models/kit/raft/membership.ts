@@ -1,8 +1,9 @@
 /**
  * Membership changes by joint consensus (§6), requested with `change-membership` and the list of members.
  *
- * New servers first catch up without a vote; then C_old,new is logged, and when that is committed, C_new. A
- * configuration applies as soon as it is in the log. A leader that is not in C_new steps down when C_new is committed.
+ * New servers first catch up as non-voters. The leader then appends the joint configuration C_old,new. Once that is
+ * committed, it appends the new configuration C_new. A configuration applies as soon as it is in the log. A leader that
+ * is not part of C_new steps down when C_new is committed.
  */
 import type { Json, NodeId, Request } from '../../../src/model/index.js';
 import { lastIndex } from './log.js';
@@ -12,7 +13,7 @@ import { becomeFollower } from './role.js';
 import { configOf, matchOf, type State } from './state.js';
 import type { Ctx } from './types.js';
 
-/** An administrator requests new members: node numbers, or names such as `db/4`. */
+/** Handles the admin request `change-membership`, which lists the new members by id or by name, such as `db/4`. */
 export function onChangeMembership(state: State, request: Request, ctx: Ctx): void {
   const config = configOf(state);
   const voters = membersNamed(request.value ?? null, ctx);
@@ -43,7 +44,7 @@ export function onChangeMembership(state: State, request: Request, ctx: Ctx): vo
   advanceChange(state, ctx);
 }
 
-/** Continues a change when its new servers have caught up; called when a follower has made progress. */
+/** Appends the joint configuration once the new servers have caught up. Called whenever a follower has made progress. */
 export function advanceChange(state: State, ctx: Ctx): void {
   const { change } = state;
   if (change === undefined || change.logged) return;
@@ -53,19 +54,19 @@ export function advanceChange(state: State, ctx: Ctx): void {
     trackPeers(state, [], ctx);
     return;
   }
-  if (state.commitIndex < state.noopIndex) return; // an entry of this term must commit first, as for reads
+  if (state.commitIndex < state.noopIndex) return; // the leader must first commit an entry of its own term
   for (const voter of change.voters) if (!hasCaughtUp(state, voter, ctx)) return;
   change.logged = true;
   ctx.sometimes('a membership change is joint');
-  // §6: from now on both majorities are needed
+  // From here on, each decision needs a majority of the old voters and a majority of the new voters (§6).
   appendConfig(state, { voters: change.voters, outgoing: configOf(state).voters }, ctx);
 }
 
-/** §6: servers without a vote catch up first, so that the change does not interrupt the cluster. */
+/** Whether a new server has almost the whole log. Adding a lagging voter could stall commits (§6). */
 const hasCaughtUp = (state: State, voter: NodeId, ctx: Ctx): boolean =>
   voter === state.id || lastIndex(state.log) - matchOf(state, voter) <= ctx.params.maxBatch;
 
-/** Continues a change when its configuration is committed, including a change that an earlier leader began. */
+/** Takes the next step of a membership change once its latest configuration is committed, whichever leader began it. */
 export function onCommitted(state: State, ctx: Ctx): void {
   const { index, config } = state.configs[state.configs.length - 1]!;
   if (index > state.commitIndex) return;
@@ -82,7 +83,7 @@ export function onCommitted(state: State, ctx: Ctx): void {
     ctx.ok(change.request, config.voters);
   }
   if (!config.voters.includes(state.id)) {
-    ctx.sometimes('a leader that is no member any more steps down');
+    ctx.sometimes('a leader that was removed from the cluster steps down');
     sendHeartbeats(state, ctx);
     becomeFollower(state, state.term, undefined, ctx); // §6: a leader that is not in C_new steps down
   }
@@ -97,7 +98,7 @@ function appendConfig(state: State, config: Config, ctx: Ctx): void {
 const isSameSet = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
   a.length === b.length && a.every((id) => b.includes(id));
 
-/** The nodes in a list of numbers or names, in the group's order; `undefined` if the list is invalid. */
+/** Resolves a list of node ids or names to members of the group. Returns `undefined` if the list is invalid. */
 function membersNamed(value: Json, ctx: Ctx): readonly NodeId[] | undefined {
   if (!Array.isArray(value)) return undefined;
   const wanted: readonly Json[] = value;

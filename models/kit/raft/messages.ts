@@ -1,5 +1,5 @@
 /**
- * Messages of Raft, log entries, configurations and snapshots.
+ * The types of Raft's messages, log entries, cluster configurations and snapshots.
  *
  * Entries, configurations and snapshots are immutable, so nodes, messages and disks share them.
  */
@@ -7,7 +7,7 @@ import type { Json, NodeId, Request } from '../../../src/model/index.js';
 import type { Synced } from '../group-commit.js';
 import type { Operation, Session } from '../key-value.js';
 
-/** The voters. `outgoing` is C_old during a membership change (joint consensus, §6), else empty. */
+/** A cluster configuration. During joint consensus (§6), `outgoing` holds the old voters. Otherwise it is empty. */
 export interface Config {
   readonly voters: readonly NodeId[];
   readonly outgoing: readonly NodeId[];
@@ -42,7 +42,7 @@ export type Vote = {
   readonly term: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** Whether the leader requested the election: voters then do not wait for an election timeout (dissertation §3.10). */
+  /** Whether the election is part of a leadership transfer. If so, nodes vote even if they have a leader (dissertation §3.10). */
   readonly transfer: boolean;
 };
 
@@ -52,7 +52,7 @@ export type PreVote = {
   readonly term: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** Number of the sender's attempt, repeated in the reply. */
+  /** The number of the sender's pre-vote round, which the reply echoes. */
   readonly attempt: number;
 };
 
@@ -72,7 +72,7 @@ export type Append = {
   readonly prevTerm: number;
   readonly entries: readonly Entry[];
   readonly commit: number;
-  /** The leader's latest heartbeat round, repeated in the reply (ReadIndex, leases, check-quorum). */
+  /** The leader's latest heartbeat round. The reply echoes it, which lets the leader confirm its leadership. */
   readonly round: number;
 };
 
@@ -82,7 +82,7 @@ export type AppendReply = {
   readonly success: boolean;
   /** On success: the last index known to match. On refusal: the `prevIndex` that did not match. */
   readonly index: number;
-  /** On refusal: the index and term at which the leader should continue (term 0: the log is too short). */
+  /** After a refusal, where the leader should continue. A `conflictTerm` of 0 means that the follower's log is too short. */
   readonly conflictIndex: number;
   readonly conflictTerm: number;
   readonly round: number;
@@ -108,8 +108,8 @@ export type RaftMessage =
   | InstallSnapshot
   /** Instructs the receiver to start an election immediately (dissertation §3.10). */
   | TimeoutNow
-  /** Timer: no message from a leader for an election timeout. */
+  /** The election timer, which fires if no leader has sent a message for one election timeout. */
   | { readonly kind: 'election' }
-  /** Timer of the leader. */
+  /** The leader's heartbeat timer. */
   | { readonly kind: 'heartbeat' }
   | Synced;

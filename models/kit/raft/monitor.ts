@@ -2,7 +2,7 @@
  * Checks Raft's safety properties (figure 3 of the paper) and the rules that they depend on, by inspecting the nodes'
  * states after every handler.
  *
- * Checks only what changed since the last handler.
+ * For speed, each check covers only the state that the last handler changed.
  */
 
 import { type Instant, type Monitor, objectList, type Watched } from '../../../src/model/index.js';
@@ -44,12 +44,12 @@ import {
   noteRounds,
   roundNotBegun,
 } from './monitor/rounds.js';
-import { endOf, type Found, lastOf, newSeen, type Seen, type Watch } from './monitor/watch.js';
+import { endOf, type Found, lastOf, newSeen, type Seen, type Tracker } from './monitor/tracker.js';
 import type { State } from './state.js';
 import type { Raft } from './types.js';
 
 export function monitor({ members, name, check, checked: evaluated, measure }: Watched<Raft>): Monitor<Raft> {
-  const watch: Watch = {
+  const tracker: Tracker = {
     members,
     name,
     check,
@@ -63,20 +63,21 @@ export function monitor({ members, name, check, checked: evaluated, measure }: W
     ballots: new Map(),
     variants: [undefined],
   };
-  for (const id of members) watch.nodes.add(newSeen(id));
+  for (const id of members) tracker.nodes.add(newSeen(id));
   const elections = measureElections(measure);
   return {
     crashed: (node, now) => {
-      watch.nodes.get(node)!.up = false;
+      tracker.nodes.get(node)!.up = false;
       elections.crashed(node, now);
     },
     after: (node, state, now) => {
-      const seen = watch.nodes.get(node)!;
-      if (isSteady(seen, state)) return replicated(watch, seen, state, now);
+      const seen = tracker.nodes.get(node)!;
+      if (isSteady(seen, state)) return checkAfterReplication(tracker, seen, state, now);
       if (state.role !== seen.role || state.term !== seen.term)
         elections.saw(node, state.role, state.term, now);
       const found =
-        (seen.state !== state ? started(watch, seen, state) : undefined) ?? handled(watch, seen, state, now);
+        (seen.state !== state ? started(tracker, seen, state) : undefined) ??
+        checkAfterChange(tracker, seen, state, now);
       remember(seen, state);
       return found;
     },
@@ -85,34 +86,34 @@ export function monitor({ members, name, check, checked: evaluated, measure }: W
 
 const NOTHING: readonly Entry[] = objectList();
 
-/** Whether the step changed nothing that the rules about starts, elections and snapshots depend on. Most steps do not. */
+/** Whether the handler only checkAfterReplication entries, without a restart, an election or a snapshot. This is the common case. */
 const isSteady = (seen: Seen, state: State): boolean =>
   state === seen.state &&
   state.role === seen.role &&
   state.term === seen.term &&
-  (state.votedFor ?? NOBODY) === (seen.votedFor ?? NOBODY) &&
-  (state.leader ?? NOBODY) === (seen.leader ?? NOBODY) &&
+  (state.votedFor ?? NO_NODE) === (seen.votedFor ?? NO_NODE) &&
+  (state.leader ?? NO_NODE) === (seen.leader ?? NO_NODE) &&
   state.attempt === seen.attempt &&
   state.votes.size === seen.votes &&
   state.snapshot === seen.snapshot &&
   state.log.snapshotIndex === seen.base;
 
 /** Stands for "no node". A number is used because V8 compares numbers inline, but calls a function for `undefined`. */
-const NOBODY = -1;
+const NO_NODE = -1;
 
-/** Checks a step that affects none of the rules about starts, elections and snapshots. */
-function replicated(watch: Watch, seen: Seen, state: State, now: Instant): Found {
+/** Checks a node after a handler that only checkAfterReplication entries. This is the fast path. */
+function checkAfterReplication(tracker: Tracker, seen: Seen, state: State, now: Instant): Found {
   noteHeard(seen, state, now);
   const found =
-    checkStored(watch, seen, state) ??
-    checkCommits(watch, seen, state, NOTHING, seen.base) ??
-    (state.role === 'leader' ? checkLeading(watch, seen, state, now) : undefined);
+    checkStored(tracker, seen, state) ??
+    checkCommits(tracker, seen, state, NOTHING, seen.base) ??
+    (state.role === 'leader' ? checkLeading(tracker, seen, state, now) : undefined);
   rememberProgress(seen, state);
   return found;
 }
 
 /** Checks a node that has just started with the state from its disk. */
-function started(watch: Watch, seen: Seen, state: State): Found {
+function started(tracker: Tracker, seen: Seen, state: State): Found {
   seen.state = state;
   seen.up = true;
   seen.role = 'follower';
@@ -131,14 +132,14 @@ function started(watch: Watch, seen: Seen, state: State): Found {
   seen.attempt = state.attempt;
   seen.heardNote = state.heardAt;
   seen.snapshot = undefined;
-  return checkVoteKept(watch, seen, state) ?? checkAcknowledgedKept(watch, seen, state);
+  return checkVoteKept(tracker, seen, state) ?? checkAcknowledgedKept(tracker, seen, state);
 }
 
-/** Checks a step that may affect the rules about elections or snapshots. */
-function handled(watch: Watch, seen: Seen, state: State, now: Instant): Found {
+/** Checks a node after a handler that may have changed its term, role, vote or snapshot. */
+function checkAfterChange(tracker: Tracker, seen: Seen, state: State, now: Instant): Found {
   noteHeard(seen, state, now);
-  watch.latestTerm = Math.max(watch.latestTerm, state.term);
-  if (state.attempt !== seen.attempt) noteAttempt(watch, seen, state, now);
+  tracker.latestTerm = Math.max(tracker.latestTerm, state.term);
+  if (state.attempt !== seen.attempt) noteAttempt(tracker, seen, state, now);
   if (state.role === 'candidate' && state.byTransfer) seen.transferTerm = state.term;
   const { base } = seen;
   const end = base + seen.entries.length;
@@ -147,18 +148,18 @@ function handled(watch: Watch, seen: Seen, state: State, now: Instant): Found {
   // Entries that were compacted away in the same step remain only in the monitor's copy of the log.
   const before = isCommitting ? compactedAway(seen, state) : NOTHING;
   const hasNewTerm = state.role !== seen.role || state.term !== seen.term;
-  if (hasNewTerm && state.role === 'leader') beginLeading(watch, seen);
+  if (hasNewTerm && state.role === 'leader') beginLeading(tracker, seen);
   return (
-    (state.snapshot !== seen.snapshot ? checkSnapshotTerm(watch, seen, state) : undefined) ??
-    checkStored(watch, seen, state) ??
-    (hasNewTerm && state.role === 'candidate' ? checkCampaign(watch, seen, state, now) : undefined) ??
-    (hasNewTerm || state.votes.size !== seen.votes ? checkBallots(watch, seen, state) : undefined) ??
-    (hasNewTerm && state.role === 'leader' ? checkElected(watch, seen, state, end, endTerm) : undefined) ??
-    checkCommits(watch, seen, state, before, base) ??
-    (state.snapshot !== seen.snapshot ? checkRestored(watch, seen, state) : undefined) ??
-    (hasVoted(seen, state) ? checkUndisturbed(watch, seen, state, now) : undefined) ??
-    (state.leader !== seen.leader ? checkFollowed(watch, seen, state) : undefined) ??
-    (state.role === 'leader' ? checkLeading(watch, seen, state, now) : undefined)
+    (state.snapshot !== seen.snapshot ? checkSnapshotTerm(tracker, seen, state) : undefined) ??
+    checkStored(tracker, seen, state) ??
+    (hasNewTerm && state.role === 'candidate' ? checkCampaign(tracker, seen, state, now) : undefined) ??
+    (hasNewTerm || state.votes.size !== seen.votes ? checkBallots(tracker, seen, state) : undefined) ??
+    (hasNewTerm && state.role === 'leader' ? checkElected(tracker, seen, state, end, endTerm) : undefined) ??
+    checkCommits(tracker, seen, state, before, base) ??
+    (state.snapshot !== seen.snapshot ? checkRestored(tracker, seen, state) : undefined) ??
+    (hasVoted(seen, state) ? checkUndisturbed(tracker, seen, state, now) : undefined) ??
+    (state.leader !== seen.leader ? checkFollowed(tracker, seen, state) : undefined) ??
+    (state.role === 'leader' ? checkLeading(tracker, seen, state, now) : undefined)
   );
 }
 
@@ -168,33 +169,33 @@ function noteHeard(seen: Seen, state: State, now: Instant): void {
   seen.heardAt = now;
 }
 
-const checkStored = (watch: Watch, seen: Seen, state: State): Found =>
-  (hasLogChanged(seen, state) ? checkLog(watch, seen, state) : undefined) ??
-  (state.durableIndex > seen.durableIndex ? checkDurable(watch, seen, state) : undefined);
+const checkStored = (tracker: Tracker, seen: Seen, state: State): Found =>
+  (hasLogChanged(seen, state) ? checkLog(tracker, seen, state) : undefined) ??
+  (state.durableIndex > seen.durableIndex ? checkDurable(tracker, seen, state) : undefined);
 
 const checkCommits = (
-  watch: Watch,
+  tracker: Tracker,
   seen: Seen,
   state: State,
   before: readonly Entry[],
   base: number,
 ): Found =>
   (state.commitIndex !== seen.commitIndex
-    ? (checkCommit(watch, seen, state) ?? checkCommitted(watch, seen, state, before, base))
-    : undefined) ?? (state.lastApplied !== seen.lastApplied ? checkApplied(watch, seen, state) : undefined);
+    ? (checkCommit(tracker, seen, state) ?? checkCommitted(tracker, seen, state, before, base))
+    : undefined) ?? (state.lastApplied !== seen.lastApplied ? checkApplied(tracker, seen, state) : undefined);
 
-/** A new term must begin with pre-votes, or at the request of a leader. */
-function checkCampaign(watch: Watch, seen: Seen, state: State, now: Instant): Found {
-  return state.byTransfer ? checkHandover(watch, seen, state) : checkPreVote(watch, seen, state, now);
+/** Checks that a new candidate either won a pre-vote or is the target of a leadership transfer. */
+function checkCampaign(tracker: Tracker, seen: Seen, state: State, now: Instant): Found {
+  return state.byTransfer ? checkHandover(tracker, seen, state) : checkPreVote(tracker, seen, state, now);
 }
 
-/** Whether the node has voted since the last check: its vote changed, or is for another term. */
+/** Whether the node has cast a new vote since the last check. */
 const hasVoted = (seen: Seen, { term, votedFor }: State): boolean =>
   votedFor !== seen.votedFor || (term !== seen.term && votedFor !== undefined);
 
 /**
- * The entries that this step compacted away, taken from the monitor's copy. Empty if a snapshot replaced a diverged
- * log.
+ * Returns the monitor's copy of the log if the last handler compacted the log. Returns no entries if a snapshot replaced
+ * a diverged log.
  */
 function compactedAway(seen: Seen, state: State): readonly Entry[] {
   const { snapshotIndex, snapshotTerm } = state.log;
@@ -204,7 +205,7 @@ function compactedAway(seen: Seen, state: State): readonly Entry[] {
 }
 
 /** Checks what a leader knows about its followers, and its heartbeat rounds. */
-function checkLeading(watch: Watch, seen: Seen, state: State, now: Instant): Found {
+function checkLeading(tracker: Tracker, seen: Seen, state: State, now: Instant): Found {
   if (state.round !== seen.round) noteRounds(seen, state, now);
   const peers = state.peers.all;
   let found: Found;
@@ -212,17 +213,17 @@ function checkLeading(watch: Watch, seen: Seen, state: State, now: Instant): Fou
     const peer = peers[i]!;
     const known = seen.followers.get(peer.id)!;
     if (peer.match !== known.match || peer.refused !== Infinity)
-      found ??= checkFollower(watch, state, peer, known);
-    if (peer.round !== known.round) noteResponse(watch, seen, peer, known);
-    if (peer.round > state.round) found ??= roundNotBegun(watch, state, peer);
+      found ??= checkFollower(tracker, state, peer, known);
+    if (peer.round !== known.round) noteResponse(tracker, seen, peer, known);
+    if (peer.round > state.round) found ??= roundNotBegun(tracker, state, peer);
   }
   const { reads, confirmedRound } = state;
   const isRequested = reads.length > 0 && reads[reads.length - 1] !== seen.lastRead;
   found ??=
-    (state.transfer !== undefined ? checkForfeited(watch, seen, state) : undefined) ??
-    (state.roundBegan.length > 1 ? checkQuorumHeard(watch, seen, state) : undefined) ??
-    (confirmedRound > seen.confirmedRound ? checkRoundAcknowledged(watch, seen, state) : undefined) ??
-    (isRequested ? checkReadRounds(watch, seen, state) : undefined);
+    (state.transfer !== undefined ? checkForfeited(tracker, seen, state) : undefined) ??
+    (state.roundBegan.length > 1 ? checkQuorumHeard(tracker, seen, state) : undefined) ??
+    (confirmedRound > seen.confirmedRound ? checkRoundAcknowledged(tracker, seen, state) : undefined) ??
+    (isRequested ? checkReadRounds(tracker, seen, state) : undefined);
   seen.round = state.round;
   seen.confirmedRound = confirmedRound;
   if (isRequested) seen.lastRead = reads[reads.length - 1];
@@ -236,19 +237,19 @@ function hasLogChanged(seen: Seen, state: State): boolean {
   return last >= 0 && entries[last] !== seen.entries[last];
 }
 
-/** Checks the votes of a candidate, or those that elected a leader. */
-function checkBallots(watch: Watch, seen: Seen, state: State): Found {
+/** Checks the votes that a candidate or a new leader has received. */
+function checkBallots(tracker: Tracker, seen: Seen, state: State): Found {
   const isStanding = state.role === 'candidate' || state.role === 'leader';
-  return isStanding ? checkVotes(watch, seen, state) : undefined;
+  return isStanding ? checkVotes(tracker, seen, state) : undefined;
 }
 
-function checkElected(watch: Watch, seen: Seen, state: State, end: number, endTerm: number): Found {
+function checkElected(tracker: Tracker, seen: Seen, state: State, end: number, endTerm: number): Found {
   return (
-    checkElectionSafety(watch, seen, state) ??
-    checkElectedByMajority(watch, seen, state) ??
-    checkFirstEntry(watch, seen, state) ??
-    checkElectedUpToDate(watch, seen, state, end, endTerm) ??
-    checkLeaderCompleteness(watch, seen, state)
+    checkElectionSafety(tracker, seen, state) ??
+    checkElectedByMajority(tracker, seen, state) ??
+    checkFirstEntry(tracker, seen, state) ??
+    checkElectedUpToDate(tracker, seen, state, end, endTerm) ??
+    checkLeaderCompleteness(tracker, seen, state)
   );
 }
 

@@ -3,13 +3,16 @@ import { count, duration, flag, orNone } from '../../../src/model/index.js';
 import { shared } from '../params.js';
 
 export const params = {
-  electionTimeout: shared.electionTimeout('uniform(150ms, 300ms)', 'A new value is drawn each time (§5.2)'),
-  heartbeat: shared.heartbeat('50ms', 'The leader sends them to all followers'),
+  electionTimeout: shared.electionTimeout(
+    'uniform(150ms, 300ms)',
+    'Each node draws a new random timeout for every election (Raft paper §5.2)',
+  ),
+  heartbeat: shared.heartbeat('50ms', 'The leader sends heartbeats to all followers'),
   lease: shared.lease(
     '150ms',
-    'A node grants no vote for this long after a message from a leader, which makes lease reads safe. It must not exceed the shortest election timeout (dissertation §4.2.3, §6.4.1)',
+    'After a message from the leader, a node refuses to vote for this long, which makes lease reads safe. The lease must not exceed the shortest election timeout (Raft dissertation §4.2.3, §6.4.1)',
   ),
-  driftBound: shared.driftBound('1%', 'Leases are shortened accordingly'),
+  driftBound: shared.driftBound('1%', 'The leader shortens its lease to allow for this much drift'),
   preVote: flag(
     true,
     'Whether a node checks that it could win before it starts an election (dissertation §9.6). The original paper has no pre-vote',
@@ -17,7 +20,7 @@ export const params = {
   reads: shared.reads(
     ['log', 'read-index', 'lease', 'stale'],
     'log',
-    'log: through the log. read-index: after a round of heartbeats. lease: by the leader, under a lease. stale: by any node from its local state, which is not linearizable',
+    'With `log`, reads go through the log like writes. With `read-index`, the leader first confirms its leadership with a round of heartbeats. With `lease`, the leader responds immediately while it holds a lease. With `stale`, any node responds from its local state, which is not linearizable',
   ),
   maxBatch: shared.maxBatch(64, 'A batch is one AppendEntries message'),
   pipeline: count(16, 'Maximum number of unacknowledged batches per follower', { min: 1 }),
@@ -27,7 +30,7 @@ export const params = {
   ),
   initialMembers: shared.initialMembers(
     0,
-    'The first nodes of the group are voters, and the rest are spares. 0 means all nodes',
+    'The remaining nodes are spares, which a membership change can add later. With 0, all nodes are members',
   ),
   catchUpTimeout: duration(
     '5s',

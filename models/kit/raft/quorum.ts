@@ -1,8 +1,4 @@
-/**
- * Majorities, simple and joint (§5.2, §5.3, §6).
- *
- * Pure functions.
- */
+/** Computes majorities for single and joint cluster configurations (§5.2, §5.3, §6). */
 import type { NodeId } from '../../../src/model/index.js';
 import type { Config } from './messages.js';
 
@@ -11,7 +7,7 @@ export type VoteResult = 'won' | 'lost' | 'pending';
 /** Number of voters in a majority. */
 export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
 
-/** Result of a vote among `voters`; voters missing from `votes` have not responded. With no voters, it is won. */
+/** Counts the votes of one set of voters. A voter that is missing from `votes` has not responded. An empty set always wins. */
 export function majorityVote(voters: readonly NodeId[], votes: ReadonlyMap<NodeId, boolean>): VoteResult {
   if (voters.length === 0) return 'won';
   let granted = 0;
@@ -56,7 +52,7 @@ export function majorityReached<S>(
   return descending[majorityOf(voters.length) - 1]!;
 }
 
-/** The highest value that a quorum of the configuration has reached: both majorities if it is joint (§6). */
+/** Returns the highest value that a quorum has reached. A joint configuration needs a majority of both voter sets (§6). */
 export function quorumReached<S>(
   config: Config,
   source: S,

@@ -5,7 +5,7 @@ import { beginRound, leaseHolds } from './rounds.js';
 import type { State } from './state.js';
 import type { Ctx } from './types.js';
 
-/** Maximum number of reads waiting for a round; beyond it clients are told to retry later. */
+/** The maximum number of reads that wait for a heartbeat round. At this limit, the leader makes clients retry later. */
 const READS_MAX = 10_000;
 
 /** Serves a read from this node's own state, in any role. The result may be stale. */
@@ -17,7 +17,7 @@ export function readStale(state: State, request: Request, ctx: Ctx): void {
 export function readAsLeader(state: State, request: Request, ctx: Ctx): void {
   if (ctx.params.reads === 'lease' && knowsCommits(state) && leaseHolds(state, ctx)) {
     ctx.count('reads-under-lease');
-    ctx.sometimes('a read is answered under a lease');
+    ctx.sometimes('a read is served under a lease');
     readStale(state, request, ctx);
     return;
   }
@@ -29,7 +29,7 @@ export function readAsLeader(state: State, request: Request, ctx: Ctx): void {
   // §8: reads wait until an entry of this term is committed, because only then is the commit index up to date.
   const index = Math.max(state.commitIndex, state.noopIndex);
   state.reads.push({ request, index, round: state.round + 1 });
-  // A round that began before the read arrived proves nothing for it; reads that arrive meanwhile share the next one.
+  // The read needs a round that begins after its arrival. If a round is in progress, all new reads share the next round.
   if (state.confirmedRound === state.round) beginRound(state, ctx);
   respondToReads(state, ctx);
 }
@@ -37,14 +37,14 @@ export function readAsLeader(state: State, request: Request, ctx: Ctx): void {
 /** Whether an entry of this leader's term is committed and applied (§8). */
 const knowsCommits = (state: State): boolean => state.lastApplied >= state.noopIndex;
 
-/** Responds to the reads whose round is complete and whose entry is applied. */
+/** Responds to each pending read whose heartbeat round is confirmed and whose read index has been applied. */
 export function respondToReads(state: State, ctx: Ctx): void {
   const { reads } = state;
   if (reads.length === 0) return;
   let done = 0;
   while (done < reads.length) {
     const read = reads[done]!;
-    if (read.round > state.confirmedRound) break; // dissertation §6.4: proof that no other leader was elected
+    if (read.round > state.confirmedRound) break; // dissertation §6.4: leadership is not confirmed yet
     if (read.index > state.lastApplied) break; // dissertation §6.4: the state must include all entries committed before the read
     readStale(state, read.request, ctx);
     done += 1;

@@ -4,7 +4,7 @@
  * Batches are sent without waiting for acknowledgements while a follower keeps up. After a refusal, the leader probes
  * for the last common entry, without sending entries.
  *
- * The frequent messages are created with their sender (`from`), which is faster than letting `ctx.send` add it.
+ * For speed, frequent messages set their field `from` directly, so that `ctx.send` need not copy them.
  */
 import type { NodeId, Received } from '../../../src/model/index.js';
 import { forgetPending } from './apply.js';
@@ -57,7 +57,7 @@ export function sendHeartbeats(state: State, ctx: Ctx): void {
 export function sendAppend(state: State, peer: Peer, ctx: Ctx): void {
   if (peer.snapshotRound > 0) {
     if (state.round - peer.snapshotRound < SNAPSHOT_ROUNDS) {
-      ctx.send(peer.id, presence(state));
+      ctx.send(peer.id, emptyHeartbeat(state));
       return;
     }
     peer.snapshotRound = 0;
@@ -85,8 +85,8 @@ function appendFor(state: State, next: number, max: number): Received<Append> {
   };
 }
 
-/** A heartbeat without information about the log, for a follower that waits for a snapshot. */
-const presence = (state: State): Received<Append> => ({
+/** Creates a heartbeat that carries no log position. It is sent to a follower while a snapshot is in transit. */
+const emptyHeartbeat = (state: State): Received<Append> => ({
   kind: 'append',
   term: state.term,
   prevIndex: 0,
@@ -115,7 +115,7 @@ function sendSnapshot(state: State, peer: Peer, ctx: Ctx): void {
 
 type FromLeader = Received<Append | InstallSnapshot>;
 
-/** Follows the sender, who is the leader of this term. */
+/** Accepts the sender as the leader of its term, and restarts the election timer. */
 export function followSender(state: State, { term, from }: FromLeader, ctx: Ctx): void {
   if (term > state.term || state.role !== 'follower') becomeFollower(state, term, from, ctx);
   state.leader = from;
@@ -168,8 +168,8 @@ export function refuse(state: State, message: Received<Append>, ctx: Ctx): void 
 }
 
 /**
- * §5.1: sends the current term to a leader of an earlier term. The reply names no round: if the same node leads the
- * current term by now, its rounds are numbered from 1 again, and this number could be mistaken for a later one.
+ * Rejects a message from an earlier term, and reports the current term to its sender (§5.1). The reply does not echo the
+ * heartbeat round. The sender may have been re-elected since, and would mistake the old number for one of its new rounds.
  */
 export function refuseTerm(state: State, { from }: FromLeader, ctx: Ctx): void {
   sendDurably(state, from, reply(state, false, 0, 0, 0, 0), ctx);
@@ -216,11 +216,11 @@ export function backUp(state: State, peer: Peer, refusal: AppendReply): void {
   peer.probing = true;
 }
 
-/** Whether a refusal is obsolete: for a batch sent before the last back-up, or older than the follower's known state. */
+/** Whether a refusal is out of date, because the leader has since moved `next` back or `match` past the refused index. */
 export const isStaleRefusal = (peer: Peer, refusal: AppendReply): boolean =>
   refusal.index <= peer.match || refusal.index >= peer.next;
 
-/** Maintains the state for each server that receives the log: voters, and servers that catch up. */
+/** Updates the leader's list of peers, so that it contains exactly the other voters and the given learners. */
 export function trackPeers(state: State, learners: readonly NodeId[], ctx: Ctx): void {
   const config: Config = configOf(state);
   for (const id of ctx.members) {

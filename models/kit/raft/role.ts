@@ -8,7 +8,6 @@ import type { Ctx } from './types.js';
 
 const ELECTION: RaftMessage = { kind: 'election' };
 
-/** Restarts the election timer. */
 export function resetElectionTimer(state: State, ctx: Ctx): void {
   ctx.setTimer(ELECTION, state.electionTimeout);
 }
@@ -18,7 +17,7 @@ export function redrawElectionTimeout(state: State, ctx: Ctx): void {
   state.electionTimeout = ctx.params.electionTimeout();
 }
 
-/** §4.2.3 of the dissertation: a node that heard from a leader within the lease does not vote. */
+/** Whether this node is the leader or has heard from one within the lease. Such a node refuses to vote (dissertation §4.2.3). */
 export function hearsLeader(state: State, ctx: Ctx): boolean {
   return state.role === 'leader' || ctx.monotonicClock() - state.heardAt < ctx.params.lease;
 }
@@ -28,7 +27,7 @@ export function observeTerm(state: State, term: number, ctx: Ctx): void {
   if (term > state.term) becomeFollower(state, term, undefined, ctx);
 }
 
-/** Follows `leader` (or waits for one) in `term`. */
+/** Makes this node a follower in `term`. `leader` is `undefined` if the leader of that term is not known yet. */
 export function becomeFollower(state: State, term: number, leader: NodeId | undefined, ctx: Ctx): void {
   const later = term > state.term;
   if (later) {
@@ -52,9 +51,8 @@ export function becomeFollower(state: State, term: number, leader: NodeId | unde
 }
 
 /**
- * Ends the waiting requests of a deposed leader. Reads and held requests were not carried out, so they are redirected
- * to the next leader. Requests in the log may still be committed by another leader, so they are kept until this node
- * knows; otherwise the clients' timeouts end them.
+ * Ends the waiting requests of a deposed leader. Reads and held requests have not been executed, so they are redirected to
+ * the next leader. Requests that are already in the log stay pending, because another leader may still commit them.
  */
 function resign(state: State, later: boolean, ctx: Ctx): void {
   const { change, transfer } = state;

@@ -1,7 +1,7 @@
 /**
- * Heartbeat rounds: how a leader confirms that it still leads.
+ * Heartbeat rounds, with which a leader confirms that it is still the leader.
  *
- * Every message to a follower has the number of the latest round, which the reply repeats. A round acknowledged by a quorum
+ * Every message to a follower carries the latest round number, and the reply echoes it. A round acknowledged by a quorum
  * proves that no other leader was elected before the round began. ReadIndex (§8, dissertation §6.4), leases (§6.4.1)
  * and check-quorum (§6.2) depend on this.
  */
@@ -19,12 +19,12 @@ export function beginRound(state: State, ctx: Ctx): void {
 
 /** Finds the latest round that a quorum acknowledged. Returns whether it has changed. */
 export function confirmRounds(state: State): boolean {
-  const answered = Math.min(state.round, quorumRound(state));
-  const newer = answered - state.confirmedRound;
+  const acknowledged = Math.min(state.round, quorumRound(state));
+  const newer = acknowledged - state.confirmedRound;
   if (newer <= 0) return false;
-  state.quorumAt = state.roundBegan[newer - 1]!; // counts from when it was sent, not from when it was acknowledged
+  state.quorumAt = state.roundBegan[newer - 1]!; // the lease starts when the round is sent
   for (let i = 0; i < newer; i++) state.roundBegan.shift();
-  state.confirmedRound = answered;
+  state.confirmedRound = acknowledged;
   return true;
 }
 
@@ -33,9 +33,9 @@ export const hasLostQuorum = (state: State, ctx: Ctx): boolean =>
   ctx.monotonicClock() - state.quorumAt > state.quorumTimeout;
 
 /**
- * Dissertation §6.4.1: whether no other leader can have been elected yet. A quorum promised not to vote for `lease`
- * after receiving the round, which was not before the round began. Their clocks may run fast by `driftBound`, and this
- * one slow by as much; with more drift, the lease is not safe.
+ * Whether the leader's lease is still valid (dissertation §6.4.1). Each follower that acknowledged the last confirmed
+ * round refuses to vote for the duration `lease`. The leader measures this duration from the start of that round. It
+ * shortens the duration, because its own clock may run slow by `driftBound` while a follower's clock runs fast.
  */
 export function leaseHolds(state: State, ctx: Ctx): boolean {
   const { lease, driftBound } = ctx.params;

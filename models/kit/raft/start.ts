@@ -1,8 +1,9 @@
 /**
  * Starts a node, for the first time or after a crash, with the state from its disk (figure 2, §7).
  *
- * All other state is reset. A start counts as hearing from a leader, because the node has forgotten when it last did,
- * and a leader's lease may depend on it (dissertation §4.2.3).
+ * All other state is reset. The node behaves as if it had just heard from a leader, and refuses to vote for one lease
+ * period. It may have acknowledged a heartbeat just before the crash, and the leader's lease relies on that (dissertation
+ * §4.2.3).
  */
 
 import { Fifo, objectList } from '../../../src/model/index.js';
@@ -21,7 +22,7 @@ export function start(ctx: Ctx): State {
   const snapshot = stored.snapshot ?? beginning(ctx);
   const state = fresh(stored, snapshot, ctx);
   state.heardAt = ctx.monotonicClock();
-  // Start from the clock rather than 0, so that a late response to an attempt from before the crash does not count.
+  // Number pre-vote rounds from the wall clock, so that a late reply to a round from before the crash is ignored.
   state.attempt = ctx.wallClock();
   restore(state, snapshot);
   state.log.entries.forEach(({ index, command }) => {
@@ -44,7 +45,7 @@ function beginning(ctx: Ctx): Snapshot {
   return { index: 0, term: 0, config: { voters, outgoing: [] }, data: [], sessions: [] };
 }
 
-// Instants start as doubles. If one outgrows V8's small integers later, all of Raft is compiled again.
+// Time fields start at -Infinity so that V8 stores them as doubles. A later switch from integers would deoptimise Raft.
 const fresh = (stored: Stored, snapshot: Snapshot, ctx: Ctx): State => ({
   id: ctx.self,
   lease: ctx.params.lease,

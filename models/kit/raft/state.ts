@@ -18,13 +18,13 @@ export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 /** A leader's knowledge of another server. */
 export interface Peer {
   readonly id: NodeId;
-  /** Next entry to send; may be far ahead of `match` while the follower keeps up. */
+  /** The index of the next entry to send. Batches are pipelined, so it can be far ahead of `match`. */
   next: number;
   /** Index of the last entry that the follower is known to have stored. */
   match: number;
   /** Whether the leader is searching for the last common entry. */
   probing: boolean;
-  /** The last `prevIndex` that was refused during probing, kept so that it is not tried again. Otherwise Infinity. */
+  /** The last `prevIndex` that the follower refused during the current search, or `Infinity` if there is none. */
   refused: number;
   /** Round in which the last snapshot was sent; 0 if none is in progress. */
   snapshotRound: number;
@@ -47,7 +47,7 @@ export interface Change {
   readonly voters: readonly NodeId[];
   /** Monotonic time at which the change is given up if new servers have not caught up. */
   readonly deadline: Duration;
-  /** False while new servers are catching up without a vote. */
+  /** Whether the joint configuration has been appended to the log. It is false while the new servers catch up. */
   logged: boolean;
 }
 
@@ -70,11 +70,11 @@ export interface Held {
 
 export interface State extends GroupCommit {
   readonly id: NodeId;
-  /** `params.lease`, for the monitor. */
+  /** A copy of `params.lease`, because the monitor can read only the state. */
   readonly lease: Duration;
   /** Current election timeout. */
   electionTimeout: Duration;
-  /** `params.preVote`, for the monitor. */
+  /** A copy of `params.preVote`, because the monitor can read only the state. */
   readonly preVote: boolean;
 
   // Persistent (figure 2).
@@ -93,7 +93,7 @@ export interface State extends GroupCommit {
   lastApplied: number;
   readonly machine: Machine;
   /**
-   * Configurations in the log, oldest first. The first one applies at the start of the log, the last one is in force.
+   * The cluster configurations in the log, oldest first. The first applies at the start of the log, and the last is current.
    */
   readonly configs: { readonly index: number; readonly config: Config }[];
   /** Requests for which this node appended an entry as leader, in the order of the log. */
@@ -104,7 +104,7 @@ export interface State extends GroupCommit {
   attempt: number;
   readonly preVotes: Map<NodeId, boolean>;
   readonly votes: Map<NodeId, boolean>;
-  /** Whether the leader requested the campaign. */
+  /** Whether this node became a candidate through a leadership transfer. */
   byTransfer: boolean;
 
   // Leaders.
@@ -112,9 +112,11 @@ export interface State extends GroupCommit {
   readonly streams: Streams;
   /** Index of the first entry of this leader's term. */
   noopIndex: number;
-  /** Heartbeat rounds: the latest one, the latest one that a quorum has acknowledged, and when each began. */
+  /** The number of the latest heartbeat round. */
   round: number;
+  /** The number of the latest heartbeat round that a quorum has acknowledged. */
   confirmedRound: number;
+  /** The start times of the rounds after `confirmedRound`. */
   readonly roundBegan: Duration[];
   /** The start time of the latest round that a quorum acknowledged. */
   quorumAt: Duration;
@@ -123,13 +125,13 @@ export interface State extends GroupCommit {
   readonly reads: PendingRead[];
   change: Change | undefined;
   transfer: Transfer | undefined;
-  /** After a transfer request, another leader may be elected at any time, so there are no leases. */
+  /** True once the leader has sent `timeoutNow`. Another node may then win at any time, so lease reads are unsafe. */
   leaseForfeited: boolean;
 
   // Storage.
   /** Number of the write that stored the current term and vote. */
   voteWrite: number;
-  /** The last durable entry, and the last one that the sync in progress covers. */
+  /** The index of the last durable entry. `syncingIndex` is the last index that the sync in progress covers. */
   durableIndex: number;
   syncingIndex: number;
   /** Index of the first record of the log on disk. */
@@ -139,7 +141,7 @@ export interface State extends GroupCommit {
   readonly outbox: Fifo<Held>;
 }
 
-/** The configuration in force: the latest in the log, committed or not (§6). */
+/** Returns the current cluster configuration, which is the latest one in the log even if it is uncommitted (§6). */
 export const configOf = (state: State): Config => state.configs[state.configs.length - 1]!.config;
 
 /** The last entry that `node` is known to have stored; the leader's own entries count only when they are durable. */

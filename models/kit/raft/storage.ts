@@ -1,5 +1,5 @@
 /**
- * Raft's storage: all writes to disk, and messages that wait until they are durable.
+ * Writes Raft's persistent state to disk, and holds back messages until that state is durable.
  *
  * A crash may lose or tear unsynced writes, so `sendDurably` delays a message until the state that it depends on is
  * durable (figure 2: "updated on stable storage before responding").
@@ -40,7 +40,7 @@ export function truncateFrom(state: State, index: number, ctx: Ctx): void {
   state.writes += 1;
   state.durableIndex = Math.min(state.durableIndex, index - 1);
   state.syncingIndex = Math.min(state.syncingIndex, index - 1);
-  // §6: if the entry of a configuration is removed, the previous one applies again.
+  // §6: if a truncated entry held a cluster configuration, the previous configuration applies again.
   while (state.configs.length > 1 && state.configs[state.configs.length - 1]!.index >= index) {
     state.configs.pop();
     ctx.sometimes('a configuration is removed from a log');
@@ -82,7 +82,7 @@ export function syncLog(state: State, ctx: Ctx): void {
   if (startSync(state, ctx)) state.syncingIndex = lastIndex(state.log);
 }
 
-/** A sync is complete: sends the messages that waited for it. */
+/** Handles a completed disk sync by sending the messages that were waiting for it. */
 export function logSynced(state: State, writes: number, ctx: Ctx): void {
   if (!finishSync(state, writes)) return;
   state.durableIndex = Math.max(state.durableIndex, state.syncingIndex);
@@ -114,8 +114,8 @@ export interface Stored {
 }
 
 /**
- * Reads the disk after a start. The log continues the snapshot up to the first gap, which a crash may have caused, or
- * the first record that does not match the snapshot.
+ * Reads the persistent state when a node starts. The log is cut off at the first gap, which a crash may have caused. If
+ * the log does not continue the snapshot, the whole log is discarded.
  */
 export function load(ctx: Ctx): Stored {
   const hard = ctx.disk.read(HARD) as { term: number; votedFor: NodeId | null } | undefined;

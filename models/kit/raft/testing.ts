@@ -1,15 +1,16 @@
-/** Assumptions of Raft, requests of administrators, and the conditions that tests should reach. */
+/** Declares for fault testing which faults Raft tolerates, its admin requests, and the conditions that tests should reach. */
 import type { AdminRequest, Assumptions, SettingsOf } from '../../../src/model/index.js';
 import type { params } from './params.js';
 
 type Settings = SettingsOf<typeof params>;
 
 /**
- * Dissertation §6.4.1: a lease is `lease * (1 - driftBound) / (1 + driftBound)` on the leader's clock, and followers do
- * not vote for `lease` on theirs. With a drift of `d` in either direction, the lease takes at most its length / (1 - d)
- * of true time, and the followers' promise at least `lease / (1 + d)`, so leases are safe as long as d <= driftBound.
- * Nothing else depends on clocks. A record lost from disk may be a vote or an acknowledged entry, which Raft does not
- * tolerate.
+ * Returns the assumptions under which Raft is safe. Raft does not tolerate the loss of a disk record, because the record
+ * may be a vote or an acknowledged entry.
+ *
+ * Only lease reads depend on clocks (dissertation §6.4.1). The leader's lease lasts
+ * `lease * (1 - driftBound) / (1 + driftBound)` on its own clock, and followers refuse to vote for `lease` on theirs.
+ * As long as no clock drifts by more than `driftBound`, the lease therefore ends before a follower votes.
  */
 export const assumes = ({ reads, driftBound, initialMembers }: Settings): Assumptions => ({
   never: ['message-altered', 'record-lost'],
@@ -18,7 +19,7 @@ export const assumes = ({ reads, driftBound, initialMembers }: Settings): Assump
   ...(reads === 'lease' && { clockDriftMax: driftBound }),
 });
 
-/** A single member is a valid cluster, which commits alone until others join. */
+/** The admin requests that a hunt may send. A membership change may shrink the cluster to a single node. */
 export const admin: readonly AdminRequest[] = [
   { f: 'transfer', of: 'leader' },
   { f: 'change-membership', of: 'leader', nodesMin: 1 },
@@ -38,16 +39,16 @@ export const sometimes = ({ preVote, snapshotEvery, reads }: Settings) =>
     'a membership change is joint',
     'a membership change is completed',
     'a leader completes a change that another began',
-    'a leader that is no member any more steps down',
+    'a leader that was removed from the cluster steps down',
     'a configuration is removed from a log',
     'leadership is transferred',
-    'a retried request is answered from its session',
+    'a retried request gets the response stored in its session',
     preVote && 'a pre-vote is refused',
     snapshotEvery > 0 && 'a snapshot is taken',
     snapshotEvery > 0 && 'a snapshot is installed',
     snapshotEvery > 0 && 'a node starts from a snapshot',
     (reads === 'read-index' || reads === 'lease') && 'a read waits for a round of heartbeats',
-    reads === 'lease' && 'a read is answered under a lease',
+    reads === 'lease' && 'a read is served under a lease',
   ] as const;
 
 export type Condition = Exclude<ReturnType<typeof sometimes>[number], false>;

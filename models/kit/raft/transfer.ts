@@ -10,10 +10,10 @@ import { sendAppend } from './replication.js';
 import { configOf, type State, type Transfer } from './state.js';
 import type { Ctx } from './types.js';
 
-/** Maximum number of requests held during a transfer; beyond it clients are told to retry later. */
+/** Maximum number of requests held during a transfer; further clients must retry later. */
 const HELD_MAX = 10_000;
 
-/** An administrator requests a transfer to a node, by number or name, or to the most up-to-date one. */
+/** Handles the admin request `transfer`. Without a target node, the most up-to-date voter becomes the target. */
 export function onTransfer(state: State, request: Request, ctx: Ctx): void {
   const target = targetOf(state, request.value ?? null, ctx);
   if (target === state.id) {
@@ -27,7 +27,7 @@ export function onTransfer(state: State, request: Request, ctx: Ctx): void {
     return;
   }
   if (target === undefined) {
-    ctx.fail(request, 'the target must be a voter');
+    ctx.fail(request, 'the target of a leadership transfer must be a voting member');
     return;
   }
   const deadline = ctx.monotonicClock() + state.quorumTimeout;
@@ -38,24 +38,24 @@ export function onTransfer(state: State, request: Request, ctx: Ctx): void {
   advanceTransfer(state, ctx);
 }
 
-/** Completes the transfer when the target has the whole log; called when a follower has made progress. */
+/** Sends `timeoutNow` to the target once it has the whole log. Called whenever a follower has made progress. */
 export function advanceTransfer(state: State, ctx: Ctx): void {
   const { transfer } = state;
   if (transfer === undefined || transfer.sent) return;
   const peer = state.peers.get(transfer.target);
   if (peer === undefined || peer.match < lastIndex(state.log)) return;
   transfer.sent = true;
-  state.leaseForfeited = true; // the target may now be elected although all others hear from this leader
+  state.leaseForfeited = true; // the target can now win an election before the lease expires
   const message: TimeoutNow = { kind: 'timeoutNow', term: state.term };
   ctx.send(transfer.target, message);
 }
 
-/** Gives up if the target has not taken over within an election timeout, and accepts requests again. */
+/** Aborts the transfer if the target has not become leader within an election timeout. The leader then resumes. */
 export function expireTransfer(state: State, ctx: Ctx): void {
   const { transfer } = state;
   if (transfer === undefined || ctx.monotonicClock() <= transfer.deadline) return;
   state.transfer = undefined;
-  ctx.unknown(transfer.request, 'the target did not take over in time');
+  ctx.unknown(transfer.request, 'the target of the transfer did not become leader in time');
   for (const request of transfer.held) ctx.redirect(request, state.id);
 }
 
@@ -65,7 +65,7 @@ export function holdBack(transfer: Transfer, request: Request, ctx: Ctx): void {
   else transfer.held.push(request);
 }
 
-/** The node given by a number, a name or a list with one of them; by default the most up-to-date other voter. */
+/** Resolves the target from a node id or name, which may be wrapped in a list. Defaults to the most up-to-date voter. */
 function targetOf(state: State, value: Json, ctx: Ctx): NodeId | undefined {
   let best: NodeId | undefined;
   let match = -1;

@@ -8,7 +8,7 @@ import type { Condition } from './testing.js';
 
 export type Params = ParamsOf<typeof params>;
 
-/** The five properties of figure 3, then the rules that they depend on. */
+/** The invariants that the monitor checks. The first five are the safety properties in figure 3 of the Raft paper. */
 export const RULES = [
   'election-safety',
   'leader-append-only',
@@ -34,7 +34,7 @@ export type Rule = (typeof RULES)[number];
 
 export const measures = {
   failover: duration('time to replace a crashed leader'),
-  split: share('first vote split'),
+  split: share('failovers whose first vote was split'),
 };
 
 export interface Raft {

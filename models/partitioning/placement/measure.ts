@@ -7,11 +7,11 @@ import {
   type Keys,
   type Layout,
   loadsOf,
-  looksOf,
   member,
   movementOf,
   ownersOf,
   partitionerOf,
+  probeCounter,
 } from '../../kit/partitioners/index.js';
 
 /** Which measures to compute. */
@@ -116,7 +116,7 @@ function changeOf(kind: ChangeKind, { algorithm, members }: Layout, place: numbe
 }
 
 function probesPerKey(layout: Layout, keys: Keys): number | undefined {
-  const probes = looksOf(layout);
+  const probes = probeCounter(layout);
   if (probes === undefined) return undefined;
   const count = Math.min(COUNTED_MAX, keys.length);
   let sum = 0;

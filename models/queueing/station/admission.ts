@@ -1,9 +1,9 @@
-/** Admission to a station: balking, full queues, retries, queue timeouts. */
+/** Admits requests to a station, and handles balking, full queues, retries and queue timeouts. */
 import type { Request, ServeOptions, WorkOptions } from '../../../src/model/index.js';
 import { overloadOf } from '../../kit/overload.js';
 import type { Ctx, State, StationMessage } from './types.js';
 
-/** Finds which features the parameters enable. An unlimited `queueTimeout` always yields `Infinity`, so one sample detects it. */
+/** Determines which optional features the parameters enable, so that a station without them can take a fast path. */
 export function featuresOf({ params }: Ctx): Omit<State, 'options'> {
   const { balking, retries, queueTimeout, priorities, service, discipline, reply, next } = params;
   const byUrgency = discipline === 'priority' || discipline === 'preemptive';
@@ -42,8 +42,8 @@ function recordRejection(request: Request, ctx: Ctx): void {
 }
 
 /**
- * Whether a request balks. It always draws one random number, so that two variants of a scenario use the same random
- * numbers.
+ * Decides whether an arriving request refuses to join the queue. A random number is drawn regardless of the queue length,
+ * so that variants of a scenario consume the same random numbers.
  */
 function balks(ctx: Ctx): boolean {
   const { balking, balkLength, balkShare } = ctx.params;
@@ -75,7 +75,7 @@ function workOf(state: State, { f, priority = 0 }: Request, ctx: Ctx): WorkOptio
   return priorities.length > 0 || priority === 0 ? work : { ...work, priority };
 }
 
-/** Priority and class of an operation, cached. */
+/** Returns the priority and the class of an operation, and caches them in the state. */
 function ofOperation({ options }: State, f: string, ctx: Ctx): WorkOptions {
   const { priorities } = ctx.params;
   const known = options.get(f);

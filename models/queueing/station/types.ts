@@ -12,7 +12,7 @@ export type StationMessage = Request | About<'served'> | About<'gave-up'> | Abou
 export interface State {
   /** Whether no optional feature is used: no balking, queue timeout, retries or priorities. */
   readonly plain: boolean;
-  /** Whether served requests get no response and go to no other station. */
+  /** Whether a request simply ends after service, without a response and without moving to another station. */
   readonly silent: boolean;
   /** Whether the queue has overload control. */
   readonly controlled: boolean;

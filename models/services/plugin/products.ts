@@ -6,7 +6,7 @@ export const products: readonly Product[] = [
     names: ['postgres', 'postgresql', 'mysql', 'mariadb', 'mongodb'],
     model: 'service',
     about:
-      'A database for questions about latency and capacity: a connection limit, CPU cores and a cost per query.',
+      'A database for latency and capacity planning, modelled by a connection limit, CPU cores and a cost per query.',
     approximation:
       'The model stores no data and has no locks. Take the times from measurements of your own queries.',
     snippet: `db:

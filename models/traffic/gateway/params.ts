@@ -15,52 +15,58 @@ import { rule } from '../../kit/rule.js';
 import { isWindow } from './rule.js';
 
 export const params = {
-  ...upstreamParams('60s', 'They receive the requests that the limit allows'),
+  ...upstreamParams('60s', 'These groups receive the requests that pass the rate limit'),
   like: shared.like(['none', 'nginx@1.22', 'haproxy@2.6'], 'none'),
   algorithm: choice(
     ALGORITHMS,
     'token-bucket',
-    'Rate-limiting algorithm. limit-req is the algorithm of nginx, and stick-table that of HAProxy',
+    'Rate-limiting algorithm. `limit-req` models the limiter of nginx, and `stick-table` models the limiter of HAProxy',
   ),
   limit: count(100, 'Number of requests allowed per period', { min: 1, unlimited: true }),
-  period: duration('1s', 'Period that the limit refers to. This is also the length of a window'),
+  period: duration(
+    '1s',
+    'Length of the period in which `limit` requests are allowed. Window algorithms use it as the window length',
+  ),
   burst: count(
     0,
-    'Burst size. For token-bucket, it is the size of the bucket, and 0 means the same as limit. For gcra, leaky-bucket and limit-req, it is the number of simultaneous requests accepted in addition to the first',
+    'Number of requests allowed in a burst. For `token-bucket`, this is the bucket size, and 0 selects the value of `limit`. For `gcra`, `leaky-bucket` and `limit-req`, it is the number of extra requests that may arrive at the same time as the first',
   ),
   undelayedBurst: count(
     0,
-    'Number of requests in a burst that leaky-bucket and limit-req forward without delay. unlimited corresponds to nodelay in nginx',
+    'Number of requests in a burst that `leaky-bucket` and `limit-req` forward without delay. The value `unlimited` corresponds to `nodelay` in nginx',
     { unlimited: true },
   ),
-  countRefused: flag(false, 'Whether window algorithms and stick-table also count rejected requests'),
+  countRefused: flag(
+    false,
+    'Whether rejected requests also count towards the limit. This applies to the window algorithms and to `stick-table`',
+  ),
   limitPer: choice(
     ['all', 'key', 'tenant', 'tenant-and-key', 'client', 'operation'],
     'all',
-    'Scope of the limit. A client is the node that sends the request to the gateway, and a tenant is the group of that node',
+    'Scope of the rate limit. With `all`, all requests share one limit. Otherwise each key, tenant, client or operation has a separate limit. The client is the node that sent the request, and the tenant is the group of that node',
   ),
   divide: flag(
     false,
-    'Whether `limit` and `burst` are divided among the gateway nodes when each node counts requests locally',
+    'Whether `limit` and `burst` are divided among the gateway nodes. If false, each node allows the full limit. This applies only when the nodes keep their own counters',
   ),
   limiterStore: nodes(
-    'The traffic/limiter-store that holds the counters of all nodes. Without it, each node counts locally',
+    'Node group that holds the shared counters of all gateway nodes, such as a `traffic/limiter-store`. If it is not set, each node keeps its own counters',
   ),
   storeTimeout: duration('50ms', 'Maximum time that a request waits for the limiter store'),
   onStoreFailure: choice(
     ['open', 'closed', 'local'],
     'open',
-    'What happens if the limiter store does not respond. open: the request is allowed. closed: it is rejected. local: the node counts locally',
+    'How a request is handled if the limiter store does not respond. With `open`, it is allowed. With `closed`, it is rejected. With `local`, the gateway node decides from its own counters',
   ),
   refuseAs: choice(
     ['throttled', 'error', 'permanent'],
     'throttled',
-    'Error for a rejected request: throttled (HTTP 429), error (503) or permanent (403)',
+    'Type of error that a rejected request receives: `throttled` (HTTP 429), `error` (HTTP 503) or `permanent` (HTTP 403)',
   ),
   retryAfterHeader: choice(
     ['seconds', 'exact', 'none'],
     'seconds',
-    'Precision of the Retry-After header of a rejection. With seconds, the time is rounded up',
+    'Precision of the Retry-After header in rejections. With `seconds`, the time is rounded up to whole seconds. With `none`, the header is omitted',
   ),
 };
 
@@ -89,19 +95,19 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
     rule(
       p.burst > 0 && isWindow(p.algorithm),
       'burst',
-      `0, because ${p.algorithm} has no burst`,
+      `0, because the algorithm ${p.algorithm} does not use a burst size`,
       'algorithm',
     ),
     rule(
       p.undelayedBurst > 0 && !holds(p),
       'undelayedBurst',
-      `0, because ${p.algorithm} does not delay requests`,
+      `0, because the algorithm ${p.algorithm} does not delay requests`,
       'algorithm',
     ),
     rule(
       p.countRefused && !isWindow(p.algorithm),
       'countRefused',
-      `false, because ${p.algorithm} has no window`,
+      `false, because only window algorithms can count rejected requests, and the algorithm is ${p.algorithm}`,
       'algorithm',
     ),
     rule(
@@ -109,12 +115,12 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
         ({ model }) => model !== undefined && model.operations?.throttle === undefined,
       ),
       'limiterStore',
-      'a group whose model has the operation throttle, such as traffic/limiter-store',
+      'a node group whose model supports the operation "throttle", such as traffic/limiter-store',
     ),
     rule(
       p.onStoreFailure !== 'open' && p.limiterStore.length === 0,
       'onStoreFailure',
-      'open, unless limiterStore is set',
+      'open, because the gateway has no limiter store that could fail (set limiterStore to add one)',
       'limiterStore',
     ),
   ];

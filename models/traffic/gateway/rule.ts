@@ -1,4 +1,4 @@
-/** A rate limit as data, which a gateway applies itself or sends to its store. */
+/** The settings of a rate limit, which a gateway applies locally or sends to its limiter store. */
 import type { Context, ModelTypes } from '../../../src/model/index.js';
 import type { Algorithm, Quota } from '../../kit/limiters.js';
 
@@ -17,8 +17,8 @@ export const timeFor = (
 ): number => (isAligned(algorithm) ? ctx.wallClock() : ctx.monotonicClock());
 
 /**
- * Returns the part of a rule that applies to node number `place` (from 0) out of `nodes`. The nodes' limits add up to
- * the rule's rate, and each node's burst is at least 1.
+ * Divides a rate limit among `nodes` nodes, and returns the part for the node with index `place`. The parts add up to
+ * the original rate. A non-zero burst stays at least 1 on each node.
  */
 export function shareOf(rule: Rule, place: number, nodes: number): Rule {
   const whole = (all: number) => all && Math.max(1, Math.floor((all + place) / nodes));

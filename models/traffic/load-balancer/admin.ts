@@ -1,5 +1,5 @@
 /**
- * Commands of an administrator, sent by the fault `request`:
+ * Handles the admin commands that the fault `request` sends to a load balancer, for example:
  *
  *     { at: 10s, request: lb, f: drain-server, nodes: api/1 }
  *     { at: 20s, request: lb, f: set-weight, value: { api/1: 5, api/2: 50% } }
@@ -18,12 +18,13 @@ const STATES = new Map<string, Server['admin']>([
 
 export const isCommand = ({ f }: Request): boolean => f === 'set-weight' || STATES.has(f);
 
-/** Carries out a command. Throws if it names no server of this balancer or no valid weight. */
+/** Executes an admin command. Throws if the command names an unknown server or an invalid weight. */
 export function administer(state: State, request: Request, ctx: Ctx): void {
   const { f, value = null } = request;
   const admin = STATES.get(f);
   if (admin === undefined) setWeights(state, value, ctx);
-  else if (!Array.isArray(value)) throw new Error(`${f} needs servers, such as nodes: api/1`);
+  else if (!Array.isArray(value))
+    throw new Error(`${f} needs the servers to act on: add a field such as "nodes: api/1"`);
   else
     for (const id of value) {
       const server = serverNamed(state, ctx.name(id));
@@ -35,7 +36,7 @@ export function administer(state: State, request: Request, ctx: Ctx): void {
 }
 
 function setWeights(state: State, weights: Json, ctx: Ctx): void {
-  const usage = `set-weight needs weights from 0 to ${WEIGHT_MAX} by server, such as value: { api/1: 5, api/2: 50% }`;
+  const usage = `set-weight needs a value that maps server names to weights from 0 to ${WEIGHT_MAX}, such as { api/1: 5, api/2: 50% }`;
   if (typeof weights !== 'object' || weights === null || Array.isArray(weights)) throw new Error(usage);
   for (const [name, given] of Object.entries(weights)) {
     const server = serverNamed(state, name);

@@ -33,7 +33,7 @@ export function bind(state: State, client: NodeId, server: Server, ctx: Ctx): vo
     ctx.after(keepAliveTimeout, { kind: 'idle', client });
 }
 
-/** A broken connection to the server also closes the client's connection. */
+/** Closes a client's connection after the connection to its server has broken. */
 export function disconnect(state: State, client: NodeId, server: Server, ctx: Ctx): void {
   const binding = state.bindings.get(client);
   if (binding?.server === server) unbind(state, binding, ctx);

@@ -1,15 +1,15 @@
 /**
  * Active health checks.
  *
- * A check by request is an ordinary request: it waits in the server's queue, and it exercises whatever the steps of
- * its operation call.
+ * With `check: request`, a health check is an ordinary request. It waits in the server's queue, and the server runs all
+ * steps of the operation, including calls to other services.
  */
 import { CONNECT, type Process } from '../../../src/model/index.js';
 import { HAPROXY } from './params.js';
 import { update } from './rotation.js';
 import type { Ctx, Server, State } from './types.js';
 
-/** Spreads the first checks over one interval. */
+/** Schedules the first health check of each server, staggered over one check interval. */
 export function startChecks({ servers }: State, ctx: Ctx): void {
   const { check, checkInterval } = ctx.params;
   if (check === 'none') return;

@@ -1,4 +1,4 @@
-/** Chooses where a request goes: to its client's server, or to a priority level and a server of that level. */
+/** Chooses the server for a request. Unless the client is bound to a server, it picks a priority level and then a server. */
 import { boundServer } from './affinity.js';
 import { isDisabled, notePick } from './nginx-failures.js';
 import { HAPROXY, isHash, type Params } from './params.js';
@@ -35,7 +35,7 @@ function drawLevel(levels: readonly Level[], ctx: Ctx): number {
   return 0;
 }
 
-/** Whether a request waits for the server that was picked, even if another one is free. */
+/** Whether a request waits for the server that was picked for it, even if another server is free. */
 export const waitsForOne = (params: Params): boolean =>
   params.queueScope === 'per-server' || (params.queueScope === 'common' && isHash(params));
 
@@ -58,7 +58,7 @@ function untried({ servers, picker }: Level, { request, tried }: Job, ctx: Ctx):
  */
 function likeHaproxy({ queue }: State, { picker }: Level, { request, tried }: Job, { params }: Ctx): Choice {
   const { balance } = params;
-  // These algorithms treat a non-empty queue as proof that all servers are full, even if a backup is idle.
+  // With these algorithms, HAProxy assumes that all servers are full if the queue is not empty, even if a backup is idle.
   if (
     queue.length > 0 &&
     (balance === 'round-robin' || balance === 'static-round-robin' || balance === 'first')

@@ -1,4 +1,4 @@
-/** Measures how unevenly requests are spread, which the mean utilisation of a group hides. */
+/** Measures how unevenly requests are spread over the servers. The mean utilisation of a group does not show this. */
 import { count } from '../../../src/model/index.js';
 import type { Ctx, Server, State } from './types.js';
 

@@ -1,8 +1,8 @@
 /**
- * nginx's `max_fails` and `fail_timeout`, in whole seconds of the wall clock.
+ * Models `max_fails` and `fail_timeout` in nginx, which measures time in whole seconds of the wall clock.
  *
- * There is no sliding window. Failures are forgotten only by the success of a trial: a request that was picked more than
- * `failTimeout` after the last failure or trial.
+ * nginx does not count failures in a sliding window. It resets a server's count only when a trial request succeeds. A
+ * trial request is the first request sent to the server more than `failTimeout` after the last failure or trial.
  */
 import { SECOND } from '../../../src/model/index.js';
 import { NGINX } from './params.js';

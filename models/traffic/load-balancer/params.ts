@@ -20,7 +20,7 @@ import { rule } from '../../kit/rule.js';
 
 export const NGINX = 'nginx@1.22';
 export const HAPROXY = 'haproxy@2.6';
-/** The largest weight, as in HAProxy. Tables and rings grow with the weights. */
+/** The maximum weight, as in HAProxy. It bounds the size of lookup tables and hash rings, which grow with the weights. */
 export const WEIGHT_MAX = 256;
 
 const unlimited = { unlimited: true };
@@ -29,20 +29,20 @@ const fromOne = { min: 1, unlimited: true };
 export const params = {
   like: shared.like(['none', NGINX, HAPROXY], 'none'),
 
-  ...upstreamParams('10s', 'Their nodes are the servers'),
+  ...upstreamParams('10s', 'The balancer spreads requests over the nodes of these groups'),
   weights: counts(
-    'Weights of the servers. If `upstream` has several groups, list one weight per group. Otherwise list one weight per server, followed by one per backup server. Missing weights are 1',
+    'Relative weights of the servers. If `upstream` has several groups, list one weight per group. Otherwise list one weight per server, followed by one per backup server. A server without a listed weight has weight 1',
   ),
   local: nodes('Node groups in the same zone as the balancer. They are preferred over the other servers'),
   backup: nodes('Node groups that are used when the other servers are unavailable'),
   backups: choice(
     ['all', 'by-group', 'first'],
     'by-group',
-    'Which backups are used together: all of them, the first group with a healthy server, or only the first healthy server',
+    'Which backup servers receive requests after a failover. With `all`, every backup server does. With `by-group`, only the first backup group that has a healthy server does. With `first`, only the first healthy backup server does',
   ),
   spillBelow: ratio(
     '0%',
-    'Threshold for spilling over to the next priority level (local, upstream, backup). If the share of a level’s servers in rotation falls below this threshold, the next level receives a proportional share of the requests',
+    'Share of healthy servers below which a priority level starts to pass requests to the next level. The levels are `local`, `upstream` and `backup`, in that order. The further the share falls, the more requests are passed on',
   ),
 
   balance: shared.balance(
@@ -61,12 +61,21 @@ export const params = {
     ],
     'round-robin',
   ),
-  choices: shared.choices(2, 'With `like: haproxy`, it also applies to `balance: random`', { max: 10_000 }),
-  decay: duration('10s', 'Time constant of the moving average of latency that peak-ewma uses'),
-  hashBy: choice(['key', 'client'], 'key', 'Input of the hash function for hash and consistent-hash'),
+  choices: shared.choices(2, 'With `like: haproxy`, `balance: random` also compares this many nodes', {
+    max: 10_000,
+  }),
+  decay: duration(
+    '10s',
+    'Decay time of the moving average of server latency, for `balance: peak-ewma`. A shorter time makes the balancer react faster',
+  ),
+  hashBy: choice(
+    ['key', 'client'],
+    'key',
+    'Which property of a request is hashed when `balance` is `hash` or `consistent-hash`: its key or the client that sent it',
+  ),
   loadBound: count(
     'unlimited',
-    'Maximum load of a server with consistent-hash, in percent of its fair share',
+    'Maximum load of a server, in percent of its fair share, for `balance: consistent-hash`. Requests for a server at this limit go to the next server on the ring',
     {
       min: 100,
       unlimited: true,
@@ -75,11 +84,11 @@ export const params = {
   balancePer: choice(
     ['request', 'connection', 'cookie'],
     'request',
-    'When a server is selected: for each request, for each client connection, or once per client (cookie)',
+    'How often the balancer selects a server: for each request, for each client connection, or once per client (sticky sessions with a cookie)',
   ),
   keepAliveRequests: count(
     'unlimited',
-    'Number of requests after which a client reconnects, with balancePer: connection',
+    'Maximum number of requests on one client connection, for `balancePer: connection`. The client then reconnects and may get another server',
     fromOne,
   ),
   keepAliveTimeout: duration(
@@ -91,9 +100,9 @@ export const params = {
   connections: choice(
     ['open', 'keep-alive', 'close'],
     'open',
-    'How connections to servers are managed. open: they are always open. keep-alive: a handshake is needed if no connection is idle. close: every request needs a handshake',
+    'How connections to servers are managed. With `open`, connections are always established and need no handshake. With `keep-alive`, a request reuses an idle connection or opens a new one. With `close`, every request opens a new connection',
   ),
-  connectTimeout: duration('1s', 'Timeout for the handshake with a server', unlimited),
+  connectTimeout: duration('1s', 'Maximum time to establish a connection to a server', unlimited),
   abortOnClose: flag(true, 'Whether a request is dropped when its client cancels it'),
 
   maxRequests: count(
@@ -105,7 +114,7 @@ export const params = {
   queueScope: choice(
     ['none', 'common', 'per-server'],
     'common',
-    'Which queue requests wait in when `maxConnections` is reached. A request that is bound to a server by hash, connection or cookie waits for that server',
+    'Where requests wait when a server has reached `maxConnections`. With `common`, they wait in one queue for any free server, unless a hash, connection or cookie binds them to one server. With `per-server`, each server has its own queue. With `none`, requests do not wait',
   ),
   queueLimit: shared.queueLimit(
     'unlimited',
@@ -113,15 +122,15 @@ export const params = {
   ),
   queueTimeout: shared.queueTimeout(
     'unlimited',
-    'If it is unlimited and `like` is haproxy, `connectTimeout` applies instead',
+    'With `like: haproxy`, an unlimited queue timeout is replaced by `connectTimeout`',
   ),
   priorityOffset: duration(
     'unlimited',
-    'Head start that a queued request receives for each level of client priority. unlimited means strict priority',
+    'Waiting time that one priority level is worth in the queue. A request that is one level more urgent overtakes requests that arrived up to this much earlier. With `unlimited`, more urgent requests always go first',
     unlimited,
   ),
 
-  attempts: shared.attempts(1, 'A failure to connect is always retryable', unlimited),
+  attempts: shared.attempts(1, 'Failed connection attempts are retried for every operation', unlimited),
   redispatch: flag(true, 'Whether a retry goes to another server'),
   retryResets: flag(true, 'Whether a request is retried when its server crashes'),
   retryTimeouts: flag(false, 'Whether a request is retried after a timeout'),
@@ -132,21 +141,23 @@ export const params = {
   resend: choice(
     ['idempotent', 'all'],
     'idempotent',
-    'Which operations may be retried after they were sent to a server',
+    'Which operations may be retried after a server may have received them: only idempotent operations, or all operations',
   ),
   idempotent: names(
-    'Operations that are idempotent, in addition to reads. With `like: nginx`, the operations head, put and delete are also idempotent',
+    'Operations that the balancer treats as idempotent, and therefore safe to retry. Reads are always idempotent. With `like: nginx`, so are `head`, `put` and `delete`',
   ),
 
   check: choice(
     ['none', 'connect', 'request'],
     'none',
-    'Type of active health check: a handshake (connect), or a request for checkOperation (request)',
+    'Type of active health check. With `connect`, the balancer opens a connection to the server. With `request`, it sends the operation named in `checkOperation`',
   ),
-  checkOperation: names('Operation that a health check requests. The default is health'),
+  checkOperation: names(
+    'Name of the operation that a health check sends, for `check: request`. The default name is `health`',
+  ),
   checkInterval: duration('2s', 'Time from the end of one health check to the start of the next'),
   checkTimeout: orNone(
-    duration('none', 'Timeout for a health check. If not set, checkInterval applies'),
+    duration('none', 'Timeout for a health check. By default, the timeout equals `checkInterval`'),
     Infinity,
   ),
   fall: count(3, 'Number of consecutive failed health checks that take a server out of rotation', { min: 1 }),
@@ -155,7 +166,10 @@ export const params = {
     count('none', 'Number of failed requests after which the passive health check ejects a server'),
     0,
   ),
-  failTimeout: duration('10s', 'Duration of an ejection'),
+  failTimeout: duration(
+    '10s',
+    'Time for which a server stays out of rotation after the passive health check has ejected it',
+  ),
   maxEjected: ratio(
     '50%',
     'Maximum share of the servers that can be ejected at one time. It is ignored if `like` is set',
@@ -183,7 +197,7 @@ export const DEFAULTS_LIKE = {
     retryTimeouts: true,
     maxFails: 1,
   },
-  // HAProxy has no default timeouts; these are from the configuration that Debian ships.
+  // HAProxy has no default timeouts, so these values come from the configuration file that Debian ships.
   [HAPROXY]: {
     backups: 'first',
     connections: 'close',
@@ -200,7 +214,7 @@ export const DEFAULTS_LIKE = {
 export const hasLimits = (p: Pick<Params, 'maxConnections' | 'maxRequests'>): boolean =>
   Math.min(p.maxConnections, p.maxRequests) < Infinity;
 
-/** Algorithms that always give a key the same server. */
+/** Whether the balancing algorithm is hash-based, so that equal keys go to the same server. */
 export const isHash = ({ balance }: Params): boolean =>
   balance === 'hash' || balance === 'ip-hash' || balance === 'consistent-hash';
 
@@ -229,18 +243,18 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
       rule(
         groupsOf(param).some(({ isOwn }) => isOwn),
         param,
-        'groups other than the balancer itself',
+        'node groups other than the load balancer itself',
       ),
     ),
     rule(
       p.upstream.length > 0 && p.weights.length > weightsMax,
       'weights',
-      `at most ${weightsMax} weights, which is the number of servers and backups`,
+      `at most ${weightsMax} weights, which is the number of servers including backup servers`,
     ),
     rule(
       p.weights.length > 0 && p.weights.length < p.upstream.length,
       'weights',
-      'a weight for each group, or for each server',
+      'one weight for each group in upstream, or one weight for each server',
     ),
     rule(
       p.weights.some((weight) => weight > WEIGHT_MAX),
@@ -250,26 +264,31 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
     rule(
       p.loadBound < Infinity && p.balance !== 'consistent-hash',
       'loadBound',
-      'unlimited, or balance: consistent-hash',
+      'unlimited, because loadBound works only if balance is consistent-hash',
       'balance',
     ),
-    rule(p.slowStart > 0 && isStatic, 'slowStart', `none, because ${p.balance} has no slow start`, 'balance'),
+    rule(
+      p.slowStart > 0 && isStatic,
+      'slowStart',
+      `none, because the algorithm ${p.balance} does not support slow start`,
+      'balance',
+    ),
     rule(
       p.attempts === Infinity && (p.like === HAPROXY || !p.redispatch),
       'attempts',
-      'a number, because a server may be tried again',
+      'a finite number, because these settings can retry the same server forever',
     ),
-    rule(p.checkOperation.length > 1, 'checkOperation', 'one operation'),
+    rule(p.checkOperation.length > 1, 'checkOperation', 'the name of a single operation'),
     rule(
       p.checkOperation.length > 0 && p.check !== 'request',
       'checkOperation',
-      'check: request as well',
+      'no checkOperation, because it is used only if check is request (set check to request, or remove checkOperation)',
       'check',
     ),
     rule(
       hasQueueTimeout && !mayWait,
       'queueTimeout',
-      'unlimited, because requests wait only if maxConnections is set and the queue has room',
+      'unlimited, because requests are never queued (queueing needs a finite maxConnections, a queueLimit above 0, and a queueScope other than none)',
       'maxConnections',
       'queueScope',
       'queueLimit',
@@ -277,13 +296,13 @@ export function checkParams(p: Params, groupsOf: (param: string) => readonly Nam
     rule(
       p.like === HAPROXY && p.maxFails > 0 && p.check === 'none',
       'check',
-      'connect or request, because only an active health check restores a server after maxFails',
+      'connect or request, because HAProxy needs an active health check to bring back a server that maxFails has ejected',
     ),
     ...times.map((time) => rule(p[time] === 0, time, 'more than 0s')),
   ];
 }
 
-/** How requests are spread, if queueing theory has a closed form for it. */
+/** Describes the balancing for the analytical queueing model. Returns `undefined` if no formula covers these settings. */
 export function spreadOf(p: SettingsOf<typeof params>) {
   const isPlain =
     p.like === 'none' &&

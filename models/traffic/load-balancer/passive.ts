@@ -1,4 +1,4 @@
-/** Passive health checks: failed requests eject a server. */
+/** Passive health checks, which eject a server from the rotation after too many failed requests. */
 import { noteFailure, noteSuccess } from './nginx-failures.js';
 import { HAPROXY, NGINX } from './params.js';
 import { update } from './rotation.js';

@@ -1,4 +1,4 @@
-/** Maps each value of `balance` to an algorithm, by default and for each real program. */
+/** Creates the balancing algorithm that the parameters `balance` and `like` select. */
 import {
   leastConnections,
   type NodeId,

@@ -80,7 +80,7 @@ function* attempt(state: State, job: Job, server: Server, ctx: Ctx): Process<Fai
 
 const UNSENT = {
   refused: { ok: false, status: 'failed', error: 'the server refused the connection' },
-  unreachable: { ok: false, status: 'failed', error: 'timeout of the connection to the server' },
+  unreachable: { ok: false, status: 'failed', error: 'the connection to the server timed out' },
 } as const;
 
 /** Takes an idle connection or opens one; returns the reason if that fails. */
@@ -98,7 +98,7 @@ function failureOf(result: Relayed): Failure | undefined {
   if (result.ok || result.status === 'no') return undefined;
   // A 400 or 429 is the response of a healthy server.
   if (result.failure?.kind === 'permanent' || result.failure?.kind === 'throttled') return undefined;
-  // The network duplicated the request, and the server may have got the other copy.
+  // A refusal with an unknown outcome means that the network duplicated the request. The server may have the other copy.
   if (result.broken === 'refused' && result.status === 'unknown') return 'reset';
   return result.broken ?? 'error';
 }

@@ -1,8 +1,8 @@
 /**
- * Requests that wait for a slot, in the common queue or in that of a server.
+ * Queues requests that wait for a connection slot, either in the common queue or in the queue of one server.
  *
- * A waiting request has no process; the message `dequeued` starts a new one. The resource `queue` measures the wait, and
- * drops the ticket if the client cancels.
+ * No process runs for a waiting request. The message `dequeued` starts a new process when the wait ends. The resource
+ * `queue` measures the waiting time, and invalidates the request's ticket if the client cancels.
  */
 import { Fifo } from '../../../src/model/index.js';
 import { isDisabled } from './nginx-failures.js';
@@ -10,7 +10,7 @@ import { HAPROXY } from './params.js';
 import { addRequests, addWaiting, isFull, leave, reject, reportFreed, takeSlot } from './slots.js';
 import type { Ctx, Job, Place, Queue, Server, State } from './types.js';
 
-export const createQueue = (): Queue => ({ length: 0, lines: new Map() });
+export const createQueue = (): Queue => ({ length: 0, byPriority: new Map() });
 
 /** Queues a job for a specific server or for any server. If the queue is full, rejects the job and returns false. */
 export function enqueue(state: State, job: Job, server: Server | undefined, ctx: Ctx): boolean {
@@ -30,8 +30,8 @@ export function enqueue(state: State, job: Job, server: Server | undefined, ctx:
   const ticket = ctx.serve('queue', Infinity, { kind: 'dequeued', request, place: number })!;
   const place = { number, job, server, since: ctx.monotonicClock(), ticket, waiting: true };
   const priority = priorityOf(place);
-  if (!queue.lines.has(priority)) queue.lines.set(priority, new Fifo());
-  queue.lines.get(priority)!.push(place);
+  if (!queue.byPriority.has(priority)) queue.byPriority.set(priority, new Fifo());
+  queue.byPriority.get(priority)!.push(place);
   queue.length++;
   addWaiting(state, 1);
   state.places.set(number, place);
@@ -54,7 +54,7 @@ export function freeSlot(state: State, job: Job, ctx: Ctx): void {
   if (state.places.size > 0) fillSlots(state, server, ctx);
 }
 
-/** Fills the free slots of a server from its own queue and, if it is in rotation, from the common one. */
+/** Fills the free slots of a server from its own queue and, if it is in rotation, from the common queue. */
 export function fillSlots(state: State, server: Server, ctx: Ctx): void {
   const takesAny = server.weight > 0 && state.levels[server.level]!.share > 0 && !isDisabled(server, ctx);
   while (!isFull(server)) {
@@ -72,7 +72,7 @@ export function redistribute(state: State, queue: Queue, ctx: Ctx): void {
 export function expire(state: State, number: number, ctx: Ctx): void {
   const place = state.places.get(number);
   if (place?.waiting !== true) return;
-  if (vacate(state, place, 'cancelled', ctx)) reject(place.job, 'timeout in the queue', ctx);
+  if (vacate(state, place, 'cancelled', ctx)) reject(place.job, 'queue timeout', ctx);
   drop(state, place, ctx);
 }
 
@@ -101,11 +101,11 @@ function drop(state: State, { number, job }: Place, ctx: Ctx): void {
 
 function headOf(queues: readonly Queue[], ctx: Ctx): Place | undefined {
   let head: Place | undefined;
-  for (const { lines } of queues)
-    for (const line of lines.values()) {
-      while (line.first?.waiting === false) line.shift();
-      if (line.first !== undefined && (head === undefined || isBefore(line.first, head, ctx)))
-        head = line.first;
+  for (const { byPriority } of queues)
+    for (const fifo of byPriority.values()) {
+      while (fifo.first?.waiting === false) fifo.shift();
+      if (fifo.first !== undefined && (head === undefined || isBefore(fifo.first, head, ctx)))
+        head = fifo.first;
     }
   return head;
 }

@@ -1,10 +1,10 @@
-/** Whether, where and when a failed attempt is retried. */
+/** Decides whether a failed attempt is retried, on which server, and after what delay. */
 import { type Duration, READS, SECOND } from '../../../src/model/index.js';
 import { HAPROXY, isHash, NGINX, type Params } from './params.js';
 import type { Ctx, Failure, Job, Server, State } from './types.js';
 
 interface Retry {
-  /** Whether a server is picked again; otherwise the request keeps its slot. */
+  /** Whether the balancer picks a server again for the retry. If false, the request keeps its slot at the same server. */
   readonly moves: boolean;
   readonly pause: Duration;
 }

@@ -1,4 +1,4 @@
-/** Which servers get requests, and with what weight: health, draining, panic, slow start and priority levels. */
+/** Computes the effective weight of each server from its health, draining, panic mode, slow start and priority level. */
 import { type Process, SECOND } from '../../../src/model/index.js';
 import { HAPROXY } from './params.js';
 import { SCALE } from './pick/haproxy-round-robin.js';

@@ -12,7 +12,7 @@ export function addLoad({ levels }: State, server: Server, by: number): void {
   levels[server.level]!.picker.loadChanged?.(server);
 }
 
-/** Counts requests as load, except when the balancer balances connections and so does not see requests. */
+/** Adds requests to a server's load. With `balancePer: connection`, it does nothing, because the load counts connections. */
 export function addRequests(state: State, server: Server, by: number, ctx: Ctx): void {
   if (ctx.params.balancePer !== 'connection') addLoad(state, server, by);
 }
@@ -39,13 +39,13 @@ export function addWaiting({ slots }: State, by: number): void {
   slots.meter.queued(slots.waiting);
 }
 
-/** Responds with an error of the balancer, unless an earlier attempt may have taken effect. */
+/** Fails a request. If an earlier attempt may have taken effect, reports that unknown outcome instead of `error`. */
 export function reject({ request, result }: Job, error: string, ctx: Ctx): void {
   if (result?.ok === false && result.status === 'unknown') ctx.respond(request, result);
   else ctx.fail(request, error);
 }
 
-/** Makes room for the next request under `maxRequests`. */
+/** Releases the request's place under the concurrency limit `maxRequests`. */
 export function leave({ ticket }: Job, ctx: Ctx): void {
   if (ticket !== undefined) ctx.release('requests', ticket, 'finished');
 }

@@ -1,4 +1,4 @@
-/** The state with which a balancer starts: all servers are healthy. */
+/** Creates the initial state of a load balancer, in which all servers are healthy. */
 import type { Duration, NodeId, Policy, Request, Ticket } from '../../../src/model/index.js';
 import { waitsForOne } from './choose.js';
 import { createPicker, groupOf } from './pick.js';
@@ -58,7 +58,7 @@ export const createJob = (request: Request, ticket: Ticket | undefined): Job => 
 /** The call policy is pinned, so that a redirect does not divert later requests from the selected server. */
 const policyOf = (timeout: Duration): Partial<Policy> => ({ timeout, balance: { kind: 'pinned' } });
 
-/** The servers by priority: local ones, the others, then the backups. */
+/** Groups the servers into priority levels: first the local servers, then the other upstream servers, then the backups. */
 function levelsOf(ctx: Ctx): readonly (readonly NodeId[])[] {
   const { upstream: servers, local, backup, backups } = ctx.params;
   const spare =

@@ -22,8 +22,9 @@ export interface Server extends NamedCandidate {
   readonly configured: number;
   /** The weight after an administrator's changes, before health and slow start apply. */
   nominal: number;
-  /** The number of requests in progress. `limit` is the limit on that number. */
+  /** The number of requests in progress at this server. */
   active: number;
+  /** The maximum number of concurrent requests at this server. */
   limit: number;
   idleConnections: number;
   /** Attempts since `imbalance` was last measured. */
@@ -38,14 +39,13 @@ export interface Server extends NamedCandidate {
   streak: number;
   fails: number;
   ejected: boolean;
-  /** Number of ejections in quick succession, and when the last one ended. */
+  /** The number of recent ejections. The duration of the next ejection grows with this number. */
   ejections: number;
+  /** The time at which the last ejection ended. */
   returnedAt: Duration;
-  /**
-   * For nginx's failure counting: the time of the last failure, and the time of the last failure or trial request. Both
-   * are in whole seconds of the wall clock.
-   */
+  /** The wall-clock second of the last failure. Used only with `like: nginx`. */
   failedAt: number;
+  /** The wall-clock second of the last failure or trial request. Used only with `like: nginx`. */
   checkedAt: number;
   /** Whether the server was healthy and not disabled at the last update. */
   up: boolean;
@@ -74,17 +74,17 @@ export interface Job {
   since: Duration;
   /** The server of each failed attempt. */
   readonly tried: Server[];
-  /** The least certain result of the failed attempts. */
+  /** The result to send to the client. An unknown outcome is kept even if a later attempt definitely fails. */
   result: CallResult | undefined;
 }
 
-/** Why an attempt failed. After `refused` and `unreachable` the server does not have the request. */
+/** The reason why an attempt failed. `refused` and `unreachable` mean that the server never received the request. */
 export type Failure = NonNullable<Relayed['broken']> | 'unreachable' | 'error';
 
 export interface Queue {
   length: number;
   /** One FIFO queue per priority. Abandoned entries stay until they reach the head. */
-  readonly lines: Map<number, Fifo<Place>>;
+  readonly byPriority: Map<number, Fifo<Place>>;
 }
 
 /** A job's place in a queue. */
@@ -126,7 +126,7 @@ export interface State {
   /** The sum of the servers' `attempts`. */
   attempts: number;
   panic: boolean;
-  /** The error of the last check that took a server out. */
+  /** The error from the last health check that took a server out of rotation. */
   checkError: string | undefined;
   readonly policies: Readonly<Record<'connect' | 'request' | 'check', Partial<Policy>>>;
 }

@@ -12,7 +12,8 @@ export const products: readonly Product[] = [
   {
     names: ['nginx'],
     model: 'traffic/load-balancer',
-    about: 'nginx as a load balancer, with its measured retries and passive health checks.',
+    about:
+      'nginx as a load balancer. Retries and passive health checks follow measurements of the real program.',
     snippet: `lb:
   model: traffic/load-balancer
   params:
@@ -23,7 +24,8 @@ ${API}`,
   {
     names: ['haproxy'],
     model: 'traffic/load-balancer',
-    about: 'HAProxy as a load balancer, with its measured queueing, retries and health checks.',
+    about:
+      'HAProxy as a load balancer. Queueing, retries and health checks follow measurements of the real program.',
     snippet: `lb:
   model: traffic/load-balancer
   params:

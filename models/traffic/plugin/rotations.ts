@@ -1,4 +1,4 @@
-/** Adds to the timeline of a run when a load balancer takes servers out of rotation or brings them back. */
+/** Adds a timeline entry whenever a load balancer takes servers out of rotation or brings them back. */
 import type { Explainer } from '../../../src/plugin.js';
 
 export const rotations: Explainer = {
@@ -8,7 +8,7 @@ export const rotations: Explainer = {
       if (name !== 'servers in rotation' || typeof value !== 'number' || to_s === from_s) return [];
       const before = last.get(node) ?? value;
       last.set(node, value);
-      const text = `Servers in rotation at ${node}: ${value} instead of ${before}.`;
+      const text = `The number of servers in rotation at ${node} changed from ${before} to ${value}.`;
       return value === before ? [] : [{ time_s: from_s, text }];
     });
   },

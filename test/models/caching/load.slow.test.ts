@@ -93,16 +93,16 @@ test('a node restarts cold, unless it warms up from a replica; a replica serves 
 });
 
 test.each([
-  [{ place: 'aside', params: { writePolicy: 'behind' } }, 'around, unless upstream is set'],
+  [{ place: 'aside', params: { writePolicy: 'behind' } }, 'no backing store'],
   [{ params: { upstream: 'cache' } }, 'than the cache itself'],
   [{ db: { model: 'messaging/queue' }, params: { writePolicy: 'behind' } }, 'upstream is a queue'],
   [
     { db: { model: 'messaging/queue' }, params: { invalidation: 'versioned-keys' } },
-    'each version as a message',
+    'cannot store the versions',
   ],
   [{ params: { eventLoss: '1%' } }, 'invalidation: event, without which'],
-  [{ params: { stampede: 'xfetch' } }, 'before an entry expires'],
-  [{ params: { replicas: 2, warmFor: '1s', leases: true } }, 'because with leases'],
+  [{ params: { stampede: 'xfetch' } }, 'entries never expire'],
+  [{ params: { replicas: 2, warmFor: '1s', leases: true } }, 'because leases is true'],
 ] as const)('%j is refused', (parts, problem) => {
   expect(JSON.stringify(parsed(parts))).toContain(problem);
 });

@@ -24,7 +24,7 @@ describe.each(['server', 'program', 'aside'] as const)('%s', (place) => {
   test('a fill after the invalidation stays indefinitely, or for a TTL from the fill', () => {
     expect(slowFill({}).values).toEqual([1, 1, 1, 1, 1]);
     expect(slowFill({}).accusation()).toMatch(
-      /1 version.*The cache at cache\/1 .* the fill raced .* 4 times, until 3\.\d+ s after/,
+      /1 version.*The cache at cache\/1 .* This fill raced .* 4 times, until 3\.\d+ s after/,
     );
     expect(slowFill({ ttl: '1s' }).values).toEqual([1, 1, 1, 2, 2]);
   });
@@ -115,7 +115,7 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
       });
     expect(reordered('through').values).toEqual([2, 2, 2, 1]);
     expect(reordered('through').accusation()).toMatch(
-      /The cache at cache\/2 was set to this value at 1\.5.* undid/,
+      /The cache at cache\/2 stored this value from another write at 1\.5.* overwrote/,
     );
     expect(reordered('around').values).toEqual([2, 2, 2, 2]);
   });

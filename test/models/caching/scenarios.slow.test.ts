@@ -34,7 +34,9 @@ test('the system does not recover from a cold restart, and the metrics over time
 });
 
 test('a cache is blamed for keeping a value from a lagging replica, but not for the lag itself', () => {
-  expect(informational('lagging-replica', { design: 'leases' })[0]!.reason).toContain('its source was stale');
+  expect(informational('lagging-replica', { design: 'leases' })[0]!.reason).toContain(
+    'The store returned a stale value',
+  );
   const [staleness, own] = informational('lagging-replica', { design: 'no cache' });
   expect([staleness!.verdict, own!.verdict]).toEqual(['pass', 'fail']);
   expect(own!.reason).not.toContain('The cache at');

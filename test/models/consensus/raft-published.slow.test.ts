@@ -48,7 +48,7 @@ function distance(outcomes: readonly number[], chance: number): number {
 const LEVEL_0_001 = 3.29;
 
 test('the chance of a split vote is what order statistics say (dissertation §9.2)', () => {
-  const splits = measure('raft-split-votes.yaml', 'first vote split', ['1', '2', '3']);
+  const splits = measure('raft-split-votes.yaml', 'failovers whose first vote was split', ['1', '2', '3']);
   for (const percent of [5, 10, 20, 30, 50]) {
     const outcomes = splits.get(`ratio-${percent}pct`)!;
     expect(outcomes.length).toBeGreaterThan(700);

@@ -42,7 +42,7 @@ describe('conditions', () => {
     };
     expect(without({})).toEqual([]);
     expect(without({ preVote: false })).toEqual(['a pre-vote is refused']);
-    expect(without({ reads: 'read-index' })).toEqual(['a read is answered under a lease']);
+    expect(without({ reads: 'read-index' })).toEqual(['a read is served under a lease']);
     expect(without({ reads: 'log' })).toContain('a read waits for a round of heartbeats');
     expect(without({ snapshotEvery: 0 })).toContain('a snapshot is installed');
     expect(new Set(everything).size).toBe(everything.length);

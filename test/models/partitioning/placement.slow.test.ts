@@ -4,7 +4,7 @@
  * Means over 20 runs with fixed seeds, at 4 standard errors of the mean over runs: below 1e-4 each.
  */
 import { describe, expect, test } from 'vitest';
-import { ALGORITHMS, layoutOf, looksOf, member } from '../../../models/kit/partitioners/index.js';
+import { ALGORITHMS, layoutOf, member, probeCounter } from '../../../models/kit/partitioners/index.js';
 import { CHANGES, measure, type PlacementMetrics } from '../../../models/partitioning/placement/measure.js';
 import {
   movedExpected,
@@ -126,7 +126,7 @@ describe('a cache in front', () => {
 
 test('lookups have their stated cost', () => {
   const key = randomKeys(1, 'one').at(0);
-  const probes = (algorithm: string) => looksOf(layout(algorithm, 64, 0))?.(key);
+  const probes = (algorithm: string) => probeCounter(layout(algorithm, 64, 0))?.(key);
   expect(probes('maglev')).toBe(1);
   expect(probes('modulo')).toBe(1);
   expect(probes('rendezvous')).toBe(64);

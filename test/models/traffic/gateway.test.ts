@@ -111,8 +111,8 @@ test.each([
 });
 
 test.each([
-  ['algorithm: fixed-window, burst: 3', /has no burst/],
+  ['algorithm: fixed-window, burst: 3', /does not use a burst size/],
   ['undelayedBurst: 3', /does not delay requests/],
-  ['onStoreFailure: closed', /unless limiterStore is set/],
-  ['limiterStore: api', /has the operation throttle/],
+  ['onStoreFailure: closed', /has no limiter store/],
+  ['limiterStore: api', /supports the operation .*throttle/],
 ])('%s is an error', (params, error) => expect(() => send(params, [0])).toThrow(error));

@@ -20,7 +20,7 @@ test('each weight needs a server or a backup', () => {
 test.each(['upstream: [api, lb]', 'upstream: api, backup: lb', 'upstream: api, local: lb'])(
   '%s is rejected',
   (params) => {
-    expect(() => balanced(params)).toThrow('other than the balancer itself');
+    expect(() => balanced(params)).toThrow('other than the load balancer itself');
   },
 );
 

@@ -37,9 +37,9 @@ test('the timeline shows when health checks remove and restore a server', () => 
   const file = { duration: '3s', nodes: group, clients: { users: users() }, faults, report: ['throughput'] };
   writeFileSync(join(folder, 'checks.yaml'), JSON.stringify(file));
   foretell('run', 'checks.yaml');
-  expect(read('out/checks/latest/report.md').match(/(?<=in rotation at a\/1: ).*/g)).toEqual([
-    '1 instead of 2.',
-    '2 instead of 1.',
+  expect(read('out/checks/latest/report.md').match(/(?<=in rotation at a\/1 changed ).*/g)).toEqual([
+    'from 2 to 1.',
+    'from 1 to 2.',
   ]);
 });
 

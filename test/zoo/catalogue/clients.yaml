@@ -88,8 +88,8 @@ mutants:
     source: Raft §8
     file: models/kit/raft/apply.ts
     scenario: scenarios/consensus/raft-hunt-once.yaml
-    find: ctx.unknown(request, 'overwritten by another leader');
-    replace: ctx.fail(request, 'overwritten by another leader');
+    find: ctx.unknown(request, 'the log entry was overwritten by another leader');
+    replace: ctx.fail(request, 'the log entry was overwritten by another leader');
     foundBy: [linearizable(app)]
     seeds: 5000
   - name: a write is answered when it is logged, not when it is applied

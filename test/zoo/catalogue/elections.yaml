@@ -4,15 +4,15 @@ mutants:
     source: Raft §5.2 and figure 2
     seen: 'robustmq/robustmq pull request 2039 (written, but not synced)'
     file: models/kit/raft/election.ts
-    find: 'storeVote(state, ctx); // figure 2: before the response is sent'
+    find: 'storeVote(state, ctx); // figure 2: the vote must be durable before the reply is sent'
     replace: ''
     foundBy: [one-vote-per-term, election-safety]
   - name: the vote leaves before it is on disk
     source: Raft figure 2
     seen: 'robustmq/robustmq pull request 2039'
     file: models/kit/raft/election.ts
-    find: sendDurably(state, ask.from, reply, ctx)
-    replace: ctx.send(ask.from, reply)
+    find: sendDurably(state, request.from, reply, ctx)
+    replace: ctx.send(request.from, reply)
     foundBy: [one-vote-per-term]
   - name: a restart forgets the vote
     source: Raft §5.2 and figure 2
@@ -38,7 +38,7 @@ mutants:
     source: Raft §5.2
     seen: vesoft-inc/nebula issue 2405
     file: models/kit/raft/election.ts
-    find: '(state.votedFor === undefined || state.votedFor === ask.from) &&'
+    find: '(state.votedFor === undefined || state.votedFor === request.from) &&'
     replace: ''
     foundBy: [one-vote-per-term, election-safety]
   - name: a node that steps down forgets its vote
@@ -98,7 +98,7 @@ mutants:
   - name: votes although the leader is heard
     source: Ongaro, dissertation, §4.2.3
     file: models/kit/raft/election.ts
-    find: 'if (!ask.transfer && hearsLeader(state, ctx)) return;'
+    find: 'if (!request.transfer && hearsLeader(state, ctx)) return;'
     replace: ''
     foundBy: [undisturbed-leader]
   - name: a restart forgets that a leader was heard

@@ -51,7 +51,7 @@ mutants:
     source: 'Ongaro, dissertation, §4.1 as it was; "bug in single-server membership changes", raft-dev, 2015'
     file: models/kit/raft/membership.ts
     find: |-
-      if (state.commitIndex < state.noopIndex) return; // an entry of this term must commit first, as for reads
+      if (state.commitIndex < state.noopIndex) return; // the leader must first commit an entry of its own term
         for (const voter of change.voters) if (!hasCaughtUp(state, voter, ctx)) return;
         change.logged = true;
         ctx.sometimes('a membership change is joint');

@@ -39,10 +39,10 @@ mutants:
     find: |2-
         redrawElectionTimeout(state, ctx);
         resetElectionTimer(state, ctx);
-        if (!mayStand
+        if (!mayCampaign
     replace: |2-
         redrawElectionTimeout(state, ctx);
-        if (!mayStand
+        if (!mayCampaign
     scenario: scenarios/consensus/raft-hunt-progress.yaml
     foundBy: [progress(app) within 2s]
   - name: a leader waits for ever for the one that it handed over to

@@ -5,15 +5,15 @@
  */
 import { defineModel } from 'foretell/model';
 
-/** A version consists of a number, the writing node and its operation, so versions are unique. */
+/** A version consists of a counter, the writing node and that node's operation id, which makes it unique. */
 const NOTHING = { version: [0, 0, 0], value: null };
 const isNewer = ([a, b, c], [x, y, z]) => a > x || (a === x && (b > y || (b === y && c > z)));
 
 /** Counts a node's response, once per phase. Returns true when it completes a majority. */
 function isMajority(operation, phase, from, ctx) {
-  if (operation?.phase !== phase || operation.heard.includes(from)) return false;
-  operation.heard.push(from);
-  return operation.heard.length === Math.floor(ctx.members.length / 2) + 1;
+  if (operation?.phase !== phase || operation.responders.includes(from)) return false;
+  operation.responders.push(from);
+  return operation.responders.length === Math.floor(ctx.members.length / 2) + 1;
 }
 
 export const quorumRegister = defineModel({
@@ -24,15 +24,15 @@ export const quorumRegister = defineModel({
   params: {},
   sometimes: ['a read repairs a node'],
 
-  init: (saved) => ({ durable: saved ?? { values: {}, asked: 0, seen: {} }, pending: {} }),
+  init: (saved) => ({ durable: saved ?? { values: {}, lastId: 0, seen: {} }, pending: {} }),
 
   on: {
     request({ durable, pending }, request, ctx) {
       if (request.sequence <= (durable.seen[request.session] ?? 0)) return; // a duplicate message
       durable.seen[request.session] = request.sequence;
-      const id = ++durable.asked;
+      const id = ++durable.lastId;
       ctx.persist(durable); // so that responses to requests from before a crash are ignored
-      pending[id] = { request, phase: 'query', newest: NOTHING, heard: [] };
+      pending[id] = { request, phase: 'query', newest: NOTHING, responders: [] };
       for (const node of ctx.members) ctx.send(node, { kind: 'query', id, key: request.key });
     },
     query({ durable }, { from, id, key }, ctx) {
@@ -46,7 +46,7 @@ export const quorumRegister = defineModel({
       const { request, newest } = operation;
       const next = { version: [newest.version[0] + 1, ctx.self, id], value: request.value };
       const kept = request.f === 'write' ? next : newest; // reads store their result too, so that no later read returns an older one
-      pending[id] = { request, phase: 'store', kept, heard: [] };
+      pending[id] = { request, phase: 'store', kept, responders: [] };
       for (const node of ctx.members)
         ctx.send(node, { kind: 'store', id, key: request.key, entry: kept, by: request.f });
     },

@@ -1,4 +1,4 @@
-/** 2Q (Johnson and Shasha, VLDB 1994, the full version): `recent` is the paper’s A1in, `ghosts` A1out, `main` Am. */
+/** The full version of 2Q (Johnson and Shasha, VLDB 1994). The paper calls `recent` A1in, `ghosts` A1out and `main` Am. */
 import { NONE } from '../table.js';
 import { definePolicy } from '../types.js';
 

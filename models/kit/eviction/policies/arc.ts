@@ -1,7 +1,7 @@
 /**
  * ARC (Megiddo and Modha, FAST 2003, figure 4). T1 holds entries that were used once, and T2 holds the other entries.
- * B1 and B2 remember the keys evicted from T1 and T2. As in libCacheSim, the target size of T1 changes by the paper’s
- * step even if sizes are in bytes, in which case it hardly changes.
+ * B1 and B2 remember the keys evicted from T1 and T2. As in libCacheSim, the step by which the target size of T1 adapts
+ * is not scaled by entry size. The target therefore hardly changes if sizes are in bytes.
  */
 import { NONE, type Slot } from '../table.js';
 import { definePolicy } from '../types.js';

@@ -1,6 +1,6 @@
 /**
- * Belady’s MIN (IBM Systems Journal, 1966). With equal sizes, no policy that stores each missed key has fewer misses.
- * With different sizes it is a reference, not a bound: that optimum is NP-hard.
+ * Belady’s MIN (IBM Systems Journal, 1966). If all entries have the same size, it is optimal among the policies that
+ * store every missed key. With different sizes, other policies can beat it, and finding the optimum is NP-hard.
  */
 import { Column } from '../column.js';
 import { NONE, type Slot } from '../table.js';
@@ -8,7 +8,7 @@ import { definePolicy } from '../types.js';
 
 export const belady = definePolicy({
   name: 'belady',
-  doc: 'evicts the entry whose next request is furthest away; the optimum for equal sizes',
+  doc: 'evicts the entry whose next request is furthest away; optimal if all entries have the same size',
   needs: 'future',
   create(store) {
     const queue = store.table.queue();
@@ -23,7 +23,7 @@ export const belady = definePolicy({
       positions.set(slot, position);
     }
 
-    /** Puts a slot into the gap at `from`, and moves it up or down to its place. */
+    /** Inserts a slot at heap position `from`, and sifts it up or down to restore the heap order. */
     function settle(slot: Slot, from: number, next: number): void {
       let at = from;
       for (; at > 0 && nextAt((at - 1) >> 1) < next; at = (at - 1) >> 1) put(heap[(at - 1) >> 1]!, at);

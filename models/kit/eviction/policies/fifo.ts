@@ -1,4 +1,4 @@
-/** FIFO: one queue, which hits do not change. */
+/** FIFO eviction. Entries are evicted in insertion order, regardless of hits. */
 import { NONE } from '../table.js';
 import { definePolicy } from '../types.js';
 

@@ -1,7 +1,7 @@
 /**
- * LFU in constant time (Shah, Mitra and Matani, 2010). Entries are kept in a ring of levels, with one level for each
- * use count that occurs. Counts never age and are lost at eviction. Among equal counts, the least recently used entry
- * is evicted.
+ * LFU in constant time (Shah, Mitra and Matani, 2010). Entries with the same use count share a level, and the levels
+ * form a circular list. Counts do not decay, and are reset at eviction. Among entries with equal counts, the least
+ * recently used entry is evicted.
  */
 import { NONE, type Queue, type Slot } from '../table.js';
 import { definePolicy } from '../types.js';

@@ -1,6 +1,7 @@
 /**
- * LIRS (Jiang and Zhang, SIGMETRICS 2002, §3.3). Entries with a low reuse distance (LIR) take 99 % of the cache, the others
- * (HIR) wait in a queue. A stack orders recent keys by their last use, and has a LIR entry at its bottom.
+ * LIRS (Jiang and Zhang, SIGMETRICS 2002, §3.3). Entries with a low reuse distance (LIR) occupy 99 % of the cache. The
+ * remaining entries (HIR) wait in a queue for eviction. A stack orders recent keys by their last use, and always has a
+ * LIR entry at the bottom.
  */
 import type { Store } from '../store.js';
 import { NONE, type Slot, Table } from '../table.js';
@@ -18,8 +19,8 @@ function create(store: Store): Eviction {
   const { table, capacity } = store;
   const [lir, hir, ghosts] = [table.queue(), table.queue(), table.queue(true)];
   /**
-   * Entries that were pushed out of the queue by their own hit. As in libCacheSim, they stay cached beyond the capacity
-   * while they are in the stack.
+   * HIR entries that were displaced from the HIR queue while a hit on them was being handled. As in libCacheSim, they
+   * stay cached as long as they are in the stack, even if this exceeds the capacity.
    */
   const surplus = table.queue();
   const stacked = new Table();

@@ -1,4 +1,4 @@
-/** LRU: a hit moves the entry to the new end of one queue. */
+/** LRU eviction. A hit moves the entry to the end of the queue that is evicted last. */
 import { NONE } from '../table.js';
 import { definePolicy } from '../types.js';
 

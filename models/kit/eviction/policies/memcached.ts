@@ -21,7 +21,7 @@ export const memcached = [
   }),
   definePolicy({
     name: 'memcached-old-lru',
-    doc: '-o no_modern: a hit moves an item once a minute at most, and memory stays with its size class',
+    doc: 'memcached with -o no_modern: hits promote an item at most once a minute; memory is never rebalanced',
     needs: 'time',
     create(store, { bytes = false }) {
       const slabs = new Slabs(store, bytes);

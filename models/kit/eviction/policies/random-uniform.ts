@@ -1,4 +1,4 @@
-/** Random eviction: each entry is equally likely, whatever its size. */
+/** Random eviction in which each entry is equally likely to be evicted, regardless of its size. */
 import { Column } from '../column.js';
 import { NONE, type Slot } from '../table.js';
 import { definePolicy } from '../types.js';

@@ -1,12 +1,12 @@
 /**
- * Random eviction as libCacheSim does it. It evicts the newest entry of a hash bucket, and its generator visits every bucket
- * once before any twice. A key is thus evicted at most once per round, which causes fewer misses than `random-uniform`.
+ * Random eviction as implemented in libCacheSim. It cycles through the hash buckets and evicts the newest entry of each.
+ * A key is thus evicted at most once per cycle, which causes fewer misses than `random-uniform`.
  */
 import { Buckets } from '../buckets.js';
 import { NONE } from '../table.js';
 import { definePolicy } from '../types.js';
 
-/** libCacheSim starts with this many buckets. A small cache has fewer here, but enough that its entries rarely share one. */
+/** The initial number of buckets in libCacheSim. To save memory, a small cache uses only `BUCKETS_PER_ENTRY` per entry. */
 const BUCKETS = 2 ** 16;
 const BUCKETS_PER_ENTRY = 64;
 

@@ -27,7 +27,7 @@ const policy = <const Name extends string>(
 export const redis = [
   policy('redis-lru', 'allkeys-lru: sampled LRU with a clock resolution of one second', 'all', byIdleTime),
   policy('redis-lfu', 'allkeys-lfu: sampled LFU, with a logarithmic counter that decays', 'all', byFrequency),
-  policy('redis-random', 'allkeys-random', 'all'),
+  policy('redis-random', 'allkeys-random: evicts a random key', 'all'),
   policy('redis-volatile-lru', 'redis-lru among keys with a time to live', 'volatile', byIdleTime),
   policy('redis-volatile-lfu', 'redis-lfu among keys with a time to live', 'volatile', byFrequency),
   policy('redis-volatile-random', 'redis-random among keys with a time to live', 'volatile'),

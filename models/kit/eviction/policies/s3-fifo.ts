@@ -39,7 +39,7 @@ function create(store: Store, fillsMain: boolean): Eviction {
   return {
     hit(slot) {
       const hits = table.counter(slot);
-      table.setCounter(slot, hits + +(hits < HITS_MAX)); // without a branch, which the CPU would often mispredict
+      table.setCounter(slot, hits + +(hits < HITS_MAX)); // avoids a branch that the CPU would often mispredict
     },
     insert(key, size, ghost) {
       if (ghost !== NONE) table.delete(ghost);
@@ -49,7 +49,7 @@ function create(store: Store, fillsMain: boolean): Eviction {
         if (main.used > store.capacity - smallLimit || small.used === 0) evictMain();
         else evictSmall();
       }
-      // libCacheSim makes room for a new entry of exactly the small queue’s size, and then refuses it.
+      // Reproduce a quirk of libCacheSim, which refuses an entry that is exactly as large as the small queue.
       if (size === smallLimit && ghost === NONE && !store.repair) return NONE;
       return store.add(key, size, ghost !== NONE || (filling && small.used >= smallLimit) ? main : small);
     },

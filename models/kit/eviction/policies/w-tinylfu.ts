@@ -1,18 +1,19 @@
 /**
- * W-TinyLFU (Einziger, Friedman and Manes, ACM ToS 2017): an LRU window of 1 % before a segmented LRU of 20 % and 80 %.
- * As in libCacheSim, a key is counted when it enters the window, when it leaves it, and at each hit in the main part.
+ * W-TinyLFU (Einziger, Friedman and Manes, ACM ToS 2017). New keys enter an LRU window that takes 1 % of the cache. The
+ * main part is a segmented LRU, split 20 % to 80 %. As in libCacheSim, a key's frequency is incremented when the key
+ * enters the window, when it leaves the window, and at each hit in the main part.
  */
 import { createFrequencies } from '../frequencies.js';
 import { createSegments } from '../segments.js';
 import { NONE, type Slot } from '../table.js';
 import { definePolicy } from '../types.js';
 
-/** Counts are halved after this many hits for each unit of the main part’s size. */
+/** All frequencies are halved whenever the number of hits reaches this multiple of the main part’s size. */
 const HITS_PER_HALVING = 32;
 
 export const wTinyLfu = definePolicy({
   name: 'w-tinylfu',
-  doc: 'a key from a small LRU window replaces an entry only if it is requested more often',
+  doc: 'new keys enter a small LRU window, and then replace only entries that are requested less often',
   create(store, { bytes, capacity, sample = 1 }) {
     const { table } = store;
     const window = table.queue();

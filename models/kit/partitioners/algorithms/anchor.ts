@@ -3,7 +3,7 @@
  * the buckets that were in use when it was vacated.
  *
  * Mendelson et al., "AnchorHash: A Scalable Consistent Hash", IEEE/ACM ToN 29(2), 2021 (arXiv:1812.09674), algorithm 3.
- * Names as in the paper: A, K, L, W; its R is `vacant`. Members can leave in any order. A new member takes the bucket
+ * A, K, L and W are named as in the paper, and `vacant` is its R. Members can leave in any order. A new member takes the bucket
  * that was vacated last, so a member that leaves and returns gets its keys back.
  */
 import { invariant } from '../../../../src/kernel/invariant.js';
@@ -16,7 +16,7 @@ const CAPACITY_MIN = 64;
 
 export const anchor: Algorithm = {
   name: 'anchor',
-  about: 'AnchorHash: a fixed set of buckets, of which some have a node',
+  about: 'AnchorHash: keys hash to a fixed set of buckets, and are rehashed if their bucket has no node',
   source: 'Mendelson et al., IEEE/ACM ToN 29(2), 2021 (arXiv:1812.09674)',
   weighted: false,
   reads: ['hash', 'capacity'],
@@ -32,7 +32,7 @@ export const anchor: Algorithm = {
   start(layout: Layout): Layout {
     const { members, settings } = layout;
     const capacity = settings.capacity || Math.max(CAPACITY_MIN, 2 * members.length);
-    invariant(capacity >= members.length, 'there is a bucket for every member');
+    invariant(capacity >= members.length, 'the capacity is at least the number of members');
     const spare = capacity - members.length;
     return {
       ...layout,
@@ -49,14 +49,14 @@ export const anchor: Algorithm = {
       return { ...next, table: table.with(bucket, ''), vacant: [...vacant, bucket] };
     }
     const bucket = vacant.at(-1);
-    invariant(bucket !== undefined, 'there is a bucket left');
+    invariant(bucket !== undefined, 'a vacant bucket is available for the new member');
     return { ...next, table: table.with(bucket, change.member.id), vacant: vacant.slice(0, -1) };
   },
 };
 
 /** Counts the hashes and table entries that lookups use. */
 export interface ProbeCounts {
-  looks: number;
+  probes: number;
 }
 
 /** Creates the lookup function, which maps a key to a bucket that has a member. */
@@ -86,7 +86,7 @@ export function createAnchor({ table, vacant }: Layout): (key: Key, counts?: Pro
       for (; A[h]! >= A[b]!; probes++) h = K[h]!;
       b = h;
     }
-    if (counts !== undefined) counts.looks = probes;
+    if (counts !== undefined) counts.probes = probes;
     return b;
   };
 }

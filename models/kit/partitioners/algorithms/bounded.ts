@@ -1,17 +1,17 @@
 /**
- * Consistent hashing with bounded loads: no member gets more than c times the mean; further keys go to the next member
- * on the ring.
+ * Consistent hashing with bounded loads. No member gets more than c times the mean load. If a key's member is full, the
+ * key goes to the next member on the ring.
  *
  * Mirrokni, Thorup, Zadimoghaddam, "Consistent Hashing with Bounded Loads", SODA 2018 (arXiv:1608.01350, 2016): with m
- * keys, n members and c = 1 + ε the limit is ⌈c m / n⌉. The owner of a key depends on the keys before it. With weights,
- * limits are proportional to them.
+ * keys, n members and c = 1 + ε, the limit is ⌈c m / n⌉. The owner of a key depends on which keys were assigned before
+ * it. If members have weights, each member's limit is proportional to its weight.
  */
 import type { Algorithm, Key, Keys, Layout, Member, Partitioner } from '../types.js';
 import { ring } from './ring.js';
 
 export const bounded: Algorithm = {
   name: 'bounded',
-  about: 'a ring on which no node gets more than a bound times the mean load',
+  about: 'consistent hashing that caps the load of each node at a multiple of the mean',
   source: 'Mirrokni, Thorup & Zadimoghaddam, SODA 2018 (arXiv:1608.01350)',
   weighted: true,
   reads: ['hash', 'points', 'bound'],

@@ -1,9 +1,8 @@
 /**
  * Directory: a table assigns slots to members, and a key's slot is its hash modulo the number of slots.
  *
- * Like Redis Cluster with 16,384 slots, Couchbase with 1,024 vBuckets, and others with a fixed number of partitions
- * (Kleppmann, "Designing Data-Intensive Applications", chapter 6). Slots move one by one from the member with the
- * highest load to the one with the lowest, as few as possible; single keys can be pinned.
+ * Redis Cluster (16,384 slots) and Couchbase (1,024 vBuckets) work this way. See Kleppmann, "Designing Data-Intensive
+ * Applications", chapter 6. A membership change moves as few slots as possible. Individual keys can be pinned to a member.
  */
 import { withMembers } from '../change.js';
 import { remainder } from '../hash/word.js';
@@ -13,7 +12,7 @@ import { inTurn } from './modulo.js';
 
 export const directory: Algorithm = {
   name: 'directory',
-  about: 'a table of slots, moved one by one',
+  about: 'keys hash to a fixed number of slots, and a table assigns the slots to nodes',
   source: 'Redis Cluster specification; Kleppmann, DDIA, ch. 6',
   weighted: true,
   reads: ['hash', 'slots'],
@@ -37,7 +36,7 @@ export const directory: Algorithm = {
       },
     };
   },
-  start: (layout) => ({ ...layout, table: dealt(layout) }),
+  start: (layout) => ({ ...layout, table: initialTable(layout) }),
   change(layout: Layout, change: Change): Layout {
     const next = withMembers(layout, change);
     return { ...next, table: tableAfter(layout, next, change) };
@@ -48,18 +47,18 @@ export const directory: Algorithm = {
  * The slot table after a change. Slots move only to or from the changed member, until that member has its fair share.
  */
 function tableAfter(before: Layout, next: Layout, change: Change): readonly string[] {
-  if (change.kind === 'remove') return given(next, change.id, 0);
+  if (change.kind === 'remove') return shrink(next, change.id, 0);
   const id = change.kind === 'add' ? change.member.id : change.id;
   const old = before.members.find((each) => each.id === id)?.weight ?? 0;
   const { weight } = next.members.find((each) => each.id === id)!;
   const total = next.members.reduce((sum, each) => sum + each.weight, 0);
   const fair = (next.table.length * weight) / total;
-  if (weight > old) return taken(next, id, Math.floor(fair));
-  return weight < old ? given(next, id, Math.ceil(fair)) : next.table;
+  if (weight > old) return grow(next, id, Math.floor(fair));
+  return weight < old ? shrink(next, id, Math.ceil(fair)) : next.table;
 }
 
 /** Assigns slots one by one to the member with the lowest load. */
-function dealt({ members, settings }: Layout): readonly string[] {
+function initialTable({ members, settings }: Layout): readonly string[] {
   const counts = new Map<string, number>();
   return Array.from({ length: settings.slots }, () => {
     const { id } = leastLoaded(members, counts);
@@ -68,8 +67,8 @@ function dealt({ members, settings }: Layout): readonly string[] {
   });
 }
 
-/** Moves slots from the most loaded members to this one until it has `wanted`. */
-function taken({ members, table }: Layout, id: string, wanted: number): readonly string[] {
+/** Moves slots from the most loaded members to member `id` until it has `wanted` slots. */
+function grow({ members, table }: Layout, id: string, wanted: number): readonly string[] {
   const counts = countsOf(table);
   const after = [...table];
   while ((counts.get(id) ?? 0) < wanted) {
@@ -82,8 +81,8 @@ function taken({ members, table }: Layout, id: string, wanted: number): readonly
   return after;
 }
 
-/** Moves all but `keep` slots of this member to others. */
-function given({ members, table }: Layout, id: string, keep: number): readonly string[] {
+/** Moves slots from member `id` to the least loaded members until it has `keep` slots left. */
+function shrink({ members, table }: Layout, id: string, keep: number): readonly string[] {
   const counts = countsOf(table);
   const others = members.filter((each) => each.id !== id);
   return table.map((owner) => {

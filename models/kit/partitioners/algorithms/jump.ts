@@ -1,9 +1,9 @@
 /**
- * Jump consistent hashing: a random sequence seeded by the key determines the sizes at which it moves to the newest
- * bucket.
+ * Jump consistent hashing. As buckets are added, a random sequence seeded by the key determines when the key jumps to the
+ * newest bucket.
  *
  * Lamping & Veach, "A Fast, Minimal Memory, Consistent Hash Algorithm", arXiv:1406.2294, 2014, figure 1: the generator
- * is x ← 2862933555777941757 x + 1 modulo 2^64, of which the upper 31 bits are used. Needs no memory. Buckets are
+ * is x ← 2862933555777941757 x + 1 modulo 2^64, of which the upper 31 bits are used. No table is needed. Buckets are
  * numbered, so only the last one can be removed.
  */
 import { multiplyHigh } from '../hash/word.js';
@@ -29,7 +29,7 @@ export const jump: Algorithm = {
   },
 };
 
-/** The bucket of a 64-bit key, from 0. */
+/** Returns the zero-based bucket of a 64-bit key. */
 export function bucketOf(high: number, low: number, buckets: number): number {
   let bucket = -1;
   let next = 0;

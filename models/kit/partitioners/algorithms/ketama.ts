@@ -1,5 +1,5 @@
 /**
- * Ketama: the ring of memcached clients, with identical points.
+ * Ketama, the hash ring of memcached clients. The points are identical to those of libketama.
  *
  * Source: Richard Jones, libketama, 2007. Member i of n has ⌊40 n w_i / Σw⌋ hashes, computed in single precision as in
  * libketama. Hash k is the MD5 of "ID-k" and gives four points, each from four bytes in little-endian order. A key is
@@ -19,7 +19,7 @@ const POINTS_PER_HASH = 4;
 
 export const ketama: Algorithm = {
   name: 'ketama',
-  about: 'the ring of libketama and memcached’s clients',
+  about: 'the hash ring that libketama and memcached clients use',
   source: 'Jones, libketama, 2007',
   weighted: true,
   reads: ['points'],

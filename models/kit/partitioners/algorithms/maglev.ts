@@ -1,10 +1,10 @@
 /**
- * Maglev: members take turns to fill a table in their own preferred order, and a key looks up its entry.
+ * Maglev hashing. Members take turns to claim entries of a lookup table, and each key hashes to one entry.
  *
  * Eisenbud et al., "Maglev: A Fast and Reliable Software Network Load Balancer", NSDI 2016, §3.4: the table has M
- * entries, M a prime; the j-th preference of a member is entry (offset + j · skip) mod M, with offset and skip from two
- * hashes of its name. Almost perfectly balanced; when a member leaves, a few entries of the others move too. Members
- * with a smaller weight skip some turns.
+ * entries, where M is prime. The j-th preference of a member is entry (offset + j · skip) mod M, where offset and skip
+ * are two hashes of its name. The table is almost perfectly balanced. When a member leaves, a few entries of other
+ * members also move. Members with a smaller weight skip some turns.
  */
 import { invariant } from '../../../../src/kernel/invariant.js';
 import { remainder } from '../hash/word.js';
@@ -13,7 +13,7 @@ import type { Algorithm, Key, Layout, Partitioner } from '../types.js';
 
 export const maglev: Algorithm = {
   name: 'maglev',
-  about: 'a lookup table that nodes fill in turn, each in its own order',
+  about: 'keys hash to a lookup table, whose entries the nodes claim in turn',
   source: 'Eisenbud et al., NSDI 2016, §3.4',
   weighted: true,
   reads: ['hash', 'tableSize'],
@@ -53,13 +53,13 @@ function preferenceOf(id: string, hash: HashName, size: number): Preference {
   };
 }
 
-/** The member of each entry (the paper's procedure Populate). */
+/** Builds the lookup table, which holds the member index for each entry (the procedure Populate in the paper). */
 export function fillTable(
   preferences: readonly Preference[],
   weights: readonly number[],
   size: number,
 ): Int32Array {
-  invariant(preferences.length <= size, 'there is an entry for every member');
+  invariant(preferences.length <= size, 'the table has at least as many entries as there are members');
   const table = new Int32Array(size).fill(-1);
   const places = Uint32Array.from(preferences, ({ offset }) => offset);
   const heaviest = weights.reduce((most, weight) => Math.max(most, weight));

@@ -1,7 +1,7 @@
 /**
- * Modulo: the hash modulo the number of members.
+ * Modulo hashing. A key belongs to the member whose index is the key's hash modulo the number of members.
  *
- * The baseline: balanced and fast, but nearly all keys move when a member joins or leaves.
+ * This baseline is balanced and fast, but nearly all keys move when a member joins or leaves.
  */
 import { remainder } from '../hash/word.js';
 import type { Algorithm, Key, Layout, Partitioner } from '../types.js';
@@ -9,7 +9,7 @@ import type { Algorithm, Key, Layout, Partitioner } from '../types.js';
 export const modulo: Algorithm = {
   name: 'modulo',
   about: 'the hash modulo the number of nodes',
-  source: 'folklore; its drawback: Karger et al., STOC 1997, §1',
+  source: 'common practice; for its drawback, see Karger et al., STOC 1997, §1',
   weighted: false,
   reads: ['hash'],
   movesLeast: false,

@@ -1,9 +1,10 @@
 /**
- * Multi-probe consistent hashing: members have one point each, and a key probes several places for the closest.
+ * Multi-probe consistent hashing. Each member has one point on a ring. A key is hashed to several positions (probes), and
+ * belongs to the point that follows one of them most closely.
  *
  * Appleton & O'Reilly, "Multi-Probe Consistent Hashing", arXiv:1505.00062, 2015: with 1 + 1/ε probes the largest load
- * is 1 + ε times the mean, for example 21 probes for 1.05. The first place is the key's own hash. Each place is hashed
- * separately; double hashing would be cheaper, but make the largest load about 5 % larger.
+ * is 1 + ε times the mean, for example 1.05 times with 21 probes. The first probe is the key's own hash. Each probe is
+ * hashed separately, because double hashing would raise the largest load by about 5 %.
  */
 import { mix32 } from '../hash/murmur3.js';
 import { bitsOf } from '../key.js';
@@ -13,7 +14,7 @@ import { pointsOf } from './ring.js';
 
 export const multiProbe: Algorithm = {
   name: 'multi-probe',
-  about: 'one point for each node, several probes for each key',
+  about: 'a hash ring with one point per node, on which each key is hashed several times',
   source: 'Appleton & O’Reilly, arXiv:1505.00062, 2015',
   weighted: false,
   reads: ['hash', 'probes'],

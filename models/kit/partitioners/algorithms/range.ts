@@ -1,9 +1,9 @@
 /**
- * Ranges: a member has all keys in order from its bound up to the next member's.
+ * Range partitioning. Each member owns the keys from its lower bound up to the next member's lower bound.
  *
- * Like Bigtable's tablets (Chang et al., OSDI 2006, §5.1) and HBase's regions. Neighbouring keys stay together, which
- * makes scans cheap, but increasing keys make the last range hot. Initial bounds divide digits and lower-case letters
- * evenly; `splitRange` adds bounds where the keys are. Keys are compared by UTF-16 code units.
+ * Bigtable's tablets (Chang et al., OSDI 2006, §5.1) and HBase's regions work this way. Neighbouring keys stay together,
+ * which makes scans cheap, but sequential keys make the last range hot. The initial bounds divide the alphabet 0-9, a-z
+ * evenly, and `splitRange` adds further bounds. Keys are compared by UTF-16 code units.
  */
 import { countHolding } from '../../../../src/kernel/collect.js';
 import { invariant } from '../../../../src/kernel/invariant.js';
@@ -13,7 +13,7 @@ import { inTurn } from './modulo.js';
 
 const ALPHABET = '0123456789abcdefghijklmnopqrstuvwxyz';
 const BASE = ALPHABET.length;
-/** Number of characters used to find a bound between two others; 36^10 is below 2^53. */
+/** The maximum number of characters in a computed bound. Ten base-36 digits fit into a double exactly. */
 const PLACES = 10;
 
 export const range: Algorithm = {
@@ -83,7 +83,7 @@ function toFraction(text: string): number {
   return fraction;
 }
 
-/** The fraction as text, with as few digits as possible. */
+/** Formats a fraction in base 36, with as few digits as possible. */
 function toText(fraction: number): string {
   let rest = fraction;
   let text = '';

@@ -4,7 +4,7 @@
 import { mix32 } from '../hash/murmur3.js';
 import type { Key } from '../types.js';
 
-/** Number of hashes per member; after that, the remaining members follow in order. */
+/** A key is rehashed at most this many times per member. Members that were never hit are then appended in index order. */
 const TRIES_PER_MEMBER = 8;
 
 export function* byRehashing(key: Key, members: number, owner: (key: Key) => number): Iterable<number> {
@@ -17,7 +17,7 @@ export function* byRehashing(key: Key, members: number, owner: (key: Key) => num
   for (let next = 0; next < members; next++) if (!seen.has(next)) yield next;
 }
 
-/** The key hashed with a different function for each salt. */
+/** Rehashes a key. Each salt selects a different hash function. */
 export function salted({ text, high, low }: Key, salt: number): Key {
   const first = mix32(high ^ Math.imul(salt, 0x9e3779b1) ^ mix32(low));
   return { text, high: first, low: mix32(low ^ first) };

@@ -1,10 +1,9 @@
 /**
  * Rendezvous hashing: each member has a score for each key, and the highest score wins.
  *
- * Thaler & Ravishankar, "Using Name-Based Mappings to Increase Hit Rates", IEEE/ACM ToN 6(1), 1998 (HRW). Weights by
- * the logarithm method: with u uniform in (0, 1), the probability that the score w / -ln u is the highest is
- * proportional to w (Schindelhauer & Schomaker, SPAA 2005; Resch, SNIA 2015). A lookup computes the score of every
- * member; no memory is needed.
+ * Thaler & Ravishankar, "Using Name-Based Mappings to Increase Hit Rates", IEEE/ACM ToN 6(1), 1998 (HRW). A member with
+ * weight w has the score w / -ln u, where u is uniform in (0, 1). Its probability of winning is then proportional to w
+ * (Schindelhauer & Schomaker, SPAA 2005; Resch, SNIA 2015). A lookup needs no table, but must score every member.
  */
 import { log } from '../../../../src/kernel/math.js';
 import { mix32 } from '../hash/murmur3.js';
@@ -14,7 +13,7 @@ import type { Algorithm, Key, Layout, Partitioner } from '../types.js';
 
 export const rendezvous: Algorithm = {
   name: 'rendezvous',
-  about: 'the highest random weight (HRW) of all nodes',
+  about: 'each key goes to the node with the highest hash score (highest random weight, HRW)',
   source: 'Thaler & Ravishankar, IEEE/ACM ToN 6(1), 1998; weights: Resch, SNIA 2015',
   weighted: true,
   reads: ['hash'],
@@ -44,14 +43,14 @@ export const rendezvous: Algorithm = {
   },
 };
 
-/** With equal weights, compares the uniform numbers directly, which gives the same order without logarithms. */
+/** Creates the score function. If all weights are equal, it skips the logarithm, which does not change the order. */
 function scorer(hashes: readonly Word[], weights: readonly number[]): (key: Key, member: number) => number {
   const uniform = ({ high, low }: Key, member: number) => draw(high, low, hashes[member]!);
   if (weights.every((weight) => weight === weights[0])) return uniform;
   return (key, member) => weights[member]! / -log(uniform(key, member));
 }
 
-/** A uniform number in (0, 1) for a key and a member, from two chained 32-bit finalisers. */
+/** Hashes a key and a member to a uniformly distributed number in (0, 1). */
 function draw(high: number, low: number, member: Word): number {
   const a = mix32(mix32(low ^ member.low) ^ high ^ member.high);
   const b = mix32(a ^ Math.imul(member.low, 0x9e3779b1) ^ Math.imul(low, 0x85ebca77));

@@ -3,7 +3,7 @@
  *
  * Karger et al., "Consistent Hashing and Random Trees", STOC 1997; virtual nodes and preference lists as in DeCandia
  * et al., "Dynamo", SOSP 2007, §4.2. A member's point i lies at the hash of "ID-i", and a member of weight w has w
- * times as many points. With N members of V points the shares differ by a standard error of about 1/√V of the mean.
+ * times as many points. With V points per member, the relative standard deviation of the loads is about 1/√V.
  */
 import { HASHES } from '../hash.js';
 import { bitsOf } from '../key.js';
@@ -20,7 +20,7 @@ export const ring: Algorithm = {
   build: (layout) => ringPartitioner(layout.members, pointsOf(layout), bitsOf(layout.settings)),
 };
 
-/** A partitioner from the points of a ring, for keys with this many bits. */
+/** Creates a partitioner from the points of a ring. `bits` is the width of the key hashes. */
 export function ringPartitioner(
   members: readonly Member[],
   points: readonly Point[],

@@ -1,16 +1,16 @@
 /**
- * Shuffle sharding: each tenant gets its own random subset of the members, so that few tenants share all of them.
+ * Shuffle sharding. Each tenant gets a random subset of the members (a shard), so two tenants rarely have the same shard.
  *
  * Colm MacCárthaigh, "Shuffle Sharding: Massive and Magical Fault Isolation", 2014, and "Workload Isolation Using
- * Shuffle-Sharding", Amazon Builders' Library, 2019. Chosen by rendezvous hashing, so that a leaving member is replaced
- * only in its own shards.
+ * Shuffle-Sharding", Amazon Builders' Library, 2019. Shards are chosen by rendezvous hashing, so removing a member changes
+ * only the shards that contained it.
  */
 import type { Algorithm, Layout, Partitioner } from '../types.js';
 import { rendezvous } from './rendezvous.js';
 
 export const shuffle: Algorithm = {
   name: 'shuffle',
-  about: 'shuffle sharding: a few nodes for each tenant',
+  about: 'shuffle sharding: each tenant uses its own random subset of the nodes',
   source: 'MacCárthaigh, Amazon Builders’ Library, 2019',
   weighted: true,
   reads: ['hash', 'shardSize'],
@@ -29,12 +29,12 @@ export interface Overlap {
   readonly odds: number;
 }
 
-/** Number of different shards: members choose shardSize. */
+/** Returns the number of possible shards, which is the binomial coefficient C(members, shardSize). */
 export const shardCount = (members: number, shardSize: number): bigint => choose(members, shardSize);
 
 /**
- * Probabilities that two tenants share 0, 1, … members: hypergeometric, C(k, j) C(n - k, k - j) / C(n, k), computed
- * exactly.
+ * Returns, for each j, the probability that two tenants share exactly j members. With n members and shards of size k,
+ * this is the hypergeometric probability C(k, j) C(n - k, k - j) / C(n, k).
  */
 export function overlaps(members: number, shardSize: number): readonly Overlap[] {
   const all = choose(members, shardSize);

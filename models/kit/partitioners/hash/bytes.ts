@@ -1,8 +1,7 @@
 /**
  * Conversions from text to bytes, and from bytes to words, for the hash functions.
  *
- * UTF-8 as in RFC 3629; unpaired surrogates become U+FFFD, as the Unicode Standard recommends. Little-endian. Pure
- * functions.
+ * Text is encoded as UTF-8 (RFC 3629), and unpaired surrogates become U+FFFD. Words are little-endian.
  */
 
 /**
@@ -22,7 +21,7 @@ export function utf8(text: string): Uint8Array {
   return bytes;
 }
 
-/** Four bytes from `at` on as a signed number, padded with zeros. */
+/** Reads a signed 32-bit integer at offset `at`. Bytes beyond the end of the array count as 0. */
 export const word32At = (bytes: Uint8Array, at: number): number =>
   at + 4 <= bytes.length
     ? bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24)

@@ -1,12 +1,12 @@
 /**
  * CRC-32 as in Ethernet, gzip and PNG: reflected polynomial 0xEDB88320.
  *
- * ISO 3309; RFC 1952, §8. Pure functions over bytes.
+ * See ISO 3309 and RFC 1952, §8.
  */
 
 const POLYNOMIAL = 0xedb88320;
 
-/** The effect of each byte on the register. */
+/** The precomputed CRC remainder for each byte value. */
 const TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
   let register = byte;
   for (let bit = 0; bit < 8; bit++) register = register & 1 ? (register >>> 1) ^ POLYNOMIAL : register >>> 1;

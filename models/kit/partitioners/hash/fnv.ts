@@ -1,7 +1,5 @@
 /**
- * FNV-1a, 32 and 64 bits.
- *
- * Glenn Fowler, Landon Curt Noll, Phong Vo; RFC 9923. Pure functions over bytes.
+ * The 32-bit and 64-bit FNV-1a hash functions (Fowler, Noll and Vo; RFC 9923).
  */
 import { multiply, register, wordOf } from './register.js';
 import type { Word } from './word.js';

@@ -1,4 +1,4 @@
-/** MD5 (RFC 1321): insecure for signatures, but used by Ketama to place its points. */
+/** The MD5 hash function (RFC 1321), which Ketama uses to place its points on the ring. */
 import { md5 as digestOf } from '@noble/hashes/legacy.js';
 import { word32At } from './bytes.js';
 

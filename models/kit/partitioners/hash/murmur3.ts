@@ -1,7 +1,7 @@
 /**
  * MurmurHash3: the 32-bit (x86) and the 128-bit (x64) variant.
  *
- * Austin Appleby, SMHasher (public domain), 2011. Pure functions over bytes.
+ * Austin Appleby, SMHasher (public domain), 2011.
  */
 import { word32At } from './bytes.js';
 import {
@@ -89,7 +89,7 @@ export function murmur3x128(bytes: Uint8Array, seed = 0): readonly [Word, Word] 
   return [wordOf(h1), wordOf(h2)];
 }
 
-/** Mixes eight bytes in `k` and adds them to `hash`. */
+/** Scrambles the eight bytes at `at` and XORs them into `hash`. `k` is a scratch register. */
 function scramble(
   hash: Register,
   k: Register,

@@ -1,8 +1,8 @@
 /**
  * Mutable 64-bit registers for the hash functions.
  *
- * Arithmetic is modulo 2^64, on two signed 32-bit halves, which engines store as small integers. JavaScript numbers
- * hold only 53 bits, BigInt is many times slower, and so is allocating an object for each result.
+ * Arithmetic is modulo 2^64 and works in place on two signed 32-bit halves. A JavaScript number holds only 53 bits.
+ * Using BigInt, or allocating an object for each result, would be many times slower.
  */
 import { word32At } from './bytes.js';
 import { multiplyHigh, type Word, word } from './word.js';
@@ -20,7 +20,7 @@ export const register = (high: number, low: number): Register => ({ high: high |
 
 export const wordOf = ({ high, low }: Constant): Word => word(high, low);
 
-/** Loads eight bytes from `at` on, little-endian, padded with zeros. */
+/** Loads the eight bytes at offset `at` in little-endian order. Bytes beyond the end of the array count as 0. */
 export function load(into: Register, bytes: Uint8Array, at: number): void {
   into.low = word32At(bytes, at);
   into.high = word32At(bytes, at + 4);

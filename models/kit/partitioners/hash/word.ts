@@ -1,4 +1,4 @@
-/** 64-bit words as two 32-bit halves: the results of hash functions. */
+/** Arithmetic on the 64-bit results of hash functions, which are stored as two 32-bit halves. */
 
 /** A 64-bit value, stored as two unsigned 32-bit halves. */
 export interface Word {
@@ -17,15 +17,15 @@ export function multiplyHigh(a: number, b: number): number {
   const aHigh = a >>> 16;
   const bLow = b & 0xffff;
   const bHigh = b >>> 16;
-  // Each sum stays below 2^32, so that a shift and a mask give its halves.
+  // Each sum stays below 2^32, so 32-bit shifts and masks can split it without losing bits.
   const middle = aHigh * bLow + ((aLow * bLow) >>> 16);
   const rest = aLow * bHigh + (middle & 0xffff);
   return aHigh * bHigh + (middle >>> 16) + (rest >>> 16);
 }
 
 /**
- * The exact remainder by a whole number of up to 2^21, by long division. Uses quotients, which are exact for dividends
- * below 2^52, because engines implement % as a function call except for small integers.
+ * Returns a 64-bit word modulo `by`, which must be at most 2^21. The long division uses `Math.floor` instead of `%`,
+ * because `%` is slow for large numbers.
  */
 export function remainder(high: number, low: number, by: number): number {
   const first = high - Math.floor(high / by) * by;

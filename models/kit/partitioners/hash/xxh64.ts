@@ -1,7 +1,7 @@
 /**
  * The 64-bit variant of xxHash.
  *
- * Yann Collet, "xxHash fast digest algorithm", specification 0.1.1. Pure functions over bytes.
+ * Yann Collet, "xxHash fast digest algorithm", specification 0.1.1.
  */
 import { word32At } from './bytes.js';
 import {
@@ -109,7 +109,7 @@ function enter(lane: Register, k: Register, bytes: Uint8Array, at: number): void
   multiply(lane, PRIME_1);
 }
 
-/** Applies a round to a lane that is zero. */
+/** Applies one xxHash round to the block in place, with an accumulator of 0. */
 function round(block: Register): Register {
   multiply(block, PRIME_2);
   rotate(block, 31);

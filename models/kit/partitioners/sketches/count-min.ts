@@ -1,5 +1,5 @@
 /**
- * Count-Min: estimates the frequency of items, never too low, in a table of fixed size.
+ * The Count-Min sketch estimates the frequency of items in a table of fixed size. It never underestimates.
  *
  * Cormode & Muthukrishnan, "An Improved Data Stream Summary: The Count-Min Sketch and its Applications", Journal of
  * Algorithms 55(1), 2005, §3 and §4.1. The overestimate exceeds ε times the sum of all counts with probability at most
@@ -25,7 +25,7 @@ export function create(width: number, depth: number): CountMin {
   return { width, depth, counts: new Array<number>(width * depth).fill(0), total: 0 };
 }
 
-/** The smallest sketch within these bounds. */
+/** Creates the smallest sketch whose error exceeds `epsilon` times the total count with probability at most `delta`. */
 export const createFor = (epsilon: number, delta: number): CountMin =>
   create(Math.ceil(E / epsilon), Math.max(1, Math.ceil(-log(delta))));
 

@@ -2,29 +2,29 @@
  * Cuckoo filters: like Bloom filters, but items can be removed.
  *
  * Fan, Andersen, Kaminsky & Mitzenmacher, "Cuckoo Filter: Practically Better Than Bloom", CoNEXT 2014, algorithms 1 to
- * 3. An item is stored as a fingerprint of f bits in one of two buckets with b places each; either bucket follows from
- * the other one and the fingerprint. The false positive rate is at most 2b/2^f.
+ * 3. An item is stored as a fingerprint of f bits in one of two buckets, each with b entries. Each bucket's index can be
+ * computed from the other index and the fingerprint. The false positive rate is at most 2b/2^f.
  */
 import { invariant } from '../../../../src/kernel/invariant.js';
 import { mix32 } from '../hash/murmur3.js';
 import type { Word } from './hashed.js';
 
-/** The bucket size of the paper, with which up to 95 % of the places can be used. */
+/** The number of entries per bucket that the paper recommends. It allows a load factor of 95 %. */
 export const BUCKET_SIZE = 4;
-/** Maximum number of displaced items; beyond it, the filter counts as full (§5 of the paper). */
+/** The filter counts as full if one insertion displaces more than this many items (§5 of the paper). */
 const KICKS_MAX = 500;
 
 export interface Cuckoo {
   /** The number of buckets, which is a power of two. */
   readonly buckets: number;
   readonly fingerprintBits: number;
-  /** The fingerprints, stored bucket by bucket; 0 for an empty place. */
+  /** The fingerprints, stored bucket by bucket. An empty entry is 0. */
   readonly places: number[];
 }
 
 export function create(buckets: number, fingerprintBits: number): Cuckoo {
   invariant(buckets > 0 && (buckets & (buckets - 1)) === 0, 'the number of buckets is a power of two');
-  invariant(fingerprintBits > 0 && fingerprintBits <= 32, 'a fingerprint fits into a word');
+  invariant(fingerprintBits > 0 && fingerprintBits <= 32, 'a fingerprint has 1 to 32 bits');
   return { buckets, fingerprintBits, places: new Array<number>(buckets * BUCKET_SIZE).fill(0) };
 }
 
@@ -35,7 +35,7 @@ export function add(filter: Cuckoo, item: Word): boolean {
   const first = bucketOf(filter, item);
   for (const bucket of [first, otherOf(filter, first, fingerprint)])
     if (replace(filter, bucket, 0, fingerprint)) return true;
-  // Moves an item to its other bucket, which may displace another item.
+  // Both buckets are full. Move an item to its alternate bucket, which may displace another item in turn.
   const path: number[] = [];
   let bucket = first;
   let homeless = fingerprint;
@@ -67,13 +67,13 @@ export function remove(filter: Cuckoo, item: Word): boolean {
   );
 }
 
-/** A fingerprint is never 0, which marks an empty place. */
+/** Returns an item's fingerprint. It is never 0, because 0 marks an empty entry. */
 const fingerprintOf = ({ fingerprintBits }: Cuckoo, { high }: Word): number =>
   Math.max(1, high >>> (32 - fingerprintBits));
 
 const bucketOf = ({ buckets }: Cuckoo, { low }: Word): number => low & (buckets - 1);
 
-/** The other bucket of a fingerprint. */
+/** Returns the alternate bucket for a fingerprint. */
 const otherOf = ({ buckets }: Cuckoo, bucket: number, fingerprint: number): number =>
   (bucket ^ mix32(fingerprint)) & (buckets - 1);
 

@@ -1,8 +1,8 @@
 /**
- * Hashes of items for sketches, and the places derived from them.
+ * Hashes items for the sketches, and derives array indices from the hashes.
  *
- * Kirsch & Mitzenmacher, "Less Hashing, Same Performance: Building a Better Bloom Filter", ESA 2006: place i is h1 + i
- * h2, so that one hash is enough for any number of places, without a measurable loss.
+ * Index i is h1 + i · h2, where h1 and h2 are the two halves of one hash. This is as accurate as using independent hashes
+ * (Kirsch & Mitzenmacher, "Less Hashing, Same Performance: Building a Better Bloom Filter", ESA 2006).
  */
 import { utf8 } from '../hash/bytes.js';
 import { murmur3x128 } from '../hash/murmur3.js';
@@ -13,6 +13,6 @@ export type { Word } from '../hash/word.js';
 /** Hashes an item. Each seed selects a different hash function. */
 export const hashOf = (item: string, seed = 0): Word => murmur3x128(utf8(item), seed)[0];
 
-/** The place of a hash in row `row`, which has `width` places. */
+/** Returns the index of a hash in row `row` of a sketch that has `width` columns. */
 export const placeOf = ({ high, low }: Word, row: number, width: number): number =>
   ((high + Math.imul(row, low | 1)) >>> 0) % width;

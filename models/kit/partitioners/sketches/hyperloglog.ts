@@ -2,7 +2,7 @@
  * HyperLogLog: estimates the number of distinct items with a few thousand small registers.
  *
  * Flajolet, Fusy, Gandouet & Meunier, "HyperLogLog: the analysis of a near-optimal cardinality estimation algorithm",
- * AofA 2007, figure 3: each of m = 2^p registers has the longest run of leading zeros in its part of the hashes. The
+ * AofA 2007, figure 3: each of m = 2^p registers records the longest run of leading zeros among its hashes. The
  * standard error is about 1.04/√m. Small numbers are estimated from the empty registers (linear counting, Whang et al.
  * 1990); near the switch at 2.5 m items, estimates are about 2 % too high (Heule, Nunkesser & Hall, EDBT 2013, §5.2).
  * With 64-bit hashes, large numbers need no correction (§5.1 there).
@@ -11,8 +11,8 @@ import { invariant } from '../../../../src/kernel/invariant.js';
 import { log } from '../../../../src/kernel/math.js';
 import type { Word } from './hashed.js';
 
-/** Up to this many times m, linear counting is more accurate. */
-const FEW = 2.5;
+/** Linear counting is used while the estimate is at most this multiple of the number of registers. */
+const LINEAR_COUNTING_MAX = 2.5;
 
 export interface HyperLogLog {
   readonly precision: number;
@@ -20,7 +20,7 @@ export interface HyperLogLog {
 }
 
 export function create(precision: number): HyperLogLog {
-  invariant(precision >= 4 && precision <= 18, 'there are from 16 to 262,144 registers');
+  invariant(precision >= 4 && precision <= 18, 'the precision is between 4 and 18');
   return { precision, registers: new Array<number>(1 << precision).fill(0) };
 }
 
@@ -36,7 +36,7 @@ export function estimate({ registers }: HyperLogLog): number {
   const empty = registers.filter((register) => register === 0).length;
   const sum = registers.reduce((total, register) => total + halved(register), 0);
   const raw = (alpha(m) * m * m) / sum;
-  return raw <= FEW * m && empty > 0 ? m * log(m / empty) : raw;
+  return raw <= LINEAR_COUNTING_MAX * m && empty > 0 ? m * log(m / empty) : raw;
 }
 
 /** The sketch for the union of both sets. */
@@ -52,7 +52,7 @@ function alpha(m: number): number {
   return m === 64 ? 0.709 : 0.7213 / (1 + 1.079 / m);
 }
 
-/** 2^-times. */
+/** Returns 2 to the power of `-times`. */
 function halved(times: number): number {
   let value = 1;
   for (let i = 0; i < times; i++) value /= 2;

@@ -2,8 +2,8 @@
  * Space-Saving: finds the most frequent items with k counters.
  *
  * Metwally, Agrawal & El Abbadi, "Efficient Computation of Frequent and Top-k Elements in Data Streams", ICDT 2005, §3.
- * An item without a counter takes over the smallest one, whose count is the maximum that it can have missed. Every item
- * with more than 1/k of the total has a counter (theorem 2), and a count is too high by at most its `error`.
+ * A new item takes over the smallest counter, including its count. A count is therefore too high by at most its `error`.
+ * Every item that makes up more than 1/k of the stream is guaranteed to have a counter (theorem 2).
  */
 import { invariant } from '../../../../src/kernel/invariant.js';
 
@@ -21,7 +21,7 @@ export interface Counter {
 }
 
 export function create(capacity: number): SpaceSaving {
-  invariant(capacity > 0, 'there is a counter');
+  invariant(capacity > 0, 'the capacity is positive');
   return { capacity, counters: new Map() };
 }
 

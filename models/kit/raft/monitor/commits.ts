@@ -1,7 +1,6 @@
 /**
- * Rules about commitment. A leader commits only entries of its own term that a majority has on disk (§5.4.2). This file
- * also checks state machine safety (§5.4.3), that acknowledged entries survive crashes, how a leader backs up after a
- * refusal (§5.3), and snapshots (§7).
+ * Checks the invariants about committed entries: the commit rule (§5.4.2), state machine safety (§5.4.3), the durability
+ * of acknowledged entries, the leader's search for the last common entry (§5.3), and snapshots (§7).
  */
 import type { NodeId } from '../../../../src/model/index.js';
 import type { Config, Entry } from '../messages.js';
@@ -15,64 +14,64 @@ import {
   isSame,
   type KnownPeer,
   type Seen,
+  type Tracker,
   termIn,
-  type Watch,
-} from './watch.js';
+} from './tracker.js';
 
 /** Replicas drop old sessions beyond this number, so larger session counts are not compared. */
 const SESSIONS_COMPARED = 100_000;
 
-/** §5.3, §5.4.2: a leader commits an entry of its own term that a quorum has on disk. */
-export function checkCommit(watch: Watch, { role, config }: Seen, state: State): Found {
+/** Checks that a leader commits only entries of its own term that a quorum has on disk (§5.3, §5.4.2). */
+export function checkCommit(tracker: Tracker, { role, config }: Seen, state: State): Found {
   const isLeading = role === 'leader' && state.role === 'leader';
-  return isLeading && config !== undefined ? checkCounted(watch, state, config) : undefined;
+  return isLeading && config !== undefined ? checkCounted(tracker, state, config) : undefined;
 }
 
-function checkCounted(watch: Watch, state: State, config: Config): Found {
+function checkCounted(tracker: Tracker, state: State, config: Config): Found {
   const index = state.commitIndex;
-  watch.checked['commit-by-majority'] += 1;
+  tracker.checked['commit-by-majority'] += 1;
   const term = termIn(state, index);
   if (term !== undefined && term !== state.term) {
     return {
       rule: 'commit-by-majority',
-      explanation: `${commitOf(watch, state)}, whose entry is from term ${term}. An entry from an earlier term must not be committed by counting replicas.`,
+      explanation: `${commitOf(tracker, state)}, whose entry is from term ${term}. An entry from an earlier term must not be committed by counting replicas.`,
     };
   }
   const latest = state.configs[state.configs.length - 1]!;
   if (latest.index <= index && !isMember(latest.config, state.id)) {
     return {
       rule: 'membership-by-joint',
-      explanation: `${commitOf(watch, state)} and with it a configuration that excludes this node, but did not step down.`,
+      explanation: `${commitOf(tracker, state)}. This removed it from the cluster configuration, but it did not step down.`,
     };
   }
-  const isStored = majorityHas(watch, config.voters, state) && majorityHas(watch, config.outgoing, state);
-  return isStored ? undefined : storedByTooFew(watch, state, config);
+  const isStored = majorityHas(tracker, config.voters, state) && majorityHas(tracker, config.outgoing, state);
+  return isStored ? undefined : storedByTooFew(tracker, state, config);
 }
 
-/** Whether more than half of the voters have the leader's last committed entry on disk; true without voters. */
-function majorityHas(watch: Watch, voters: readonly NodeId[], { commitIndex, term }: State): boolean {
+/** Whether more than half of the voters have the leader's last committed entry on disk. True if there are no voters. */
+function majorityHas(tracker: Tracker, voters: readonly NodeId[], { commitIndex, term }: State): boolean {
   let holders = 0;
   for (let i = 0; i < voters.length; i++)
-    if (hasOnDisk(watch, voters[i]!, commitIndex, term) && ++holders * 2 > voters.length) return true;
+    if (hasOnDisk(tracker, voters[i]!, commitIndex, term) && ++holders * 2 > voters.length) return true;
   return voters.length === 0;
 }
 
-function storedByTooFew(watch: Watch, state: State, config: Config): Found {
-  const holders = watch.nodes.keys().filter((id) => hasOnDisk(watch, id, state.commitIndex, state.term));
+function storedByTooFew(tracker: Tracker, state: State, config: Config): Found {
+  const holders = tracker.nodes.keys().filter((id) => hasOnDisk(tracker, id, state.commitIndex, state.term));
   return {
     rule: 'commit-by-majority',
-    explanation: `${commitOf(watch, state)}, without a quorum. Nodes with the entry on disk: ${holders.map(watch.name).join(', ') || 'none'}. The voters are ${JSON.stringify(config)}.`,
+    explanation: `${commitOf(tracker, state)}, although no quorum had stored it. Nodes with the entry on disk: ${holders.map(tracker.name).join(', ') || 'none'}. The voters are ${JSON.stringify(config)}.`,
   };
 }
 
-const commitOf = (watch: Watch, { id, term, commitIndex }: State): string =>
-  `${watch.name(id)}, leader of term ${term}, committed index ${commitIndex}`;
+const commitOf = (tracker: Tracker, { id, term, commitIndex }: State): string =>
+  `${tracker.name(id)}, leader of term ${term}, committed index ${commitIndex}`;
 
 const isMember = ({ voters, outgoing }: Config, node: NodeId): boolean =>
   voters.includes(node) || outgoing.includes(node);
 
-function hasOnDisk(watch: Watch, id: NodeId, index: number, term: number): boolean {
-  const state = watch.nodes.get(id)?.state;
+function hasOnDisk(tracker: Tracker, id: NodeId, index: number, term: number): boolean {
+  const state = tracker.nodes.get(id)?.state;
   if (state === undefined || state.durableIndex < index) return false;
   const held = termIn(state, index);
   return held === undefined || held === term;
@@ -80,16 +79,16 @@ function hasOnDisk(watch: Watch, id: NodeId, index: number, term: number): boole
 
 /** §5.4.3: no two nodes ever commit different entries at the same index. */
 export function checkCommitted(
-  watch: Watch,
+  tracker: Tracker,
   seen: Seen,
   state: State,
   before: readonly Entry[],
   base: number,
 ): Found {
-  const { committed } = watch.ledger;
+  const { committed } = tracker.ledger;
   if (state.commitIndex < seen.commitIndex) {
     return unsafe(
-      `${watch.name(seen.id)} decreased its commit index from ${seen.commitIndex} to ${state.commitIndex}.`,
+      `${tracker.name(seen.id)} decreased its commit index from ${seen.commitIndex} to ${state.commitIndex}.`,
     );
   }
   for (let index = seen.commitIndex + 1; index <= state.commitIndex; index++) {
@@ -98,64 +97,64 @@ export function checkCommitted(
     const known = committed[index - 1];
     if (known === undefined) {
       if (entry === undefined || index !== committed.length + 1) break;
-      enter(watch.ledger, entry, state.term);
-      const found = checkLeadersHold(watch, committed[index - 1]!);
+      enter(tracker.ledger, entry, state.term);
+      const found = checkLeadersHold(tracker, committed[index - 1]!);
       if (found !== undefined) return found;
     } else if (entry !== undefined) {
-      watch.checked['state-machine-safety'] += 1;
+      tracker.checked['state-machine-safety'] += 1;
       if (entry.term === known.entry.term && isSame(entry, known.entry)) continue;
       return unsafe(
-        `${watch.name(seen.id)} committed "${describe(entry)}" of term ${entry.term} at index ${index}, where "${describe(known.entry)}" of term ${known.entry.term} was committed before.`,
+        `${tracker.name(seen.id)} committed "${describe(entry)}" of term ${entry.term} at index ${index}, where "${describe(known.entry)}" of term ${known.entry.term} was committed before.`,
       );
     }
   }
   return undefined;
 }
 
-/** §5.4.3, §8: a replica's store is the result of the committed entries, each applied once and in order. */
-export function checkApplied(watch: Watch, seen: Seen, state: State): Found {
-  const { committed } = watch.ledger;
+/** Checks that a replica's store equals the result of applying each committed entry once, in order (§5.4.3, §8). */
+export function checkApplied(tracker: Tracker, seen: Seen, state: State): Found {
+  const { committed } = tracker.ledger;
   if (state.lastApplied < seen.lastApplied || state.lastApplied > state.commitIndex) {
     return unsafe(
-      `${watch.name(seen.id)} applied up to index ${state.lastApplied} after index ${seen.lastApplied}, while its commit index was ${state.commitIndex}.`,
+      `${tracker.name(seen.id)} moved its last applied index from ${seen.lastApplied} to ${state.lastApplied}. That index must never decrease or exceed the commit index, which was ${state.commitIndex}.`,
     );
   }
   for (let index = Math.min(state.lastApplied, committed.length); index > seen.lastApplied; index--) {
     const { entry, after } = committed[index - 1]!;
     if (entry.command.kind !== 'operation' || entry.command.f === 'read') continue;
     const key = keyOf(entry.command.key);
-    if (isWrittenAgain(watch.ledger, key, index, state.lastApplied)) continue;
-    watch.checked['state-machine-safety'] += 1;
+    if (isWrittenAgain(tracker.ledger, key, index, state.lastApplied)) continue;
+    tracker.checked['state-machine-safety'] += 1;
     const actual = state.machine.data.get(key) ?? null;
     if (matches(after, actual)) continue;
     return unsafe(
-      `after index ${index} ("${describe(entry)}") ${watch.name(seen.id)} has ${JSON.stringify(actual)} under ${JSON.stringify(key)}, but the committed entries result in ${show(after)}.`,
+      `${tracker.name(seen.id)} applied index ${index} ("${describe(entry)}") and now stores ${JSON.stringify(actual)} under the key ${JSON.stringify(key)}, but the committed entries result in ${show(after)}.`,
     );
   }
   return undefined;
 }
 
-/** §7: a snapshot ends with an entry that exists. Checked first, because other rules depend on its term. */
-export function checkSnapshotTerm(watch: Watch, seen: Seen, { snapshot }: State): Found {
-  const variants = watch.variants[snapshot.index];
+/** Checks that a snapshot's last index and term match a real log entry (§7). Other checks rely on this, so it runs first. */
+export function checkSnapshotTerm(tracker: Tracker, seen: Seen, { snapshot }: State): Found {
+  const variants = tracker.variants[snapshot.index];
   let same = variants;
   while (same !== undefined && same.entry.term !== snapshot.term) same = same.other;
   if (variants === undefined || same !== undefined) return undefined;
   return {
     rule: 'snapshot-complete',
-    explanation: `${watch.name(seen.id)} has a snapshot that ends at index ${snapshot.index} with an entry of term ${snapshot.term}, but the entry there is of term ${variants.entry.term}.`,
+    explanation: `${tracker.name(seen.id)} has a snapshot that ends at index ${snapshot.index} with an entry of term ${snapshot.term}, but the entry there is of term ${variants.entry.term}.`,
   };
 }
 
 /** §7: after installing a snapshot, a node has the right term, data and sessions. */
-export function checkRestored(watch: Watch, seen: Seen, state: State): Found {
+export function checkRestored(tracker: Tracker, seen: Seen, state: State): Found {
   const { log, machine, snapshot } = state;
-  const known = watch.ledger.committed[snapshot.index - 1];
+  const known = tracker.ledger.committed[snapshot.index - 1];
   if (known === undefined) return undefined;
-  watch.checked['snapshot-complete'] += 1;
+  tracker.checked['snapshot-complete'] += 1;
   const broken = (explanation: string): Found => ({
     rule: 'snapshot-complete',
-    explanation: `${watch.name(seen.id)}, at its snapshot of index ${snapshot.index}: ${explanation}`,
+    explanation: `${tracker.name(seen.id)} has a wrong snapshot at index ${snapshot.index}: ${explanation}`,
   });
   const term = known.entry.term;
   if (snapshot.term !== term || log.snapshotIndex !== snapshot.index || log.snapshotTerm !== term) {
@@ -164,7 +163,7 @@ export function checkRestored(watch: Watch, seen: Seen, state: State): Found {
   const sessions = snapshot.sessions.length;
   if (known.sessions < SESSIONS_COMPARED && sessions !== known.sessions) {
     return broken(
-      `it has ${sessions} client sessions instead of ${known.sessions}: retries would be applied again.`,
+      `it has ${sessions} client sessions instead of ${known.sessions}, so retried requests would be applied again.`,
     );
   }
   if (snapshot.data.length !== known.keys) {
@@ -174,7 +173,7 @@ export function checkRestored(watch: Watch, seen: Seen, state: State): Found {
   if (known.sessions < SESSIONS_COMPARED && machine.sessions.size !== known.sessions) {
     return broken(`the node restored ${machine.sessions.size} client sessions instead of ${known.sessions}.`);
   }
-  for (const value of watch.ledger.values.values()) {
+  for (const value of tracker.ledger.values.values()) {
     if (value.index > snapshot.index) continue;
     const actual = machine.data.get(value.key) ?? null;
     if (matches(value, actual)) continue;
@@ -183,42 +182,42 @@ export function checkRestored(watch: Watch, seen: Seen, state: State): Found {
   return undefined;
 }
 
-/** §5.3: a leader counts no entry that its follower does not have, and does not repeat a refused probe. */
-export function checkFollower(watch: Watch, state: State, peer: Peer, known: KnownPeer): Found {
+/** Checks a leader's record of a follower (§5.3). The match index must be true, and a refused index is not tried again. */
+export function checkFollower(tracker: Tracker, state: State, peer: Peer, known: KnownPeer): Found {
   if (peer.probing && peer.next > peer.refused) {
     return {
       rule: 'back-up',
-      explanation: `${watch.name(state.id)} was refused by ${watch.name(peer.id)} after index ${peer.refused} but continues from index ${peer.next}, so it will never find the last common entry.`,
+      explanation: `${tracker.name(peer.id)} refused the entries after index ${peer.refused}, but the leader ${tracker.name(state.id)} continues from index ${peer.next} instead of going back. It will never find the last common entry.`,
     };
   }
-  if (peer.refused !== Infinity) watch.checked['back-up'] += 1;
+  if (peer.refused !== Infinity) tracker.checked['back-up'] += 1;
   const before = known.match;
   if (before === peer.match) return undefined;
   known.match = peer.match;
-  if (peer.match === 0) return undefined; // it was removed and is a member again
+  if (peer.match === 0) return undefined; // the follower was removed from the cluster and added again
   if (peer.match < before) {
     return {
       rule: 'back-up',
-      explanation: `${watch.name(state.id)}, leader of term ${state.term}, decreased its match index for ${watch.name(peer.id)} from ${before} to ${peer.match} after a late response. The match index must only increase.`,
+      explanation: `${tracker.name(state.id)}, leader of term ${state.term}, decreased its match index for ${tracker.name(peer.id)} from ${before} to ${peer.match} after a late response. The match index must only increase.`,
     };
   }
-  const follower = watch.nodes.get(peer.id);
+  const follower = tracker.nodes.get(peer.id);
   if (follower?.state === undefined || !follower.up) return undefined;
-  return checkAcknowledged(watch, state.id, state, peer.id, follower.state);
+  return checkAcknowledged(tracker, state.id, state, peer.id, follower.state);
 }
 
 /** Figure 2: entries that a node has acknowledged survive a crash. */
-export function checkAcknowledgedKept(watch: Watch, seen: Seen, state: State): Found {
-  for (const other of watch.nodes.all) {
+export function checkAcknowledgedKept(tracker: Tracker, seen: Seen, state: State): Found {
+  for (const other of tracker.nodes.all) {
     if (!other.up || other.state?.role !== 'leader' || other.id === seen.id) continue;
-    const found = checkAcknowledged(watch, other.id, other.state, seen.id, state);
+    const found = checkAcknowledged(tracker, other.id, other.state, seen.id, state);
     if (found !== undefined) return found;
   }
   return undefined;
 }
 
 function checkAcknowledged(
-  watch: Watch,
+  tracker: Tracker,
   leader: NodeId,
   leading: State,
   follower: NodeId,
@@ -227,14 +226,14 @@ function checkAcknowledged(
   const match = leading.peers.get(follower)?.match ?? 0;
   // A leader of a later term may have replaced entries that were acknowledged in this one.
   if (match === 0 || following.term > leading.term) return undefined;
-  watch.checked['acknowledged-is-stored'] += 1;
+  tracker.checked['acknowledged-is-stored'] += 1;
   const held = termIn(following, match);
   const expected = termIn(leading, match);
   const isHeld = held === undefined || expected === undefined ? endOf(following) >= match : held === expected;
   if (isHeld && following.term === leading.term) return undefined;
   return {
     rule: 'acknowledged-is-stored',
-    explanation: `${watch.name(leader)}, leader of term ${leading.term}, has match index ${match} for ${watch.name(follower)}, but the follower's log (term ${following.term}) ends at ${endOf(following)} and holds ${held === undefined || held < 0 ? 'nothing' : `term ${held}`} there.`,
+    explanation: `${tracker.name(leader)}, leader of term ${leading.term}, has match index ${match} for ${tracker.name(follower)}, but the follower's log (term ${following.term}) ends at ${endOf(following)} and holds ${held === undefined || held < 0 ? 'nothing' : `term ${held}`} there.`,
   };
 }
 

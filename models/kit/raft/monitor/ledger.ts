@@ -1,9 +1,8 @@
 /**
- * All committed entries by index, as the first node committed them, and a reference store to which each is applied
- * once.
+ * The monitor's record of all committed entries, and a reference key-value store to which it applies them.
  *
- * Deliberately independent of the replicas' store (`../../../kit/key-value.ts`). Lists are stored once per key, because
- * they only grow; each record has the length at its time.
+ * The store shares no code with the replicas' store in `kit/key-value.ts`, so that it does not share its bugs. Lists only
+ * grow, so all versions of a key share one array, and each version records its own length.
  */
 import { type Json, objectList } from '../../../../src/model/index.js';
 import type { Entry } from '../messages.js';
@@ -32,7 +31,7 @@ export interface Ledger {
   /** The entry with index `i + 1` is at `i`. */
   readonly committed: Committed[];
   readonly values: Map<Json, Value>;
-  /** Sequence of the last operation applied, by session. */
+  /** The sequence number of each session's last applied operation. */
   readonly sessions: Map<number, number>;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Costs of elections: how long there was no leader, and how often votes were split.
+ * Measures how long the cluster has no leader after a leader crashes, and how often the first vote is split.
  *
  * These are the two metrics in §9.3 of the paper (figure 16).
  */

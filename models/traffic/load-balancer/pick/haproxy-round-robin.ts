@@ -1,13 +1,14 @@
 /**
  * HAProxy's `roundrobin`, written from a description that was checked against measured sequences.
  *
- * Picks are numbered within a cycle, and a server is due every (total weight / its weight) picks. It is `fresh` before
- * its first pick of the cycle, then `running`, and `later` when its next turn lies beyond the cycle.
+ * Picks are numbered within a cycle, and a server is due every (total weight / its weight) picks. Each server is in one
+ * of three pools. `fresh` holds the servers that have not been picked in this cycle, `running` holds the servers that are
+ * due again in this cycle, and `later` holds the servers that are not due until the next cycle.
  */
 import { type Candidate, NO_SERVER, type Picker, Ranking } from '../../../../src/model/index.js';
 import { totalWeight } from './picker.js';
 
-/** Weights are counted in sixteenths, for slow start. */
+/** Weights are scaled by this factor, so that slow start can raise them in fractional steps. */
 export const SCALE = 16;
 
 export function haproxyRoundRobin<S extends Candidate>(servers: readonly S[]): Picker<S> {

@@ -1,7 +1,7 @@
-/** nginx's `least_conn`. */
+/** Implements the balancing algorithm `least_conn` of nginx. */
 import { type Candidate, isBusier, type Picker, smoothWeighted } from '../../../../src/model/index.js';
 
-/** Ties are decided by smooth weighted round robin, which visits every server. */
+/** Picks the least loaded server, and breaks ties by smooth weighted round robin. */
 export function nginxLeastConnections<S extends Candidate>(servers: readonly S[]): Picker<S> {
   const ties = smoothWeighted(servers);
   return {

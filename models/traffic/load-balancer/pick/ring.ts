@@ -9,7 +9,7 @@ import {
 } from '../../../kit/partitioners/index.js';
 import { type NamedCandidate, type RequestPicker, totalWeight } from './picker.js';
 
-/** Picks the first server after the key's position on the ring whose load is at most `boundPercent` of its fair share. */
+/** Picks the first server after the key's position on the ring, skipping servers above `boundPercent` of their fair share. */
 export function consistentHash<S extends NamedCandidate>(
   servers: readonly S[],
   points: number,
@@ -31,8 +31,8 @@ export function consistentHash<S extends NamedCandidate>(
 }
 
 /**
- * Implements HAProxy's `random`. It draws positions on the ring, so a server can be drawn twice. A later draw wins
- * unless its server is busier.
+ * Implements HAProxy's `random`, which draws random positions on the ring and picks the least busy of their servers. The
+ * same server can be drawn twice. In a tie, the later draw wins.
  */
 export function haproxyRandom<S extends NamedCandidate>(
   servers: readonly S[],
@@ -55,8 +55,8 @@ export function haproxyRandom<S extends NamedCandidate>(
 }
 
 /**
- * Divides the current load plus one request among the servers by weight. Each server gets a whole number of slots, and
- * at least 1.
+ * Returns the load limit of each server. The total load, including the new request, is scaled by `boundPercent` and
+ * divided among the servers by weight. Each limit is a whole number and at least 1.
  */
 function slotsOf(servers: readonly Candidate[], boundPercent: number): readonly number[] {
   const slots = Math.ceil((servers.reduce((sum, { load }) => sum + load, 1) * boundPercent) / 100);

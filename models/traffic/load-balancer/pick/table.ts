@@ -6,7 +6,7 @@ import { type RequestPicker, totalWeight } from './picker.js';
 /** Number of times that nginx rehashes before it falls back to round robin. */
 const REHASHES_MAX = 20;
 
-/** HAProxy's `static-rr`: walks the table, and continues at the same slot when the table changes. */
+/** Implements HAProxy's `static-rr`. It cycles through the table, and keeps its position when the table is rebuilt. */
 export function staticRoundRobin<S extends Candidate>(servers: readonly S[]): RequestPicker<S> {
   const { slots, weightChanged } = tableOf(servers);
   let next = 0;
@@ -23,8 +23,8 @@ export function staticRoundRobin<S extends Candidate>(servers: readonly S[]): Re
 }
 
 /**
- * HAProxy's map-based hash, with which most keys move when a server leaves. If `probes` is true, the following slots
- * are tried when a server is not allowed. HAProxy itself does not try them.
+ * Implements HAProxy's map-based hash, in which most keys move when a server leaves. If the key's server is not allowed
+ * and `probes` is true, the next slots are tried. With `like: haproxy`, `probes` is false.
  */
 export function tableHash<S extends Candidate>(
   servers: readonly S[],
@@ -76,7 +76,7 @@ function firstAllowed<S>(
   return undefined;
 }
 
-/** The table of the servers in rotation, filled at its first use after a change. */
+/** Maintains the table of the servers in rotation. After a weight change, the table is rebuilt on its next use. */
 function tableOf<S extends Candidate>(servers: readonly S[]) {
   let unit = servers.reduce((divisor, { weight }) => gcd(divisor, weight), 0);
   let table: readonly S[] | undefined;

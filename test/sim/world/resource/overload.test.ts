@@ -80,7 +80,7 @@ test.each(MODELS)('%s } passes its audit with all controls, cancellations and fa
 
 test.each([
   ['codelTarget: 5ms', /wait for a thread/],
-  ['threads: 1, shed: by-priority', /limited length/],
+  ['threads: 1, shed: by-priority', /a queue that can fill up/],
 ])('%s would have no effect, and is an error', (params, error) =>
   expect(() => overloaded(`service, params: { ${params}`)).toThrow(error),
 );

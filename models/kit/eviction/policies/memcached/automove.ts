@@ -1,4 +1,4 @@
-/** memcached’s `slab_automove`: once a second, a page may move from the class with the oldest items to one that evicts young ones. */
+/** Models memcached’s `slab_automove`, which moves up to one page per second from the size class with the oldest items to a class that is short of memory. */
 import type { SizeClass } from './size-class.js';
 import type { Slabs } from './slabs.js';
 
@@ -13,7 +13,7 @@ export function automove(slabs: Slabs, second: number): void {
   for (const each of slabs.classes) {
     each.evictionShares[second % WINDOW_SECONDS] = each.evictions / Math.max(total, 1);
     each.evictions = 0;
-    // Pages that deletions or expiry have emptied are free for every class.
+    // Return pages that were emptied by deletion or expiry to the shared pool.
     for (; each.freeChunks > (PAGES_KEPT + 0.5) * each.chunksPerPage; each.pages--) slabs.freePages++;
     if (each.pages > PAGES_KEPT && each.age > (oldest?.age ?? 0)) oldest = each;
     if (each.age < (youngest?.age ?? Infinity) && isShort(each)) youngest = each;
@@ -24,7 +24,10 @@ export function automove(slabs: Slabs, second: number): void {
   while (oldest.freeChunks < 0) oldest.evict();
 }
 
-/** Whether a class evicted in more than half of the window, or had over a quarter of the evictions on average. */
+/**
+ * Whether a size class is short of memory. It is if it evicted items in over half of the last 30 seconds, or if it
+ * caused over a quarter of all evictions in that time.
+ */
 function isShort({ evictionShares, freeChunks, chunksPerPage }: SizeClass): boolean {
   if (freeChunks > chunksPerPage) return false;
   const shares = evictionShares.filter((share) => share > 0);

@@ -4,10 +4,11 @@ import type { Column } from '../../column.js';
 import type { Store } from '../../store.js';
 import { NONE, type Queue, type Slot, type Table } from '../../table.js';
 
-// States of an item's counter. An item is active from its second read until it is moved.
+// Values of an item's counter. An item becomes ACTIVE at its second read, and FETCHED again when it moves to WARM.
 const FETCHED = 1;
 const ACTIVE = 2;
-// Limits of HOT and WARM: a share of the class’s bytes, and a multiple of the age of COLD’s oldest item.
+// An item moves from HOT or WARM to COLD if its queue exceeds `share` of the class’s bytes, or if the item is more than
+// `age` times as old as the next eviction victim.
 const HOT = { share: 0.2, age: 0.2 };
 const WARM = { share: 0.4, age: 2 };
 const BUMP_SECONDS = 60;
@@ -21,8 +22,9 @@ const REFILLS_PER_MS = 16;
 export class SizeClass {
   readonly chunksPerPage: number;
   pages = 0;
-  /** Evictions in the present second, and the class’s share of all evictions in each recent second. */
+  /** The number of evictions in the current second. */
   evictions = 0;
+  /** For each recent second, this class’s share of the evictions of all classes. */
   readonly evictionShares: number[] = [];
   private items = 0;
   private readonly store: Store;
@@ -86,7 +88,7 @@ export class SizeClass {
     this.delete(this.next());
   }
 
-  /** Runs one millisecond of the background thread, which works at the old ends of the queues. Returns whether work is left. */
+  /** Runs the background thread that moves old items between the queues for 1 ms. Returns whether work is left. */
   balance(): boolean {
     this.reclaim(this.cold);
     let hotMoves = this.freeChunks === 0 ? REFILLS_PER_MS : MOVES_PER_MS;

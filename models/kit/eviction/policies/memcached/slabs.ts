@@ -37,8 +37,8 @@ export class Slabs {
   }
 
   /**
-   * Frees a chunk if necessary in the size class for a value, and returns the class, or `undefined` if the value is too
-   * large.
+   * Returns the size class for a value, after making sure that the class has a free chunk. Returns `undefined` if the
+   * value is too large.
    */
   makeRoom(size: number): SizeClass | undefined {
     const chunk = this.bytes ? CHUNK_BYTES.find((bytes) => bytes >= size + ITEM_BYTES) : 1;

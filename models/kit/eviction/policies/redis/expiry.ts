@@ -1,4 +1,4 @@
-/** Redis’ active expiry: ten times a second it samples keys with a time to live, and repeats while many have expired. */
+/** Models active expiry in Redis. Ten times a second, it deletes expired keys in random samples until it finds few. */
 import { MILLISECOND } from '../../../../../src/kernel/time.js';
 import type { Buckets } from '../../buckets.js';
 import type { Store } from '../../store.js';
@@ -8,7 +8,7 @@ const PERIOD = 100 * MILLISECOND;
 const SAMPLE = 20;
 const EXPIRED_SHARE_MAX = 0.1;
 /**
- * Maximum number of keys per cycle. Redis ends a cycle after 25 ms, in which the measured machine handled this many.
+ * Maximum number of keys per cycle. Redis limits a cycle to 25 ms, which was enough for this many keys in measurements.
  */
 const KEYS_PER_CYCLE = 10_000;
 

@@ -1,4 +1,4 @@
-/** What counts towards `maxmemory` in Redis 7.0 with jemalloc, for strings under short keys. */
+/** Estimates the memory that counts towards `maxmemory` in Redis 7.0 with jemalloc, for string values with short keys. */
 
 /** The memory of a server without keys, with the buffers of one busy client. */
 export const REDIS_EMPTY_BYTES = 1_020_000;

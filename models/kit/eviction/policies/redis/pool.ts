@@ -1,6 +1,7 @@
 /**
- * Redis’ eviction pool: the best candidates of all samples so far. A key keeps the score with which it entered.
- * A sample consists of neighbours in the hash table, which finds worse victims than independent draws would.
+ * Redis’ eviction pool, which keeps the best eviction candidates from all samples so far. The score of a key is not
+ * updated while the key is in the pool. Redis samples adjacent hash buckets, so it picks worse victims than independent
+ * sampling would.
  */
 import type { Buckets } from '../../buckets.js';
 import type { Store } from '../../store.js';

@@ -25,7 +25,7 @@ export function byIdleTime(store: Store): Ranking {
   return { start: touch, hit: touch, score: (slot) => second() - usedAt.get(slot) };
 }
 
-/** Ranks keys by an access counter, which grows ever more slowly with hits and drops by 1 at each new clock minute. */
+/** Ranks keys by an access counter, which grows logarithmically with hits and drops by 1 every minute. */
 export function byFrequency(store: Store): Ranking {
   /** The minute in which each counter will have decayed to 0. */
   const zeroAt = new Column();

@@ -1,7 +1,7 @@
 /**
- * Points on a ring of 2^64 places, with a fast search for the next one.
+ * A hash ring with 2^64 positions and a fast search for the point that follows a position.
  *
- * Points are divided into slots by their leading bits, with as many slots as points, so that the search takes one or
+ * Points are grouped into slots by their leading bits. There are about as many slots as points, so a search takes one or
  * two steps.
  */
 import { invariant } from '../../../../../src/kernel/invariant.js';
@@ -17,12 +17,12 @@ export interface Point {
 export interface Ring {
   /** Number of points. */
   readonly size: number;
-  /** Index of the first point at or after a place. */
+  /** Index of the first point at or after a position. */
   readonly next: (high: number, low: number) => number;
   readonly memberAt: (point: number) => number;
-  /** Yields each member once, in the order in which their points follow from the given point. */
+  /** Walks around the ring from the given point, and yields each member the first time that it appears. */
   readonly walk: (point: number) => Iterable<number>;
-  /** Distance from a place to a point, as a share of the ring. */
+  /** Distance from a position to a point, as a share of the ring. */
   readonly distance: (high: number, low: number, point: number) => number;
   /** All points in ring order. */
   readonly points: () => readonly Point[];
@@ -84,7 +84,7 @@ export function createRing(points: readonly Point[], members: number): Ring {
   };
 }
 
-/** For each slot, the number of points before it, with one more entry for the end. */
+/** Returns the index of each slot's first point in the sorted order. A final entry holds the number of points. */
 function firstInSlot(points: readonly Point[], shift: number): Uint32Array {
   const slots = new Uint32Array((0xffffffff >>> shift) + 2);
   for (const { high } of points) slots[(high >>> shift) + 1]! += 1;
@@ -92,7 +92,7 @@ function firstInSlot(points: readonly Point[], shift: number): Uint32Array {
   return slots;
 }
 
-/** Sorts the points by place, then member: first into slots in one pass, then within each slot. */
+/** Sorts the points by position and then by member, using a bucket sort over the slots. */
 function sortPoints(points: readonly Point[], shift: number, slots: Uint32Array): Uint32Array {
   const sorted = new Uint32Array(points.length);
   const free = slots.slice();
@@ -109,7 +109,7 @@ function sortPoints(points: readonly Point[], shift: number, slots: Uint32Array)
   return sorted;
 }
 
-/** Sorts a slot. Most have one or two points, for which the engine's sort is too slow. */
+/** Sorts the points of one slot. Small slots use insertion sort, which is faster than the built-in sort. */
 function sortSlot(
   sorted: Uint32Array,
   from: number,

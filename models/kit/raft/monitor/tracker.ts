@@ -1,7 +1,7 @@
 /**
  * The monitor's copy of each node's state, and of the group's history.
  *
- * It uses only the nodes' states and none of the handlers' functions, so that it does not share their bugs.
+ * The monitor reads only the nodes' states and calls none of the protocol's functions, so it does not share their bugs.
  */
 
 import {
@@ -29,13 +29,13 @@ export interface Seen {
   role: State['role'];
   votedFor: NodeId | undefined;
   leader: NodeId | undefined;
-  /** A copy of its log: `entries[i]` has index `base + 1 + i`. */
+  /** A copy of the node's log. `entries[i]` has the log index `base + 1 + i`. */
   base: number;
   baseTerm: number;
   readonly entries: Entry[];
-  /** For each recent entry, the node's count of disk writes when the entry was written. Earlier entries are on disk. */
+  /** The number of the disk write that stored each of the latest entries. Entries before these are known to be durable. */
   readonly wrote: number[];
-  /** The last entry that was on disk at the start and has not changed since. */
+  /** The index of the last entry that was loaded from disk when the node started and has not changed since. */
   foundUpTo: number;
   durableIndex: number;
   commitIndex: number;
@@ -50,18 +50,17 @@ export interface Seen {
    * crash.
    */
   transferTerm: number;
-  /** When its latest pre-vote round began, and when each node had last heard from a leader at that time. */
+  /** The time at which the node's latest pre-vote round began. */
   attemptAt: Instant;
+  /** For each node of the group, the time of its last contact with a leader before `attemptAt`. */
   heardByThen: readonly Instant[];
-  /**
-   * The node's own record of when it last heard from a leader, and the true time of that contact. The true time is when
-   * the record changed, or when a leader's state showed the contact.
-   */
+  /** The node's own record of its last contact with a leader, on its own clock. */
   heardNote: number;
+  /** The true time of the node's last contact with a leader, as the monitor observed it. */
   heardAt: Instant;
   /** If the node is a leader, its heartbeat rounds within the last lease period. */
   readonly rounds: { readonly round: number; readonly at: Instant }[];
-  /** For a leader: the latest round, the latest complete one, and the last read. */
+  /** The next three fields are a leader's latest heartbeat round, its latest confirmed round, and its last pending read. */
   round: number;
   confirmedRound: number;
   lastRead: PendingRead | undefined;
@@ -73,20 +72,20 @@ export interface Seen {
 
 export type KnownPeer = Pick<Peer, 'id' | 'match' | 'round'>;
 
-/** An entry, the term of the previous one, and other data about its index. */
+/** An entry that some log has held at an index. `other` links to the entries of other terms at the same index. */
 export interface Variant {
   readonly entry: Entry;
   readonly prevTerm: number;
   readonly other: Variant | undefined;
 }
 
-/** State that all rules share. */
-export interface Watch extends Watched<Raft> {
+/** The monitor's state, which all invariant checks share. */
+export interface Tracker extends Watched<Raft> {
   readonly nodes: ByNode<Seen>;
   readonly ledger: Ledger;
   /** The highest term that any node has reached. */
   latestTerm: number;
-  /** Leader by term. */
+  /** The leader that was elected in each term. */
   readonly leaders: Map<number, NodeId>;
   /** Nodes that the leader of each term selected as targets of a leadership transfer. */
   readonly handovers: Map<number, Set<NodeId>>;
@@ -139,7 +138,7 @@ export function termIn(state: State, index: number): number | undefined {
   return entries[index - snapshotIndex - 1]?.term ?? -1;
 }
 
-/** The last element. An index of -1 would be slow: V8 looks it up as a name. */
+/** Returns the last element. It checks for an empty list first, because reading index -1 is slow in V8. */
 export const lastOf = <T>(list: readonly T[]): T | undefined =>
   list.length === 0 ? undefined : list[list.length - 1];
 
@@ -152,7 +151,7 @@ export function moreThanHalf(voters: readonly NodeId[], holds: (voter: NodeId) =
   return voters.length === 0 || holding * 2 > voters.length;
 }
 
-/** A quorum of the configuration: more than half of each of its sets. */
+/** Whether the voters that satisfy `holds` form a quorum. A joint configuration needs a majority of both voter sets. */
 export const isQuorum = (config: Config, holds: (voter: NodeId) => boolean): boolean =>
   moreThanHalf(config.voters, holds) && moreThanHalf(config.outgoing, holds);
 
