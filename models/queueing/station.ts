@@ -56,7 +56,7 @@ export const station: Model<Station> = {
     next: 'next',
     retries: 'retries',
     retryAfter: 'randomBackoff',
-    answer: 'reply',
+    reply: 'reply',
     plain: ({ balking, contention, crosstalk, ...rest }) =>
       balking === 'none' && contention === 0 && crosstalk === 0 && overloadOf(rest) === undefined,
   },

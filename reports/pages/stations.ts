@@ -1,7 +1,7 @@
 /** Separates rows of stations from those of clients, and sorts the stations' metrics for display. */
 
 import { formatCount } from '../../src/analysis/format.js';
-import { AT_PEAK, BUSIEST, NO_ROOM } from '../../src/analysis/metrics/metrics.js';
+import { AT_PEAK, BUSIEST, QUEUE_FULL } from '../../src/analysis/metrics/metrics.js';
 import { UNEVEN } from '../../src/analysis/metrics/station.js';
 import type { Row } from '../../src/analysis/results/result.js';
 import { levelName } from '../charts/sweep-times.js';
@@ -19,7 +19,7 @@ const ORDER = [
   'in system',
   BUSIEST,
   'throughput',
-  NO_ROOM,
+  QUEUE_FULL,
 ];
 const QUANTILES: readonly (number | undefined)[] = [undefined, 0.5, 0.9, 0.99, 0.999];
 const CLASSES_MAX = 12;

@@ -130,9 +130,9 @@ export interface Context<T extends ModelTypes> {
   respond(request: Request, result: Relayed): void;
   /**
    * Responds that the request had no effect here, and that the client should send it to the node `to`. If `to` is
-   * `undefined`, the client tries any other node. `news` updates the client's `router`.
+   * `undefined`, the client tries any other node. `routing` is passed to the client’s `router`.
    */
-  redirect(request: Request, to: NodeId | undefined, news?: Json): void;
+  redirect(request: Request, to: NodeId | undefined, routing?: Json): void;
   /** Forwards a request unchanged, and passes the callee's response back to the caller. */
   forward(request: Request, to: Callee, policy?: Partial<Policy>): void;
   /** The `token` that the request's session last received from this group; see {@link ok}. */

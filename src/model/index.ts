@@ -49,7 +49,7 @@ export type {
   Router,
 } from './model.js';
 export { defineModel, OWN_QUEUE } from './model.js';
-export type { Balance, Monitor, Violation, Watched } from './monitor.js';
+export type { Balance, Monitor, MonitoredGroup, Violation } from './monitor.js';
 export type { ModelTypes } from './names.js';
 export type {
   AppliesWhen,

@@ -13,7 +13,7 @@ export interface WorkOptions {
 }
 
 /** The retry policy for a job that finds the queue full. */
-export interface ComesBack<M extends Message> {
+export interface JobRetry<M extends Message> {
   /** Maximum number of retries; may be `Infinity`. */
   readonly times: number;
   /** Returns the delay before the next retry. */
@@ -23,13 +23,13 @@ export interface ComesBack<M extends Message> {
 }
 
 export interface ServeOptions<M extends Message> extends WorkOptions {
-  /** The queue timeout. If service has not begun by then, the job leaves and `gaveUp` is delivered instead of `done`. */
+  /** The queue timeout. If service has not begun by then, the job leaves and `dropped` is delivered instead of `done`. */
   readonly queueTimeout?: Duration;
-  readonly gaveUp?: M;
+  readonly dropped?: M;
   /** Delivered when the job's service begins for the first time. */
   readonly started?: M;
   /** Retries the job if the queue is full, instead of rejecting it. Waiting time counts from the first attempt. */
-  readonly comesBack?: ComesBack<M>;
+  readonly retry?: JobRetry<M>;
 }
 
 export interface Occupancy {

@@ -67,7 +67,7 @@ export interface Request extends Message, RequestSpec {
   /** Set if the sender used no idempotency key, so a proxy has no key to pass on. */
   readonly keyless?: true | undefined;
   /** Set if the network duplicated this request. If one copy is rejected, the other may still take effect. */
-  readonly twice?: true | undefined;
+  readonly duplicated?: true | undefined;
 }
 
 /**
@@ -89,13 +89,13 @@ export interface Reply extends Message {
   readonly meta?: Meta | undefined;
   readonly to?: NodeId | undefined;
   /** In a redirect, routing information that updates the client's `router`. */
-  readonly news?: Json | undefined;
+  readonly routing?: Json | undefined;
   /** Tokens that the session sends along with its next requests. */
   readonly tokens?: Readonly<Record<string, Json>> | undefined;
   /** Set if the value comes from a fallback. */
   readonly degraded?: true | undefined;
   /** Copied from the request. */
-  readonly twice?: true | undefined;
+  readonly duplicated?: true | undefined;
 }
 
 /** The details of a failure, which retry policies use. */

@@ -8,7 +8,7 @@ import type { Json } from '../kernel/json.js';
 import type { Context, ParamsOf, SettingsOf } from './context.js';
 import type { TraitValue } from './extensions.js';
 import type { Message, NodeId, Received, Request, RequestSpec } from './message.js';
-import type { Monitor, Watched } from './monitor.js';
+import type { Monitor, MonitoredGroup } from './monitor.js';
 import type { ConditionsOf, MeasuresOf, MessagesOf, ModelTypes, ResourcesOf, RulesOf } from './names.js';
 import type { AppliesWhen, MeasureSpec, ParamProblem, ParamsSpec } from './params.js';
 import type { Process } from './process.js';
@@ -46,7 +46,7 @@ export type Discipline =
   | 'srpt';
 
 /**
- * Overload control for a queue. When a job is shed, its `gaveUp` message is delivered. A process whose job is shed
+ * Overload control for a queue. When a job is shed, its `dropped` message is delivered. A process whose job is shed
  * resumes as if the queue had been full.
  */
 export interface Overload {
@@ -98,7 +98,7 @@ export type Queue<P extends ParamsSpec = ParamsSpec> =
       readonly retries?: keyof P & string;
       readonly retryAfter?: keyof P & string;
       /** The parameter that determines whether the caller receives a response. */
-      readonly answer?: keyof P & string;
+      readonly reply?: keyof P & string;
       readonly plain: (settings: SettingsOf<P>) => boolean;
     }
   | {
@@ -180,8 +180,8 @@ export interface AdminRequest {
  */
 export interface Router {
   readonly nodeFor: (request: RequestSpec) => NodeId;
-  /** Returns a router that includes the `news` of a redirect. Redirects may arrive late. */
-  readonly learn: (news: Json) => Router;
+  /** Returns a router updated with the routing information from a redirect. Redirects may arrive late. */
+  readonly learn: (routing: Json) => Router;
 }
 
 /**
@@ -269,7 +269,7 @@ export interface Model<T extends ModelTypes, P extends ParamsSpec = T['params']>
   /** Returns the nodes that currently hold a replica, by default all. Spare and removed nodes need not converge. */
   readonly replicas?: (nodes: readonly NodeView<T['state']>[]) => readonly NodeId[];
   /** Creates the monitor that checks the group's invariants. It is called once per run. */
-  readonly monitor?: (group: Watched<T>) => Monitor<T>;
+  readonly monitor?: (group: MonitoredGroup<T>) => Monitor<T>;
 }
 
 /** A model with any types. Registries store models under this type. */

@@ -24,7 +24,7 @@ export interface Balance {
 }
 
 /** The group that a monitor observes. */
-export interface Watched<T extends ModelTypes> {
+export interface MonitoredGroup<T extends ModelTypes> {
   readonly members: readonly NodeId[];
   name(node: NodeId): string;
   /** Checks an invariant; returns a violation if it does not hold. */

@@ -76,7 +76,7 @@ export const completed = (op: Access, value: Json): Access =>
 /** The result of {@link runBuffered}. */
 export interface Buffered {
   /** The completed operations, to pass to `ctx.ok`. */
-  readonly answer: readonly MicroOp[];
+  readonly results: readonly MicroOp[];
   /** The new value of each key that was written, and the unchanged value of each key that was only read for update. */
   readonly writes: readonly (readonly [key: number, value: Json])[];
 }
@@ -89,22 +89,22 @@ export function runBuffered(
   request: RequestSpec,
   read: (key: number) => Json | undefined,
 ): Buffered | undefined {
-  const answer: MicroOp[] = [];
+  const results: MicroOp[] = [];
   const values = new Map<number, Json>();
   const writes = new Map<number, Json>();
   for (const op of microOpsOf(request)) {
     if (isCondition(op)) {
-      if (!holds(op, answer)) return undefined;
-      answer.push(op);
+      if (!holds(op, results)) return undefined;
+      results.push(op);
       continue;
     }
     const [f, key] = op;
-    const value = valueAfter(op, f === 'w' || values.has(key) ? values.get(key) : read(key), answer);
+    const value = valueAfter(op, f === 'w' || values.has(key) ? values.get(key) : read(key), results);
     values.set(key, value);
     if (f !== 'r' && f !== 'scan') writes.set(key, value);
-    answer.push(completed(op, value));
+    results.push(completed(op, value));
   }
-  return { answer, writes: [...writes] };
+  return { results, writes: [...writes] };
 }
 
 /** The keys of a transaction, each once, in the order of their first use. */

@@ -3,7 +3,7 @@
  * Simulation and theory agree where the form is exact, and approximations are labelled.
  */
 import { describe, expect, test } from 'vitest';
-import { NO_ROOM } from '../../src/analysis/metrics/metrics.js';
+import { QUEUE_FULL } from '../../src/analysis/metrics/metrics.js';
 import type { ReportData, Row } from '../../src/analysis/results/result.js';
 import { theoryOf } from '../../src/experiment/theory.js';
 import { effort } from '../support/effort.js';
@@ -107,12 +107,12 @@ test('a customer who retries is not dropped, and the wait counts from the first 
   ).result;
   const value = (metric: string) => rowIn(rows, metric, 'api')?.value;
   expect(value('dropped')).toBe(0);
-  expect(value(NO_ROOM)).toBeGreaterThan(1000);
+  expect(value(QUEUE_FULL)).toBeGreaterThan(1000);
   // rho (rho + lambda / nu) / ((1 - rho) lambda) = 3 ms.
   expect(value('wait')).toBeGreaterThan(2.5);
   const without = results(parsed(file(station('retries: 0'), 'api', 'poisson(500/s)')), 2).result.rows;
   expect(rowIn(without, 'dropped', 'api')!.value).toBeCloseTo(1 / 3, 1);
-  expect(rowIn(without, NO_ROOM, 'api')).toBeUndefined();
+  expect(rowIn(without, QUEUE_FULL, 'api')).toBeUndefined();
 });
 
 test('client percentiles include refused requests, both in theory and as measured', () => {

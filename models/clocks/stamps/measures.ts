@@ -1,5 +1,5 @@
 /** Measures of timestamps, for all clocks. */
-import type { Watched } from '../../../src/model/index.js';
+import type { MonitoredGroup } from '../../../src/model/index.js';
 import { bytesOf, type Clock, type Stamp } from './clocks.js';
 import type { Known } from './rules.js';
 import type { Happened } from './truth.js';
@@ -7,7 +7,7 @@ import type { Stamps } from './types.js';
 
 /** Measures a newly stamped event. */
 export function measureEvent(
-  measure: Watched<Stamps>['measure'],
+  measure: MonitoredGroup<Stamps>['measure'],
   clock: Clock<Stamp>,
   it: Happened,
   { truth, answered }: Known,

@@ -1,5 +1,5 @@
 /** Checks each clock's invariants against the true order of events, and records the measures. */
-import type { Instant, Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
+import type { Instant, Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
 import type { Clock, ClockOf, Rule, Stamp } from './clocks.js';
 import { measureEvent } from './measures.js';
 import { type Known, TESTS, type Test } from './rules.js';
@@ -13,7 +13,7 @@ type Name = (node: NodeId) => string;
 
 export const monitor =
   (clockOf: ClockOf) =>
-  ({ members, name, check, measure }: Watched<Stamps>): Monitor<Stamps> => {
+  ({ members, name, check, measure }: MonitoredGroup<Stamps>): Monitor<Stamps> => {
     const truth = createTruth(members);
     const responses = new Map<NodeId, number>();
     let known: Known = { truth, recent: [], answered: undefined, topmost: undefined };

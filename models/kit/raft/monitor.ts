@@ -5,7 +5,7 @@
  * Checks only what changed since the last handler.
  */
 
-import { type Instant, type Monitor, objectList, type Watched } from '../../../src/model/index.js';
+import { type Instant, type Monitor, type MonitoredGroup, objectList } from '../../../src/model/index.js';
 import { ByNode } from './by-node.js';
 import type { Entry } from './messages.js';
 import {
@@ -48,7 +48,13 @@ import { endOf, type Found, lastOf, newSeen, type Seen, type Watch } from './mon
 import type { State } from './state.js';
 import type { Raft } from './types.js';
 
-export function monitor({ members, name, check, checked: evaluated, measure }: Watched<Raft>): Monitor<Raft> {
+export function monitor({
+  members,
+  name,
+  check,
+  checked: evaluated,
+  measure,
+}: MonitoredGroup<Raft>): Monitor<Raft> {
   const watch: Watch = {
     members,
     name,

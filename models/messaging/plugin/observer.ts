@@ -125,13 +125,13 @@ class Deliveries implements Observation<readonly Flow[]> {
       this.entry(receiver.group, request, meant, seen.origin).publishes.push(seen.transfer);
   }
 
-  private replied({ id, status, error, twice }: Reply): void {
+  private replied({ id, status, error, duplicated }: Reply): void {
     const seen = this.open.get(id);
     if (seen === undefined) return;
     const { transfer, effect } = seen;
     // Keep the request open if more may follow: a reset can overtake the request, and a duplicated request receives two
     // responses.
-    if (twice !== true && status !== 'unknown') this.open.delete(id);
+    if (duplicated !== true && status !== 'unknown') this.open.delete(id);
     if (transfer.status === 'ok') return;
     transfer.response = this.now();
     transfer.status = status;

@@ -5,9 +5,9 @@ import {
   elapsed,
   type Instant,
   type Monitor,
+  type MonitoredGroup,
   type NodeId,
   share,
-  type Watched,
 } from '../../../src/model/index.js';
 import { balancesOf, Ledger, messagesIn } from './ledger.js';
 import type { StoredMessage } from './machine/commands.js';
@@ -21,7 +21,7 @@ export const measures = {
   redelivered: share('deliveries flagged as redelivered'),
 };
 
-type Recorder = Pick<Watched<Broker>, 'measure'>;
+type Recorder = Pick<MonitoredGroup<Broker>, 'measure'>;
 
 export function measureAge(
   to: Recorder,
@@ -58,7 +58,7 @@ export function measureLength(to: Recorder, queue: Queue): void {
  * Records the measures of unfinished messages. A message that remains at the end of the run counts with its age,
  * because a stalled queue would otherwise look fast. A lost message counts as never finished.
  */
-export function monitor(group: Watched<Broker>): Monitor<Broker> {
+export function monitor(group: MonitoredGroup<Broker>): Monitor<Broker> {
   const ledger = new Ledger();
   /** The last state of each node, including nodes that are down. */
   const states = new Map<NodeId, State>();

@@ -2,10 +2,10 @@
  * Measures the load of the shards behind a router, and checks that no read misses an acknowledged write. The check does
  * not apply to caches, coalesced reads and asynchronous copies.
  */
-import type { Monitor, Watched } from '../../../src/model/index.js';
+import type { Monitor, MonitoredGroup } from '../../../src/model/index.js';
 import { type HotKeys, RULES, type State } from './state.js';
 
-export function monitor({ name, check, measure }: Watched<HotKeys>): Monitor<HotKeys> {
+export function monitor({ name, check, measure }: MonitoredGroup<HotKeys>): Monitor<HotKeys> {
   const states = new Set<State>();
   const before = { strict: 0, missed: 0 };
   return {

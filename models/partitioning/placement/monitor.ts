@@ -1,10 +1,10 @@
 /** Invariants of a layout: each key belongs to a current member, and moves only if it must. */
-import type { Monitor, NodeId, Watched } from '../../../src/model/index.js';
+import type { Monitor, MonitoredGroup, NodeId } from '../../../src/model/index.js';
 import { algorithmOf } from '../../kit/partitioners/index.js';
 import { CHANGES } from './measure.js';
 import type { Placement, State } from './types.js';
 
-export function monitor({ name, check }: Watched<Placement>): Monitor<Placement> {
+export function monitor({ name, check }: MonitoredGroup<Placement>): Monitor<Placement> {
   const checked = new Map<NodeId, State>();
   return {
     after(node, state) {

@@ -1,12 +1,12 @@
 /** Costs of changes: data moved, their duration, and how long slots had no owner. */
-import type { Instant, NodeId, Watched } from '../../../src/model/index.js';
+import type { Instant, MonitoredGroup, NodeId } from '../../../src/model/index.js';
 import type { Config } from './messages.js';
 import type { State } from './state.js';
 import type { ShardedStore } from './types.js';
 
 const KIB = 1024;
 
-export function measureChanges(measure: Watched<ShardedStore>['measure']) {
+export function measureChanges(measure: MonitoredGroup<ShardedStore>['measure']) {
   /**
    * These maps hold each slot's owner, the time since which the slot has had no owner, and the time since which it has
    * been under-replicated.

@@ -9,7 +9,7 @@
  * - complete-means-held: when a change is complete, every slot is held by its target nodes, the owner first;
  * - deleted-when-left: no node deletes a copy while it is a holder in the newest view.
  */
-import type { Instant, Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
+import type { Instant, Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
 import { applyOperation } from '../../kit/key-value.js';
 import { isAt } from './assignment.js';
 import { emptyLedger, type Ledger, lackOf } from './ledger.js';
@@ -21,7 +21,12 @@ import type { RULES, ShardedStore } from './types.js';
 type Found = Violation<(typeof RULES)[number]> | undefined;
 type Applied = Extract<Event, { kind: 'applied' }>;
 
-export function monitor({ members, name, check, measure }: Watched<ShardedStore>): Monitor<ShardedStore> {
+export function monitor({
+  members,
+  name,
+  check,
+  measure,
+}: MonitoredGroup<ShardedStore>): Monitor<ShardedStore> {
   const up = new Map<NodeId, State>();
   const ledgers = new Map<number, Ledger>();
   const metrics = measureChanges(measure);

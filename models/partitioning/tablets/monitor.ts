@@ -1,8 +1,8 @@
 /** Invariants of tablets across splits and merges. */
-import type { Monitor, NodeId, Watched } from '../../../src/model/index.js';
+import type { Monitor, MonitoredGroup, NodeId } from '../../../src/model/index.js';
 import { RULES, type Tablet, type Tablets } from './types.js';
 
-export function monitor({ name, check }: Watched<Tablets>): Monitor<Tablets> {
+export function monitor({ name, check }: MonitoredGroup<Tablets>): Monitor<Tablets> {
   const latest = new Map<NodeId, readonly Tablet[]>();
   return {
     after(node, { tablets }) {

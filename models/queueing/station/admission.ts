@@ -31,7 +31,7 @@ export function arrive(state: State, request: Request, ctx: Ctx): void {
   const { retries: times, randomBackoff: after, reply } = params;
   const options = optionsOf(state, request, ctx);
   const refused: StationMessage | undefined = reply ? { kind: 'refused', request } : undefined;
-  const all = times === 0 ? options : { ...options, comesBack: { times, after, refused } };
+  const all = times === 0 ? options : { ...options, retry: { times, after, refused } };
   const ticket = ctx.serve('servers', params.service(request.f), done, all);
   if (ticket === undefined && reply) ctx.fail(request, 'queue full');
 }
@@ -60,8 +60,8 @@ function optionsOf(state: State, request: Request, ctx: Ctx): ServeOptions<Stati
   // Requests are not served after their deadline.
   const queueTimeout = Math.min(ctx.params.queueTimeout(), ctx.timeLeft(request));
   const work = workOf(state, request, ctx);
-  if (queueTimeout < Infinity) return { ...work, queueTimeout, gaveUp: { kind: 'gave-up', request } };
-  return state.controlled ? { ...work, gaveUp: { kind: 'gave-up', request } } : work;
+  if (queueTimeout < Infinity) return { ...work, queueTimeout, dropped: { kind: 'gave-up', request } };
+  return state.controlled ? { ...work, dropped: { kind: 'gave-up', request } } : work;
 }
 
 /**

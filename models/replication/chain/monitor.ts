@@ -8,7 +8,7 @@
  * - committed-is-kept: members of later configurations have all committed entries;
  * - applied-is-committed: nodes apply only entries that a tail has committed.
  */
-import type { Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
+import type { Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
 import { epochAt } from '../durable-log.js';
 import { checkSamePast } from '../same-past.js';
 import { isMember, isTail, predecessorOf } from './state.js';
@@ -25,7 +25,7 @@ interface Seen {
   committed: number;
 }
 
-export function monitor({ members, name, check }: Watched<Chain>): Monitor<Chain> {
+export function monitor({ members, name, check }: MonitoredGroup<Chain>): Monitor<Chain> {
   const seen = new Map<NodeId, Seen>(
     members.map((id) => [id, { state: undefined, epoch: 0, last: undefined, durableIndex: 0, committed: 0 }]),
   );

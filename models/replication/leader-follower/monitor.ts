@@ -10,7 +10,7 @@
  * - acknowledged-is-kept: the leader of a later epoch has every write acknowledged before; checked where copies,
  *   majority and fencing guarantee it, otherwise lost writes are measured.
  */
-import type { Instant, Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
+import type { Instant, Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
 import { epochAt } from '../durable-log.js';
 import { checkSamePast } from '../same-past.js';
 import { createLedger } from './monitor/ledger.js';
@@ -28,7 +28,12 @@ interface Seen {
   commitIndex: number;
 }
 
-export function monitor({ members, name, check, measure }: Watched<LeaderFollower>): Monitor<LeaderFollower> {
+export function monitor({
+  members,
+  name,
+  check,
+  measure,
+}: MonitoredGroup<LeaderFollower>): Monitor<LeaderFollower> {
   const seen = new Map<NodeId, Seen>(
     members.map((id) => [id, { state: undefined, epoch: 0, last: undefined, commitIndex: 0 }]),
   );

@@ -3,7 +3,7 @@
  *
  * For speed, it reads notes that the handlers leave instead of scanning states. Copies are on disk and survive crashes.
  */
-import type { Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
+import type { Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
 import { measureAgreement } from './monitor/agreement.js';
 import { measureNotes } from './monitor/measures.js';
 import type { Leaderless, Note, Place, RULES, State, Versions } from './types.js';
@@ -11,7 +11,7 @@ import { covers, idOf, merge, type Version } from './versions.js';
 
 type Found = Violation<(typeof RULES)[number]> | undefined;
 
-export function monitor({ name, check, measure }: Watched<Leaderless>): Monitor<Leaderless> {
+export function monitor({ name, check, measure }: MonitoredGroup<Leaderless>): Monitor<Leaderless> {
   /** A description of each write, by version. */
   const issued = new Map<string, string>();
   /** Nodes that have stored a version that is not acknowledged yet. */

@@ -5,7 +5,7 @@
  * Each operation counts once. With last-write-wins, a write is lost if the final value of its key does not depend on
  * it, directly or through the writes that its writer had read.
  */
-import type { Instant, Watched } from '../../../src/model/index.js';
+import type { Instant, MonitoredGroup } from '../../../src/model/index.js';
 import { isLater } from '../crdt/lww-register.js';
 import type { MultiLeader, Op } from './types.js';
 
@@ -19,7 +19,7 @@ interface Fate {
   isConflict: boolean;
 }
 
-export function measureSpreading(members: number, measure: Watched<MultiLeader>['measure']) {
+export function measureSpreading(members: number, measure: MonitoredGroup<MultiLeader>['measure']) {
   const fates = new Map<string, Fate>();
   const most = Math.floor(members / 2) + 1;
   /** The winning write per key, for each member and for all operations together. */

@@ -10,7 +10,7 @@
  *
  * Checks only what changed since the last handler.
  */
-import type { Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
+import type { Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
 import { measureSpreading } from './measures.js';
 import type { Resolve } from './resolution.js';
 import type { Entry, MultiLeader, Op, RULES, State } from './types.js';
@@ -33,7 +33,7 @@ interface Seen {
 
 export const monitor =
   (resolve: Resolve) =>
-  (group: Watched<MultiLeader>): Monitor<MultiLeader> => {
+  (group: MonitoredGroup<MultiLeader>): Monitor<MultiLeader> => {
     const { members } = group;
     const all = members.map((id): Seen => ({ ...fresh, id, applied: [] }));
     const texts = new WeakMap<Entry, string>();
@@ -62,7 +62,7 @@ export const monitor =
     };
   };
 
-interface ReplicaView extends Watched<MultiLeader> {
+interface ReplicaView extends MonitoredGroup<MultiLeader> {
   /** Returns the value that a client would read from the entry, as text. */
   readonly text: (entry: Entry, state: State) => string;
 }

@@ -11,7 +11,7 @@ import type { Branch, Ctx, Leader, Probe, Sent } from './types.js';
 export function onSuspect(leader: Leader, { id, step }: Sent<'suspect' | 'execute'>, ctx: Ctx): void {
   const branch = waitingAt(leader, id, step);
   if (branch === undefined || step === 0) return; // in its first step, a transaction holds no lock
-  if (!comesBack(leader, branch, { number: newNumber(leader), id, step, shard: leader.shard }, ctx)) return;
+  if (!formsCycle(leader, branch, { number: newNumber(leader), id, step, shard: leader.shard }, ctx)) return;
   ctx.sometimes('a deadlock is found within a shard');
   refuse(leader, id, 'deadlock', ctx, true);
 }
@@ -24,7 +24,7 @@ export function onProbe(leader: Leader, { id, probe }: Sent<'probe'>, ctx: Ctx):
       ?.participants.find(({ unanswered }) => unanswered?.kind === 'execute');
     if (busy !== undefined && busy.shard !== leader.shard)
       send(leader, busy.shard, { kind: 'probe', id, probe }, ctx);
-  } else if (comesBack(leader, branch, probe, ctx))
+  } else if (formsCycle(leader, branch, probe, ctx))
     send(leader, probe.shard, { kind: 'deadlock', id: probe.id, step: probe.step }, ctx);
 }
 
@@ -43,7 +43,7 @@ function waitingAt({ branches }: Leader, id: number, step: number): Branch | und
  * Whether `first` waits, within this shard, for the transaction that started the probe. Forwards the probe to all other
  * lock holders.
  */
-function comesBack(leader: Leader, first: Branch, probe: Probe, ctx: Ctx): boolean {
+function formsCycle(leader: Leader, first: Branch, probe: Probe, ctx: Ctx): boolean {
   const reached = new Set([first]);
   for (const branch of reached) {
     const { wait } = branch;

@@ -1,5 +1,5 @@
 /** Checks that all shards of a transaction reach the same decision, and measures time in doubt across crashes and leaders. */
-import type { Instant, Monitor, Violation, Watched } from '../../../src/model/index.js';
+import type { Instant, Monitor, MonitoredGroup, Violation } from '../../../src/model/index.js';
 import type { LogRecord } from './data.js';
 import type { State, Store } from './types.js';
 
@@ -13,7 +13,7 @@ interface Seen {
 
 type Found = Violation<Store['rules']> | undefined;
 
-export function monitor(group: Watched<Store>): Monitor<Store> {
+export function monitor(group: MonitoredGroup<Store>): Monitor<Store> {
   const shards = group.members.map(
     (): Seen => ({ index: 0, timestamp: 0, inDoubt: new Map(), leader: undefined }),
   );

@@ -55,7 +55,7 @@ export const ENDINGS = ['ok', 'no', 'fail', 'info'] as const;
  */
 export const BUSIEST = 'in busiest node';
 /** Name of the row that counts how often a job found the queue full, for resources with retries. */
-export const NO_ROOM = 'attempts rejected by a full queue';
+export const QUEUE_FULL = 'attempts rejected by a full queue';
 /** Name of the row with a resource's utilisation in its busiest time window. */
 export const AT_PEAK = 'utilisation at peak';
 /** Name of the rows with the latency of failed operations. */

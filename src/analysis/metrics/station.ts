@@ -62,7 +62,7 @@ export interface StationMetrics {
    */
   readonly dropped: Map<string, number>;
   /** How often a job that may be retried found the queue full. */
-  noRoom: number;
+  queueFull: number;
   readonly all: Visits;
   /** Statistics for each job class, if jobs have classes. */
   readonly classes: Map<string, Visits>;
@@ -136,7 +136,7 @@ export function emptyStation(
     completed: 0,
     served: 0,
     dropped: new Map(),
-    noRoom: 0,
+    queueFull: 0,
     all: createVisits(),
     classes: new Map(),
     areas: { waiting: 0, busy: 0, present: 0 },
@@ -153,7 +153,7 @@ const SUMS = [
   'arrivals',
   'completed',
   'served',
-  'noRoom',
+  'queueFull',
   'busiest',
   'busiestBusy',
   'hottest',

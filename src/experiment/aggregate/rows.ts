@@ -6,7 +6,7 @@
  */
 
 import type { What } from '../../analysis/metrics/measure.js';
-import { BUSIEST, ENDINGS, NO_ROOM, statsOf } from '../../analysis/metrics/metrics.js';
+import { BUSIEST, ENDINGS, QUEUE_FULL, statsOf } from '../../analysis/metrics/metrics.js';
 import type { Row } from '../../analysis/results/result.js';
 import { mean, meanInterval } from '../../analysis/stats/interval.js';
 import { groupedBy, sumOf } from '../../kernel/collect.js';
@@ -81,7 +81,7 @@ export function countsOf(scenario: Pick<Scenario, 'clients'>, run: RunSummary): 
 function customers({ metrics }: RunSummary): readonly Count[] {
   const stations = [...metrics.stations.values()];
   return stations.flatMap((station): Count[] => {
-    const { arrivals, dropped, noRoom, nodes, busiest, time } = station;
+    const { arrivals, dropped, queueFull, nodes, busiest, time } = station;
     const count = (metric: string, value: number) => ({
       metric,
       of: nameOfStation(station, stations),
@@ -92,7 +92,7 @@ function customers({ metrics }: RunSummary): readonly Count[] {
       count('nodes', nodes),
       ...(nodes > 1 && time > 0 ? [count(BUSIEST, busiest / time)] : []),
       count('arrivals', arrivals),
-      ...(noRoom > 0 ? [count(NO_ROOM, noRoom)] : []),
+      ...(queueFull > 0 ? [count(QUEUE_FULL, queueFull)] : []),
       ...[...dropped].map(([why, value]) => count(`dropped: ${why}`, value)),
     ];
   });

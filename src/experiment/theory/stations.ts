@@ -64,7 +64,7 @@ function stationOf(
       'distribution' in after
         ? { tries: retries, after: inSeconds(after.distribution) }
         : undefined,
-    responds: at(queue.answer) !== false,
+    responds: at(queue.reply) !== false,
     next: isObject(next) && 'routes' in next ? next.routes : [],
   };
 }

@@ -128,8 +128,8 @@ export interface Balancer {
   isDown?(): boolean;
   /** Whether the balancer's choice for a retry is used even if that member has already been tried. */
   readonly isFinal?: true;
-  /** Receives the routing information that a redirect carries in its `news` field. */
-  learned?(news: Json): void;
+  /** Receives the routing information that a redirect carries in its `routing` field. */
+  learned?(routing: Json): void;
 }
 
 export interface BalancePort {
@@ -184,8 +184,8 @@ export function createBalancer(data: Balance, port: BalancePort): Balancer {
       return {
         pick: (request) => router.nodeFor(request),
         next,
-        learned(news) {
-          router = router.learn(news);
+        learned(routing) {
+          router = router.learn(routing);
         },
       };
     }

@@ -81,7 +81,7 @@ export class Calls implements Engine {
     const attempt = this.attemptOf(to, reply.id);
     if (attempt === undefined) return;
     const { status } = reply;
-    if (reply.twice)
+    if (reply.duplicated)
       attempt.operation.unknownOutcome ??= { error: 'a duplicate of the request may have arrived' };
     if (status === 'redirect') this.redirected(attempt, reply);
     else if (status === 'ok' || status === 'no') this.succeeded(attempt, reply as Response);
@@ -210,12 +210,12 @@ export class Calls implements Engine {
     this.port.send(edge.caller, to, requestOf(edge, outgoing, attempt.id, policy, left));
   }
 
-  private redirected(attempt: Attempt, { to, news }: Reply): void {
+  private redirected(attempt: Attempt, { to, routing }: Reply): void {
     const { edge, policy } = attempt.operation;
     const { balancer, members } = edge;
     this.waiting.remove(attempt);
     balancer.ended?.(attempt.to, undefined, this.kernel.now);
-    if (news !== undefined) balancer.learned?.(news);
+    if (routing !== undefined) balancer.learned?.(routing);
     this.ledger.paused.add(attempt.operation);
     this.timeouts.arm(attempt);
     if (++attempt.hops > HOPS_MAX) return;

@@ -186,9 +186,9 @@ export class Callers {
     error?: string,
     token?: Json,
     degraded?: true,
-    where?: Pick<Reply, 'to' | 'news' | 'failure' | 'meta' | 'code'>,
+    where?: Pick<Reply, 'to' | 'routing' | 'failure' | 'meta' | 'code'>,
   ): void {
-    const { id, twice } = request;
+    const { id, duplicated } = request;
     let tokens: Tokens | undefined;
     if (this.seen.size > 0) {
       tokens = this.seen.get(id);
@@ -208,9 +208,9 @@ export class Callers {
       error,
       tokens,
       degraded,
-      twice,
+      duplicated,
       to: where?.to,
-      news: where?.news,
+      routing: where?.routing,
     };
     if (where?.failure !== undefined) Object.assign(reply, { failure: where.failure });
     if (where?.meta !== undefined) Object.assign(reply, { meta: where.meta });
@@ -252,10 +252,20 @@ export class Callers {
   }
 
   /** Rejects a request without running a handler, because the node is down or a fault makes it fail. */
-  refuse(node: Node, { id, from, twice }: Request, error: string, failure: Failure): void {
+  refuse(node: Node, { id, from, duplicated }: Request, error: string, failure: Failure): void {
     const status = failure.kind === 'reset' ? 'unknown' : 'fail';
     const code = failure.kind === 'refused' ? 'refused' : undefined;
-    const refusal = { kind: 'reply', from: node.id, id, status, value: null, error, twice, failure, code };
+    const refusal = {
+      kind: 'reply',
+      from: node.id,
+      id,
+      status,
+      value: null,
+      error,
+      duplicated,
+      failure,
+      code,
+    };
     this.world.send(node.id, from, refusal);
   }
 

@@ -172,10 +172,10 @@ export class NodeContext implements ContextWithTimers {
     }
   }
 
-  redirect(request: Request, to: NodeId | undefined, news?: Json): void {
+  redirect(request: Request, to: NodeId | undefined, routing?: Json): void {
     this.world.callers.respond(this.node, request, 'redirect', null, undefined, undefined, undefined, {
       to,
-      news,
+      routing,
     });
   }
 
@@ -245,10 +245,10 @@ export class NodeContext implements ContextWithTimers {
     request: Request | undefined,
   ): Ticket | undefined {
     const signedToo =
-      options && (options.gaveUp || options.started || options.comesBack)
+      options && (options.dropped || options.started || options.retry)
         ? signedIn(options, this.self)
         : options;
-    if (this.world.freeze) deepFreeze([done, signedToo?.gaveUp, signedToo?.started]);
+    if (this.world.freeze) deepFreeze([done, signedToo?.dropped, signedToo?.started]);
     const { operation, callers } = this.world;
     const all = operation === undefined ? signedToo : { class: operation, ...signedToo };
     if (request?.revocable === undefined) return this.station(resource).serve(service, done, all);

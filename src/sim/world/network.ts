@@ -249,12 +249,12 @@ export class Network {
       }
       carried = corrupted(message, sender.corrupt);
     }
-    const twice = link.duplicate > 0 && sender.duplicate() < link.duplicate;
-    if (twice && message.kind === 'request') carried = Object.assign(copyOf(carried), { twice });
+    const duplicated = link.duplicate > 0 && sender.duplicate() < link.duplicate;
+    if (duplicated && message.kind === 'request') carried = Object.assign(copyOf(carried), { duplicated });
     const at = this.carry(link, from, to, carried, latency);
     for (const override of this.overrides)
       if (override.applies(from, to)) override.arrives = Math.max(override.arrives, at);
-    if (twice) {
+    if (duplicated) {
       this.duplicated++;
       const another = link.fixed >= 0 ? link.fixed : link.latency.of(sender.secondLatency());
       this.carry(link, from, to, carried, another);

@@ -21,9 +21,9 @@ export function signed(message: Message, from: NodeId): Message {
 
 export const signedIn = (options: ServeOptions<Message>, from: NodeId): ServeOptions<Message> => ({
   ...options,
-  ...(options.gaveUp && { gaveUp: signed(options.gaveUp, from) }),
+  ...(options.dropped && { dropped: signed(options.dropped, from) }),
   ...(options.started && { started: signed(options.started, from) }),
-  ...(options.comesBack?.refused && {
-    comesBack: { ...options.comesBack, refused: signed(options.comesBack.refused, from) },
+  ...(options.retry?.refused && {
+    retry: { ...options.retry, refused: signed(options.retry.refused, from) },
   }),
 });

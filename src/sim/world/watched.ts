@@ -4,19 +4,19 @@ import { cached } from '../../kernel/cached.js';
 import { copyOf } from '../../kernel/collect.js';
 import type { NodeId } from '../../model/message.js';
 import type { AnyModel } from '../../model/model.js';
-import type { Watched } from '../../model/monitor.js';
+import type { MonitoredGroup } from '../../model/monitor.js';
 import type { WorldCore } from './core.js';
 import type { Group } from './node.js';
 
 // biome-ignore lint/suspicious/noExplicitAny: each group has its own model's names
-export type AnyWatched = Watched<any>;
+export type AnyMonitoredGroup = MonitoredGroup<any>;
 
 const zeros = cached((rules: readonly string[]) => Object.fromEntries(rules.map((rule) => [rule, 0])));
 
 export function watchedBy(
   { name: model, rules = [] }: AnyModel,
-  { members, name, measure }: Pick<AnyWatched, 'members' | 'name' | 'measure'>,
-): AnyWatched {
+  { members, name, measure }: Pick<AnyMonitoredGroup, 'members' | 'name' | 'measure'>,
+): AnyMonitoredGroup {
   const checked: Record<string, number> = copyOf(zeros(rules));
   return {
     members,

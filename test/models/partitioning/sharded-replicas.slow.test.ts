@@ -176,9 +176,9 @@ test('a router keeps the newest layout even if an older one arrives late', () =>
   const before = router(group);
   const owner = before.nodeFor({ f: 'read', key });
   const other = { number: 2, owner: owner === 1 ? 2 : 1, holders: [1, 2] };
-  const news = ownersKnown({ ...config, version: 2, views: config.views.map(() => other) });
-  expect(before.learn(news).nodeFor({ f: 'read', key })).toBe(other.owner);
-  expect(before.learn(news).learn(ownersKnown(config)).nodeFor({ f: 'read', key })).toBe(other.owner);
+  const routing = ownersKnown({ ...config, version: 2, views: config.views.map(() => other) });
+  expect(before.learn(routing).nodeFor({ f: 'read', key })).toBe(other.owner);
+  expect(before.learn(routing).learn(ownersKnown(config)).nodeFor({ f: 'read', key })).toBe(other.owner);
   expect(before.nodeFor({ f: 'read', key })).toBe(owner);
 });
 

@@ -25,7 +25,7 @@ const models = new Map<string, AnyModel>([...builtinModels, ...askers].map((mode
 export interface Tally {
   came: number;
   /** The number of retrials that found no room. */
-  noRoom: number;
+  queueFull: number;
   /** The arrivals that were not served, by reason. */
   readonly dropped: Map<string, number>;
   /** Times of the completed customers, in departure order. */
@@ -105,7 +105,7 @@ class Watch implements StationWatch {
   readonly window = 0;
   readonly tally: Tally = {
     came: 0,
-    noRoom: 0,
+    queueFull: 0,
     dropped: new Map(),
     sojourns: [],
     waits: [],
@@ -128,7 +128,7 @@ class Watch implements StationWatch {
     this.shift(0, 0, 0);
     this.tally.present = 0;
     this.tally.busy = 0;
-    this.tally.noRoom = 0;
+    this.tally.queueFull = 0;
   }
 
   shift(_waiting: number, busy: number, present: number): void {
@@ -145,7 +145,7 @@ class Watch implements StationWatch {
   }
 
   foundFull(): void {
-    this.tally.noRoom++;
+    this.tally.queueFull++;
   }
 
   refused(why: string): void {

@@ -189,10 +189,10 @@ describe('retrials: those who find the server busy come back', () => {
       if (busy === 0) return (to === from + 1 ? 1 : 0) + (to === from - 1 ? orbit * nu : 0);
       return (to === from - 1 ? mu : 0) + (last && to === from - 2 ? orbit * nu : 0);
     });
-    const noRoom = expectation(p, (state) => (state & 1) * (1 + (state >> 1) * nu));
+    const queueFull = expectation(p, (state) => (state & 1) * (1 + (state >> 1) * nu));
     const given = last ? expectation(p, (state) => (state & 1) * (state >> 1) * nu) : 0;
     const [orbit, busy] = [expectation(p, (state) => state >> 1), expectation(p, (state) => state & 1)];
-    return { present: orbit + busy, busy, noRoom, full: given };
+    return { present: orbit + busy, busy, queueFull, full: given };
   };
   const of = (retries: string) =>
     metrics(
@@ -202,7 +202,12 @@ describe('retrials: those who find the server busy come back', () => {
       { warmUp: 0.5, duration: 10 },
       (outcome) => {
         const q = outcome('q.servers');
-        return { present: q.present, busy: q.busy, noRoom: q.noRoom / q.came, full: dropShare(q, 'full') };
+        return {
+          present: q.present,
+          busy: q.busy,
+          queueFull: q.queueFull / q.came,
+          full: dropShare(q, 'full'),
+        };
       },
     );
 

@@ -16,17 +16,17 @@ interface SearchInput {
 /** Key by remainder, shifted by the generation of the layout. */
 const router = (generation: number): Router => ({
   nodeFor: ({ key }) => (Number(key) + generation) % SERVERS,
-  learn: (news) => (Number(news) > generation ? router(Number(news)) : router(generation)),
+  learn: (routing) => (Number(routing) > generation ? router(Number(routing)) : router(generation)),
 });
 
 interface Setting {
-  readonly news: boolean;
+  readonly routing: boolean;
   /** Never responds. */
   readonly deaf?: number;
 }
 
 /** Shifts every key to the next node after half a second. A node redirects requests for keys that it does not own. */
-function movingStore(asked: SearchInput[], { news, deaf }: Setting): AnyModel {
+function movingStore(asked: SearchInput[], { routing, deaf }: Setting): AnyModel {
   return defineModel({
     name: 'test/moving',
     about: 'Has a part of the keys.',
@@ -43,7 +43,7 @@ function movingStore(asked: SearchInput[], { news, deaf }: Setting): AnyModel {
         asked.push({ at: now, key: Number(request.key), server: ctx.self });
         if (ctx.self === deaf) return;
         if (owner === ctx.self) ctx.ok(request, null);
-        else if (news) ctx.redirect(request, owner, generation);
+        else if (routing) ctx.redirect(request, owner, generation);
         else ctx.redirect(request, owner);
       },
     },
@@ -74,20 +74,20 @@ const inVain = (asked: readonly SearchInput[]): number =>
     .length;
 
 test('requests go to the owner of the key, and one redirect updates the whole layout', () => {
-  const { asked, operations } = ask({ news: true });
+  const { asked, operations } = ask({ routing: true });
   expect(operations.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThan(95);
   expect(new Set(asked.map(({ server }) => server)).size).toBe(SERVERS);
   expect(inVain(asked)).toBe(1);
 });
 
 test('without layout updates, each request after the move goes to the wrong node first', () => {
-  const { asked } = ask({ news: false });
+  const { asked } = ask({ routing: false });
   expect(inVain(asked)).toBe(asked.filter(({ at }) => at >= MOVES_AT).length / 2);
   expect(inVain(asked)).toBeGreaterThan(40);
 });
 
 test('a node that does not respond is skipped, and tried again for the next request', () => {
-  const { asked } = ask({ news: true, deaf: 1 });
+  const { asked } = ask({ routing: true, deaf: 1 });
   const its = asked.filter(({ at, key }) => at < MOVES_AT && router(0).nodeFor({ f: '', key }) === 1);
   const heard = its.filter(({ server }) => server === 1);
   expect(heard.length).toBeGreaterThan(5);

@@ -52,7 +52,7 @@ describe('restarts', () => {
   const thirdCommits: Parameters<typeof scripted>[1] = (request, ctx, nth) =>
     nth < 3
       ? ctx.abort(request, 'conflict', nth === 1 ? 'deadlock' : 'aborted')
-      : ctx.ok(request, runBuffered(request, () => null)!.answer);
+      : ctx.ok(request, runBuffered(request, () => null)!.results);
 
   test.each([true, false])('count once, with all their time; history: %s', (history) => {
     const expectations = 'max(app.t) < 1s, aborted(app) < 50%, deadlocks(app) < 50%';

@@ -6,10 +6,10 @@
 
 import {
   type Instant,
+  type MonitoredGroup,
   type NodeId,
   objectList,
   type Violation,
-  type Watched,
 } from '../../../../src/model/index.js';
 import { ByNode } from '../by-node.js';
 import type { Config, Entry, Snapshot } from '../messages.js';
@@ -81,7 +81,7 @@ export interface Variant {
 }
 
 /** State that all rules share. */
-export interface Watch extends Watched<Raft> {
+export interface Watch extends MonitoredGroup<Raft> {
   readonly nodes: ByNode<Seen>;
   readonly ledger: Ledger;
   /** The highest term that any node has reached. */

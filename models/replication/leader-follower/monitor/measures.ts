@@ -6,10 +6,10 @@
  * not crash, at the last acknowledged write, and ends with the first write that the new leader acknowledges. Writes
  * that an old leader acknowledges later still count as lost in the last failover.
  */
-import type { Instant, NodeId, Watched } from '../../../../src/model/index.js';
+import type { Instant, MonitoredGroup, NodeId } from '../../../../src/model/index.js';
 import type { LeaderFollower } from '../types.js';
 
-export function measureFailovers(measure: Watched<LeaderFollower>['measure']) {
+export function measureFailovers(measure: MonitoredGroup<LeaderFollower>['measure']) {
   /**
    * The number of writes lost in the latest failover, which may still increase. It is `undefined` before the first
    * failover.

@@ -2,11 +2,11 @@
  * Measures whether the replicas of each key are equal at the end of a run. This works even if each node stores only
  * some of the keys.
  */
-import type { NodeId, Watched } from '../../../../src/model/index.js';
+import type { MonitoredGroup, NodeId } from '../../../../src/model/index.js';
 import type { Leaderless, State } from '../types.js';
 import { idOf } from '../versions.js';
 
-export function measureAgreement(measure: Watched<Leaderless>['measure']) {
+export function measureAgreement(measure: MonitoredGroup<Leaderless>['measure']) {
   const states = new Map<NodeId, State>();
   return {
     saw: (node: NodeId, state: State) => void states.set(node, state),

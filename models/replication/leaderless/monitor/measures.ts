@@ -4,7 +4,7 @@
  * A read is stale if a write with a higher rank than its result was acknowledged before it began: the t-visibility and
  * k-staleness of Bailis et al., VLDB 2012, §2 and §3.
  */
-import type { Duration, Instant, NodeId, Watched } from '../../../../src/model/index.js';
+import type { Duration, Instant, MonitoredGroup, NodeId } from '../../../../src/model/index.js';
 import type { Leaderless, Note } from '../types.js';
 import { compareRank, idOf, type Rule, type Version } from '../versions.js';
 
@@ -21,7 +21,7 @@ const COMMITS_MAX = 1000;
  */
 const LAST = [2, 3, 5, 10] as const;
 
-export function measureNotes(measure: Watched<Leaderless>['measure']) {
+export function measureNotes(measure: MonitoredGroup<Leaderless>['measure']) {
   /** Per key: acknowledged writes, sorted by rank. */
   const commits = new Map<string, Commit[]>();
   const issuedAt = new Map<string, Instant>();

@@ -152,7 +152,7 @@ export class StationRecorder {
   }
 
   foundFull(): void {
-    if (this.measuring) this.metrics.noRoom++;
+    if (this.measuring) this.metrics.queueFull++;
   }
 
   refused(why: string): void {

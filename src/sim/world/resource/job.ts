@@ -55,11 +55,11 @@ export class Job {
   done: Done | undefined = undefined;
   /** Called or delivered when its service begins. */
   started: Done | undefined = undefined;
-  /** Whether any of `class`, `priority` and `gaveUp` is set. */
+  /** Whether any of `class`, `priority` and `dropped` is set. */
   hasOptions = false;
   class: string | undefined = undefined;
   priority = 0;
-  gaveUp: Message | undefined = undefined;
+  dropped: Message | undefined = undefined;
   /** The job's position in the order of arrival. Set only if the resource needs that order. */
   order = 0;
   arrivedAt: Instant = 0;
@@ -151,5 +151,5 @@ function strip(job: Job): void {
   job.hasOptions = false;
   job.class = undefined;
   job.priority = 0;
-  job.gaveUp = undefined;
+  job.dropped = undefined;
 }

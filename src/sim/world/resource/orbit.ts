@@ -4,7 +4,7 @@
  * These customers do not occupy the queue, but their time in the orbit counts as waiting time.
  */
 import type { Instant } from '../../../kernel/time.js';
-import type { ComesBack } from '../../../model/job.js';
+import type { JobRetry } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
 import type { Node } from '../node.js';
 import { AWAY, type Job } from './job.js';
@@ -12,7 +12,7 @@ import type { StationPort } from './port.js';
 
 /** The state of a retrying customer. */
 interface Plan {
-  readonly comesBack: ComesBack<Message>;
+  readonly retry: JobRetry<Message>;
   /** Number of remaining retries. */
   left: number;
   /** When the queue timeout expires. */
@@ -35,9 +35,9 @@ export class Orbit {
     return [...this.plans.keys()];
   }
 
-  enter(job: Job, comesBack: ComesBack<Message>, until: Instant): void {
+  enter(job: Job, retry: JobRetry<Message>, until: Instant): void {
     job.phase = AWAY;
-    const plan = { comesBack, left: comesBack.times, until };
+    const plan = { retry, left: retry.times, until };
     this.plans.set(job, plan);
     this.scheduleRetry(job, plan);
   }
@@ -54,9 +54,9 @@ export class Orbit {
    * Removes a customer. Returns when its queue timeout expires, and the message to deliver if it is finally rejected.
    */
   leave(job: Job): { readonly until: Instant; readonly refused: Message | undefined } {
-    const { until, comesBack } = this.plans.get(job)!;
+    const { until, retry } = this.plans.get(job)!;
     this.plans.delete(job);
-    return { until, refused: comesBack.refused };
+    return { until, refused: retry.refused };
   }
 
   hasTimedOut(job: Job): boolean {
@@ -67,7 +67,7 @@ export class Orbit {
     const { kernel, event, asNode } = this.port;
     const { id, incarnation } = this.node;
     plan.left--;
-    const after = asNode(this.node, () => plan.comesBack.after());
+    const after = asNode(this.node, () => plan.retry.after());
     if (!(after >= 0))
       throw new Error(`the retry delay of a job at ${this.node.name} is ${after} ns; it must be at least 0`);
     const at = Math.min(kernel.now + Math.round(after), plan.until);

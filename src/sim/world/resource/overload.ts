@@ -79,10 +79,10 @@ export class ControlledQueue implements JobQueue {
 }
 
 /**
- * Drops a waiting job and notifies its owner. A handler receives the job's `gaveUp` message, and a process is resumed.
+ * Drops a waiting job and notifies its owner. A handler receives the job's `dropped` message, and a process is resumed.
  */
 function shed(job: Job): void {
   const resume = job.done ?? job.started;
-  const notice: Done | undefined = typeof resume === 'function' ? () => resume('shed') : job.gaveUp;
+  const notice: Done | undefined = typeof resume === 'function' ? () => resume('shed') : job.dropped;
   job.station.shed(job, notice);
 }

@@ -82,7 +82,7 @@ export class Station implements NodeResource, JobOwner {
     if (!(work >= 0)) throw new Error(`${this.name} was given ${work} ns of work`);
     if (options !== undefined) this.check(options);
     const full = this.present >= this.room && !this.waiting.makeRoom?.(options?.priority);
-    if (full && options?.comesBack === undefined) {
+    if (full && options?.retry === undefined) {
       this.recordRejection('full');
       return undefined;
     }
@@ -205,7 +205,7 @@ export class Station implements NodeResource, JobOwner {
     job.hasOptions = true;
     job.priority = priority;
     job.class = options.class;
-    job.gaveUp = options.gaveUp;
+    job.dropped = options.dropped;
     if (started !== undefined && job.started === undefined) job.started = started;
   }
 
@@ -221,9 +221,9 @@ export class Station implements NodeResource, JobOwner {
   }
 
   /** Moves a job that found the queue full to the orbit, where it waits to retry. */
-  private enterOrbit(job: Job, { comesBack, queueTimeout = Number.POSITIVE_INFINITY }: JobOptions): void {
+  private enterOrbit(job: Job, { retry, queueTimeout = Number.POSITIVE_INFINITY }: JobOptions): void {
     this.watch.foundFull();
-    this.orbit.enter(job, comesBack!, this.kernel.now + queueTimeout);
+    this.orbit.enter(job, retry!, this.kernel.now + queueTimeout);
     this.spans?.waits(job);
     this.changeAway(1);
   }
@@ -235,9 +235,9 @@ export class Station implements NodeResource, JobOwner {
     }
     job.event = NONE;
     if (this.orbit.hasTimedOut(job)) {
-      const { gaveUp } = job;
+      const { dropped } = job;
       this.leaveOrbit(job, 'reneged');
-      if (gaveUp !== undefined) this.port.done(this.node, gaveUp);
+      if (dropped !== undefined) this.port.done(this.node, dropped);
     } else if (this.present < this.room || this.waiting.makeRoom?.(job.priority)) {
       const queueTimeout = this.orbit.leave(job).until - this.kernel.now;
       this.changeAway(-1);
@@ -316,10 +316,10 @@ export class Station implements NodeResource, JobOwner {
   }
 
   private renege(job: Job): void {
-    const { gaveUp } = job;
+    const { dropped } = job;
     job.event = NONE;
     this.leaveQueue(job, 'reneged');
-    if (gaveUp !== undefined) this.port.done(this.node, gaveUp);
+    if (dropped !== undefined) this.port.done(this.node, dropped);
   }
 
   /** A job leaves its server, and the next one begins. */

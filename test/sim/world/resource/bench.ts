@@ -31,7 +31,7 @@ export function driven(spec: Partial<Resource>, options: object = {}): Driven {
       },
       done: note,
       began: note,
-      gaveUp: note,
+      dropped: note,
     },
     { resources: () => ({ cpu: { servers: 1, queueLimit: Number.POSITIVE_INFINITY, ...spec } }) },
   );
@@ -58,6 +58,6 @@ export function driven(spec: Partial<Resource>, options: object = {}): Driven {
 export const done = (n: number) => ({ kind: 'done', n });
 export const told = (n: number, queueTimeout?: number): Options => ({
   started: { kind: 'began', n },
-  gaveUp: { kind: 'gaveUp', n },
+  dropped: { kind: 'dropped', n },
   ...(queueTimeout === undefined ? {} : { queueTimeout: queueTimeout * MS }),
 });

@@ -50,7 +50,7 @@ export function drive(spec: Resource, jobs: readonly Job[], options: DriveOption
   const model = modelOf(
     {
       done: ended('done'),
-      gaveUp: ended('reneged'),
+      dropped: ended('reneged'),
       act: (_s: unknown, { run }: { run: (ctx: Ctx) => void }, ctx: Ctx) => run(ctx),
     },
     { resources: () => ({ cpu: spec }) },
@@ -66,7 +66,7 @@ export function drive(spec: Resource, jobs: readonly Job[], options: DriveOption
     when(at, () => {
       if (db.mode === 'down') return;
       tickets[n] = station().serve(work, { kind: 'done', n } as never, {
-        gaveUp: { kind: 'gaveUp', n } as never,
+        dropped: { kind: 'dropped', n } as never,
         ...(priority === undefined ? {} : { priority }),
         ...(queueTimeout === undefined ? {} : { queueTimeout }),
         ...(of === undefined ? {} : { class: of }),

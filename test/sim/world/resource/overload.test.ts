@@ -20,15 +20,15 @@ const batch = (at: number, jobs: number) => new Array<number>(jobs).fill(at);
 const codel = { overload: { codel: { target: 5 * MS, interval: 100 * MS } } };
 
 test('CoDel tolerates a burst, then drops after interval / √count (RFC 8289 §5.5, §5.6)', () => {
-  expect(serve(codel, batch(0, 107)).when('gaveUp')).toEqual([]);
+  expect(serve(codel, batch(0, 107)).when('dropped')).toEqual([]);
   // 105 + 100 + 70.7 + 57.7 + 50, each at the next departure.
-  expect(serve(codel, batch(0, 400)).when('gaveUp')).toEqual([105, 205, 276, 334, 384]);
+  expect(serve(codel, batch(0, 400)).when('dropped')).toEqual([105, 205, 276, 334, 384]);
 });
 
 test('CoDel resumes at its last rate within 16 intervals', () => {
   const again = (at: number) =>
     serve(codel, [...batch(0, 400), ...batch(at, 220)])
-      .when('gaveUp')
+      .when('dropped')
       .slice(5);
   expect(again(1000)).toEqual([1105, 1155, 1200]);
   expect(again(3000)).toEqual([3105, 3205]);
@@ -45,7 +45,7 @@ test('a more urgent job displaces the newest of the least urgent', () => {
     batch(0, 7),
     [9, 2, 2, 1, 2, 0, 3],
   );
-  expect([who('done'), who('gaveUp')]).toEqual([[0, 1, 3, 5], [2]]);
+  expect([who('done'), who('dropped')]).toEqual([[0, 1, 3, 5], [2]]);
 });
 
 const MODELS = [

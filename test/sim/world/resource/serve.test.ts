@@ -33,7 +33,7 @@ describe('serve', () => {
       ctx.serve('cpu', 10 * MS, done(3), told(3, 11));
       ctx.serve('cpu', 10 * MS, done(4), { queueTimeout: MS }); // says nothing
     });
-    expect(station.run(100)).toEqual(['0 began 1', '9 gaveUp 2', '10 done 1', '10 began 3', '20 done 3']);
+    expect(station.run(100)).toEqual(['0 began 1', '9 dropped 2', '10 done 1', '10 began 3', '20 done 3']);
   });
 
   test('rejects work that is not a valid duration as a model error', () => {
