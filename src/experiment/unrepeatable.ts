@@ -1,7 +1,7 @@
 /**
- * The error for a seed that gives different runs: names the model's first non-deterministic event.
+ * Builds the error for a seed that produced two different runs. The error names the first event that differs.
  *
- * With built-in models alone, this is a bug in Foretell.
+ * If the scenario uses only built-in models, the difference is reported as a bug in Foretell.
  */
 
 import { formatCount, formatInstant } from '../analysis/format.js';
@@ -12,7 +12,7 @@ import type { Scenario } from '../scenario/scenario.js';
 import { compareRuns } from './determinism.js';
 import type { Models } from './simulate.js';
 
-/** Creates the error; repeats the seed twice to find the first event that differs. */
+/** Creates the error. It runs the seed twice more to find the first event that differs. */
 export function unrepeatable(scenario: Scenario, models: Models, seed: string): Error {
   const own = [...new Set(scenario.nodes.map(({ model }) => model))].filter((name) => name.startsWith('.'));
   if (own.length === 0) return new InvariantViolation(`seed ${seed} gave two different runs`);
@@ -30,5 +30,5 @@ function whereOf(difference: Difference | null): string {
   const at = first?.at ?? second?.at ?? before?.at;
   const when = at === undefined ? '' : ` at ${formatInstant(at)}`;
   if (seen[0] === seen[1]) return ` They diverge at event ${formatCount(number)}${when}, ${seen[0]}.`;
-  return ` They diverge at event ${formatCount(number)}${when}: ${seen[0]} in one, ${seen[1]} in the other.`;
+  return ` They diverge at event ${formatCount(number)}${when}: ${seen[0]} in one run, ${seen[1]} in the other.`;
 }

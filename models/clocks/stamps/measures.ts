@@ -1,12 +1,12 @@
 /** Records the measures of each timestamp, such as its size and its offset from true time. */
-import type { Watched } from '../../../src/model/index.js';
+import type { MonitoredGroup } from '../../../src/model/index.js';
 import { bytesOf, type Clock, type Stamp } from './clocks.js';
 import type { Known } from './rules.js';
 import type { Happened } from './truth.js';
 import type { Stamps } from './types.js';
 
 export function measureEvent(
-  measure: Watched<Stamps>['measure'],
+  measure: MonitoredGroup<Stamps>['measure'],
   clock: Clock<Stamp>,
   it: Happened,
   { truth, acknowledged }: Known,

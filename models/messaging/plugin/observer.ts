@@ -69,7 +69,7 @@ class Deliveries implements Observation<readonly Flow[]> {
   finish(faults: readonly FaultRecord[]): readonly Flow[] {
     const calmSince = faults.reduce((last, { to, settledAt = to }) => Math.max(last, to, settledAt), 0);
     const inProgress = [...this.open.values()].filter(({ transfer, receiver, incarnation }) => {
-      if (transfer.answered !== undefined) return false;
+      if (transfer.response !== undefined) return false;
       if (transfer.receipts > 0) return receiver.incarnation === incarnation;
       return this.run.now() - Math.max(transfer.sent.at, calmSince) < this.transitMax;
     });
@@ -96,7 +96,7 @@ class Deliveries implements Observation<readonly Flow[]> {
       to: receiver.name,
       sent: this.now(),
       receipts: 0,
-      answered: undefined,
+      response: undefined,
       status: undefined,
       error: undefined,
       redelivered: delivery?.redelivered === true,
@@ -125,15 +125,15 @@ class Deliveries implements Observation<readonly Flow[]> {
       this.entry(receiver.group, request, meant, seen.origin).publishes.push(seen.transfer);
   }
 
-  private replied({ id, status, error, twice }: Reply): void {
+  private replied({ id, status, error, duplicated }: Reply): void {
     const seen = this.open.get(id);
     if (seen === undefined) return;
     const { transfer, effect } = seen;
     // Keep the request open if more may follow: a reset can overtake the request, and a duplicated request receives two
     // responses.
-    if (twice !== true && status !== 'unknown') this.open.delete(id);
+    if (duplicated !== true && status !== 'unknown') this.open.delete(id);
     if (transfer.status === 'ok') return;
-    transfer.answered = this.now();
+    transfer.response = this.now();
     transfer.status = status;
     transfer.error = error;
     if (status === 'ok' && effect?.of.includes(effect.name) === false) effect.of.push(effect.name);

@@ -1,11 +1,12 @@
 /**
- * Lost updates: acknowledged writes that are missing in all later states.
+ * Finds lost updates: acknowledged writes that are missing from all later states. There are two cases:
  *
- * - Two compare-and-sets replaced the same version, so one overwrote the other without having seen it (H. Berenson et
- *   al., "A critique of ANSI SQL isolation levels", SIGMOD 1995, P4; here for single objects).
- * - An append, or a write that no other write can have overwritten, is missing from the final state. The final state is
- *   the contents of the replicas if they were recorded (`held`). Otherwise it is taken from the reads that began after
- *   all writes of their key completed; a lagging replica then looks like a lost update.
+ * - Two compare-and-sets replaced the same version, so one overwrote the other without having seen it. This is P4 in
+ *   H. Berenson et al., "A critique of ANSI SQL isolation levels", SIGMOD 1995.
+ * - The final state lacks an append, or lacks a write that no other write can have overwritten.
+ *
+ * The final state is the contents of the replicas, if they were recorded (`held`). Otherwise it is taken from the reads
+ * that began after all writes of their key completed. In that case, a lagging replica looks like a lost update.
  *
  * The check applies to registers (read, write, cas) and lists (append, read) whose written values are unique. It runs
  * in linear time and is sound: it reports nothing for a linearizable history. A write that never completed may take
@@ -14,10 +15,10 @@
 import { formatCount } from '../format.js';
 import type { Json, Operation } from '../history/history.js';
 import type { Explanation } from './evaluation.js';
-import { broken, type GuaranteeOptions, type SessionResult } from './guarantee.js';
+import { type GuaranteeOptions, type SessionResult, violated } from './guarantee.js';
 import { lastWrites, readsAfterAll } from './lost-updates/last.js';
 import { isList } from './objects/value.js';
-import { capital, told, type Vocabulary, vocabularyFor } from './sessions/explain.js';
+import { capital, createDescriber, type Describer, explanationWith } from './sessions/explain.js';
 import { isRead, NONE, readHistory, type SessionHistory, writtenBy } from './sessions/history.js';
 
 export interface LostUpdatesOptions extends GuaranteeOptions {
@@ -32,34 +33,34 @@ export function checkLostUpdates(
   const { object, of = () => true, held } = options;
   const isOfLists = object === 'list-append';
   const history = readHistory(operations, options);
-  const evaluating: CheckContext = {
+  const context: CheckContext = {
     history,
-    vocabulary: vocabularyFor({ history, object }),
+    describe: createDescriber({ history, object }),
     of: (i) => history.writes[i] === 1 && operations[i]!.outcome === 'ok' && of(operations[i]!),
   };
   const last = isOfLists ? operations.map((_, i) => i) : lastWrites(history);
   const lost = [
-    ...replacedTwice(evaluating),
-    ...(held === undefined ? missingFromResponses(last, evaluating) : goneForGood(last, held, evaluating)),
+    ...replacedTwice(context),
+    ...(held === undefined ? missingFromResponses(last, context) : missingFromReplicas(last, held, context)),
   ];
-  const checked = operations.filter((_, i) => evaluating.of(i)).length;
+  const checked = operations.filter((_, i) => context.of(i)).length;
   const [first] = lost;
   if (first === undefined) return { verdict: 'pass', checked };
   const more =
     lost.length === 1
       ? ''
-      : ` So ${lost.length === 2 ? 'is' : 'are'} ${formatCount(lost.length - 1, 'more update')}.`;
-  return broken(checked, { ...first, explanation: `${first.explanation}${more}` });
+      : ` ${formatCount(lost.length - 1, 'more update')} ${lost.length === 2 ? 'was' : 'were'} also lost.`;
+  return violated(checked, { ...first, explanation: `${first.explanation}${more}` });
 }
 
 interface CheckContext {
   readonly history: SessionHistory;
-  readonly vocabulary: Vocabulary;
+  readonly describe: Describer;
   /** Whether the operation is an acknowledged write to be checked. */
   of(operation: number): boolean;
 }
 
-function replacedTwice({ history, vocabulary, of }: CheckContext): Explanation[] {
+function replacedTwice({ history, describe, of }: CheckContext): Explanation[] {
   const { operations, writes, replaces } = history;
   const by = new Map<number, number>();
   const lost: Explanation[] = [];
@@ -70,33 +71,33 @@ function replacedTwice({ history, vocabulary, of }: CheckContext): Explanation[]
     if (other === undefined) by.set(version, i);
     else if (of(i) || of(other)) {
       const text =
-        `${vocabulary.answered(i)} and ${vocabulary.answered(other)} both replaced ${vocabulary.value(version)}. ` +
+        `${describe.completion(i)} and ${describe.completion(other)} both replaced ${describe.value(version)}. ` +
         'The earlier update is lost, because the later one had not seen it.';
-      lost.push(told({ history }, capital(text), [version, other, i]));
+      lost.push(explanationWith({ history }, capital(text), [version, other, i]));
     }
   }
   return lost;
 }
 
-/** Values that no replica has at the end. */
-function goneForGood(
+/** Finds acknowledged writes whose value no replica has at the end of the run. */
+function missingFromReplicas(
   last: readonly number[],
   held: (value: Json) => boolean,
-  evaluating: CheckContext,
+  context: CheckContext,
 ): Explanation[] {
-  const { history, vocabulary, of } = evaluating;
+  const { history, describe, of } = context;
   return last
     .filter((i) => of(i) && !held(writtenBy(history.operations[i]!)!))
     .map((i) => {
-      const text = `${vocabulary.answered(i)} is lost: no write can have overwritten it, and no replica has it at the end.`;
-      return told({ history }, capital(text), [i]);
+      const text = `${describe.completion(i)} is lost: no write can have overwritten it, and no replica has it at the end.`;
+      return explanationWith({ history }, capital(text), [i]);
     });
 }
 
-/** Values missing in all reads that began after all writes of their key. */
+/** Finds acknowledged writes whose value is missing from every read that began after the key's last write. */
 function missingFromResponses(
   last: readonly number[],
-  { history, vocabulary, of }: CheckContext,
+  { history, describe, of }: CheckContext,
 ): Explanation[] {
   const { operations, key } = history;
   const responses = readsAfterAll(history, ({ f }) => isRead(f));
@@ -109,9 +110,9 @@ function missingFromResponses(
     .map((i) => {
       const read = responses[key[i]!]!.at(-1)!;
       const text =
-        `${vocabulary.answered(i)} is lost: no write can have overwritten it, yet it is missing from every read that began ` +
-        `after all writes${vocabulary.on(i)}. The last such read is ${vocabulary.answered(read).replace(/,$/, '')}.`;
-      return told({ history }, capital(text), [i, read]);
+        `${describe.completion(i)} is lost: no write can have overwritten it, yet it is missing from every read that began ` +
+        `after all writes${describe.on(i)}. The last such read is ${describe.completion(read).replace(/,$/, '')}.`;
+      return explanationWith({ history }, capital(text), [i, read]);
     });
 }
 

@@ -1,4 +1,4 @@
-/** Sensitivity of a run and of a comparison: their main metric and their verdict, paired by seed. */
+/** Sensitivity analysis for `run` and `compare`. Changed and unchanged scenarios are compared seed by seed. */
 import { emptyMetrics, mergeMetrics } from '../../analysis/metrics/metrics.js';
 import type { ExpectationResult } from '../../analysis/results/result.js';
 import type { Answer, Sensitivity } from '../../analysis/results/sensitivity.js';
@@ -13,15 +13,15 @@ import { goodputOf, totalOf } from '../goodput.js';
 import { warmedUp } from '../pilots.js';
 import { type Runner, summariesOf } from '../runs.js';
 import { theoryOf } from '../theory.js';
-import type { Design, Guess } from './guesses.js';
+import type { Design, VariedInput } from './inputs.js';
 import { type Metric, metricOf, textOf } from './metric.js';
-import { type Changed, distance, guessesIn, rankGuesses } from './run.js';
+import { type Changed, distance, inputsIn, rankInputs } from './run.js';
 
 interface Measured extends Answer {
   /** The metric's value in each run. */
   readonly perRun: readonly (number | null)[];
   /**
-   * The goodput share, overall and per run. It distinguishes overloaded variants, for which the metric has no value.
+   * The share of operations that succeeded in time. It ranks overloaded variants, in which the metric has no value.
    */
   readonly good: number;
   readonly goodPerRun: readonly number[];
@@ -35,7 +35,7 @@ export async function sensitivityOfRun(
 ): Promise<Sensitivity> {
   const metric = await metricFor([design], seeds, runner);
   const answer = (settings: readonly Setting[]) => run(design, settings, metric, seeds, runner);
-  return rank(metric, await answer([]), await guessesIn(design), answer, runner);
+  return rank(metric, await answer([]), await inputsIn(design), answer, runner);
 }
 
 /** Analyses the sensitivity of a comparison. An input that both designs share is changed in both. */
@@ -48,13 +48,17 @@ export async function sensitivityOfComparison(
   const side = (i: 0 | 1, settings: readonly Setting[] = []) =>
     run(designs[i], settings, metric, seeds, runner);
   const bases = [await side(0), await side(1)] as const;
-  const [ofA, ofB] = [await guessesIn(designs[0]), await guessesIn(designs[1])];
-  const isIn = (all: readonly Guess[], guess: Guess) =>
-    all.some((other) => JSON.stringify(other) === JSON.stringify(guess));
-  const only = (name: string, guess: Guess) => ({ ...guess, label: `${name}: ${guess.label}`, sides: name });
+  const [ofA, ofB] = [await inputsIn(designs[0]), await inputsIn(designs[1])];
+  const isIn = (all: readonly VariedInput[], input: VariedInput) =>
+    all.some((other) => JSON.stringify(other) === JSON.stringify(input));
+  const only = (name: string, input: VariedInput) => ({
+    ...input,
+    label: `${name}: ${input.label}`,
+    sides: name,
+  });
   const guesses = [
-    ...ofA.map((guess) => (isIn(ofB, guess) ? { ...guess, sides: 'AB' } : only('A', guess))),
-    ...ofB.filter((guess) => !isIn(ofA, guess)).map((guess) => only('B', guess)),
+    ...ofA.map((input) => (isIn(ofB, input) ? { ...input, sides: 'AB' } : only('A', input))),
+    ...ofB.filter((input) => !isIn(ofA, input)).map((input) => only('B', input)),
     // A value that the command sets is the design decision under test, so it is not varied.
   ].filter(({ path, sides }) => sides === 'AB' || !designs[1].settings.some((set) => set.path === path));
   return rank(
@@ -100,11 +104,11 @@ async function metricFor(
   return named(boundedSubjectOf(variants)?.metric?.name ?? shared[0]);
 }
 
-function rank<G extends Guess>(
+function rank<G extends VariedInput>(
   { name, unit }: Metric,
   base: Measured | undefined,
   guesses: readonly G[],
-  measure: (settings: readonly Setting[], guess: G) => Promise<Measured | undefined>,
+  measure: (settings: readonly Setting[], input: G) => Promise<Measured | undefined>,
   runner: Runner,
 ): Promise<Sensitivity> {
   const notes =
@@ -112,12 +116,12 @@ function rank<G extends Guess>(
       ? ['One run cannot distinguish an effect from noise; use --runs 5 or more']
       : [];
   if (base?.isTooShort)
-    notes.push('These values describe runs of this length, which are too short for a steady state');
-  const answer = async (settings: readonly Setting[], guess: G) => {
-    const other = base && (await measure(settings, guess));
+    notes.push('The runs are too short to reach a steady state, so longer runs may give different values');
+  const answer = async (settings: readonly Setting[], input: G) => {
+    const other = base && (await measure(settings, input));
     return base && other && changeOf(base, other);
   };
-  return rankGuesses(
+  return rankInputs(
     { statistic: name, unit: UNITS[unit].unit, base: base ? answerOf(base) : null, guesses, notes, answer },
     runner,
   );

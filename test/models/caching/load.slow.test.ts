@@ -100,7 +100,7 @@ test.each([
     { db: { model: 'messaging/queue' }, params: { invalidation: 'versioned-keys' } },
     'cannot store the versions',
   ],
-  [{ params: { eventLoss: '1%' } }, 'invalidation: event, without which'],
+  [{ params: { eventLoss: '1%' } }, 'invalidation: event; otherwise'],
   [{ params: { stampede: 'xfetch' } }, 'entries never expire'],
   [{ params: { replicas: 2, warmFor: '1s', leases: true } }, 'because leases is true'],
 ] as const)('%j is refused', (parts, problem) => {

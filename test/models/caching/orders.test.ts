@@ -129,7 +129,7 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
         reads: [5000],
         faults: [hold(1000, 500, 'reply')],
       });
-    expect(raced(false).accusation()).toMatch(/The cache at cache\/1 was set/);
+    expect(raced(false).accusation()).toMatch(/The cache at cache\/1 stored this value from another write/);
     expect(raced(true).values).toEqual([2]);
   });
 
@@ -182,7 +182,7 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
 
 test('staleness checks nothing unless a read follows a write', () => {
   const reads = [1000, 2000];
-  expect(run({ reads }).accusation()).toMatch(/^nothing was checked: no read followed/);
+  expect(run({ reads }).accusation()).toMatch(/^nothing was checked: no read could be stale/);
   expect(run({ reads, writes: [3000] }).accusation()).toMatch(/^nothing was checked/);
   expect(run({ reads, writes: [1500] }).accusation()).toBeUndefined();
   const writer = { operations: { transfer: '100%' } };

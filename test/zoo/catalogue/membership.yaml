@@ -55,7 +55,7 @@ mutants:
         for (const voter of change.voters) if (!hasCaughtUp(state, voter, ctx)) return;
         change.logged = true;
         ctx.sometimes('a membership change is joint');
-        // §6: from now on both majorities are needed
+        // From here on, each decision needs a majority of the old voters and a majority of the new voters (§6).
         appendConfig(state, { voters: change.voters, outgoing: configOf(state).voters }, ctx);
     replace: |-
       for (const voter of change.voters) if (!hasCaughtUp(state, voter, ctx)) return;

@@ -6,10 +6,10 @@
 
 import {
   type Instant,
+  type MonitoredGroup,
   type NodeId,
   objectList,
   type Violation,
-  type Watched,
 } from '../../../../src/model/index.js';
 import { ByNode } from '../by-node.js';
 import type { Config, Entry, Snapshot } from '../messages.js';
@@ -80,7 +80,7 @@ export interface Variant {
 }
 
 /** The monitor's state, which all invariant checks share. */
-export interface Tracker extends Watched<Raft> {
+export interface Tracker extends MonitoredGroup<Raft> {
   readonly nodes: ByNode<Seen>;
   readonly ledger: Ledger;
   /** The highest term that any node has reached. */

@@ -19,7 +19,7 @@ import { malformedDrain, takenBy } from './queue.js';
 export const delivery = (name: DeliveryName | 'lag'): CountingChecker => ({
   malformed: malformedDrain,
   knowsKeys: true,
-  hint: 'a run with an expectation about delivery writes such histories to the folder messages, next to history.jsonl',
+  hint: 'a run with a delivery expectation writes a suitable history to the messages folder, next to history.jsonl',
   check(operations, options): CountingResult {
     const { lagMax = Infinity } = options;
     const end = operations.reduce((last, each) => Math.max(last, each.completedAt ?? each.invokedAt), 0);
@@ -34,7 +34,7 @@ export const delivery = (name: DeliveryName | 'lag'): CountingChecker => ({
       map: { error: reason },
       failures: [],
     });
-    if (name === 'lag' && lagMax === Infinity) return unknown('lag needs a bound');
+    if (name === 'lag' && lagMax === Infinity) return unknown('the lag check requires a time limit');
     if (name === 'lag' && end === 0) return unknown('the history has no timestamps');
     if (name === 'duplicates-flagged' && operations.every((each) => flagOf(each, options) === undefined))
       return unknown('no dequeue has the field redelivered');
@@ -76,7 +76,7 @@ function messagesOf(
         .sort((a, b) => receipt(a) - receipt(b));
       const [dead, drop] = ['dead-letter', 'drop'].map((name) => {
         const by = all.find(({ f }) => f === name);
-        return by && transferOf(by, options).answered;
+        return by && transferOf(by, options).response;
       });
       const isGone =
         drop !== undefined || puts.some((put) => put.outcome === 'ok' && put.end < emptied.get(keyOf(put))!);
@@ -104,7 +104,10 @@ function valuesOf(operation: Operation): readonly Json[] {
   return isListing(operation) && isList(output) ? output : takenBy(operation);
 }
 
-/** The last position at which the queue's contents are known: it was drained or listed, or a last dequeue found nothing. */
+/**
+ * Finds the last position in the history at which the queue's contents are known. They are known after a `drain`, a
+ * `remaining`, or a final `dequeue` that found the queue empty.
+ */
 function emptiedAt(operations: readonly Operation[]): number {
   if (operations.some(({ f, outcome }) => f === 'drain' && outcome === 'info')) return -1;
   const last = operations.findLast(({ f }) => f === 'dequeue');
@@ -141,7 +144,7 @@ function transferOf(operation: Operation, options: CountingOptions): Transfer {
     to: f === 'enqueue' ? node : client,
     sent: { at: f === 'enqueue' || ack !== undefined ? invokedAt : completedAt, position: start },
     receipts: 1,
-    answered: isOpen ? undefined : { at: completedAt, position: end },
+    response: isOpen ? undefined : { at: completedAt, position: end },
     status: isOpen ? undefined : ack === false ? 'fail' : outcome,
     error: undefined,
     // A drain has no per-message `redelivered` flag, so all its messages count as flagged.
@@ -156,7 +159,7 @@ function settingOf(operations: readonly Operation[], options: CountingOptions): 
   const timed = operations.some(({ invokedAt }) => invokedAt !== 0);
   return {
     when: ({ at, position }) => when(at, position, timed),
-    earliest: ({ sent, answered }) => (acks.has(answered!.position) ? answered! : sent).position,
+    earliest: ({ sent, response }) => (acks.has(response!.position) ? response! : sent).position,
     // The history does not record which events begin or end a fault, so the text names the fault events on both sides.
     fault(from, to) {
       const count = faultsBefore(faults, from.position);

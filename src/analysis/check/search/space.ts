@@ -1,10 +1,10 @@
 /**
- * The search space of one partition: its tables, and how events change configurations. `successors.ts` computes the
- * steps within an event.
+ * The lookup tables for the search of one partition, and the updates that an invocation or a completion makes to a
+ * configuration (see `configuration.ts`).
  */
 import type { Operation } from '../../history/history.js';
-import type { Foresight, Specification } from '../objects/specification.js';
-import { createAlikeness } from './alike.js';
+import type { Lookahead, Specification } from '../objects/specification.js';
+import { createEqualityTest } from './alike.js';
 import { type Configuration, clearSlot, isDone, setDone, setOptional } from './configuration.js';
 import { createOpen, type Kinds, kindsOf, type Open } from './open.js';
 import type { Schedule } from './schedule.js';
@@ -14,7 +14,7 @@ import { createValues, type Values } from './values.js';
 export interface Space {
   readonly operations: readonly Operation[];
   readonly schedule: Schedule;
-  readonly foresight: Foresight;
+  readonly lookahead: Lookahead;
   readonly kinds: Kinds;
   readonly states: States;
   /** Set if states are single values. */
@@ -28,15 +28,15 @@ export function createSpace(
   spec: Specification,
   operations: readonly Operation[],
   schedule: Schedule,
-  foresight: Foresight,
+  lookahead: Lookahead,
 ): Space {
   const values = createValues(spec, operations);
   return {
-    ...{ operations, schedule, foresight, values },
+    ...{ operations, schedule, lookahead, values },
     kinds: kindsOf(spec, operations),
-    states: createStates(spec, foresight, values),
+    states: createStates(spec, lookahead, values),
     open: createOpen(schedule, values),
-    alike: createAlikeness(operations, values),
+    alike: createEqualityTest(operations, values),
   };
 }
 
@@ -66,7 +66,7 @@ export function released(space: Space, from: Configuration, event: number): Conf
   return { state, bits, path, idleBy: -1, idleFrom: -1 };
 }
 
-/** Operations after `position` that need the state of these configurations, sorted by completion. */
+/** Finds later operations that require one of the object states in `configurations`, sorted by completion. */
 export function suspectsIn(
   { operations, states, values }: Space,
   configurations: readonly Configuration[],

@@ -20,14 +20,14 @@ export interface Readable {
   readonly texts: readonly (readonly [path: string, text: string])[];
   readonly settings: readonly Setting[];
   readonly families: readonly Family[];
-  /** Former names that the settings and the varied values may use. */
+  /** The deprecated key names that are still accepted in settings and varied values. */
   readonly renames: readonly Rename[];
 }
 
 /** Maximum number of attempts to draw a valid combination. */
 const TRIES = 20;
 
-/** The data for parsing the file again; `undefined` if it has no ranges. */
+/** The data for parsing the file again, or `undefined` if it has no ranges. */
 export function readableOf(
   source: Pick<ScenarioFile, 'file' | 'sources' | 'renames'>,
   vary: Hunting['vary'],
@@ -71,7 +71,7 @@ export function generateVariant(
   return undefined;
 }
 
-/** Draws log-uniformly from the range, with two digits. */
+/** Draws a number log-uniformly from the range, and rounds it to two significant digits. */
 export function drawNumber(choose: Choose, { from, to, whole }: Varied): number {
   if (from <= 0) return whole ? choose.integer(from, to) : from + choose.share() * (to - from);
   const exact = whole ? Math.min(to, Math.floor(spread(choose, from, to + 1))) : spread(choose, from, to);
