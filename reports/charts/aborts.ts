@@ -9,16 +9,16 @@ import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.j
 import { valueScale } from './axes.js';
 import { dotPanel } from './dot-panel.js';
 import { frame, notDrawn } from './frame.js';
+import { latencyOf, latencyText, raised } from './lower-bounds.js';
 import { marksLegend, metricsIn } from './marks.js';
 import { rowAt } from './sweep-times.js';
 import { axisOf, parameterTitle, setting, variantsOf, variantTitle } from './sweep-variants.js';
 import { curvePanel, type SweptRow } from './swept-panel.js';
 import { capital, quantity } from './text.js';
-import { latencyOf, latencyText, raised } from './unanswered.js';
 
 const VARIANTS_MAX = 7;
 const HOW_TO_READ =
-  'Latency includes all restarts of a transaction. The abort rate is relative to all attempts.';
+  'Latency includes all restarts of a transaction. The abort rate is the share of all attempts that aborted.';
 
 /** The abort rate of the first client group that runs transactions. */
 const abortsAt = ({ rows }: SweepPoint): Row | undefined =>

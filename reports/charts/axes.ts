@@ -1,7 +1,7 @@
-/** Axes for time, swept numbers and metrics: linear or logarithmic, with suitable ticks. */
+/** Builds linear and logarithmic Vega-Lite axes for time, swept parameters and metrics. */
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 
-/** With more values than this, ticks are at round numbers instead of at the values. */
+/** Up to this many swept values, each value gets a tick. With more, ticks are at round numbers. */
 const TICKS_MAX = 20;
 /** Numbers that span more than this factor get a logarithmic axis. */
 const LOG_FROM = 30;
@@ -87,7 +87,7 @@ export function valueScale(
     return { type: 'quantitative', scale, axis: { title, tickCount: 5 } };
   }
   const ticks = logTicks(low, high);
-  const edge = values.some((value) => value <= 0) ? ', 0 at the edge' : '';
+  const edge = values.some((value) => value <= 0) ? ', zero drawn at the edge' : '';
   return {
     type: 'quantitative',
     scale: { type: 'log', domain: [ticks[0]!, ticks.at(-1)!], nice: false, clamp: true },

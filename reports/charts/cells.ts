@@ -1,4 +1,4 @@
-/** Cells of a grid, each with a text, coloured by a scale or individually. */
+/** Draws a grid of labelled cells. Each cell is coloured by a colour scale or has an explicit fill. */
 import type { Spec } from '../../src/analysis/results/chart.js';
 import { group, type Row } from './marks.js';
 import { INK, LIGHT_TO_DARK } from './theme.js';
@@ -8,7 +8,7 @@ export interface CellRow extends Row {
   readonly text: string;
   /** The cell's own colour, instead of the scale. */
   readonly fill?: string;
-  /** Colour of the text; dark if absent. */
+  /** The colour of the text. The default is dark grey. */
   readonly ink?: string;
 }
 

@@ -1,9 +1,9 @@
-/** Panels of a comparison: both values of each row, their difference, and the pairs of runs. */
+/** Draws the panels of the comparison chart: the values of designs A and B, their differences, and the paired runs. */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
 import type { ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { highest, metricsUpTo, nameAxis, spreadsWidely, tidy, valueScale } from './axes.js';
-import { comparedName, type Known, mainPairs, mainRow, sideText, signed } from './comparison-text.js';
+import { comparedName, type DrawableRow, mainPairs, mainRow, sideText, signed } from './comparison-text.js';
 import { byName } from './frame.js';
 import { dots, group, type Row } from './marks.js';
 import { quantileName, short, shortNames } from './text.js';
@@ -17,10 +17,10 @@ const NAMES = { minExtent: 200, maxExtent: 200, labelLimit: 200 };
 export type Domain = readonly [number, number];
 
 /**
- * The difference between the designs in percent of A. The list is empty if A is 0, or if either design's percentile
- * falls on a failed operation.
+ * Returns B − A and its confidence interval, in percent of A. Returns an empty list if A is 0 or if the difference is
+ * unknown, for example because too many operations failed to measure a percentile.
  */
-export function relative(row: Known): { at: number; low: number; high: number }[] {
+export function relative(row: DrawableRow): { at: number; low: number; high: number }[] {
   const { difference } = row;
   if (row.a === 0 || difference === null) return [];
   const percent = (value: number) => tidy((100 * value) / Math.abs(row.a));
@@ -40,7 +40,7 @@ export function padded(values: readonly number[]): Domain {
 }
 
 /** Draws the metrics that share a unit: their values on the left and their differences on the right. */
-export function block(rows: readonly Known[], domain: Domain, first: boolean, last: boolean): Spec {
+export function block(rows: readonly DrawableRow[], domain: Domain, first: boolean, last: boolean): Spec {
   const names = shortNames(rows.map(comparedName), 30);
   const panel = (title: string, layer: Spec[]): Spec => ({
     ...(first && { title }),
@@ -72,8 +72,8 @@ const SIDES = [
   },
 ] as const;
 
-/** Both values of each row, on a common scale. */
-function metrics(rows: readonly Known[], names: readonly string[]): Spec[] {
+/** Draws the values of A and B for each metric, on a common scale. */
+function metrics(rows: readonly DrawableRow[], names: readonly string[]): Spec[] {
   const { by, title } = unitOf(rows[0]!);
   const all = rows.flatMap(({ a, b, bounds }) => [a, b, ...bounds].map((value) => by * value));
   const log = spreadsWidely(all) && highest(all) > 0;
@@ -105,9 +105,7 @@ function metrics(rows: readonly Known[], names: readonly string[]): Spec[] {
   return [...span, ...ticks, ...marks];
 }
 
-/**
- * The approximate position of a value in the panel, from 0 to 1. On a logarithmic scale, it is a multiple of a quarter.
- */
+/** Returns the approximate position of a value along the axis, from 0 to 1. */
 function positionOf(value: number, [low, high]: Domain, log: boolean): number {
   if (!log) return (value - low) / (high - low);
   const steps = (to: number) => {
@@ -118,7 +116,7 @@ function positionOf(value: number, [low, high]: Domain, log: boolean): number {
   return steps(value) / Math.max(1, steps(high));
 }
 
-/** Labels beside their values, aligned to stay inside the panel. */
+/** Draws a label next to each value, aligned so that it stays inside the panel. */
 function texts(
   rows: readonly (Row & { readonly value: number; readonly text: string })[],
   placeOf: (value: number) => number,
@@ -139,7 +137,7 @@ function texts(
 }
 
 function differences(
-  rows: readonly Known[],
+  rows: readonly DrawableRow[],
   names: readonly string[],
   domain: Domain,
   last: boolean,
@@ -177,7 +175,7 @@ function differences(
 }
 
 /** Describes a difference, for example `−87.7 ms: B is lower` or `+0.02 ms: no difference shown`. */
-function differenceText({ difference, ciLow, unit, verdict }: Known): string {
+function differenceText({ difference, ciLow, unit, verdict }: DrawableRow): string {
   const description = verdict === 'lower' || verdict === 'higher' ? `B is ${verdict}` : verdict;
   if (difference === null) return description;
   return `${signed(difference, unit)}: ${ciLow === null ? 'no interval' : description}`;

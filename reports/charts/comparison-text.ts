@@ -1,26 +1,26 @@
-/** Texts of comparisons: names of metrics, signs, the main finding. */
+/** Selects the metrics of a comparison, and writes its labels and its main finding. */
 import { formatMissing } from '../../src/analysis/format.js';
 import type { MetricResult } from '../../src/analysis/results/result.js';
 import { boundedSubjectOf, counterpart, isRowOf, subjectOf } from '../../src/analysis/results/subject.js';
 import type { ComparedRow, ComparisonResult } from '../../src/analysis/results/sweep.js';
+import { latencyOf, raised } from './lower-bounds.js';
 import { joinedRange, namesGroup, quantileName, quantity, short } from './text.js';
-import { latencyOf, raised } from './unanswered.js';
 
 const PAIRS_MAX = 400;
 
-/** A metric of both designs. A percentile that falls on a failed operation is given as a lower bound. */
-export type Known = ComparedRow & {
+/** A metric that has a value in both designs. If too many operations failed to measure it, the value is a lower bound. */
+export type DrawableRow = ComparedRow & {
   readonly a: number;
   readonly b: number;
-  /** The bounds that either design has on the main metric. */
+  /** The thresholds that the expectations of either design set for this metric. Only the main metric has any. */
   readonly bounds: readonly number[];
 };
 
 /** The rows that can be drawn, starting with the row of the expectation that the comparison is about. */
-export function drawable(result: ComparisonResult): Known[] {
+export function drawable(result: ComparisonResult): DrawableRow[] {
   const first = boundedRow(result);
   const rows = first === undefined ? result.rows : [first, ...result.rows.filter((row) => row !== first)];
-  return rows.flatMap((row): Known[] => {
+  return rows.flatMap((row): DrawableRow[] => {
     const sides = (['a', 'b'] as const).flatMap((side) => latencyOf(sideOf(row, side)) ?? []);
     const [a, b] = raised(sides);
     return a === undefined || b === undefined
@@ -52,7 +52,7 @@ export function sideOf(row: ComparedRow, side: 'a' | 'b') {
 export const sideText = (row: ComparedRow, side: 'a' | 'b'): string =>
   formatMissing(sideOf(row, side)) ?? quantity(row[side], row.unit);
 
-/** Whether the row is a percentile that falls on a failed operation in at least one design. */
+/** Whether, in at least one design, too many operations failed to measure this percentile. */
 export const hasNoResponse = (row: ComparedRow): boolean =>
   row.a_at_least_ms !== undefined || row.b_at_least_ms !== undefined;
 
@@ -62,9 +62,7 @@ const rowOf = ({ rows }: ComparisonResult, metric: MetricResult | undefined): Co
 const isShown = (row: ComparedRow | undefined): boolean =>
   row?.verdict === 'lower' || row?.verdict === 'higher';
 
-/**
- * The row of the bound that fails or differs between the designs. Only metrics that both designs have are considered.
- */
+/** Finds the metric whose expectation fails or whose value differs between the designs. Both designs must record it. */
 function boundedRow(result: ComparisonResult): ComparedRow | undefined {
   const isOfBoth = (row: ComparedRow | undefined) =>
     row !== undefined && (row.a ?? row.a_missing) !== undefined && (row.b ?? row.b_missing) !== undefined;
@@ -74,7 +72,7 @@ function boundedRow(result: ComparisonResult): ComparedRow | undefined {
   return rowOf(result, boundedSubjectOf(sides, (metric) => isShown(rowOf(result, metric)))?.metric);
 }
 
-/** The main metric: a metric that an expectation bounds, or else a metric with paired runs, preferably a p99. */
+/** Chooses the metric for the headline. A metric with an expectation is preferred, then a p99 with paired runs. */
 export function mainRow(result: ComparisonResult): ComparedRow | undefined {
   const bounded = boundedRow(result);
   if (bounded !== undefined) return bounded;
@@ -111,7 +109,8 @@ export const oneSidedTexts = (result: ComparisonResult): readonly string[] =>
     });
     return [
       ...borrowed.map(
-        (text) => `${letter} does not expect ${text}, so the result does not affect its verdict`,
+        (text) =>
+          `${text} is not among the expectations of ${letter}, so it does not affect the verdict of ${letter}`,
       ),
       ...lacking.map(({ text }) => `Not evaluated for ${letter}, which does not record the metric: ${text}`),
     ];
@@ -119,7 +118,7 @@ export const oneSidedTexts = (result: ComparisonResult): readonly string[] =>
 
 const FINDINGS = { pass: 'passes', fail: 'fails', inconclusive: 'is inconclusive' } as const;
 
-/** The expectation that fails, if any, and the difference in the main metric. */
+/** Writes the headline of a comparison: the failed expectation, if any, and the difference in the main metric. */
 export function comparisonFinding(result: ComparisonResult): string {
   const sides = [result.a.expectations ?? [], result.b.expectations ?? []];
   const subject = subjectOf(sides);
@@ -154,7 +153,7 @@ function metricFinding(result: ComparisonResult, row: ComparedRow | undefined): 
   return `No significant difference in the ${what}: ${a} in A, ${b} in B, a difference of ${difference}`;
 }
 
-/** The finding for a percentile that falls on a failed operation in either design, with the success rates. */
+/** Writes the finding for a percentile that could not be measured because too many operations failed. */
 function noResponseFinding(result: ComparisonResult, row: ComparedRow, what: string): string {
   const succeeded = result.rows.find(
     ({ metric, of, operation }) => metric === 'availability' && of === row.of && operation === row.operation,

@@ -1,7 +1,7 @@
 /**
  * Comparison chart: the metrics of two designs, their difference with its interval, and the pairs of runs.
  *
- * Differences are drawn in percent of A, so that metrics of all units share an axis; labels have the original unit.
+ * Differences are drawn in percent of A, so that all metrics can share an axis. The labels keep the original units.
  */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
@@ -9,8 +9,8 @@ import type { ComparisonResult } from '../../src/analysis/results/sweep.js';
 import { block, padded, pairsPanel, relative } from './comparison-panels.js';
 import { comparisonFinding, drawable, hasNoResponse, mainPairs } from './comparison-text.js';
 import { frame, sentences } from './frame.js';
+import { ARROWS_LEGEND } from './lower-bounds.js';
 import { listed, quantity, shortNames } from './text.js';
-import { ARROWS_LEGEND } from './unanswered.js';
 
 const ROWS_MAX = 12;
 
@@ -53,7 +53,7 @@ function spec(result: ComparisonResult): Spec {
     {
       title: comparisonFinding(result),
       subtitle: [
-        bounds.length > 0 && `Black tick: the bound of ${listed(bounds)}.`,
+        bounds.length > 0 && `The black tick marks the expected bound of ${listed(bounds)}.`,
         rows.some(hasNoResponse) && ARROWS_LEGEND,
         left > 0 && `${left} more metrics are in the table.`,
       ],
@@ -63,7 +63,7 @@ function spec(result: ComparisonResult): Spec {
   );
 }
 
-/** Counts the pairs: `B lower in 19 of 20 pairs`. */
+/** Reports in how many pairs of runs B is lower than A, and in how many it is higher. */
 function slopes(result: ComparisonResult): string[] {
   const pairs = mainPairs(result);
   if (pairs.length === 0) return [];

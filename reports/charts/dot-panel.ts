@@ -1,4 +1,4 @@
-/** A panel with one line per variant and a dot for each of its values, with interval and theory. */
+/** Draws a dot plot with one row per variant, including confidence intervals and theoretical values. */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
 import { nameAxis } from './axes.js';
@@ -7,13 +7,13 @@ import { OKABE_ITO, WIDTH } from './theme.js';
 
 export interface DotPanel {
   readonly rows: readonly (Row & { readonly series: string })[];
-  /** Names of the lines, from top to bottom. */
+  /** The names of the rows, from top to bottom. */
   readonly names: readonly string[];
   /** The axis of the values. */
   readonly x: Spec;
   /** Properties of the axis with the names. */
   readonly axis?: Spec;
-  /** Colours and shapes, if lines have several dots. */
+  /** The encodings of colour and shape, needed if a row has several dots. */
   readonly marks?: Spec;
   readonly statistic?: string;
   readonly heading?: string;

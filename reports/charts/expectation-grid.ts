@@ -22,13 +22,13 @@ export interface Line {
 }
 
 export interface Block {
-  /** The value of the last varying parameter. It is empty if no other parameter varies. */
+  /** The value of the last varying parameter, or an empty string if only one parameter varies. */
   readonly title: string;
   readonly lines: readonly Line[];
 }
 
 export interface ExpectationGrid {
-  /** The names of the parameters that distinguish the rows, and of the parameter that distinguishes the grids. */
+  /** The label of the parameter that distinguishes the rows. `condition` is the label of the one that distinguishes the grids. */
   readonly design: string;
   readonly condition: string;
   readonly expectations: readonly GridExpectation[];
@@ -82,8 +82,8 @@ function expectationsOf(texts: readonly string[]): readonly GridExpectation[] {
 }
 
 /**
- * A short name: `converges` for `converges(db) within 2s`, the rule's name for `invariant(db.RULE)`. Bounds stay
- * unchanged.
+ * Shortens an expectation to its keyword, such as `converges` for `converges(db) within 2s`. An invariant is shortened
+ * to the name of its rule. An expectation with `<` or `>` is returned unchanged.
  */
 const nameOf = (text: string): string =>
   /[<>]/.test(text)

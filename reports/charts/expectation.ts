@@ -131,14 +131,14 @@ const remarks = ({ better, maximum }: MetricResult, rows: readonly Row[]): Remar
     `${better === 'lower' ? 'Lower' : 'Higher'} is better.`,
     maximum && MAXIMUM_REPORTED,
     has(rows, 'missing') &&
-      'Arrows: larger than any bound, because work is not completed or a backlog grows.',
+      'An arrow means that the metric is unbounded, because some work never completes or a backlog keeps growing.',
   ),
 ];
 
 const isInfinite = ({ missing, at_least_ms }: MetricResult): boolean =>
   missing === 'growing' || at_least_ms !== undefined;
 
-/** Ratios are drawn in percent. */
+/** Converts a value to the unit of the chart, in which ratios are percentages. */
 const shown = ({ unit }: MetricResult, value: number): number => (unit === 'ratio' ? 100 * value : value);
 
 function marksOf(metric: MetricResult | undefined): Row & { readonly value: number | null } {

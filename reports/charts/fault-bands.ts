@@ -1,4 +1,4 @@
-/** Faults in charts over time: shaded, numbered bands, and a legend below the title. */
+/** Draws faults in time charts as shaded, numbered bands, with a legend below the title. */
 
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import { groupRepeated } from '../../src/analysis/results/repeated.js';
@@ -42,7 +42,7 @@ export function faultKey(faults: readonly Fault[], span: Span): string[] {
   const all = repeat
     ? groups.map(({ text }) => `Shaded: ${short(text, 110)}.`)
     : seen.map(({ fault, number }) => {
-        const nodes = fault.nodes.length === 0 ? '' : ` hit ${short(fault.nodes.join(', '), 60)}`;
+        const nodes = fault.nodes.length === 0 ? '' : ` affected ${short(fault.nodes.join(', '), 60)}`;
         return `Shaded ${number}: ${short(fault.text, 70)}${nodes}, ${period(fault)}.`;
       });
   const lines = all.slice(0, repeat ? SPELLED_MAX + 1 : SPELLED_MAX);

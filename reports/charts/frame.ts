@@ -1,4 +1,4 @@
-/** The frame of every chart: title, remarks, source, legends, and the theme. */
+/** Wraps the body of a chart with its title, subtitle, source line and theme. */
 
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
@@ -47,7 +47,10 @@ export function frame(from: Source, { title, subtitle, key = [] }: FrameOptions,
 export function runFrame(data: ReportData, { span, oneRun, ...options }: RunFrameOptions, body: Spec): Spec {
   const { result, detail } = data;
   const run = oneRun === true && result.seeds.length > 1;
-  const subtitle = [...options.subtitle, run && `One run of ${result.seeds.length}: seed ${detail.seed}.`];
+  const subtitle = [
+    ...options.subtitle,
+    run && `The chart shows one of ${result.seeds.length} runs (seed ${detail.seed}).`,
+  ];
   const key = span === undefined ? [] : faultKey(detail.faults, span);
   return frame(result, { ...options, subtitle, key }, body);
 }
@@ -77,7 +80,7 @@ export const byName = (
   legend: legendOf(names, title),
 });
 
-/** The legend, in fewer columns if names are long; `null` for a single name. */
+/** Builds the legend, with fewer columns if the names are long. Returns `null` if there is only one name. */
 function legendOf(names: readonly string[], title: string | null): Spec | null {
   if (names.length < 2) return null;
   const widest = names.reduce((max, name) => Math.max(max, textWidth(name, LABEL_SIZE)), 0) + 30;

@@ -1,5 +1,5 @@
 /**
- * Guarantees: one cell for each design, expectation and condition that shows whether the expectation holds.
+ * Draws a grid that shows which guarantees hold for each variant of a sweep.
  *
  * The text of a cell carries the same information as its colour. A cell with a violation names a seed that reproduces
  * it.
@@ -76,7 +76,7 @@ function finding(result: SweepResult): string {
   return `${expectations} for ${keeping.length} of ${counted(all.length, 'variant')}${where}${which}`;
 }
 
-/** Whether all findings of the design are in `kept`, and at least one expectation holds at each point. */
+/** Whether a variant passes at least one expectation at every point, and has no results other than those in `kept`. */
 function keepsAll(
   { blocks, expectations }: ExpectationGrid,
   name: string,
@@ -99,14 +99,14 @@ function spec(result: SweepResult): Spec {
   const columns = blocks.length > 1 ? 2 : 1;
   const room = (WIDTH + 100 - labels - (columns - 1) * GAP) / columns;
   const width = Math.max(CELL_MIN, Math.min(CELL_MAX, room / expectations.length));
-  const bare = { ticks: false, domain: false, grid: false };
+  const noDecoration = { ticks: false, domain: false, grid: false };
   const view = (block: Block, place: number): Spec => {
-    const axis = nameAxis('design', names, { ...bare, labelOverlap: false });
+    const axis = nameAxis('design', names, { ...noDecoration, labelOverlap: false });
     const encoding = {
       x: nameAxis(
         'expectation',
         expectations.map(({ initials }) => initials),
-        { ...bare, orient: 'top' },
+        { ...noDecoration, orient: 'top' },
       ),
       y: place % columns === 0 ? axis : { ...axis, axis: null },
     };
@@ -170,8 +170,8 @@ function remarks(grid: ExpectationGrid, designs: number): Remarks {
   const found = counts(grid);
   return [
     'Orange cells: violated in the run with the seed shown.',
-    found.has('inconclusive') && 'Yellow, ?: inconclusive.',
-    found.has('not checked') && 'Grey, –: nothing to check.',
+    found.has('inconclusive') && 'Yellow cells (?): the check was inconclusive.',
+    found.has('not checked') && 'Grey cells (–): there was nothing to check.',
     notDrawn(designsOf(grid).length - designs, 'more variant'),
     notDrawn(grid.blocks.length - BLOCKS_MAX, 'more table'),
   ];

@@ -1,5 +1,5 @@
 /**
- * Heat map: one metric over two swept parameters, as colour and, if there is space, as a number.
+ * Draws a heat map of latency over two swept parameters. Cells also show the number if it fits.
  *
  * Cells without a value show the reason, so that they are not mistaken for good values.
  */
@@ -28,13 +28,13 @@ export const heatMap: Chart<SweepResult> = {
   title: 'Heat map',
   question: 'Which combinations are fast enough?',
   howToRead: (result) => {
-    const { level, subject, all, apart } = heatView(result)!;
+    const { level, subject, all, marksSaturated } = heatView(result)!;
     return sentences(
       `Each cell is one combination. Darker cells have a higher ${levelName(level)} ${subjectName(subject)}.`,
-      apart &&
+      marksSaturated &&
         'Black cells with a dot have saturated servers. Unless the queue is bounded, their value depends on the run length.',
-      all.some(({ unanswered }) => unanswered) && `${noResponseText(level)}.`,
-      all.some(({ value, unanswered }) => value === null && !unanswered) &&
+      all.some(({ unmeasurable }) => unmeasurable) && `${noResponseText(level)}.`,
+      all.some(({ value, unmeasurable }) => value === null && !unmeasurable) &&
         'Pale grey cells have no value and show the reason.',
     );
   },
@@ -49,24 +49,26 @@ export const heatMap: Chart<SweepResult> = {
  * of 72 combinations saturate`.
  */
 function finding(result: SweepResult): string {
-  const { subject, level, all, apart, across, up } = heatView(result)!;
+  const { subject, level, all, marksSaturated, across, up } = heatView(result)!;
   const known = all
-    .filter(({ value, saturated }) => value !== null && !(apart && saturated))
+    .filter(({ value, saturated }) => value !== null && !(marksSaturated && saturated))
     .sort((a, b) => a.value! - b.value!);
   const [least, most] = [known[0]!, known.findLast((each) => each.value === known.at(-1)!.value)!];
   const nameOf = (parameter: number, place: number) => {
     const text = valueText(result, parameter, ordinals(result, parameter)[place]);
     return `${result.parameters[parameter]!.label} ${short(text, 30)}`;
   };
-  const said = ({ x, y, value }: Combination) =>
+  const cellText = ({ x, y, value }: Combination) =>
     `${quantity(value, 'ms')} (${nameOf(across, x)}, ${nameOf(up, y)})`;
   const what = `${levelName(level)} ${subjectName(subject)} is ${
-    least.value === most.value ? quantity(least.value, 'ms') : `${said(least)} to ${said(most)}`
+    least.value === most.value ? quantity(least.value, 'ms') : `${cellText(least)} to ${cellText(most)}`
   }`;
-  const open = all.filter(({ unanswered }) => unanswered).length;
+  const open = all.filter(({ unmeasurable }) => unmeasurable).length;
   const rest =
-    open === 0 ? '' : `; at ${open} of ${all.length} combinations too many operations fail to measure it`;
-  if (!apart) return `The ${what}${rest}`;
+    open === 0
+      ? ''
+      : `; at ${open} of ${all.length} combinations it cannot be measured, because too many operations fail`;
+  if (!marksSaturated) return `The ${what}${rest}`;
   const busy = all.filter(({ value, saturated }) => value !== null && saturated).length;
   return `Without saturation, the ${what}; ${busy} of ${all.length} combinations saturate${rest}`;
 }
@@ -74,7 +76,7 @@ function finding(result: SweepResult): string {
 const noResponseText = (level: Level): string =>
   `In black cells without a number, more than ${quantity(1 - (level ?? 1), 'ratio')} of the operations failed`;
 
-type Kind = 'plain' | 'busy' | 'empty' | 'unanswered';
+type Kind = 'plain' | 'busy' | 'empty' | 'unmeasurable';
 type Tile = CellRow & { readonly kind: Kind; readonly why: string };
 
 function spec(result: SweepResult): Spec {
@@ -130,25 +132,31 @@ interface Size {
 }
 
 function tilesOf(
-  { all, apart, level }: HeatView,
+  { all, marksSaturated, level }: HeatView,
   columns: readonly string[],
   rows: readonly string[],
   cell: Size,
 ) {
   const known = all.flatMap(({ value, saturated }) =>
-    value === null || (apart && saturated) ? [] : [value],
+    value === null || (marksSaturated && saturated) ? [] : [value],
   );
   const [low, high] = [Math.min(...known), Math.max(...known)];
   const log = low > 0 && high > LOG_FROM * low;
-  // The value from which cells are too dark for black text: beyond the middle of the scale.
+  // Cells above this value, which is a little past the middle of the colour scale, are too dark for black text.
   const dark = log
     ? low * Math.sqrt(high / low) * Math.sqrt(Math.sqrt(Math.sqrt(high / low)))
     : low + 0.6 * (high - low);
   const texts = all.map(({ value, why }) => (value === null ? why : compact(value)));
   const fits = cell.height >= 14 && texts.every((text) => textWidth(text, 11) <= cell.width - 2);
-  const tiles = all.map(({ x, y, value, why, saturated, unanswered }, i): Tile => {
-    const kind = unanswered ? 'unanswered' : value === null ? 'empty' : apart && saturated ? 'busy' : 'plain';
-    const fill = { plain: undefined, empty: EMPTY, busy: BUSY, unanswered: BUSY }[kind];
+  const tiles = all.map(({ x, y, value, why, saturated, unmeasurable }, i): Tile => {
+    const kind = unmeasurable
+      ? 'unmeasurable'
+      : value === null
+        ? 'empty'
+        : marksSaturated && saturated
+          ? 'busy'
+          : 'plain';
+    const fill = { plain: undefined, empty: EMPTY, busy: BUSY, unmeasurable: BUSY }[kind];
     const light = fill === BUSY || (value !== null && value >= dark);
     return {
       ...{ x: columns[x]!, y: rows[y]!, value, why, kind },
@@ -195,13 +203,14 @@ function dotsOf(busy: readonly Tile[], encoding: Spec, { width, height }: Size):
 
 function remarks(tiles: readonly Tile[], fits: boolean, level: Level): Remarks {
   const of = (kind: Kind) => tiles.filter((tile) => tile.kind === kind);
-  const [open, busy, empty] = [of('unanswered').length, of('busy').length, of('empty')];
+  const [open, busy, empty] = [of('unmeasurable').length, of('busy').length, of('empty')];
   const reasons = [...new Set(empty.map(({ why }) => why))].map(
     (why) => `${why} (${counted(empty.filter((tile) => tile.why === why).length, 'cell')})`,
   );
   return [
     open > 0 && `${noResponseText(level)} (${counted(open, 'cell')}).`,
-    busy > 0 && `Black, with a dot: servers were saturated (${counted(busy, 'cell')}).`,
-    reasons.length > 0 && `Pale grey${fits ? '' : ', with ×'}: no value. Reasons: ${listed(reasons)}.`,
+    busy > 0 && `In black cells with a dot, servers were saturated (${counted(busy, 'cell')}).`,
+    reasons.length > 0 &&
+      `Pale grey cells${fits ? '' : ' with ×'} have no value. Reasons: ${listed(reasons)}.`,
   ];
 }

@@ -1,4 +1,4 @@
-/** Data of a heat map: the two parameters, and the value of each combination or the reason why there is none. */
+/** Prepares the data of a heat map: the value of each combination of two parameters, or the reason why it is missing. */
 import { formatMissing } from '../../src/analysis/format.js';
 import type { Row } from '../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
@@ -15,8 +15,8 @@ export interface Combination {
   readonly value: number | null;
   /** Why there is no value; empty if there is one. */
   readonly why: string;
-  /** Whether the percentile falls on a failed operation, and so counts as highest. */
-  readonly unanswered: boolean;
+  /** Whether too many operations failed to measure the percentile. Such a cell is treated as the slowest. */
+  readonly unmeasurable: boolean;
   readonly saturated: boolean;
 }
 
@@ -26,10 +26,10 @@ export interface HeatView {
   readonly up: number;
   readonly subject: Subject;
   readonly level: Level;
-  /** All combinations of values, whether completed or not. */
+  /** All combinations of values, including those that were not run. */
   readonly all: readonly Combination[];
   /** Whether to mark the cells whose servers are saturated. They are not marked if every cell is saturated. */
-  readonly apart: boolean;
+  readonly marksSaturated: boolean;
 }
 
 /**
@@ -52,7 +52,7 @@ export function heatView(result: SweepResult): HeatView | undefined {
       const value = metric?.value ?? null;
       return {
         ...{ x, y, value, why: value === null ? whyNot(point, metric) : '' },
-        unanswered: metric?.at_least_ms !== undefined,
+        unmeasurable: metric?.at_least_ms !== undefined,
         saturated: point !== undefined && isSaturated(point),
       };
     }),
@@ -60,7 +60,7 @@ export function heatView(result: SweepResult): HeatView | undefined {
   const known = all.filter(({ value }) => value !== null);
   const busy = known.filter(({ saturated }) => saturated).length;
   if (known.length === 0) return undefined;
-  return { across, up, subject, level, all, apart: busy > 0 && busy < known.length };
+  return { across, up, subject, level, all, marksSaturated: busy > 0 && busy < known.length };
 }
 
 function whyNot(point: SweepPoint | undefined, row: Row | undefined): string {

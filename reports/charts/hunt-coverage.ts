@@ -1,6 +1,6 @@
 /**
- * Charts the coverage of a hunt: for each condition and kind of fault, the share of runs with that fault that reached
- * the condition.
+ * Charts the coverage of a hunt. Each cell shows how often a coverage condition was reached while a given kind of fault
+ * was active.
  */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
@@ -55,7 +55,7 @@ function rowsOf(
       const runs = fault === ANY ? each.seeds : (each.during.find(({ kind }) => kind === fault)?.seeds ?? 0);
       const condition = names[i]!;
       if (runs === 0) return { condition, fault, share: null, text: '×', fill: NEVER };
-      // Caps the share at 1, although a hunt never counts more runs than had the fault.
+      // The share cannot exceed 1 in a consistent result; the cap is only a safeguard.
       const share = Math.min(1, runs / Math.max(runs, drawn));
       return { condition, fault, share, text: percent(share), ...(share >= DARK && { ink: 'white' }) };
     }),

@@ -63,8 +63,8 @@ export const sweepCharts = (families: FamilyCharts): readonly Chart<SweepResult>
 ];
 
 /**
- * Lists the charts of a sweep. The first chart shows the bound that fails or differs between points, or else the first
- * bound. If no expectation fails, the grid of `observe` expectations stays first.
+ * Lists the charts of a sweep in display order. The chart of the most relevant bound is moved to the front, but it
+ * follows the grid of `observe` expectations unless an expectation has failed.
  */
 export function sweepChartsFor(result: SweepResult, families: FamilyCharts): readonly Chart<SweepResult>[] {
   const all = sweepCharts(families);
@@ -124,8 +124,8 @@ export interface Choice<Data = ReportData> {
 }
 
 /**
- * The charts to draw for `data`: the `selected` ones, or all. If a bound fails, a chart of its metric comes first.
- * Charts of a failure come next if there is one, and otherwise last.
+ * Chooses the charts of a run: the `selected` ones, or all. If a bound has failed, the chart of its metric comes first.
+ * The operation and message diagrams come next if the run failed, and last otherwise.
  */
 export function chooseCharts(
   data: ReportData,
@@ -145,9 +145,8 @@ export function chooseCharts(
 }
 
 /**
- * Selects charts: the `selected` ones or all, and those in `always`. Names of charts for other kinds of results are
- * ignored, because several commands use the same scenario; if only such names are given, all charts of this kind are
- * drawn.
+ * Chooses the charts named in `selected` and in `always`. Several commands share one scenario file, so `selected` may
+ * name only charts of other commands. In that case, or if `selected` is undefined, all charts are chosen.
  */
 export function choose<Data>(
   all: readonly Chart<Data>[],

@@ -9,15 +9,15 @@ export interface Knee {
   readonly highest: { readonly x: number; readonly y: number };
 }
 
-/** Which axes are logarithmic; their numbers are then positive. */
+/** Which axes are logarithmic. Values on a logarithmic axis must be positive. */
 export interface LogScales {
   readonly x: boolean;
   readonly y: boolean;
 }
 
 /**
- * The knee of a curve sorted by x, interpolated between points as the curve is drawn; `undefined` if the metric never
- * doubles.
+ * Finds the knee of a curve whose points are sorted by x, interpolating between points. Returns `undefined` if the
+ * metric never doubles.
  *
  * The knee is defined by doubling because doubled latency is noticeable. Unlike the point of greatest curvature, this
  * point does not depend on the scale of the axes or on the range of the sweep.

@@ -1,4 +1,4 @@
-/** Bars in lanes over time, such as roles of nodes or operations in progress. */
+/** Helpers for Gantt-style charts, such as the roles of nodes or the operations of clients over time. */
 
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import { nameAxis, timeAxis } from './axes.js';

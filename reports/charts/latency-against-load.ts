@@ -9,6 +9,7 @@ import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { frame, notDrawn, sentences, stacked } from './frame.js';
 import { kneesOf, loadFinding, noResponseOf } from './load-text.js';
 import { kneeAt, type LoadView, loadView } from './load-view.js';
+import { latencyOf, raised } from './lower-bounds.js';
 import { marksLegend } from './marks.js';
 import {
   isSaturated,
@@ -31,14 +32,13 @@ import {
 import { curvePanel, type SweptPanel, type SweptRow } from './swept-panel.js';
 import { counted, listed, quantity } from './text.js';
 import { LEVELS, SERIES } from './theme.js';
-import { latencyOf, raised } from './unanswered.js';
 
 export const latencyAgainstLoad: Chart<SweepResult> = {
   name: 'latency-against-load',
   title: 'Latency against load',
   question: 'At which load does latency begin to rise steeply?',
   howToRead,
-  needs: 'latencies at the values of a swept number',
+  needs: 'latencies over a swept numeric parameter',
   applies: (result) => {
     const axis = axisOf(result);
     if (axis === undefined || subjectsOf(result).length === 0) return false;
@@ -112,7 +112,7 @@ function rowsOf({ points }: Variant, subject: Subject, level: Level, series: str
   });
 }
 
-/** Remarks: knees, and why some curves are not drawn. */
+/** Builds the subtitle, which explains the knees, the marks, and any omitted data. */
 function remarks(result: SweepResult, view: LoadView, panels: readonly SweptPanel[]): (string | false)[] {
   const { variants, variantsAll, subject, levels } = view;
   const rows = panels.flatMap((panel) => panel.rows);
@@ -130,8 +130,9 @@ function remarks(result: SweepResult, view: LoadView, panels: readonly SweptPane
     ...marksLegend(rows, theoryMark(view)),
     notDrawn(view.subjectsLeft, 'more client group or resource'),
     rows.some((row) => row.hollow && row.value !== null) && 'Hollow points: servers were saturated.',
-    few.length > 0 && `Too few operations to show: ${listed(few)} of ${result.points.length} points.`,
-    lost > 0 && `Lost: ${counted(lost, 'run')}.`,
+    few.length > 0 &&
+      `There were too few operations to measure ${listed(few)} of ${result.points.length} points.`,
+    lost > 0 && `${counted(lost, 'run')} produced no result.`,
     undone > 0 && `Not run: ${undone} of ${result.pointsAll} points.`,
   ];
 }

@@ -6,6 +6,7 @@ import { valueScale } from './axes.js';
 import { dotPanel } from './dot-panel.js';
 import { expectationGrid } from './expectation-grid.js';
 import { byName, frame, notDrawn, sentences } from './frame.js';
+import { latencyOf, raised, slower } from './lower-bounds.js';
 import { marksLegend, metricsIn } from './marks.js';
 import {
   isSaturated,
@@ -20,7 +21,6 @@ import {
 import { axisOf, variantsAlone, variantTitle } from './sweep-variants.js';
 import { capital, counted, listed, quantity } from './text.js';
 import { LEVELS } from './theme.js';
-import { latencyOf, raised, slower } from './unanswered.js';
 
 const VARIANTS_MAX = 30;
 const REPORTED_MAX = 3;
@@ -73,19 +73,22 @@ function finding(result: SweepResult): string {
   const level = mainLevel(result.points, subject);
   const all = variantsAlone(result);
   const metrics = all
-    .flatMap(({ told, points }) => {
+    .flatMap(({ fullName, points }) => {
       const latency = points.flatMap(({ point }) => latencyOf(rowAt(point, subject, level)) ?? [])[0];
-      return latency === undefined ? [] : [{ told, ...latency }];
+      return latency === undefined ? [] : [{ fullName, ...latency }];
     })
-    .sort((a, b) => slower(b, a) || (a.told < b.told ? -1 : 1));
+    .sort((a, b) => slower(b, a) || (a.fullName < b.fullName ? -1 : 1));
   const measured = metrics.filter(({ missing }) => missing === undefined);
   const withoutResponse = metrics.filter(({ missing }) => missing !== undefined);
-  const times = measured.map(({ latency_ms, told }) => `${quantity(latency_ms, 'ms')} for ${told}`);
-  const said = times.length > REPORTED_MAX ? `between ${listed([times[0]!, times.at(-1)!])}` : listed(times);
+  const times = measured.map(({ latency_ms, fullName }) => `${quantity(latency_ms, 'ms')} for ${fullName}`);
+  const timesText =
+    times.length > REPORTED_MAX ? `between ${listed([times[0]!, times.at(-1)!])}` : listed(times);
   const names =
-    withoutResponse.length > REPORTED_MAX ? '' : ` (${withoutResponse.map(({ told }) => told).join('; ')})`;
+    withoutResponse.length > REPORTED_MAX
+      ? ''
+      : ` (${withoutResponse.map(({ fullName }) => fullName).join('; ')})`;
   const texts = [
-    measured.length > 0 && `the ${levelName(level)} ${subjectName(subject)} is ${said}`,
+    measured.length > 0 && `the ${levelName(level)} ${subjectName(subject)} is ${timesText}`,
     withoutResponse.length > 0 &&
       level !== null &&
       `more than ${quantity(1 - level, 'ratio')} of operations fail for ${withoutResponse.length} of ${counted(all.length, 'variant')}${names}`,
@@ -113,11 +116,11 @@ function spec(result: SweepResult): Spec {
       title: finding(result),
       subtitle: [
         ...marksLegend(rows, 'Vertical strokes'),
-        few.length > 0 && `Too few operations to show: ${listed(few)}.`,
+        few.length > 0 && `There were too few operations to measure the ${listed(few)}.`,
         short.length > 0 &&
-          `Runs are too short to measure latency with ${listed(short.slice(0, REPORTED_MAX).map(({ told }) => told))}.`,
+          `Runs are too short to measure latency with ${listed(short.slice(0, REPORTED_MAX).map(({ fullName }) => fullName))}.`,
         busy.length > 0 &&
-          `Servers were saturated with ${listed(busy.slice(0, REPORTED_MAX).map(({ told }) => told))}.`,
+          `Servers were saturated with ${listed(busy.slice(0, REPORTED_MAX).map(({ fullName }) => fullName))}.`,
         notDrawn(all.length - VARIANTS_MAX, 'more variant'),
       ],
     },

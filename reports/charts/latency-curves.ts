@@ -1,9 +1,9 @@
-/** Latency by quantile over a whole run: one curve for each operation of each client. */
+/** Prepares the latency percentile curves of a run, with one curve per client group and operation. */
 import type { ReportData } from '../../src/analysis/results/result.js';
+import { type Latency, raised, upToNoResponse } from './lower-bounds.js';
 import type { Row } from './marks.js';
 import { short } from './text.js';
 import { SERIES } from './theme.js';
-import { type Latency, raised, upToNoResponse } from './unanswered.js';
 
 /** Maximum number of points per curve. */
 const POINTS_MAX = 500;
@@ -12,18 +12,15 @@ export type LatencyRow = Row & Latency & { readonly series: string; readonly qua
 
 export interface LatencyCurves {
   readonly names: readonly string[];
-  /**
-   * The points of the curves, sorted by quantile. Each curve ends at its first quantile that falls on a failed
-   * operation.
-   */
+  /** The points of the curves, sorted by quantile. A curve ends at the first quantile that includes failed operations. */
   readonly rows: readonly LatencyRow[];
-  /** Number of curves not drawn, for lack of colours. */
+  /** The number of curves that are omitted because there are not enough colours. */
   readonly left: number;
 }
 
 /** Selects the curves to draw. A client with a single kind of operation gets only the curve `all`. */
 export function latencyCurves({ latencyPercentiles }: ReportData): LatencyCurves {
-  // The minimum and the maximum do not exist on a logarithmic axis of 1 - q.
+  // Quantiles 0 and 1 (the minimum and maximum) cannot be drawn on the logarithmic axes of these charts.
   const all = latencyPercentiles.filter(({ quantile }) => quantile > 0 && quantile < 1);
   const several = new Set(all.map(({ client }) => client)).size > 1;
   const curves = new Map<string, LatencyRow[]>();

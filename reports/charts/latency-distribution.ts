@@ -1,7 +1,4 @@
-/**
- * Latency as a distribution: the share of operations that succeed within a time, and below it the tail on a logarithmic
- * scale.
- */
+/** Charts the cumulative distribution of latency, with a second panel that shows the tail on a logarithmic scale. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
@@ -22,7 +19,7 @@ export const latencyDistribution: Chart = {
       'Bottom: the share that takes longer, on a logarithmic y axis. A curve that reaches far to the right has a heavy tail.',
       ...marksLegend(latencyCurves(data).rows, 'Dashed', 'Shaded'),
     ),
-  needs: 'successful operations in sufficient number for percentiles',
+  needs: 'enough successful operations to compute percentiles',
   applies: (data) => new Set(latencyCurves(data).rows.map(({ quantile }) => quantile)).size > 1,
   finding,
   spec,
@@ -41,13 +38,13 @@ function finding(data: ReportData): string {
     [0.99, '1 in 100 takes longer than'],
     [0.999, '1 in 1,000 longer than'],
   ] as const;
-  const said = parts.flatMap(([quantile, description]) => {
+  const statements = parts.flatMap(([quantile, description]) => {
     const at = curve.find((row) => row.quantile === quantile && row.missing === undefined);
     return at === undefined ? [] : [`${description} ${quantity(at.latency_ms, 'ms')}`];
   });
-  if (last.missing !== undefined) said.push(`more than ${quantity(1 - last.quantile, 'ratio')} fail`);
+  if (last.missing !== undefined) statements.push(`more than ${quantity(1 - last.quantile, 'ratio')} fail`);
   const what = names[0] === 'all' ? 'Latency' : `Latency of ${names[0]}`;
-  return `${what}: ${said.length === 0 ? 'its distribution' : said.join(', ')}`;
+  return `${what}: ${statements.length === 0 ? 'its distribution' : statements.join(', ')}`;
 }
 
 function spec(data: ReportData): Spec {

@@ -4,10 +4,10 @@ import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { valueScale } from './axes.js';
 import { notDrawn, runFrame, sentences } from './frame.js';
+import { ARROWS_LEGEND, latencyText, raised, slower } from './lower-bounds.js';
 import { metricsIn } from './marks.js';
 import { atMost, listed, number, quantileName, seconds } from './text.js';
 import { SERIES } from './theme.js';
-import { ARROWS_LEGEND, latencyText, raised, slower } from './unanswered.js';
 import { timelineOf, windowPanels } from './windows.js';
 
 type Window = ReportData['latencyOverTime'][number];
@@ -17,16 +17,14 @@ export const latencyOverTime: Chart = {
   title: 'Latency over time',
   question: 'When was latency high, and was there a fault at that time?',
   howToRead,
-  needs: 'windows with enough operations for a percentile',
+  needs: 'time windows with enough operations for a percentile',
   applies: (data) => data.latencyOverTime.length > 0,
   spec,
 };
 
 const isMissing = ({ missing }: Window): boolean => missing !== undefined;
 
-/**
- * The quantiles that have a value in at least one window. Any other panel would show only arrows for failed operations.
- */
+/** Lists the quantiles that could be measured in at least one time window. If there are none, lists all quantiles. */
 function quantilesOf(rows: readonly Window[]): number[] {
   const measured = rows.filter((row) => !isMissing(row));
   const drawn = measured.length > 0 ? measured : rows;
@@ -97,7 +95,7 @@ function keepSeries(rows: readonly Window[]): { kept: readonly Window[]; dropped
   return { kept: rows.filter((row) => chosen.includes(key(row))), dropped: all.length - chosen.length };
 }
 
-/** The window with the highest latency; a percentile that falls on a failed operation counts as highest. */
+/** Describes the time window with the highest latency. A percentile that includes failed operations counts as highest. */
 function peak(
   rows: readonly Window[],
   quantile: number,

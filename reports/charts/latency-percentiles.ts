@@ -1,14 +1,14 @@
-/** Latency by quantile, on a logarithmic axis of 1 - q: the latency that one in a hundred, a thousand, … exceeds. */
+/** Charts latency by percentile, on a logarithmic axis on which p90, p99 and p99.9 are evenly spaced. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { tidy, valueScale } from './axes.js';
 import { byName, notDrawn, runFrame, sentences } from './frame.js';
 import { type LatencyRow, latencyCurves } from './latency-curves.js';
+import { latencyText } from './lower-bounds.js';
 import { curves, marksLegend, metricsIn } from './marks.js';
 import { quantileName } from './text.js';
 import { WIDTH } from './theme.js';
-import { latencyText } from './unanswered.js';
 
 /** Up to this many percentiles, all are labelled. */
 const TICKS_MAX = 8;

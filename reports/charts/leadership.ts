@@ -18,12 +18,12 @@ type Point = RunDetail['series'][number];
 
 const NODES_MAX = 24;
 const SERIES_MAX = 6;
-/** Maximum number of nodes per fault that are preferred when not all nodes can be drawn. */
+/** If not all nodes can be drawn, up to this many nodes affected by each fault are given priority. */
 const HIT_MAX = 6;
 /** With more changes per node than this, numbers are drawn as lines. */
 const CHANGES_WRITTEN_MAX = 14;
 const NAMES_MAX = 9;
-/** Maximum number of points per series; beyond it, values shorter than a pixel are omitted. */
+/** If a series has more points than this, it is thinned to one point per node and pixel. */
 const POINTS_MAX = 3000;
 const LINES_HEIGHT = 220;
 
@@ -48,10 +48,10 @@ export const leadership: Chart = {
   title: 'Node states',
   question: 'Which state was each node in, and when?',
   howToRead: (data) =>
-    inCharge(data.detail.series).length > 0
-      ? 'One lane per node. The colour is the node’s own view of its role; numbers are its state at that time. If two nodes are leader at the same time, one has not yet detected the other. Black: the node was down.'
-      : 'Each lane shows the state of one node over time. Black: the node was down.',
-  needs: 'series tracked by nodes',
+    leaderTexts(data.detail.series).length > 0
+      ? 'One lane per node. The colour is the node’s own view of its role; numbers are tracked values, such as the term. If two nodes are leader at the same time, one has not yet detected the other. Black means that the node was down.'
+      : 'Each lane shows the state of one node over time. Black means that the node was down.',
+  needs: 'node states that a model tracks over time',
   applies: (data) => data.detail.series.some((row) => row.to_s > row.from_s),
   spec,
 };
@@ -82,12 +82,12 @@ function spec(data: ReportData): Spec {
     {
       title: `${capital(listed(names.slice(0, 3)))} of each node over time`,
       subtitle: [
-        ...inCharge(rows),
+        ...leaderTexts(rows),
         total > drawn.length && `${drawn.length} of ${number(total)} nodes are drawn.`,
         names.length > SERIES_MAX && `${SERIES_MAX} of ${names.length} series are drawn.`,
-        lines && `Lines: the first ${SERIES.length} nodes.`,
+        lines && `Lines are drawn only for the first ${SERIES.length} nodes.`,
         // If the chart shows roles, their legend already explains the colour black.
-        inCharge(rows).length === 0 &&
+        leaderTexts(rows).length === 0 &&
           rows.some(({ value }) => ABSENT.includes(String(value))) &&
           'Black: the node was down.',
       ],
@@ -107,7 +107,7 @@ function layersOf(
 ): { readonly height: number; readonly layers: readonly Spec[] } {
   const words = [...new Set(rows.flatMap(({ value }) => (typeof value === 'string' ? [value] : [])))];
   const numeric = rows.some(({ value }) => typeof value === 'number');
-  // Numbers are missing while a node is down; the series still counts as numeric.
+  // A numeric series has text values such as `down` while its node is down. These do not make it categorical.
   const categories = numeric ? words.filter((word) => !ABSENT.includes(word)) : words;
   const seen = visible(rows, span);
   const perNode = rows.length / Math.max(1, new Set(rows.map((row) => row.node)).size);
@@ -183,7 +183,7 @@ function numberLanes(rows: readonly Point[], encoding: Spec, span: Span): Spec[]
   ];
 }
 
-/** Lines that keep each value until the next one. */
+/** Draws a step line for each node. */
 function stepLines(rows: readonly Point[], name: string, nodes: readonly string[], span: Span): Spec[] {
   const shown = nodes.slice(0, SERIES.length);
   const points = shown.flatMap((node) => {
@@ -201,8 +201,8 @@ function stepLines(rows: readonly Point[], name: string, nodes: readonly string[
   return group(points, encoding, [{ mark: { type: 'line', interpolate: 'step-after' } }]);
 }
 
-/** Which node became leader at what time, if a series shows it. */
-function inCharge(rows: readonly Point[]): string[] {
+/** Lists which node became leader at what time. Returns an empty list if no series contains a leader role. */
+function leaderTexts(rows: readonly Point[]): string[] {
   const taken = rows
     .filter((row) => IN_CHARGE.includes(String(row.value)))
     .sort((a, b) => a.from_s - b.from_s);

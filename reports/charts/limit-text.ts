@@ -1,4 +1,4 @@
-/** Texts about a limit: the sustained load, the bottleneck, and recovery from an overload. */
+/** Writes the findings of `foretell limit`: the sustainable load, the bottleneck, and the recovery from overload. */
 import { formatDuration, formatRatio } from '../../src/analysis/format.js';
 import type { LimitResult, Overload, Resource } from '../../src/analysis/results/limit.js';
 import { confidenceText, lastSteps, nextCheaperText, sizingFinding, sloText } from './sizing.js';
@@ -32,7 +32,7 @@ export function limitFinding(result: LimitResult): string {
 export const detailTexts = (result: LimitResult): readonly string[] =>
   [beyondText, bottleneckText, needsText].flatMap((of) => of(result) ?? []);
 
-/** The nearest load that fails, and why. */
+/** Describes the lowest tested load above the limit that fails the SLO. */
 function beyondText(result: LimitResult): string | undefined {
   if (!isOfLoad(result)) return nextCheaperText(result);
   const { answer, nextCheaper, steps } = result;

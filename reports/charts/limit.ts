@@ -1,4 +1,4 @@
-/** Limit chart: the search, how busy each resource is at the limit, and goodput during and after overloads. */
+/** Draws the chart of `foretell limit`: the search, the utilisation at the limit, and the goodput under overload. */
 import { formatRatio } from '../../src/analysis/format.js';
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { LimitResult } from '../../src/analysis/results/limit.js';
@@ -19,7 +19,7 @@ export const limit: Chart<LimitResult> = {
   howToRead: (result) =>
     sentences(
       sizing.howToRead(result),
-      result.resources.length > 0 && 'Bars: the utilisation of each resource at that value.',
+      result.resources.length > 0 && 'The bars show the utilisation of each resource at the chosen value.',
       result.overloads.length > 0 &&
         'At the bottom, the gap between a dashed and a solid line is the operations that failed or exceeded the latency bound.',
     ),

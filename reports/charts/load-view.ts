@@ -4,11 +4,11 @@
 import type { SweepResult } from '../../src/analysis/results/sweep.js';
 import { highest, isLogAxis, spreadsWidely } from './axes.js';
 import { type Knee, kneeOf, type LogScales } from './knee.js';
+import { latencyOf } from './lower-bounds.js';
 import { type Level, mainLevel, meanAloneHasTheory, rowAt, type Subject, subjectsOf } from './sweep-times.js';
 import { type Axis, axisOf, type Variant, variantsOf } from './sweep-variants.js';
 import { atMost } from './text.js';
 import { SERIES } from './theme.js';
-import { latencyOf } from './unanswered.js';
 
 /** Maximum number of panels for latencies other than the main one. */
 const OTHERS_MAX = 2;
@@ -79,7 +79,7 @@ function evenly<T>(items: readonly T[], count: number): readonly T[] {
   return Array.from({ length: count }, (_, i) => items[Math.round((i * (items.length - 1)) / (count - 1))]!);
 }
 
-/** The values of one percentile, without points at which it falls on a failed operation. */
+/** Returns the values of one percentile, omitting the points at which it could not be measured. */
 export const metricsAt = ({ points }: Variant, subject: Subject, level: Level): { x: number; y: number }[] =>
   points.flatMap(({ x, point }) => {
     const y = rowAt(point, subject, level)?.value;

@@ -1,19 +1,19 @@
 /**
- * Draws values in all charts: as curves or dots, with intervals, theory, and arrows for failed operations.
+ * Draws values as curves or dots, with confidence intervals, theoretical values, and arrows for lower bounds.
  *
  * Each function returns a group of layers over the same rows, which inherit the axes and colours of `encoding`.
  */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
 import type { NoValue } from '../../src/analysis/results/result.js';
+import { ARROWS_LEGEND, arrows } from './lower-bounds.js';
 import { INK } from './theme.js';
-import { ARROWS_LEGEND, arrows } from './unanswered.js';
 
 /** A row of chart data. The value is in a column named with its unit; `series` is the name of its curve. */
 export interface Row extends Spec {
   readonly low?: number | null;
   readonly high?: number | null;
-  /** The value according to a closed form. */
+  /** The value that theory predicts. */
   readonly theory?: number | null;
   /** If set, the value is only a lower bound and is drawn as an arrow. */
   readonly missing?: NoValue;
@@ -21,14 +21,14 @@ export interface Row extends Spec {
 
 export interface Reading {
   /** Name of the column with the value. */
-  readonly statistic?: string;
+  /** The axis on which the value is plotted. */
   /** The axis of the value. */
   readonly along?: 'x' | 'y';
   /** Properties of the curve or the dots. */
   readonly mark?: Spec;
 }
 
-/** One curve per `series`, with its interval shaded and theory dashed. */
+/** Draws one curve per `series`, with a shaded confidence interval and a dashed theoretical curve. */
 export function curves(rows: readonly Row[], encoding: Spec, reading: Reading = {}): Spec[] {
   const { statistic: metric = 'value', along = 'y', mark = {} } = reading;
   const { shape, ...shared } = encoding;
@@ -50,7 +50,7 @@ export function curves(rows: readonly Row[], encoding: Spec, reading: Reading = 
   ];
 }
 
-/** One dot per row, with a bar for its interval and a stroke for theory. */
+/** Draws one dot per row, with a bar for the confidence interval and a tick for the theoretical value. */
 export function dots(rows: readonly Row[], encoding: Spec, reading: Reading = {}): Spec[] {
   const { statistic: metric = 'value', along = 'x', mark = {} } = reading;
   const { shape, ...shared } = encoding;
@@ -75,7 +75,7 @@ export function dots(rows: readonly Row[], encoding: Spec, reading: Reading = {}
   ];
 }
 
-/** Layers over the same rows; empty without rows. */
+/** Combines Vega-Lite layers that share the same data and encoding. Returns an empty list if there are no rows. */
 export function group(rows: readonly Row[], encoding: Spec, layers: readonly (Spec | false)[]): Spec[] {
   const layer = layers.filter((each) => each !== false);
   const data = { values: [...rows] };
@@ -102,11 +102,11 @@ export const metricsIn = (rows: readonly Row[], metric = 'value'): number[] =>
   );
 
 /**
- * Builds the legend for the marks that are drawn. Intervals are left out, because the text below the chart explains
- * them.
+ * Builds the legend for the marks that are drawn. `theory` and `bars` name the marks for theoretical values and for
+ * confidence intervals. Intervals are mentioned only if `bars` is given.
  */
 export const marksLegend = (rows: readonly Row[], theory: string, bars?: string): (string | false)[] => [
   bars !== undefined && has(rows, 'low') && `${bars}: the 95 % confidence interval over the runs.`,
-  has(rows, 'theory') && `${theory}: theory, from a closed-form formula.`,
+  has(rows, 'theory') && `${theory}: the value that theory predicts.`,
   has(rows, 'missing') && ARROWS_LEGEND,
 ];

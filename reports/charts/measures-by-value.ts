@@ -34,7 +34,7 @@ export const measuresByValue: Chart<SweepResult> = {
   howToRead: (result) => {
     const view = viewOf(result);
     const curves = view.isMany
-      ? 'Each grid is one metric, each small panel one variant, with all others in grey behind it'
+      ? 'Each grid shows one metric. Each small panel highlights one variant and shows the others in grey'
       : 'Each panel is one metric, each line one variant';
     return sentences(
       view.axis === undefined
@@ -49,7 +49,7 @@ export const measuresByValue: Chart<SweepResult> = {
   spec,
 };
 
-/** A mean or share of a model's measure, or its maximum if that has a bound. */
+/** Identifies a metric that a model records. The chart shows its mean, or its maximum if an expectation bounds that. */
 type Metric = Pick<Row, 'metric' | 'of' | 'unit' | 'quantile'>;
 
 interface View {
@@ -113,7 +113,7 @@ function viewOf(result: SweepResult): View {
 
 const isMeasure = ({ measured, after_ms }: Row): boolean => measured !== undefined && after_ms === undefined;
 
-/** Whether some values are missing, or two differ by more than their intervals. */
+/** Whether a metric differs between points. Values with overlapping confidence intervals count as equal. */
 function differs(rows: readonly (Row | undefined)[]): boolean {
   if (new Set(rows.map((row) => row?.value)).size <= 1) return false;
   const [lows, highs] = [rows.map((row) => row?.ciLow ?? null), rows.map((row) => row?.ciHigh ?? null)];
@@ -143,11 +143,11 @@ function spec(result: SweepResult): Spec {
   const panels = metrics.flatMap((metric, i) => {
     const heading = metrics.length === 1 ? undefined : nameOf(metric, metrics);
     if (axis === undefined) return [dotsOf(result, view, metric, variants, heading)];
-    const whatever = `${nameOf(metric, metrics)}, independent of ${axis.parameter.label}`;
+    const flatHeading = `${nameOf(metric, metrics)}, independent of ${axis.parameter.label}`;
     // One point is enough for variants that do not change along the axis.
     const first = flat.map((variant) => ({ ...variant, points: variant.points.slice(0, 1) }));
     const curves = curvesOf(result, view, i, heading);
-    return flat.length === 0 ? [curves] : [curves, dotsOf(result, view, metric, first, whatever)];
+    return flat.length === 0 ? [curves] : [curves, dotsOf(result, view, metric, first, flatHeading)];
   });
   const left = variants.length < view.variantsAll;
   return frame(
@@ -199,7 +199,7 @@ function dotsOf(
   });
 }
 
-/** The heading of a panel; `null` for a single one, because the frame has a title. */
+/** Returns the title of the value axis. With several panels it is only the unit, because each heading names the metric. */
 function axisTitle(metric: Metric, metrics: readonly Metric[]): string {
   const unit =
     metric.unit === 'ratio' ? '%' : metric.unit === 'ms' ? 'ms' : metric.quantile === 1 ? 'count' : 'mean';
@@ -224,7 +224,7 @@ function findingOf({ statistics: metrics, axis, variants }: View): string {
   if (metric === undefined) return 'Nothing was measured';
   const x = axis?.values.at(-1);
   const descriptions = variants
-    .flatMap(({ told: name, points }) => {
+    .flatMap(({ fullName: name, points }) => {
       const at = x === undefined ? points[0] : points.find((each) => each.x === x);
       const value = at && rowAt(at.point, metric)?.value;
       return value == null ? [] : [{ name, value }];

@@ -1,4 +1,4 @@
-/** The models' measures by group: distributions, and shares. */
+/** Charts the metrics that models record, by node group. Distributions are drawn as curves, and ratios as dots. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { MeasureRow, ReportData } from '../../src/analysis/results/result.js';
@@ -19,7 +19,7 @@ export const measures: Chart = {
   spec,
 };
 
-/** A curve ends at the share of the work that finished. */
+/** Whether a row is a quantile with a value. Quantiles that include unfinished work have none, so the curve ends there. */
 const isOnCurve = ({ quantile, value }: MeasureRow): boolean => quantile !== null && value !== null;
 
 function spec(data: ReportData): Spec {

@@ -48,7 +48,7 @@ export const missRatioCharts = METRICS.map(
         'Lower is better. Where a curve is flat, more memory does not help. Only the marked sizes were simulated.',
         metric.of === 'requests' &&
           rows[0]!.che !== null &&
-          'Che’s line leaves out the first miss of each key, so for a short trace it can lie below all policies.',
+          'Che’s approximation ignores the first miss of each key, so for a short trace it can lie below all policies.',
         rows.some(({ policy }) => policy === 'belady') &&
           'Belady’s policy uses future requests, so no real cache can implement it.',
       ),
@@ -59,7 +59,7 @@ export const missRatioCharts = METRICS.map(
   }),
 );
 
-/** Describes the curve of the policy with the fewest misses over all sizes. Belady's counts only if it is alone. */
+/** Describes the policy with the fewest misses over all sizes. Belady's policy is ignored unless it is the only one. */
 export function findingOf(result: CacheResult, { value, high, low, of }: Metric): string {
   const sum = (curve: readonly CacheRow[], column: Metric['value' | 'low' | 'high']) =>
     curve.reduce((total, row) => total + (row[column] ?? row[value]!), 0);

@@ -1,6 +1,6 @@
 /**
- * Charts operations on a timeline. Each operation of the failing window has its own row, and the surrounding operations
- * share one lane per process. If there is no failure, the chart shows the lanes around the first fault.
+ * Charts operations on a timeline with one lane per client process. Operations involved in a failure also get a row each
+ * in a separate panel. If there is no failure, the chart shows the period around the first fault.
  */
 
 import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
@@ -13,7 +13,7 @@ import { operationText, processName, seconds, short, shortNames } from './text.j
 import { FAILING, INK, OUTCOMES, WIDTH } from './theme.js';
 
 const BARS_MAX = 400;
-/** Maximum number of operations in a failing window, which must be shown completely. */
+/** The maximum number of operations to draw. Beyond it, operations that are not part of the failure are sampled. */
 const BARS_OF_WINDOW_MAX = 1500;
 const LANES_MAX = 40;
 const FAILING_MAX = 30;
@@ -59,7 +59,7 @@ function spec(data: ReportData): Spec {
           ? `Operations that have no valid order, ${period}`
           : `Operations of each client process, ${period}`,
       subtitle: [
-        failure !== undefined && `${failure.title}: its operations have red outlines.`,
+        failure !== undefined && `${failure.title}. The operations involved are outlined in red.`,
         shown.length < failing.length &&
           `The first ${shown.length} of ${failing.length} failing operations are shown.`,
         lanes.length < processes.length &&

@@ -24,11 +24,11 @@ export const scalability: Chart<SweepResult> = {
   howToRead: (result) =>
     sentences(
       drawn(result).some(({ rows }) => has(rows, 'low'))
-        ? 'Points are simulated, with the 95 % confidence interval over the runs.'
-        : 'Points are simulated.',
+        ? 'The points are simulation results, with the 95 % confidence interval over the runs.'
+        : 'The points are simulation results.',
       'The line is the Universal Scalability Law fitted to them, and the dotted line is linear scaling. The gap is the cost of contention and, beyond the peak, of coherency.',
     ),
-  needs: 'throughputs at three or more numbers of clients, to which the Universal Scalability Law was fitted',
+  needs: 'throughput measured with at least three different numbers of clients',
   applies: (result) => drawn(result).length > 0,
   finding,
   spec,
@@ -95,7 +95,7 @@ function spec(result: SweepResult): Spec {
 function laws({ of, sigma, kappa, lambda_per_s, rSquared }: ScalabilityFit, named: boolean): string {
   const cost =
     kappa > 0
-      ? `coherency adds ${number(100 * kappa)} % per pair (kappa ${number(kappa)})`
+      ? `coherency adds ${number(100 * kappa)} % per pair of clients (kappa ${number(kappa)})`
       : 'there is no coherency cost (kappa 0)';
   return `${named ? `${of}: throughput` : 'Throughput'} at concurrency 1 is ${number(lambda_per_s)} per s; ${quantity(Math.max(0, sigma), 'ratio')} of the work is serial (sigma ${number(sigma)}); ${cost}. The fit explains ${quantity(Math.max(0, rSquared), 'ratio')} of the variance (R²).`;
 }

@@ -1,14 +1,14 @@
-/** Sizing chart: the SLO's metric for every value tried, the bound, the chosen value and the next cheaper one. */
+/** Draws the chart of `foretell size`: the SLO's metric at every tested value, with the bound and the chosen value. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { Search, SizingStep } from '../../src/analysis/results/sweep.js';
 import { highest, spreadsWidely, sweptAxis, valueScale } from './axes.js';
 import { byName, frame, sentences } from './frame.js';
+import { ARROWS_LEGEND, latencyOf, raised } from './lower-bounds.js';
 import { dots, group, metricsIn } from './marks.js';
 import { parameterTitle, setting } from './sweep-variants.js';
 import { counted, listed, MAXIMUM_REPORTED, quantity, range, short, withUnit } from './text.js';
 import { alignAt, INK, OKABE_ITO, textWidth, WIDTH } from './theme.js';
-import { ARROWS_LEGEND, latencyOf, raised } from './unanswered.js';
 
 const VERDICTS = {
   pass: { label: 'PASS', color: OKABE_ITO.blue, shape: 'circle' },
@@ -38,7 +38,8 @@ export const sizing: Chart<Search> = {
 
 const hasNoResponse = ({ at_least_ms }: SizingStep): boolean => at_least_ms !== undefined;
 export const isGrowing = ({ missing }: SizingStep): boolean => missing === 'growing';
-export const GROWING_REPORTED = 'Arrows at the top: the backlog grows without bound, and so does the metric.';
+export const GROWING_REPORTED =
+  'An arrow at the top means that the backlog grows without bound, and so does the metric.';
 
 /** Formats the SLO, for example `p99(users) < 90ms despite crash(api/1)`. */
 export const sloText = ({ slo, expected = [], surviving }: Search): string =>
@@ -47,7 +48,7 @@ export const sloText = ({ slo, expected = [], surviving }: Search): string =>
 export const unevaluatedTexts = ({ unevaluated = [] }: Search): readonly string[] =>
   unevaluated.map((text) => `Not evaluated: ${text}`);
 
-/** The number of runs needed to decide the next cheaper value, or any value if the search found no answer. */
+/** Suggests how many runs would turn an inconclusive value into a pass or a fail. */
 export function runsNeededTexts(result: Search): readonly string[] {
   const { answer, nextCheaper, parameter } = result;
   const [step] = (answer === null ? lastSteps(result) : [nextCheaper])
@@ -93,14 +94,14 @@ export function nextCheaperText(result: Search): string | undefined {
   if (answer === null) return undefined;
   // When the largest value is sought, the next value beyond the answer is called "larger" instead of "cheaper".
   const next = result.goal === 'smallest' ? 'cheaper' : 'larger';
-  if (nextCheaper === null) return `No ${next} value lies in the range`;
+  if (nextCheaper === null) return `The search range contains no ${next} value`;
   const value = quantity(nextCheaper.number, parameter.unit ?? 'count');
   const metric = metricOf(nextCheaper, result);
   const fails = nextCheaper.verdict === 'fail';
   const summary = `${value}, the next ${next} value, ${fails ? 'fails' : 'is inconclusive'}: ${metric}`;
   if (nextCheaper.confidenceReached === null) return summary;
   const confidence = confidenceText(nextCheaper.confidenceReached);
-  return fails ? `${summary}, ${confidence}` : `${summary}; a verdict would have only ${confidence}`;
+  return fails ? `${summary}, ${confidence}` : `${summary}; the runs reach only ${confidence}`;
 }
 
 /** The confidence, rounded down: `99.3 % confidence`. */
@@ -213,7 +214,7 @@ export function searchPanel(result: Search, height: number): Spec {
   return { width: WIDTH, height, layer };
 }
 
-/** The left side of the comparison with its unit: `p99(users) (ms)` for `p99(users) < 90ms`. */
+/** Returns the name of the SLO's metric with its unit, such as `p99(users) (ms)`. */
 const axisTitle = (result: Search): string => withUnit(metricName(result), result.unit);
 
 /** Labels of the chosen value and the next cheaper one, on opposite sides of the bound so that they do not collide. */
@@ -226,7 +227,7 @@ function labels(
   const { answer, nextCheaper, parameter, unit, bound } = result;
   const [low, high] = [xs[0]!, xs.at(-1)!];
   const isOver = (answer?.value ?? 0) > bound;
-  const said = [
+  const labelled = [
     { step: answer, keyword: 'chosen', above: isOver },
     {
       step: nextCheaper,
@@ -234,10 +235,10 @@ function labels(
       above: !isOver,
     },
   ];
-  return said.flatMap(({ step, keyword: word, above }): Spec[] => {
+  return labelled.flatMap(({ step, keyword, above }): Spec[] => {
     if (step === null || (step.value === null && !isGrowing(step))) return [];
     const metric = step.value === null ? 'the backlog grows' : quantity(step.value, unit);
-    const text = `${quantity(step.number, parameter.unit ?? 'count')} ${word}: ${metric}`;
+    const text = `${quantity(step.number, parameter.unit ?? 'count')} ${keyword}: ${metric}`;
     const share = high === low ? 0.5 : (step.number - low) / (high - low);
     const side =
       step.value === null

@@ -1,4 +1,4 @@
-/** Geometry of the space-time diagram: arrows with heads, and where lost messages end. */
+/** Computes the geometry of the message arrows in the space-time diagram. */
 
 import type { Span } from '../../src/analysis/results/chart.js';
 import type { MessageRow } from '../../src/analysis/results/result.js';
@@ -32,11 +32,11 @@ export interface Arrow extends Line {
 
 const HEAD_LENGTH = 7;
 const HEAD_WIDTH = 3;
-/** A lost message ends this far before its receiver's lane, unless it reached a node that was down. */
+/** The arrow of a lost message stops this many lanes short of the receiver, unless the receiver was down. */
 const LOST_BEFORE = 0.2;
 
 /** Median latency of the messages that arrived; 0 if there are none. */
-export function typicalFlight(messages: readonly MessageRow[]): number {
+export function medianLatency(messages: readonly MessageRow[]): number {
   const times = messages.flatMap((message) =>
     message.received_s === null ? [] : [message.received_s - message.sent_s],
   );
@@ -46,7 +46,7 @@ export function typicalFlight(messages: readonly MessageRow[]): number {
 /** Converts messages to lines between lanes. */
 export function arrows(messages: readonly MessageRow[], grid: Grid): Arrow[] {
   const [low, high] = grid.span;
-  const typical = typicalFlight(messages) || (high - low) / 50;
+  const typical = medianLatency(messages) || (high - low) / 50;
   return messages
     .filter(({ sent_s, received_s }) => sent_s < high && (received_s ?? sent_s) >= low)
     .map(({ from, to, kind, fate, sent_s, received_s, says = '' }) => {
@@ -86,7 +86,7 @@ function head(line: Line, grid: Grid): Line[] {
   }));
 }
 
-/** At most `max` messages, those sent or received closest to any of the `times`; sorted by sending time. */
+/** Keeps the `max` messages that are closest to any of the given times, in their original order. */
 export function nearest(messages: readonly MessageRow[], times: readonly number[], max: number) {
   const far = ({ sent_s, received_s }: MessageRow): number =>
     times.length === 0

@@ -58,7 +58,7 @@ function joined(marks: readonly Mark[]): readonly { time_s: number; text: string
 
 const listOf = (marks: readonly Mark[]): string => marks.map(({ text }) => text).join(', ');
 
-export const SAID_SIZE = 9;
+export const MESSAGE_LABEL_SIZE = 9;
 /** Maximum number of labels. */
 const LABELS_MAX = 40;
 /**
@@ -76,7 +76,7 @@ interface Box {
   readonly bottom: number;
 }
 
-export interface Said extends Record<string, string | number> {
+export interface MessageLabel extends Record<string, string | number> {
   readonly time_s: number;
   readonly at: number;
   readonly text: string;
@@ -84,11 +84,11 @@ export interface Said extends Record<string, string | number> {
 }
 
 /** Places the labels of messages so that they overlap neither each other nor the labels of `marks`. */
-export function placeSaid(
+export function placeMessageLabels(
   drawn: readonly Arrow[],
   marks: readonly PlacedMark[],
   grid: Grid,
-): readonly Said[] {
+): readonly MessageLabel[] {
   const perSecond = grid.width / (grid.span[1] - grid.span[0]);
   const x = (time: number) => (time - grid.span[0]) * perSecond;
   const y = (lane: number) => (lane + 0.5) * grid.laneHeight;
@@ -103,27 +103,27 @@ export function placeSaid(
   const byWeight = drawn
     .filter(({ says }) => says !== '')
     .toSorted((a, b) => Math.abs(a.to_s - last) - Math.abs(b.to_s - last));
-  const said: Said[] = [];
+  const labels: MessageLabel[] = [];
   for (const { says, kind, from_s, to_s, from, to } of byWeight) {
     const text = short(says, TEXT_MAX);
-    if (said.length === LABELS_MAX) break;
-    const width = textWidth(text, SAID_SIZE) * 1.1 + GAP;
+    if (labels.length === LABELS_MAX) break;
+    const width = textWidth(text, MESSAGE_LABEL_SIZE) * 1.1 + GAP;
     for (const share of PLACES) {
       const [time, lane] = [from_s + (to_s - from_s) * share, from + (to - from) * share];
       const left = x(time) + GAP;
       const box = {
         left,
         right: left + width,
-        top: y(lane) - SAID_SIZE / 2,
-        bottom: y(lane) + SAID_SIZE / 2,
+        top: y(lane) - MESSAGE_LABEL_SIZE / 2,
+        bottom: y(lane) + MESSAGE_LABEL_SIZE / 2,
       };
       if (box.right > grid.width || taken.some((other) => overlap(box, other))) continue;
       taken.push(box);
-      said.push({ time_s: time, at: lane, text, kind });
+      labels.push({ time_s: time, at: lane, text, kind });
       break;
     }
   }
-  return said;
+  return labels;
 }
 
 const overlap = (a: Box, b: Box) =>

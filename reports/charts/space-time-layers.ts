@@ -1,4 +1,4 @@
-/** Layers of the space-time diagram: lifelines, faults on lanes, arrows, crosses, marks. */
+/** Builds the Vega-Lite layers of the space-time diagram: faults, node lifelines, message arrows and event labels. */
 
 import type { Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
@@ -8,7 +8,13 @@ import { faultBands } from './fault-bands.js';
 import { byName } from './frame.js';
 import { group } from './marks.js';
 import type { Arrow, Grid } from './space-time-arrows.js';
-import { type PlacedMark, placeMarks, placeSaid, SAID_SIZE, type Said } from './space-time-labels.js';
+import {
+  MESSAGE_LABEL_SIZE,
+  type MessageLabel,
+  type PlacedMark,
+  placeMarks,
+  placeMessageLabels,
+} from './space-time-labels.js';
 import { shortNames } from './text.js';
 import { FAILING, INK, SERIES } from './theme.js';
 
@@ -25,7 +31,7 @@ export function diagram(
   kinds: readonly string[],
   grid: Grid,
   /** Whether there is space for the contents of messages. */
-  words: boolean,
+  showsContents: boolean,
 ): Spec {
   const marks = placeMarks(window.marks, grid);
   const layer: Spec[] = [
@@ -33,13 +39,13 @@ export function diagram(
     ...hitLanes(data, grid),
     ...lifelines(grid),
     ...messageLayers(drawn, kinds, grid),
-    ...(words ? saidLayers(placeSaid(drawn, marks, grid), kinds, grid) : []),
+    ...(showsContents ? messageLabelLayers(placeMessageLabels(drawn, marks, grid), kinds, grid) : []),
     ...markLayers(marks, grid),
   ];
   return { width: grid.width, height: grid.nodes.length * grid.laneHeight, layer };
 }
 
-/** Lanes are numeric, so that arrows can end between them; the axis shows the names. */
+/** Builds the y encoding. It is numeric, so that arrows can end between lanes, but its labels are the node names. */
 function lane(grid: Grid, field: string): Spec {
   const names = shortNames(grid.nodes, 22);
   return {
@@ -134,10 +140,10 @@ function messageLayers(drawn: readonly Arrow[], kinds: readonly string[], grid: 
 }
 
 /** Contents of messages, in the colours of their arrows. */
-function saidLayers(said: readonly Said[], kinds: readonly string[], grid: Grid): Spec[] {
+function messageLabelLayers(labels: readonly MessageLabel[], kinds: readonly string[], grid: Grid): Spec[] {
   const colorOf = (kind: string) => SERIES[kinds.indexOf(kinds.includes(kind) ? kind : 'other')]!;
-  const values = said.map(({ kind, ...each }) => ({ ...each, color: colorOf(kind) }));
-  const mark = { type: 'text', align: 'left', dx: 4, fontSize: SAID_SIZE };
+  const values = labels.map(({ kind, ...each }) => ({ ...each, color: colorOf(kind) }));
+  const mark = { type: 'text', align: 'left', dx: 4, fontSize: MESSAGE_LABEL_SIZE };
   return group(values, { ...point(grid), text: { field: 'text' } }, [
     { mark: { ...mark, style: 'halo' } },
     { mark: { ...mark, color: colorIn('color') } },

@@ -6,7 +6,7 @@
 import type { Chart, Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
 import { runFrame } from './frame.js';
-import { type Arrow, arrows, type Grid, nearest, typicalFlight } from './space-time-arrows.js';
+import { type Arrow, arrows, type Grid, medianLatency, nearest } from './space-time-arrows.js';
 import { diagram } from './space-time-layers.js';
 import { atMost, number, seconds } from './text.js';
 import { WIDTH } from './theme.js';
@@ -14,7 +14,7 @@ import { WIDTH } from './theme.js';
 const MESSAGES_MAX = 160;
 const NODES_MAX = 14;
 const KINDS_MAX = 6;
-/** Length of the enlarged part, in median latencies. */
+/** The length of the close-up, as a multiple of the median message latency. */
 const CLOSE_UP_FLIGHTS = 50;
 
 type Window = NonNullable<ReportData['detail']['window']>;
@@ -24,7 +24,7 @@ export const spaceTime: Chart = {
   title: 'Messages between nodes',
   question: 'Which messages were sent, and which never arrived?',
   howToRead: () =>
-    'Each horizontal line is a node, each arrow a message from the moment it was sent to the moment it arrived. A cross is a message that never arrived. The content of a message is written beside its arrow where there is room. Grey bands are faults, darker on the nodes that were hit.',
+    'Each horizontal line is a node, each arrow a message from the moment it was sent to the moment it arrived. A cross is a message that never arrived. The content of a message is written beside its arrow where there is room. Grey bands are faults, darker on the affected nodes.',
   needs: 'recorded messages',
   applies: (data) =>
     data.detail.window !== undefined &&
@@ -92,9 +92,9 @@ function part(window: Window, grid: Grid): { drawn: readonly Arrow[]; dropped: n
   return { drawn: arrows(kept, grid), dropped, grid };
 }
 
-/** The part to enlarge if arrows would be nearly vertical: the end of the window, up to its last mark. */
+/** Chooses the period before the last marked event for a close-up. Returns `undefined` if the full diagram is readable. */
 function closeUp(window: Window, messages: Window['messages'], [from, to]: Span): Span | undefined {
-  const flight = typicalFlight(messages);
+  const flight = medianLatency(messages);
   const last = window.marks.reduce(
     (max, mark) => (mark.time_s <= to ? Math.max(max, mark.time_s) : max),
     from,
@@ -108,7 +108,7 @@ function closeUp(window: Window, messages: Window['messages'], [from, to]: Span)
   return [Number(start.toFixed(6)), Number(end.toFixed(6))];
 }
 
-/** The message kinds for the legend. The most important kinds are named, and the others are combined into one entry. */
+/** Lists the message kinds for the legend. If there are too many, the later ones are combined as `other`. */
 function kindNames(drawn: readonly Arrow[]): string[] {
   const kinds = [...new Set(drawn.map((arrow) => arrow.kind))];
   return kinds.length > KINDS_MAX ? [...kinds.slice(0, KINDS_MAX - 1), 'other'] : kinds;

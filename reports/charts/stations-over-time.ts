@@ -1,4 +1,4 @@
-/** Stations over time: busy servers and queue lengths, one line per station. */
+/** Charts the utilisation and queue length of each resource over time. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
@@ -37,7 +37,7 @@ const stationsOf = (data: ReportData): readonly string[] => [
   ...new Set(data.stationsOverTime.map(({ station }) => station)),
 ];
 
-/** Whether the station has a limited number of servers, so that a share of them is busy. */
+/** Whether the resource has a finite capacity, and therefore a utilisation. */
 const isLimited = ({ utilisation }: Window): boolean => utilisation !== null;
 
 /** Describes the window with the longest queue, and the busiest node if it differs much from the others. */

@@ -1,10 +1,10 @@
 /** Chooses which latencies and which percentiles the charts of a sweep show. */
 import type { Row } from '../../src/analysis/results/result.js';
 import type { SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
+import { latencyOf } from './lower-bounds.js';
 import { quantileName, short } from './text.js';
-import { latencyOf } from './unanswered.js';
 
-/** From this utilisation on, servers count as saturated. */
+/** Servers count as saturated at this utilisation or above. */
 const SATURATED = 0.995;
 
 /** A latency that a chart can show: either that of a client group, or the time spent in a station. */
@@ -17,9 +17,8 @@ export interface Subject {
 export type Level = number | null;
 
 /**
- * Lists the latencies worth showing: first those with a theoretical value, then client groups, then stations. A station
- * that only serves a client group is omitted, because it shows the same latency as the group. Secondary resources
- * without a limit, such as `front cores`, are omitted because no request waits there.
+ * Lists the latencies to chart. Latencies with a theoretical value are preferred, then those of client groups, and then
+ * response times of resources. Resources without a limit, such as `front cores`, are omitted because they have no queue.
  */
 export function subjectsOf({ points }: SweepResult): readonly Subject[] {
   const rows = points.flatMap((point) => point.rows).filter(({ operation }) => operation === 'all');
@@ -77,7 +76,7 @@ export function mainLevel(points: readonly SweepPoint[], subject: Subject): Leve
   return [0.99, 0.9, 0.5].find(isReported) ?? (hasNoResponse ? 0.5 : null);
 }
 
-/** Whether some point has theory for the mean but for no quantile, so that the mean should be drawn. */
+/** Whether theory predicts the mean but no percentile at some point. If so, the charts also draw the mean. */
 export const meanAloneHasTheory = (points: readonly SweepPoint[], subject: Subject): boolean =>
   points.some((point) => {
     const mean = rowAt(point, subject, null);

@@ -1,6 +1,6 @@
 /**
- * Describes how the points of a sweep differ: by the numeric parameter on the axis, and by variant (all other
- * parameters).
+ * Groups the points of a sweep for charts. One numeric parameter is plotted on the x axis. Each combination of the other
+ * parameters is a variant.
  */
 import type { SweepParameter, SweepPoint, SweepResult } from '../../src/analysis/results/sweep.js';
 import { quantity, shortNames } from './text.js';
@@ -39,7 +39,7 @@ export interface Axis {
   readonly values: readonly number[];
 }
 
-/** The parameter for the axis: the numeric one with the most completed values. */
+/** Chooses the parameter for the x axis: the numeric parameter with the most values that have results. */
 export function axisOf(result: SweepResult): Axis | undefined {
   const axes = result.parameters.map((parameter, index): Axis => {
     const seen = new Set(result.points.map(({ at }) => parameter.values[at[index] ?? -1]?.number));
@@ -56,7 +56,7 @@ export interface Variant {
   /** The values of the other parameters, or empty if there are none. Legends show it under {@link variantTitle}. */
   readonly name: string;
   /** The name with its parameter labels, for use in a sentence: `discipline fifo`, `servers 4`. */
-  readonly told: string;
+  readonly fullName: string;
   /** The points, sorted by their position on the axis. */
   readonly points: readonly { readonly x: number; readonly point: SweepPoint }[];
 }
@@ -83,12 +83,12 @@ export function variantsOf(result: SweepResult, axis: Axis | undefined): readonl
   );
   return all.map(({ points }, i) => ({
     name: names![i]!,
-    told: reported![i]!,
+    fullName: reported![i]!,
     points: points.toSorted((a, b) => a.x - b.x),
   }));
 }
 
-/** The variants of a sweep over non-numeric values; empty if a number is swept too. */
+/** Returns the variants of a sweep in which no numeric parameter varies. Otherwise returns an empty list. */
 export function variantsAlone(result: SweepResult): readonly Variant[] {
   const axis = axisOf(result);
   return axis !== undefined && axis.values.length > 1 ? [] : variantsOf(result, axis);
@@ -109,7 +109,7 @@ type Named = Pick<SweepParameter, 'label' | 'unit'>;
 export const setting = ({ label, unit }: Named, value: number): string =>
   `${label} = ${quantity(value, unit ?? 'count')}`;
 
-/** An interpolated number: `≈ 54 per s`. */
+/** Formats an interpolated value with rounding, such as `≈ 54 per s`. */
 export function about({ unit }: Pick<SweepParameter, 'unit'>, value: number): string {
   const rounded = unit === 'count' ? Math.round(value) : Number(value.toPrecision(2));
   return `≈ ${quantity(rounded, unit ?? 'count')}`;
@@ -121,6 +121,6 @@ export function parameterTitle({ label, unit }: Named): string {
   return `${label} (${unit === '1/s' ? 'per s' : unit})`;
 }
 
-/** Number of points that were run, listed or not. */
+/** The number of points that were run, including those omitted from `points`. */
 export const pointsDone = ({ points, unlisted }: SweepResult): number =>
   points.length + (unlisted?.points ?? 0);

@@ -77,7 +77,7 @@ export function curvePanel(panel: SweptPanel): Spec {
         encoding: { x: { value: 4 }, text: { field: 'label' } },
       },
     ]),
-    // A line of one point is invisible.
+    // Use dots if there is only one x value, because a line would be invisible.
     ...(xs.length === 1
       ? dots(rows, encoding, { along: 'y', mark: { size } })
       : curves(rows, encoding, { mark: { point: { size } } })),

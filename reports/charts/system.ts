@@ -1,4 +1,4 @@
-/** The pictures of a system. Import this module lazily: it loads dagre. */
+/** Defines the charts of a system of services. Import this module lazily, because it loads dagre. */
 import type { Chart } from '../../src/analysis/results/chart.js';
 import { criticalPathSpec } from './system/critical-path.js';
 import { graphSpec } from './system/graph.js';
@@ -20,7 +20,7 @@ export function systemCharts(variants: readonly Variant[]): readonly Chart<Sourc
       title: 'System diagram',
       question: 'Which services call each other, at what rate, and with what latency and errors?',
       howToRead: () =>
-        'A box is a node group, with the time that a request works and waits there. An arrow shows calls as the caller sees them, including retries and downstream calls. A percentile reads "no response" if it falls on a failed call. Wasted work is work for callers that have stopped waiting. Tail latency is the latency of the slowest 1 % of successful operations.',
+        'A box is a node group, with the time that a request works and waits there. An arrow shows calls as the caller sees them, including retries and downstream calls. A percentile reads "no response" if too many calls failed to measure it. Wasted work is work for callers that have stopped waiting. Tail latency is the latency of the slowest 1 % of successful operations.',
       needs: 'calls',
       applies: () => variants.length <= GRAPHS_MAX && variant.system.edges.length > 0,
       spec: (source) => graphSpec(source, variant),
@@ -43,7 +43,7 @@ export function systemCharts(variants: readonly Variant[]): readonly Chart<Sourc
       title: 'Traces',
       question: 'What happened to a typical operation, to slow ones, and to the first that failed?',
       howToRead: () =>
-        'A row is a call, an attempt, or the time spent at a node, indented below its cause. A grey bar that outlasts the one above it is work for a caller that has given up. Very long bars are cut off. For the median and the p99, failed operations count as slowest.',
+        'Each row is a call, an attempt, or the time spent at a node, indented below its parent span. A grey bar that outlasts the one above it is work for a caller that has given up. Very long bars are cut off. For the median and the p99, failed operations count as slowest.',
       needs: 'operations',
       applies: () => name === '' && system.traces.length > 0,
       spec: (source) => hopByHopSpec(source, system.traces),

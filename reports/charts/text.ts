@@ -111,7 +111,7 @@ export function wrap(text: string, width: number): string[] {
   return line === '' ? lines : [...lines, line];
 }
 
-/** A value for readers: strings without quotes, everything else as JSON. */
+/** Formats a JSON value in at most 40 characters. Strings are shown without quotes. */
 export function value(json: Json): string {
   return short(typeof json === 'string' ? json : JSON.stringify(json), 40);
 }
@@ -132,14 +132,14 @@ export function operationText(row: OperationRow): string {
   return `${row.operation}${key}${input}${end}`;
 }
 
-/** The client process of an operation: `app#7`, whereas `app/7` is a node. */
+/** Names the client process of an operation, such as `app#7`. The `#` distinguishes it from a node such as `app/7`. */
 export function processName(row: { readonly client: string; readonly process: number }): string {
   return `${row.client}#${row.process}`;
 }
 
 export const capital = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;
 
-/** At most `max` items in their order; those in `first` have priority. */
+/** Selects at most `max` items, preferring those in `first`, and keeps their original order. */
 export function atMost<T>(all: readonly T[], max: number, first: readonly T[]): readonly T[] {
   if (all.length <= max) return all;
   const known = new Set(all);

@@ -1,5 +1,5 @@
 /**
- * The theme of all charts: font, colours, sizes. Light, and safe for colour-blind readers.
+ * Defines the fonts, colours and sizes of all charts. The colours are safe for colour-blind readers.
  *
  * Colours are those of M. Okabe and K. Ito, "Color Universal Design" (2008).
  */
@@ -24,7 +24,7 @@ export const OKABE_ITO = {
   yellow: '#F0E442',
 };
 
-/** Colours of series, in order of use. Without yellow, which is too faint for lines on white. */
+/** The colours of series, in order of use. Yellow is omitted, because it is too faint on white. */
 export const SERIES: readonly string[] = [
   OKABE_ITO.blue,
   OKABE_ITO.vermillion,
@@ -44,7 +44,7 @@ export const LEVELS = [
   { level: 0.999, color: OKABE_ITO.vermillion, shape: 'diamond' },
 ];
 
-/** Outcomes by their names in legends. */
+/** The legend label and the colour of each operation outcome. */
 export const OUTCOMES = {
   ok: { label: 'ok: took effect', color: OKABE_ITO.sky },
   no: { label: 'no: negative result, no effect', color: OKABE_ITO.blue },
@@ -62,7 +62,7 @@ export function textWidth(text: string, fontSize: number): number {
   return text.length * fontSize * 0.63;
 }
 
-/** A sequential scale, also in greyscale: ColorBrewer's YlGnBu (C. Brewer, 2002). */
+/** A sequential colour scale that also works in greyscale: ColorBrewer's YlGnBu (C. Brewer, 2002). */
 export const LIGHT_TO_DARK = ['#ffffd9', '#c7e9b4', '#7fcdbb', '#41b6c4', '#1d91c0', '#225ea8', '#0c2c84'];
 
 /**

@@ -1,4 +1,4 @@
-/** Throughput by variant: outcomes over time, in one small panel for each variant and client group. */
+/** Charts the outcomes of operations over time, in one small panel per variant and client group. */
 
 import type { Chart, Spec } from '../../src/analysis/results/chart.js';
 import type { SweepResult } from '../../src/analysis/results/sweep.js';

@@ -11,7 +11,7 @@ import { timelineOf } from './windows.js';
 
 const PANELS_MAX = 6;
 
-/** Outcome labels for legends. A valid negative result counts as a success. */
+/** The legend label of each outcome. A negative result, such as a failed compare-and-set, counts as a success. */
 const REPORTED = { ok: 'succeeded', fail: 'rejected or failed', info: 'outcome unknown' } as const;
 const KINDS = ['ok', 'fail', 'info'] as const;
 
@@ -56,14 +56,14 @@ function spec(data: ReportData): Spec {
   );
 }
 
-/** The highest total rate; 1 if no operation ended. */
+/** Returns the highest total rate in any time window, or 1 if no operation ended. */
 export function highestRate(rows: readonly Window[]): number {
   const totals = new Map<number, number>();
   for (const row of rows) totals.set(row.time_s, (totals.get(row.time_s) ?? 0) + row.rate_per_s);
   return highest([...totals.values()]) || 1;
 }
 
-/** Stacked outcomes, on an axis up to `top` per second. */
+/** Draws stacked bars of the outcomes. The y axis ends at `top` operations per second. */
 export function bars(
   rows: readonly Window[],
   step: number,
@@ -112,5 +112,5 @@ function summary(all: readonly Window[], client: string, step: number): string {
   // Ignores the first and last windows, in which the load starts and ends.
   const inner = ok.length > 4 ? ok.slice(1, -2) : ok;
   const low = inner.reduce((a, b) => (b.rate_per_s < a.rate_per_s ? b : a));
-  return `${client}: ${number(median)} successes per second in the median window; minimum ${number(low.rate_per_s)}, between ${seconds(low.time_s)} and ${seconds(low.time_s + step)}.`;
+  return `${client}: ${number(median)} successes per second in the median time window; the minimum was ${number(low.rate_per_s)}, between ${seconds(low.time_s)} and ${seconds(low.time_s + step)}.`;
 }

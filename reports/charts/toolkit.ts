@@ -21,6 +21,7 @@ export {
   sentences,
   stacked,
 } from './frame.js';
+export { ARROWS_LEGEND, type Latency, latencyOf, raised } from './lower-bounds.js';
 export { curves, group, has, marksLegend, metricsIn, type Row } from './marks.js';
 export { levelName } from './sweep-times.js';
 export {
@@ -36,5 +37,4 @@ export {
 export { curvePanel } from './swept-panel.js';
 export { counted, listed, number, percent, quantity, seconds, wrap } from './text.js';
 export { FAILING, INK, OKABE_ITO, SERIES, textWidth, WIDTH } from './theme.js';
-export { ARROWS_LEGEND, type Latency, latencyOf, raised } from './unanswered.js';
 export { windowStep } from './windows.js';

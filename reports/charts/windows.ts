@@ -1,6 +1,4 @@
-/**
- * Charts over a run's time windows: one panel per metric, one line per series, interrupted where a window has no value.
- */
+/** Draws line charts over the time windows of a run. A line has a gap where a window has no value. */
 
 import type { Span, Spec } from '../../src/analysis/results/chart.js';
 import type { ReportData } from '../../src/analysis/results/result.js';
@@ -12,8 +10,8 @@ import { curves, type Row } from './marks.js';
 /** Maximum number of windows per line, to limit memory if the step is wrong. */
 const WINDOWS_MAX = 5000;
 /**
- * With more windows than this, points are drawn smaller. They are still drawn, because a window between two gaps has no
- * line.
+ * With more windows than this, points are drawn smaller. They cannot be omitted, because an isolated value has no line
+ * and would be invisible.
  */
 const POINTS_UP_TO = 90;
 
@@ -79,7 +77,7 @@ export function windowPanels(
   };
 }
 
-/** One point in the middle of each window; `null` without a value, which interrupts the line. */
+/** Creates one point in the middle of each window. A window without a value gets `null`, which leaves a gap in the line. */
 function withGaps(rows: readonly WindowRow[], step: number, metric: string): Row[] {
   const indexOf = ({ time_s }: WindowRow): number => Math.round(time_s / step);
   const known = new Map(rows.map((row) => [`${indexOf(row)} ${row.series}`, row]));

@@ -42,7 +42,7 @@ export const cacheSummary = printed(composeCache);
 
 const percent = (ratio: number): string => (100 * ratio).toFixed(2);
 
-/** A row for each size and a column for each policy, in as many tables as the policies need. */
+/** Builds tables with one row per cache size and one column per policy. Policies that do not fit go into further tables. */
 function tables(result: CacheResult, { of, value, low, high }: Metric): Block[] {
   const { rows } = result;
   const sizes = distinct(rows, 'size');

@@ -44,7 +44,7 @@ export function* sweepLines(
 
 const CHECKED = ['expectation', 'finding', 'seed', 'against', 'runs', 'checked', 'observed'] as const;
 
-/** Findings of the `observe` expectations at every point. `against` counts the violating or inconclusive runs. */
+/** Yields the CSV lines of the `observe` expectations. The column `against` counts the runs that did not pass. */
 export function* informationalLines(
   parameters: readonly SweepParameter[],
   points: Iterable<SweepPoint>,
@@ -57,10 +57,7 @@ export function* informationalLines(
   }
 }
 
-/**
- * The columns for a tried value. The value itself is left out here, because it is the first column, named after the
- * parameter.
- */
+/** The CSV columns of a search step, except the tested value, which is written separately as the first column. */
 const TRIED = columnsOf(sizingStep).filter((key) => key !== 'text' && key !== 'number');
 
 /** One line per value tried. */

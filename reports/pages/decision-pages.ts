@@ -1,4 +1,4 @@
-/** Pages for comparisons and sizings: question, answer, charts, metrics, and the command to reproduce them. */
+/** Composes the reports of `foretell compare` and `foretell size`. */
 
 import { formatRatio } from '../../src/analysis/format.js';
 import type {
@@ -109,7 +109,7 @@ function sides({ a, b }: ComparisonResult): Block {
 }
 
 function differenceCell({ difference, ciLow, ciHigh, unit: of }: ComparedRow): Cell {
-  // The unit of a rate is part of its name.
+  // Rates are printed as plain numbers, because the metric's name already says "per s".
   const unit = of === '1/s' ? 'count' : of;
   return {
     text: difference === null ? '–' : signed(difference, unit),
@@ -173,7 +173,7 @@ function confidenceCell({ confidenceReached }: SizingStep): Cell {
 const isBrief = ({ at_least_ms, missing }: SizingStep): boolean =>
   at_least_ms !== undefined || missing === 'growing' || missing === 'too short';
 
-/** The values that a search tried. */
+/** Builds the table of the values that the search tested. */
 export function searchBlocks(result: Search): Block[] {
   const { steps, unit, parameter, slo, confidence, answer } = result;
   const resources = [...new Set(steps.flatMap(({ resource }) => resource ?? []))];

@@ -18,7 +18,7 @@ import { type TerminalOptions, writeTerminal } from './terminal.js';
 
 const AGAINST: Readonly<Record<Against, string>> = {
   again: 'Repeated run',
-  heap: 'With the other event queue',
+  heap: 'With the reference event queue',
   freeze: 'With messages and records frozen',
 };
 
@@ -59,7 +59,7 @@ export function determinismText(result: Determinism, options: TerminalOptions): 
   return writeTerminal(page, options);
 }
 
-/** Whether only the run with frozen messages differs. */
+/** Whether this comparison is consistent with a model that mutates shared objects, which only the `freeze` run detects. */
 const isOfSharing = ({ against, difference }: Comparison): boolean =>
   against === 'freeze' || difference === null;
 

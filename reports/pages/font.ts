@@ -1,7 +1,7 @@
 /**
- * The bundled font: paths of its files, and widths of texts.
+ * Locates the bundled font and measures text widths with it, ignoring kerning.
  *
- * Without a canvas, Vega's estimate of text widths is wrong by half, which cuts labels off. Ignores kerning.
+ * Without a canvas, Vega's own estimate of text widths can be off by half, which cuts off labels.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -32,7 +32,7 @@ export interface Font {
 /** Loads one weight of the bundled font. Widths are cached per character. */
 export function loadFont(weight: Weight): Font {
   const font = create(readFileSync(fontFile(weight)));
-  invariant(!font.isCollection, 'the file of a weight has one font');
+  invariant(!font.isCollection, 'each font file contains a single font');
   const known = new Map<string, number>();
   const unitsOf = (character: string): number => {
     const units = known.get(character) ?? font.glyphForCodePoint(character.codePointAt(0)!).advanceWidth;

@@ -13,7 +13,7 @@ nav { font-size: .85rem; margin: .5rem 0 1rem; }
 nav a { color: #0059b3; margin-right: .75rem; display: inline-block; }
 nav a.sub { color: var(--soft); }
 .question { font-size: 1.1rem; color: var(--soft); }
-.note, .asks, figcaption { font-size: .9rem; color: var(--soft); max-width: 52rem; }
+.note, .chart-question, figcaption { font-size: .9rem; color: var(--soft); max-width: 52rem; }
 .verdict { color: #fff; padding: .85rem 1.1rem; border-radius: .4rem; margin: 1rem 0; }
 .verdict p { margin: 0; max-width: none; font-size: 1.1rem; }
 .verdict strong { text-transform: uppercase; letter-spacing: .06em; margin-right: .6rem; }

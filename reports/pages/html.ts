@@ -1,6 +1,6 @@
 /**
- * Writes a page as a self-contained HTML file without scripts, fonts or requests, which works offline, in mails and
- * under a strict content security policy. All text is escaped by {@link escapeHtml}.
+ * Writes a page as a self-contained HTML file. It has no scripts or external resources, so it works offline, in email
+ * and under a strict content security policy. All text is escaped by {@link escapeHtml}.
  */
 import { seconds } from '../charts/text.js';
 import { STYLE } from './html-style.js';
@@ -104,10 +104,10 @@ function block(item: Block): string {
   }
 }
 
-function box(word: string, text: string, more: readonly string[]): string {
+function box(label: string, text: string, more: readonly string[]): string {
   const items = more.map((each) => `<li>${escapeHtml(each)}</li>`).join('');
   const list = items === '' ? '' : `<ul>${items}</ul>`;
-  return `<section class="verdict ${word}"><p><strong>${word}</strong> ${escapeHtml(text)}</p>${list}</section>`;
+  return `<section class="verdict ${label}"><p><strong>${label}</strong> ${escapeHtml(text)}</p>${list}</section>`;
 }
 
 function timelineLine(line: TimelineLine): string {
@@ -138,7 +138,7 @@ function chart(item: ChartBlock): string {
   const title = escapeHtml(item.title);
   return [
     `<figure id="${item.name}">`,
-    `<h3>${title}</h3><p class="asks">${escapeHtml(item.question)}</p>`,
+    `<h3>${title}</h3><p class="chart-question">${escapeHtml(item.question)}</p>`,
     `<div class="scroll picture" role="img" tabindex="0" aria-label="${title}">${item.svg}</div>`,
     `<figcaption><b>How to read it.</b> ${escapeHtml(item.howToRead)}</figcaption>`,
     '</figure>',

@@ -121,7 +121,7 @@ function expectations({ expectations: all }: HuntResult): Block[] {
   return capped(table(['Expectation', right('Operations or checks')], rows), Infinity);
 }
 
-/** A path relative to the page's folder; both are given relative to the working directory. */
+/** Makes `path` relative to the folder of `page`. Both arguments are relative to the working directory. */
 export function relativeTo(page: string | undefined, path: string): string {
   const parts = (text: string) => text.replaceAll('\\', '/').split('/');
   const [from, to] = [parts(page ?? '').slice(0, -1), parts(path)];

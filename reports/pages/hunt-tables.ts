@@ -1,4 +1,4 @@
-/** Tables for hunts: conditions, kinds of faults, past failures, runs without a verdict. For pages and CI. */
+/** Builds the tables of a hunt for reports and CI: conditions, fault types, past failures and inconclusive runs. */
 import { conditionName, formatCount, formatRatio } from '../../src/analysis/format.js';
 import type { ConditionCoverage, HuntResult } from '../../src/analysis/results/hunt.js';
 import { firstFew } from '../../src/kernel/text.js';
@@ -7,7 +7,7 @@ import { type Block, type Cell, capped, left, only, paragraph, right, table, ver
 
 const ROWS_MAX = 200;
 
-/** The table of conditions. Conditions that were never reached come first, and the others are sorted by frequency. */
+/** Builds the table of coverage conditions, sorted from the least to the most often reached. */
 export function conditionBlocks({ conditions, required, seeds }: HuntResult): Block[] {
   if (conditions.length === 0) return [];
   const needed = new Set(required.map(({ condition }) => condition));
@@ -52,7 +52,7 @@ function duringText({ during }: ConditionCoverage, max: number): string {
   return firstFew(kinds, max) || '–';
 }
 
-/** Required conditions that name a fault type. The table of conditions does not include them. */
+/** Builds the table of required conditions that the main table lacks, such as those tied to a fault type. */
 export function requiredBlocks({ required, conditions }: HuntResult): Block[] {
   const known = new Set(conditions.map(conditionName));
   const rows = required

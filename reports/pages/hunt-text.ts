@@ -33,7 +33,7 @@ export function seedsText(result: Pick<HuntResult, 'seeds' | 'shard'>): string {
   return `${part}${seeds.done === share ? all : `${formatCount(seeds.done)} of ${all}`}`;
 }
 
-/** Number of seeds of this shard; `undefined` if only the time was limited. */
+/** Returns the number of seeds that this shard should run, or `undefined` if the hunt had only a time limit. */
 function shareOf({ seeds, shard }: Pick<HuntResult, 'seeds' | 'shard'>): number | undefined {
   if (seeds.requested === null) return undefined;
   const { index, of } = shard ?? { index: 1, of: 1 };
@@ -72,7 +72,7 @@ export function warningsOf(result: HuntResult): readonly string[] {
   const idle = result.faults.filter(({ drawn, hit }) => drawn > 0 && hit === 0);
   const { done } = result.seeds;
   const share = shareOf(result) ?? done;
-  // A hunt that stops at its first failure says nothing about conditions it did not reach.
+  // A hunt that stopped at its first failure has had no chance to reach the other conditions, so it gets no warnings.
   const ended = done < share && result.verdict === 'fail';
   if (ended) return [];
   const short = done < share;
@@ -87,8 +87,8 @@ export function warningsOf(result: HuntResult): readonly string[] {
 const TIMES_MAX = 3;
 
 /**
- * Compares fault durations with the models' timeouts: `1,104 of these faults lasted as long as locks.lease = 10 s.`;
- * `None of these faults lasted as long as db.catchUpTimeout = 5 s, 212 as long as db.electionTimeout = 298 ms.`
+ * Compares the durations of the faults with the models' timeouts, because a fault that is shorter than a timeout cannot
+ * trigger it. Example: `1,104 faults lasted long enough to reach locks.lease = 10 s.`
  */
 export function lengthsText({
   faults,
@@ -96,13 +96,13 @@ export function lengthsText({
 }: Pick<HuntResult, 'faults' | 'ownTimes'>): string | undefined {
   const [longest] = ownTimes;
   if (longest === undefined || faults.every(({ longest_s }) => longest_s === 0)) return undefined;
-  const parts = ownTimes.slice(0, TIMES_MAX).map(({ name, length_s, outlasted }, i) => {
-    const many = outlasted > 0 ? formatCount(outlasted) : i === 0 ? 'None' : 'none';
-    return `${many}${i === 0 ? ' of these faults lasted' : ''} as long as ${name} = ${lengthText(length_s)}`;
+  const sentences = ownTimes.slice(0, TIMES_MAX).map(({ name, length_s, outlasted }) => {
+    const faultCount = outlasted > 0 ? formatCount(outlasted, 'fault') : 'No fault';
+    return `${faultCount} lasted long enough to reach ${name} = ${lengthText(length_s)}.`;
   });
-  const hint =
-    longest.outlasted === 0 ? '. Increase the duration of the scenario to allow longer faults' : '';
-  return `${parts.join(', ')}${hint}.`;
+  if (longest.outlasted === 0)
+    sentences.push('Increase the duration of the scenario to allow longer faults.');
+  return sentences.join(' ');
 }
 
 /** States in how many runs a kind of fault hit anything, such as `60 of 69 runs`. */
@@ -122,12 +122,12 @@ const IDLE: ReadonlyMap<string, string> = new Map([
   ['slow', 'no node had work that takes time'],
 ]);
 
-/** Summarises the replay of past failures, for example `12 past failures run first, all passed`. */
+/** Summarises the replay of past failures, for example `Replayed 12 past failures; all passed`. */
 export function regressionsText({ regressions }: Pick<HuntResult, 'regressions'>): string | undefined {
   if (regressions.length === 0) return undefined;
   const bad = regressions.filter(({ verdict }) => verdict !== 'pass').length;
   const all = formatCount(regressions.length, 'past failure');
-  return `${all} run first, ${bad === 0 ? 'all passed' : `${formatCount(bad)} did not pass`}`;
+  return `Replayed ${all}; ${bad === 0 ? 'all passed' : `${formatCount(bad)} did not pass`}`;
 }
 
 /** Runs without a verdict, by cause. */

@@ -1,7 +1,7 @@
 /**
  * Renders reports of runs, sweeps, comparisons, sizings and hunts to files in memory. The caller writes them to disk.
  *
- * The same data gives the same bytes. Vega and the PNG renderer are loaded when the first chart is drawn.
+ * The output is deterministic. Vega and the PNG renderer are loaded when the first chart is drawn.
  */
 
 import type { Chart } from '../../src/analysis/results/chart.js';

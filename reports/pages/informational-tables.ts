@@ -1,6 +1,6 @@
 /**
- * Builds the tables of a sweep's `observe` expectations: an overview of where each design violates an expectation, and
- * a table with the costs under each condition. On a terminal, findings are abbreviated.
+ * Builds the tables of a sweep's `observe` expectations. An overview shows which variants violate each expectation. One
+ * further table per value of the last swept parameter adds the latency and the success rate.
  */
 
 import type { InformationalResult } from '../../src/analysis/results/result.js';
@@ -45,7 +45,7 @@ export function informationalTables(result: SweepResult): Block[] {
   ];
 }
 
-/** One line per design; cells name the conditions in which an expectation does not hold. */
+/** Builds the overview, with one row per variant. Each cell lists the parameter values at which the expectation fails. */
 function overview(grid: ExpectationGrid, costs: readonly PointMetric[]): Block {
   const { blocks, expectations, design } = grid;
   const first = blocks[0]!;
@@ -77,7 +77,7 @@ interface Found {
   readonly found: Pick<InformationalResult, 'finding' | 'seeds'>;
 }
 
-/** The worst finding for an expectation over several conditions, and the conditions that have it. */
+/** Builds a cell with an expectation's worst result, and the parameter values at which that result occurred. */
 function worstCell(all: readonly Found[]): Cell {
   const violated = all.filter(({ found }) => found.finding === 'fail');
   const others = violated.length > 0 ? violated : all.filter(({ found }) => found.finding !== 'pass');
@@ -94,24 +94,24 @@ function worstCell(all: readonly Found[]): Cell {
 const isTime = (title: string): boolean => title !== 'success';
 
 /**
- * The cell for a cost. A latency is shown for the first condition. A ratio is shown at its worst, with the condition in
- * which that occurs.
+ * Builds the overview's cell for a latency or a success rate. The latency is taken from the first point. The success
+ * rate is the lowest of all points, and the cell names the point.
  */
 function costCell(
   { title, rowOf }: PointMetric,
   points: readonly { readonly title: string; readonly point: SweepPoint | undefined }[],
 ): Cell {
   const titled = points.map((each) => ({ title: each.title, row: each.point && rowOf(each.point) }));
-  if (isTime(title)) return bare(titled[0]?.row);
+  if (isTime(title)) return plainCell(titled[0]?.row);
   const [least] = titled
     .filter(({ row }) => row?.value != null)
     .sort((a, b) => a.row!.value! - b.row!.value!);
-  const { text } = bare(least?.row);
+  const { text } = plainCell(least?.row);
   return { text, ...(least !== undefined && least.row!.value !== 1 && { small: `(${least.title})` }) };
 }
 
 /** A cell without the confidence interval, which the detailed tables show. */
-function bare(row: ReturnType<PointMetric['rowOf']>): Cell {
+function plainCell(row: ReturnType<PointMetric['rowOf']>): Cell {
   return measuredCell(row && { ...row, ciLow: null, ciHigh: null });
 }
 

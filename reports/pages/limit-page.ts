@@ -72,7 +72,7 @@ function resources(result: LimitResult): Block[] {
       ),
     ),
     note(
-      'Utilisation is that of the busiest node or key. For a queue, it is the throughput relative to the throughput under overload. The saturation load assumes that utilisation grows in proportion to the load. Threads and connections saturate sooner if they wait for another saturated resource.',
+      'Utilisation is that of the busiest node or key. For a message queue, it is the throughput at the limit divided by the throughput under overload. The column "Saturates near" assumes that utilisation grows in proportion to the load. Threads and connections saturate sooner if they wait for another saturated resource.',
       'pages',
     ),
   ]);

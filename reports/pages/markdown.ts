@@ -84,9 +84,9 @@ function block(item: Block, chartFile: (name: string) => string): string {
   }
 }
 
-function box(word: string, text: string, more: readonly string[]): string {
+function box(label: string, text: string, more: readonly string[]): string {
   const items = more.map((each) => `> - ${escapeMarkdown(each)}`);
-  const first = `> **${word.toUpperCase()}** ${escapeMarkdown(text)}`;
+  const first = `> **${label.toUpperCase()}** ${escapeMarkdown(text)}`;
   return [first, ...(items.length > 0 ? ['>', ...items] : [])].join('\n');
 }
 

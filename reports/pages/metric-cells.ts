@@ -9,7 +9,7 @@ import { type Block, type Cell, capped, note, type Table } from './page.js';
 const NS_PER_MS = 1e6;
 const ABSENT_CELL: Cell = { text: '–' };
 
-/** `31.2 ms`, `97.3 %`, `198`: rates and counts have no unit, because the column's title has it. */
+/** Formats a value, such as `31.2 ms` or `97.3 %`. Rates and counts get no unit, because the column's title states it. */
 export function metricText(value: number, unit: string): string {
   if (unit === 'ms') return formatDuration(value * NS_PER_MS);
   return unit === 'ratio' ? formatRatio(value) : formatNumber(value);
@@ -48,7 +48,7 @@ const KEY: readonly (readonly [RegExp, string])[] = [
   [/!$/, '!: this point did not pass'],
   [/\*!?$/, '*: successful operations only; some operations failed'],
   [/^> .*s!?$/, '>: timed out, so the true value is higher'],
-  [/^failed$/, 'failed: the percentile falls on a failed operation, which counts as slower than any bound'],
+  [/^failed$/, 'failed: too many operations failed to measure this percentile'],
   [/^~$/, '~: no significant difference; more runs may detect one'],
   [
     /^no mean$/,

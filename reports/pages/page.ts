@@ -112,7 +112,7 @@ export const table = (
   rows: rows.map((row) => row.map((each) => (typeof each === 'string' ? { text: each } : each))),
 });
 
-/** A finding, in the colour of the corresponding verdict. */
+/** Builds the cell for the result of an `observe` expectation. A failure includes its first seed. */
 export function findingCell({ finding, seeds }: Pick<InformationalResult, 'finding' | 'seeds'>): Cell {
   const verdict = finding === 'not checked' ? 'inconclusive' : finding;
   const named = finding === 'fail' && seeds[0] !== undefined;
@@ -146,11 +146,11 @@ export const verdictCell = (verdict: Verdict, more: Partial<Cell> = {}): Cell =>
 
 /** The scenario's question, if it has one, and the settings that override its file. */
 export function question(
-  { question: asked }: { readonly question: string },
+  { question: questionText }: { readonly question: string },
   settings: readonly string[] = [],
 ): Block[] {
   const set = settings.length === 0 ? [] : [`Overrides: ${settings.join(', ')}.`];
-  const text = [asked, ...set].filter((said) => said !== '').join(' ');
+  const text = said !== '') => [questionText, ...set].filter((part) => part !== '') => said !== '').join(' ');
   return text === '' ? [] : [{ kind: 'question', text }];
 }
 

@@ -1,8 +1,7 @@
 /**
  * Renders chart specifications to SVG with Vega-Lite and Vega, without a browser.
  *
- * Vega is loaded on demand, because it takes longer to load than everything else. The same specification gives the same
- * bytes.
+ * Vega is loaded on demand, because it is slow to load. The output is deterministic.
  */
 import { invariant } from '../../src/kernel/invariant.js';
 import { type Font, loadFont, type Weight } from './font.js';

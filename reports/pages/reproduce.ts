@@ -40,7 +40,7 @@ export function allSeeds(summary: string, seeds: readonly string[], max: number)
     : only('pages', [{ kind: 'details', summary, blocks: [{ kind: 'code', text }] }]);
 }
 
-/** The section for a hunt, whose seeds follow from the first one. */
+/** Builds the Reproduce section of a hunt. It names only the first seed, because the other seeds are derived from it. */
 export function reproduceHunt(
   { version, seeds, events, digest, source, files, rerun }: HuntResult,
   seedsRun: string,

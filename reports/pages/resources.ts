@@ -5,7 +5,7 @@ import { type Block, capped, right, table, titled } from './page.js';
 
 const BUSY_MIN = 0.1;
 const QUEUE_MIN = 1;
-/** Offered and completed rates differ a little, because of the work in progress at both ends of the measured time. */
+/** The completed rate may be this share below the offered rate, because some work is still in progress when a run ends. */
 const SHORTFALL_MIN = 0.02;
 
 const fallsShort = ({ offered_per_s, completed_per_s }: ResourceResult): boolean =>
@@ -14,7 +14,7 @@ const fallsShort = ({ offered_per_s, completed_per_s }: ResourceResult): boolean
 const isNotable = (each: ResourceResult): boolean =>
   fallsShort(each) || each.queue >= QUEUE_MIN || (each.utilisation ?? 0) >= BUSY_MIN;
 
-/** Builds the table of resources. Returns no blocks if the table of stations already shows the same information. */
+/** Builds the table of resources. Returns no blocks if the table of queueing metrics already covers them. */
 export function resourceBlocks(resources: readonly ResourceResult[] = []): Block[] {
   const shown = resources.filter(isNotable);
   if (shown.every((each) => each.isStation && !fallsShort(each))) return [];

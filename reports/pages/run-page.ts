@@ -92,7 +92,10 @@ function verdict({ result }: ReportData): Block {
       total === 0
         ? `No expectation is stated, and nothing failed in ${runs}.`
         : `All expectations passed in ${runs}.`,
-    fail: count === 0 ? `A failure occurred in ${runs}.` : `${of} failed in ${runs}.`,
+    fail:
+      count === 0
+        ? `The scenario did not pass in ${runs}, for the ${result.reasons.length === 1 ? 'reason' : 'reasons'} below.`
+        : `${of} failed in ${runs}.`,
     inconclusive:
       count === 0
         ? `The result is inconclusive after ${runs}.`
@@ -132,7 +135,7 @@ function outages({ result }: ReportData): Block[] {
   });
 }
 
-/** The chart of the failing metric. It is shown below that failure, before all other charts. */
+/** Returns the chart of the failing metric, which is shown directly below the failure instead of with the other charts. */
 function leadOf(data: ReportData, { charts }: Drawn): Block[] {
   const { metric } = failedBound(data) ?? {};
   if (metric === undefined) return [];
@@ -143,7 +146,7 @@ function leadOf(data: ReportData, { charts }: Drawn): Block[] {
 function failures({ result, detail }: ReportData, lead: readonly Block[]): Block[] {
   const { failure: first, violated = [] } = detail;
   const failing = detail.operations.filter((row) => row.failing);
-  const isDemanded = (each: Failure) => result.expectations.some(({ text }) => text === each.expectation);
+  const isRequired = (each: Failure) => result.expectations.some(({ text }) => text === each.expectation);
   const isFailed = result.verdict === 'fail';
   const cause = isFailed ? result.cause?.text : undefined;
   return [
@@ -151,7 +154,7 @@ function failures({ result, detail }: ReportData, lead: readonly Block[]): Block
     ...only('pages', lead),
     ...only(
       'pages',
-      violated.flatMap((each, i) => failure(each, each.rows, isDemanded(each), `failure-${i + 2}`)),
+      violated.flatMap((each, i) => failure(each, each.rows, isRequired(each), `failure-${i + 2}`)),
     ),
   ];
 }
@@ -159,11 +162,11 @@ function failures({ result, detail }: ReportData, lead: readonly Block[]): Block
 function failure(
   timeline: Failure,
   rows: readonly OperationRow[],
-  isDemanded: boolean,
+  isRequired: boolean,
   id: string,
   cause?: string,
 ): Block[] {
-  const wrong = isDemanded ? 'Failure' : 'Observed violation';
+  const wrong = isRequired ? 'Failure' : 'Observed violation';
   const operations = table(
     ['Client process', 'Operation', right('Start'), right('End'), 'Node', 'Outcome'],
     rows
@@ -182,7 +185,7 @@ function failure(
     ...(cause === undefined ? [] : [paragraph(cause)]),
     ...(timeline.context === '' ? [] : [paragraph(timeline.context)]),
     // On a terminal, the reasons for a failed verdict already include the explanation.
-    ...(isDemanded ? only('pages', [paragraph(timeline.explanation)]) : [paragraph(timeline.explanation)]),
+    ...(isRequired ? only('pages', [paragraph(timeline.explanation)]) : [paragraph(timeline.explanation)]),
     ...only('pages', [
       ...(rows.length === 0
         ? []
@@ -273,10 +276,10 @@ function faults({ result, detail }: ReportData): Block[] {
       fault.text,
       few(occurrences.map(period)),
       few([...new Set(occurrences.flatMap((each) => each.nodes))]),
-      affectedCell(fault),
+      affectedCell(fault, result.seeds.length),
     ];
   });
-  const columns = [right('No.', 0), 'Fault', left('When', 0), left('Nodes hit', 0), 'Affected, all runs'];
+  const columns = [right('No.', 0), 'Fault', left('When', 0), left('Nodes hit', 0), 'Effect'];
   const more = result.faults.length - rows.length;
   const which = `Times and nodes are from the run with seed ${detail.seed}.`;
   return section([
@@ -285,11 +288,15 @@ function faults({ result, detail }: ReportData): Block[] {
   ]);
 }
 
-/** What a fault affected; marked as failed if it affected nothing in some run. */
-function affectedCell({ affected, unit, idleSeeds }: ReportData['result']['faults'][number]): Cell {
-  const text = affected === 0 ? 'the run ended before the fault' : formatPlural(affected, unit);
+/** Describes what a fault affected, summed over all runs. The cell is marked as failed if it had no effect in a run. */
+function affectedCell(
+  { affected, unit, idleSeeds }: ReportData['result']['faults'][number],
+  runs: number,
+): Cell {
+  const total = `${formatPlural(affected, unit)}${runs > 1 ? ` (total of ${runs} runs)` : ''}`;
+  const text = affected === 0 ? 'the run ended before the fault' : total;
   if (idleSeeds.length === 0) return { text };
-  const idle = `nothing with ${seedsText(idleSeeds)}`;
+  const idle = `no effect with ${seedsText(idleSeeds)}`;
   return { text: affected === 0 ? idle : `${text}, ${idle}`, verdict: 'fail' };
 }
 

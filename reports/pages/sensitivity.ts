@@ -6,7 +6,7 @@ import { type Block, capped, note, only, paragraph, table, titled } from './page
 const NAMED = 3;
 const ROWS_MAX = 400;
 
-/** The verdicts of a run. A comparison has a phrase instead, such as "B is lower". */
+/** These verdicts are printed in capitals. Other results, such as "B is lower" in a comparison, are printed unchanged. */
 const LABELS: ReadonlySet<string> = new Set(['pass', 'fail', 'inconclusive']);
 
 const answerText = ({ text, verdict }: Answer): string =>

@@ -1,4 +1,4 @@
-/** Separates rows of stations from those of clients, and sorts the stations' metrics for display. */
+/** Selects and sorts the metrics of queueing stations, such as thread pools, from the rows of a result. */
 
 import { formatCount } from '../../src/analysis/format.js';
 import { AT_PEAK, BUSIEST, NO_ROOM } from '../../src/analysis/metrics/metrics.js';
@@ -6,7 +6,7 @@ import { UNEVEN } from '../../src/analysis/metrics/station.js';
 import type { Row } from '../../src/analysis/results/result.js';
 import { levelName } from '../charts/sweep-times.js';
 
-/** Metrics that only stations have. */
+/** Only stations have these metrics, so they identify a station's rows. */
 const MARKS = ['utilisation', 'wait probability', 'wait', 'sojourn', 'queue length', 'in system'];
 const ORDER = [
   'utilisation',
@@ -41,7 +41,7 @@ export function isStationRow(row: Row, stations: ReadonlySet<string>): boolean {
 
 export interface StationMetric {
   readonly station: string;
-  /** Number of nodes in the group; metrics are totals over them. */
+  /** The number of nodes in the group. The metrics are totals over these nodes. */
   readonly nodes: number;
   /** The name of the metric, such as `wait p99`, `wait mean`, `dropped: full` or `response time p99 (gold)`. */
   readonly name: string;

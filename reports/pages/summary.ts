@@ -1,7 +1,4 @@
-/**
- * Tables of a result's metrics: by client and operation, stations, the models' measures, and counters. `rows.csv` has
- * all metrics.
- */
+/** Builds the summary tables of a run: client operations, queueing resources, model metrics and counters. */
 
 import { formatExactness } from '../../src/analysis/format.js';
 import { AT_PEAK, ENDINGS, FAILURE_LATENCY } from '../../src/analysis/metrics/metrics.js';
@@ -74,7 +71,7 @@ const METRICS: readonly (readonly [title: string, metric: Metric, weight: number
   ['worst', { metric: 'worst outage' }, 3],
 ];
 
-/** One line per client and operation, followed by theory. */
+/** Builds the table with one row per client group and operation, each followed by its theoretical values, if any. */
 function operations(rows: readonly Row[]): Block[] {
   const rates = clientRates(rows);
   const lines = rates.filter(
@@ -139,22 +136,20 @@ function successful(rows: readonly (Pick<Row, 'at_least_ms' | 'successful_ms'> |
 function failures(rows: readonly Row[]): Block[] {
   const all = rows.filter(({ metric, operation }) => metric === FAILURE_LATENCY && operation === 'all');
   return [...groupedBy(all, ({ of }) => of)].slice(0, FAILURES_MAX).flatMap(([client, latencies]) => {
-    const descriptions = latencies.flatMap(({ value, unit, quantile }) =>
+    const values = latencies.flatMap(({ value, unit, quantile }) =>
       value === null || quantile === undefined
         ? []
         : [`${metricText(value, unit)} (${quantileName(quantile)})`],
     );
-    return descriptions.length === 0
-      ? []
-      : [note(`Failed operations of ${client} ended after ${listed(descriptions)}.`)];
+    return values.length === 0 ? [] : [note(`Failed operations of ${client} ended after ${listed(values)}.`)];
   });
 }
 
-/** The value according to a closed form. */
+/** Builds the cell with a metric's theoretical value. */
 const theoryCell = (row: Row | undefined): Cell =>
   row?.theory === undefined ? { text: '' } : measuredCell({ value: row.theory, unit: row.unit });
 
-/** Maximum number of stations whose metrics are not collapsed. */
+/** With more stations than this, the page shows a compact table and collapses the full one. */
 const STATIONS_OPEN = 3;
 const FILLING =
   'The runs are too short to measure "in system" and "throughput": queues start empty and have not filled by the end. Set a warm-up or a longer duration.';
@@ -202,12 +197,12 @@ function stations(rows: readonly Row[], theories: ReportData['theories']): Block
   return [...withKey(lineEach(names, metrics)), ...notes, ...only('pages', [all])];
 }
 
-/** Omits metrics that are 0 in all runs and have no theoretical value. An idle station keeps its first metric. */
+/** Omits metrics that are 0 in all runs and have no theoretical value. If all are 0, the station keeps one row. */
 function withoutZeros(metrics: readonly StationMetric[]): readonly StationMetric[] {
   const isZero = ({ row: { value, ciHigh, theory, unit } }: StationMetric) =>
     value === 0 && (!ciHigh || unit === 'ratio') && theory === undefined;
-  const descriptions = metrics.filter((metric) => !isZero(metric));
-  const idle = (metric: StationMetric) => descriptions.every(({ station }) => station !== metric.station);
+  const values = metrics.filter((metric) => !isZero(metric));
+  const idle = (metric: StationMetric) => values.every(({ station }) => station !== metric.station);
   return metrics.filter(
     (metric, i) => !isZero(metric) || (idle(metric) && metrics[i - 1]?.station !== metric.station),
   );
@@ -217,7 +212,7 @@ function withoutZeros(metrics: readonly StationMetric[]): readonly StationMetric
 const UNREPORTED: readonly string[] = ['too short', 'growing', 'too few'];
 const UNREPORTED_MIN = 3;
 
-/** Combines a station's metrics that have neither a measured nor a theoretical value into one final line. */
+/** Replaces a station's metrics that could not be measured by a single row, "all other metrics", with the reason. */
 function joinMissing(metrics: readonly StationMetric[]): readonly StationMetric[] {
   const stations = [...new Set(metrics.map(({ station }) => station))];
   return stations.flatMap((station) => {

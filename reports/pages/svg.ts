@@ -16,7 +16,7 @@ class ChartProblem extends Error {
   override readonly name = 'ChartProblem';
 }
 
-/** @param expr interprets Vega's expressions where a content security policy forbids compiling them */
+/** @param expr an interpreter for Vega expressions, needed if a content security policy forbids `eval` */
 export function rendererOf(
   vega: Pick<typeof import('vega'), 'parse' | 'View' | 'loader' | 'resetSVGDefIds'>,
   lite: Pick<typeof import('vega-lite'), 'compile'>,
@@ -63,16 +63,15 @@ interface MessageLog {
 /** A logger that collects warnings and errors. */
 function collectMessages(): MessageLog {
   const messages: string[] = [];
-  const wording = (message: unknown): string =>
-    message instanceof Error ? message.message : String(message);
+  const textOf = (message: unknown): string => (message instanceof Error ? message.message : String(message));
   const keep = (...parts: readonly unknown[]) => {
-    messages.push(parts.map(wording).join(' '));
+    messages.push(parts.map(textOf).join(' '));
     return logger;
   };
   const ignore = () => logger;
   // The methods of Vega's logger return `this`, which an object literal cannot express in types.
   const logger = { level: ignore, error: keep, warn: keep, info: ignore, debug: ignore } as unknown as Logger;
-  return { logger, messages, text: (more) => [...messages, ...more.map(wording)].join('; ') };
+  return { logger, messages, text: (more) => [...messages, ...more.map(textOf)].join('; ') };
 }
 
 /** A loader that refuses to fetch anything, because charts contain their data. */

@@ -27,13 +27,13 @@ export interface PointMetrics {
   readonly isBounded?: true;
 }
 
-/** Why points have no latencies, and what to do about it. */
+/** Explains why some points have no latency values, and how to get them. */
 export function steadinessNotes(points: readonly SweepPoint[]): readonly string[] {
   const kinds = new Set(points.map(({ steadiness }) => steadiness?.kind));
   const longest = Math.max(0, ...points.map(({ steadiness }) => steadiness?.needs_s ?? 0));
   return [
     ...(kinds.has('growing')
-      ? ['growing: the load exceeds the capacity, so latency grows with the run length']
+      ? ['growing: at these points the load exceeds the capacity, so latency grows with the run length']
       : []),
     ...(kinds.has('too short')
       ? [
@@ -100,7 +100,7 @@ function standardMetrics(result: SweepResult): PointMetrics {
   };
 }
 
-/** Costs of a design for its clients: p99 of each operation, and availability. */
+/** Lists the client metrics shown next to `observe` expectations: the p99 of each operation, and the success rate. */
 export function costsOf({ points }: SweepResult): readonly PointMetric[] {
   const client = clientOf(points);
   if (client === undefined) return [];
@@ -126,7 +126,7 @@ interface Which {
   readonly quantile?: number;
 }
 
-/** A metric from one kind of row, for all operations together unless one is given. */
+/** Defines a table column that shows one metric. Without `which.operation`, it covers all operations. */
 const metricOf = (title: string, weight: number, which: Which): PointMetric => ({
   title,
   weight,
@@ -144,7 +144,7 @@ const metricOf = (title: string, weight: number, which: Which): PointMetric => (
 const clientOf = (points: readonly SweepPoint[]): string | undefined =>
   points.flatMap(({ rows }) => rows).find(({ metric }) => metric === 'availability')?.of;
 
-/** Names of the stations that are the busiest at some point: `shards`, `front or shards`. */
+/** Names the resources that are the busiest at any point of the sweep, such as `shards` or `front or shards`. */
 export function busiestStations(points: readonly SweepPoint[]): string {
   return [...new Set(points.flatMap((point) => busiest(point)?.of ?? []))].join(' or ');
 }

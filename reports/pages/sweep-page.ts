@@ -80,11 +80,11 @@ const coarser = ({ points }: SweepResult): Block =>
     `Findings, charts and tables use a coarser grid of ${counted(points.length, 'point')}; rows.csv has all points.`,
   );
 
-/** Settings that are the same at all points: `duration=10s`. */
+/** Lists the settings that have the same value at all points, such as `duration=10s`. */
 const fixedSettings = ({ parameters }: SweepResult): readonly string[] =>
   parameters.flatMap(({ path, values }) => (values.length === 1 ? [`${path}=${values[0]!.text}`] : []));
 
-/** Indices of the parameters that distinguish points; all if there is only one point. */
+/** Returns the indices of the parameters that vary between points. If none varies, returns all indices. */
 function namingParameters(result: SweepResult): readonly number[] {
   const varying = varyingParameters(result);
   return varying.length > 0 ? varying : result.parameters.map((_, i) => i);
@@ -105,9 +105,7 @@ function verdict(result: SweepResult): Block {
   return { kind: 'verdict', verdict: result.verdict, text: texts[result.verdict], reasons: reasons(result) };
 }
 
-/**
- * All problems, including lost runs, with the points where each occurred. Each point's first reason is listed first.
- */
+/** Lists the reasons why points did not pass, each with the points affected. Every point's first reason has priority. */
 function reasons(result: SweepResult): readonly string[] {
   const failing = [...result.points, ...(result.unlisted?.failing ?? [])].filter(
     (point) => point.reasons.length > 0,
@@ -195,7 +193,7 @@ function everyPoint(result: SweepResult, { statistics: metrics, what, main }: Po
   const times = what === undefined ? '' : `Times are the ${what}. `;
   const busy = busiestStations(result.points);
   const peak = metrics.some(({ title }) => title === 'at peak')
-    ? '; at peak: in its busiest time window'
+    ? '. At peak: its utilisation in the busiest time window'
     : '';
   const notes = [
     ...steadinessNotes(result.points).map((text) => note(text)),

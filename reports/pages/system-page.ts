@@ -89,7 +89,7 @@ export function systemVariants(variants: readonly Variant[], drawn: Drawn): Bloc
       ],
     }),
   );
-  // A terminal has room for either the first failure or the slowest hop.
+  // A terminal is too narrow for all columns. It shows the first failure if there is one, and otherwise the longest hop.
   const failed = Number(variants.some(({ system }) => firstToFail(system.timeline)));
   return titled('First failure and latency breakdown', 'system', [
     table(

@@ -1,4 +1,4 @@
-/** Formats a table within a given width: wraps text, never numbers, and omits the columns with the lowest weight. */
+/** Formats a table for a terminal. If it is too wide, text is wrapped and the columns with the lowest weight are omitted. */
 import { formatCount } from '../../src/analysis/format.js';
 import type { Cell, Column, Table } from './page.js';
 import { printable } from './printable.js';
@@ -118,7 +118,7 @@ function fitting(all: readonly Printed[], width: number) {
     kept = kept.filter((column) => column !== lightest);
   }
   const widths = kept.map(({ min }) => Math.min(min, width));
-  // The narrowest columns get their full width.
+  // Distribute the remaining space, starting with the columns that need the least to reach their full width.
   let room = Math.max(0, width - needed());
   const lacks = kept
     .map(({ min, max }, i) => ({ i, by: max - min }))

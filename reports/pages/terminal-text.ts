@@ -25,5 +25,5 @@ export const toneOf = (verdict: Verdict | undefined, paint: Paint): ((text: stri
     ? (text) => text
     : { pass: paint.green, fail: paint.red, inconclusive: paint.yellow }[verdict];
 
-/** A verdict as a label: in capitals, to stand out without colour too. */
+/** Formats a verdict in capitals, so that it stands out even without colour. */
 export const verdictLabel = (verdict: Verdict): string => verdict.toUpperCase();

@@ -18,7 +18,7 @@ export interface TerminalOptions {
 const PLAIN: TerminalOptions = { width: 80, color: false };
 const WIDTH_MIN = 40;
 const INDENT = '  ';
-/** Kinds of blocks that always have a section of their own, with a title. */
+/** Blocks of these kinds always start a new section. */
 const OWN_SECTION: ReadonlySet<Block['kind']> = new Set([
   'verdict',
   'answer',
@@ -70,8 +70,8 @@ function head({ title, blocks }: Page, width: number, paint: Paint): string[] {
     ...wrap(printable(title), width - margin.length).map(paint.bold),
     ...texts.flatMap((text) => wrap(printable(text), width - margin.length)),
   ].map((line) => margin + line);
-  const word = verdict?.kind === 'verdict' ? toneOf(verdict.verdict, paint)(label) : '';
-  return [word + first.slice(margin.length), ...rest];
+  const paintedLabel = verdict?.kind === 'verdict' ? toneOf(verdict.verdict, paint)(label) : '';
+  return [paintedLabel + first.slice(margin.length), ...rest];
 }
 
 /** Options for writing blocks. `rest` tells the reader where to find omitted content. */
@@ -123,7 +123,7 @@ const titled = (title: string, lines: readonly string[], paint: Paint): readonly
 const indented = (text: string, width: number, indent = INDENT): readonly string[] =>
   wrap(printable(text), width - indent.length).map((line) => indent + line);
 
-/** A list of texts, indented from the second column on. */
+/** Formats texts as a bulleted list with a hanging indent. */
 const bullets = (texts: readonly string[], width: number): readonly string[] =>
   texts.flatMap((text) =>
     indented(text, width, '    ').map((line, i) => (i === 0 ? `${INDENT}- ${line.slice(4)}` : line)),

@@ -104,8 +104,8 @@ function groupOf(node: string): string {
 }
 
 /**
- * Lines for two kinds of outage: all operations failing, with details by operation type, and one type failing while
- * others succeeded.
+ * Builds the timeline entries for outages, longest first. An outage of one operation type gets its own entry only if it
+ * is not mostly within an outage of all operations.
  */
 function outages({ outages: all }: RunDetail): TimelineLine[] {
   const groups = new Set(all.map((row) => row.client));
@@ -116,24 +116,24 @@ function outages({ outages: all }: RunDetail): TimelineLine[] {
   ];
   const within = (own: OutageRow) =>
     total.find((row) => row.client === own.client && shared(own, row) > 0.5 * (own.to_s - own.from_s));
-  const line = (row: OutageRow, text: string): TimelineLine => ({ time_s: row.from_s, text, tone: 'plain' });
+  const entry = (row: OutageRow, text: string): TimelineLine => ({ time_s: row.from_s, text, tone: 'plain' });
   const lines = [
     ...total.map((row) => {
       const parts = single
         .filter((own) => within(own) === row)
         .map((own) => `no ${own.operation} for ${millis(own)}`);
       const details = parts.length === 0 ? '' : `: ${parts.join(', ')}`;
-      return { row, said: line(row, `No operation${who(row)} succeeds ${lasted(row)}${details}.`) };
+      return { row, line: entry(row, `No operation${who(row)} succeeds ${lasted(row)}${details}.`) };
     }),
     ...single
       .filter((own) => within(own) === undefined)
-      .map((row) => ({ row, said: line(row, `No ${row.operation}${who(row)} succeeds ${lasted(row)}.`) })),
+      .map((row) => ({ row, line: entry(row, `No ${row.operation}${who(row)} succeeds ${lasted(row)}.`) })),
   ];
   const length = (row: OutageRow) => row.to_s - row.from_s;
   return lines
     .sort((a, b) => length(b.row) - length(a.row))
     .slice(0, OUTAGES_MAX)
-    .map(({ said }) => said);
+    .map(({ line }) => line);
 }
 
 /** Describes how long an outage lasted, such as `for 329 ms (10.02 s to 10.35 s)`. */

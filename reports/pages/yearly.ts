@@ -1,4 +1,4 @@
-/** The section on faults that state how often they happen: minutes lost per year, fault by fault. */
+/** Builds the section that estimates the minutes lost per year to faults that have a yearly frequency. */
 import { formatDuration, formatNumber, formatRatio } from '../../src/analysis/format.js';
 import type { Loss, Yearly } from '../../src/analysis/results/yearly.js';
 import { intervalOf } from './metric-cells.js';
@@ -37,7 +37,11 @@ export function yearlyBlocks(yearly: Yearly | undefined): Block[] {
       `These faults cost ${cells(total)[0]!.text} minutes a year, which is an availability of ${total.atLeast ? 'at most ' : ''}${left}. An operation is lost if it gets no response within the expected latency bound. Losing a third of the operations for one minute counts as 20 s.`,
     ),
     ...(total.atLeast
-      ? [note('≥: the loss begins in the warm-up or outlasts the run, so only a part was measured.')]
+      ? [
+          note(
+            '≥: the loss begins in the warm-up or outlasts the run, so the true loss is higher than shown.',
+          ),
+        ]
       : []),
   ]);
 }

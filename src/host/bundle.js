@@ -17,9 +17,17 @@ const FOLDER = 'dist/bundle';
 /**
  * Packages left out of the bundle: native code, files that are located by path, and packages that the user installs.
  */
-const APART = ['@resvg/resvg-js', 'bullmq', 'dejavu-fonts-ttf', 'esbuild', 'fast-check', 'ioredis', 'vitest'];
+const EXTERNAL = [
+  '@resvg/resvg-js',
+  'bullmq',
+  'dejavu-fonts-ttf',
+  'esbuild',
+  'fast-check',
+  'ioredis',
+  'vitest',
+];
 
-/** The families that publish an API, which users' models import in order to work with the family. */
+/** The model families that have an `api.ts`, which custom models can import. */
 const FAMILY_APIS = readdirSync('models').filter((name) => existsSync(`models/${name}/api.ts`));
 
 /** Adds the licences of all bundled packages to the output. */
@@ -42,7 +50,7 @@ const importsByLoader = {
     ),
 };
 
-/** The ES module of an entry. */
+/** Generates the ES module that loads the chunk of an entry point. */
 function entryOf({ name, fileName, exports }) {
   const loader = "import { evaluate, useCache } from './code-cache.js';";
   const start = `${loader}\nuseCache('${name}');`;
@@ -73,7 +81,7 @@ const bundle = await rolldown({
     worker: 'dist/src/host/executors/worker.js',
   },
   platform: 'node',
-  external: APART.map((name) => new RegExp(`^${name}(/|$)`)),
+  external: EXTERNAL.map((name) => new RegExp(`^${name}(/|$)`)),
   resolve: {
     alias: {
       // Use the browser build: charts need no canvas, and the Node build awaits one at its top level.

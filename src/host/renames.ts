@@ -155,7 +155,7 @@ export const RENAMES: readonly Rename[] = [
     measured: 'measuredOperations',
   }),
 
-  // `none` turns a feature off
+  // Features are now turned off with `none` instead of `unlimited`
   ...['service', 'caching/service', 'queueing/station'].flatMap((model) => [
     ...values(model, 'lifoAfter', { unlimited: 'none' }),
     ...values(model, 'codelTarget', { unlimited: 'none' }),

@@ -7,13 +7,13 @@ import { highest, metricsUpTo, nameAxis } from '../axes.js';
 import { frame, notDrawn } from '../frame.js';
 import { group } from '../marks.js';
 import { number, percent, type Source } from '../text.js';
-import { longestHop, ms, PARTS, partColors, type Variant, whose } from './text.js';
+import { longestHop, ms, PARTS, partColors, pathName, type Variant } from './text.js';
 
 const PANELS_MAX = 12;
 /** Maximum number of kinds of operations that get a panel each. */
 const KINDS_MAX = 4;
 const HOPS_MAX = 12;
-/** A hop whose share of every path is below this is counted under "other". */
+/** A hop pathName share of every path is below this is counted under "other". */
 const SHARE_MIN = 0.02;
 const REST = 'other';
 const [ROW_HEIGHT, BARS, NAMES] = [20, 690, 270];
@@ -26,15 +26,15 @@ interface Panel {
 
 export function criticalPathSpec(source: Source, variants: readonly Variant[]): Spec {
   const all = variants.flatMap((variant) => panelsOf(variant, variants.length));
-  const panels = [...groupedBy(all, (each) => whose(each.paths[0]!)).values()].flat().slice(0, PANELS_MAX);
+  const panels = [...groupedBy(all, (each) => pathName(each.paths[0]!)).values()].flat().slice(0, PANELS_MAX);
   const paths = panels.flatMap((each) => each.paths);
   const color = partColors(panels.flatMap(hopsOf).map(({ part }) => ({ part: PARTS[part].label })));
   const width = BARS / new Set(paths.map(({ among }) => among)).size;
-  // The same operations have the same scale in all variants.
+  // Use the same scale for a client's operations in all variants, so that the variants can be compared.
   const top = (path: CriticalPath) =>
     highest(
       paths
-        .filter((each) => each.among === path.among && whose(each) === whose(path))
+        .filter((each) => each.among === path.among && pathName(each) === pathName(path))
         .map(({ hops }) => hops[0]?.mean_ms ?? 0),
     );
   const slowest = variants[0]!.system.paths.find(({ among }) => among === 'slowest');
@@ -54,9 +54,9 @@ export function criticalPathSpec(source: Source, variants: readonly Variant[]): 
   );
 }
 
-/** A panel for each kind of operation if there is room, else for each client group. */
+/** Creates one panel per kind of operation if they all fit, and otherwise one panel per client group. */
 function panelsOf({ name, system }: Variant, variants: number): readonly Panel[] {
-  const all = [...groupedBy(system.paths, whose)];
+  const all = [...groupedBy(system.paths, pathName)];
   const kinds = all.filter(([who]) => !all.some(([other]) => other.startsWith(`${who}.`)));
   const fits = kinds.length <= Math.min(KINDS_MAX, PANELS_MAX / variants);
   const shown = fits ? kinds : all.filter(([, paths]) => paths[0]!.operation === 'all');

@@ -1,4 +1,4 @@
-/** The system as a graph, with the metrics of its nodes and edges. */
+/** Draws the call graph of a system, with the metrics of its nodes and edges. */
 
 import type { Spec } from '../../../src/analysis/results/chart.js';
 import { firstToFail } from '../../../src/analysis/results/first-to-fail.js';

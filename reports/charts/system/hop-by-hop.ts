@@ -1,4 +1,4 @@
-/** Single operations as waterfalls: a row for each call and each node that it reached, the critical path in colour. */
+/** Draws traces of single operations as waterfall charts, with the critical path in colour. */
 
 import type { Spec } from '../../../src/analysis/results/chart.js';
 import type { OperationTrace, SpanRow } from '../../../src/analysis/results/system.js';
@@ -38,7 +38,7 @@ export function hopByHopSpec(source: Source, all: readonly OperationTrace[]): Sp
   );
 }
 
-/** Steps, and the only attempt of a call, are drawn in the rows of their parents. */
+/** Converts spans to rows. A step, or a call's only attempt, is merged into the row of its parent span. */
 function rowsOf({ spans }: OperationTrace): readonly Row[] {
   const rows: Row[] = [];
   for (const span of spans) {

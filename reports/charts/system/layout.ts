@@ -1,4 +1,4 @@
-/** The graph of a system as boxes and arrows with their texts and positions. The layout is dagre's. */
+/** Lays out the call graph of a system with dagre, and writes the labels of its nodes and edges. */
 import { Graph, layout } from '@dagrejs/dagre';
 import { edgeName } from '../../../src/analysis/format.js';
 import { firstToFail, OF_CLIENTS } from '../../../src/analysis/results/first-to-fail.js';
@@ -10,7 +10,7 @@ import { ms, percentileText } from './text.js';
 export const LINE_HEIGHT = 16;
 const NAME_MAX = 32;
 
-/** Pixels from the top left. */
+/** A position in pixels, measured from the top left corner. */
 export interface Point {
   readonly x: number;
   readonly y: number;
@@ -83,7 +83,7 @@ export function arranged(
   const names = [
     ...new Set([...edges.flatMap(({ from, to }) => [from, to]), ...groups.map(({ name }) => name)]),
   ];
-  // dagre keeps nodes in plain objects, where a group named `constructor` would exist already.
+  // Use generated ids, because dagre stores nodes in plain objects, where a name such as `constructor` would collide.
   const id = (name: string) => `n${names.indexOf(name)}`;
   for (const name of names) {
     const node = nodes.find((each) => each.name === name);

@@ -21,7 +21,7 @@ export const PARTS: Readonly<Record<Part, { readonly label: string; readonly col
   silence: { label: 'no response', color: OKABE_ITO.purple },
 };
 
-/** The colour scale for rows whose `part` is one of these labels. */
+/** The colour scale for rows pathName `part` is one of these labels. */
 export function partColors(rows: readonly { readonly part: string }[]): Spec {
   const used = Object.values(PARTS).filter(({ label }) => rows.some(({ part }) => part === label));
   return byName(
@@ -32,14 +32,14 @@ export function partColors(rows: readonly { readonly part: string }[]): Spec {
   );
 }
 
-/** Shows a mean below one nanosecond as 0. Such values come from the minimum delay before a retry. */
+/** Formats milliseconds. Values below 1 ns are shown as 0, because they come only from the minimum retry delay. */
 export const ms = (value: number): string => quantity(value < 1e-6 ? 0 : value, 'ms');
 
 export const percentileText = ({ value_ms, missing }: SystemMetrics['p99']): string =>
   value_ms !== null ? ms(value_ms) : missing === 'too few' ? missing : 'no response';
 
 /** Names the operations that a critical path covers, such as `shoppers` or `shoppers.browse`. */
-export const whose = ({ client, operation }: CriticalPath): string =>
+export const pathName = ({ client, operation }: CriticalPath): string =>
   operation === 'all' ? client : `${client}.${operation}`;
 
 /** Describes the longest hop of a path, for example `queue for threads at shop (62 %)`. */

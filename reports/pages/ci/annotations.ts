@@ -1,7 +1,7 @@
 /**
  * Formats results as GitHub's workflow commands, which become annotations of files.
  *
- * `::error file=…,line=…,title=…::message`, escaped as in GitHub's toolkit. GitHub shows ten of each kind per step.
+ * The format is `::error file=…,line=…,title=…::message`. GitHub shows at most ten errors and ten warnings per step.
  */
 import { printable } from '../printable.js';
 import type { Suite } from './suite.js';

@@ -16,7 +16,7 @@ export function suiteOfHunt(result: HuntResult, source?: string): Suite {
     ...{ file, line: lineOf(source, title) },
   });
   const found = (groups: readonly FailureGroup[]) => groups.map((group) => ofFailure(group, result, source));
-  const strays = failures.filter(
+  const otherFailures = failures.filter(
     ({ signature }) => !expectations.some(({ expectation }) => belongs(signature, expectation)),
   );
   const CHECKED = 'every run has a verdict';
@@ -28,7 +28,7 @@ export function suiteOfHunt(result: HuntResult, source?: string): Suite {
           ? [plain('inconclusive', expectation, 'the expectation had nothing to check')]
           : found(failures.filter(({ signature }) => belongs(signature, expectation))),
     })),
-    ...strays.map((group) => ({ name: group.signature, problems: found([group]) })),
+    ...otherFailures.map((group) => ({ name: group.signature, problems: found([group]) })),
     {
       name: CHECKED,
       problems: [

@@ -1,7 +1,7 @@
 /**
  * Formats results as JUnit XML, compatible with Jenkins (xunit plugin, junit-10.xsd) and Maven Surefire.
  *
- * One suite per scenario, one case per check. An inconclusive verdict is an `error`, and a failed one a `failure`.
+ * Each scenario is a test suite, and each check a test case. FAIL becomes a `failure`, and INCONCLUSIVE an `error`.
  * Durations are 0, so that the same run produces the same file.
  */
 import type { Verdict } from '../../../src/analysis/verdict.js';
@@ -58,7 +58,7 @@ function caseLines({ file }: Suite, { name, problems }: Check): readonly string[
   ];
 }
 
-/** Replaces dots, because JUnit tools treat the part before the last dot as a package. */
+/** Converts a file path to a class name. Slashes become dots, so that JUnit tools show folders as packages. */
 const classOf = (file: string): string =>
   file
     .replace(/\.ya?ml$/, '')

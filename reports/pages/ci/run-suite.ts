@@ -1,4 +1,4 @@
-/** CI report of `foretell run`: a check for each expectation and each fault, and one for everything else. */
+/** Builds the CI report of `foretell run`, with one check per expectation, one per fault, and one for other errors. */
 import { formatCount } from '../../../src/analysis/format.js';
 import type {
   ExpectationResult,

@@ -8,10 +8,7 @@ import { escapeMarkdown, writeBlocks } from '../markdown.js';
 import { paragraph, table, verdictCell } from '../page.js';
 import type { Problem, Suite } from './suite.js';
 
-/**
- * The size limit, above which GitHub rejects the whole summary. A character takes up to three bytes, or more if
- * escaped.
- */
+/** The maximum size of the summary in bytes. GitHub rejects a summary that exceeds 1 MiB. */
 const BYTES_MAX = 1_000_000;
 const TIMELINE_MAX = 4000;
 
@@ -50,7 +47,7 @@ function suiteParts(suite: Suite): readonly string[] {
   ];
 }
 
-/** A collapsible section; the first one is open. */
+/** Formats a problem as a collapsible section. */
 function problemPart({ verdict, title, message, timeline, replay }: Problem, open: boolean): string {
   const [first = message, ...rest] = timeline.map((text) => text.slice(0, TIMELINE_MAX));
   const list = rest.map((text) =>
@@ -67,7 +64,7 @@ function problemPart({ verdict, title, message, timeline, replay }: Problem, ope
 const folded = (summary: string, body: string, open: boolean): string =>
   `<details${open ? ' open' : ''}><summary>${summary.replace(/\s+/g, ' ')}</summary>\n\n${body}\n\n</details>`;
 
-/** As many parts as fit, with a note on omitted ones. */
+/** Keeps the parts that fit into the size limit, and adds a note if any were omitted. */
 function fitting(parts: readonly string[]): readonly string[] {
   let room = BYTES_MAX;
   const kept = parts.filter((part) => {

@@ -46,7 +46,7 @@ export interface Problem {
 
 export const verdictOf = ({ problems }: Check): Verdict => worst(problems.map(({ verdict }) => verdict));
 
-/** Adds a check that carries the overall verdict, unless an existing check accounts for it. */
+/** Sets the suite's verdict. If no existing check explains that verdict, a check with the reasons is added. */
 export function withVerdict(
   suite: Omit<Suite, 'verdict'>,
   verdict: Verdict,

@@ -15,11 +15,11 @@ export interface CiOptions {
   readonly junit?: string;
 }
 
-/** The text of a scenario file, to find line numbers. */
+/** Reads a scenario file so that CI annotations can refer to its line numbers. */
 export const sourceOf = (file: string): string | undefined =>
   existsSync(file) ? readFileSync(file, 'utf8') : undefined;
 
-/** Reports all results of a command. Does nothing outside CI. */
+/** Writes the JUnit file if requested, and adds annotations and a step summary when running in GitHub Actions. */
 export function reportToCi(suites: readonly Suite[], { junit }: CiOptions): void {
   if (junit !== undefined) writeFile(junit, junitOf(suites));
   if (suites.length === 0 || process.env.GITHUB_ACTIONS !== 'true') return;

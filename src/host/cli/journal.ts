@@ -18,20 +18,18 @@ const WHOLE = { depth: null, maxArrayLength: null, maxStringLength: null };
 const hashOf = (data: unknown): string =>
   createHash('sha256').update(inspect(data, WHOLE)).digest('hex').slice(0, 32);
 
-/** The folder for the outcomes of the command with these arguments. */
+/** Returns the folder in which run outcomes are saved. Its name is a hash of the command's arguments. */
 export const journalFolder = (out: string, args: readonly string[]): string =>
   join(out, `.journal-${hashOf(args)}`);
 
-/**
- * @param context the inputs that determine outcomes apart from the point and the seed: the build and the run options
- */
+/** @param context the build digest and the run options, which are included in the hash of every run */
 export function withJournal(fleet: Executor, folder: string, context: unknown): Executor {
   const hashes = new WeakMap<Point, Promise<string>>();
   const hashPoint = async ({ scenario, followed, modelFiles }: Point) =>
     hashOf([context, withoutKeywords({ scenario, followed }), await packModules(modelFiles)]);
   const run: Executor['run'] = async (job, isOver) => {
     const { point, seed } = job;
-    if (point.cases !== undefined) return fleet.run(job, isOver); // hunts have checkpoints
+    if (point.cases !== undefined) return fleet.run(job, isOver); // hunts resume from their own checkpoints instead
     if (!hashes.has(point)) hashes.set(point, hashPoint(point));
     const path = join(folder, hashOf([await hashes.get(point), seed]));
     const kept = read(path, seed);

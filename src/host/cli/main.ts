@@ -25,7 +25,7 @@ function failed(error: unknown): number {
   return EXIT.bug;
 }
 
-// A reader such as `head` may close the pipe; the command continues, to return the right exit code.
+// A reader such as `head` may close the pipe early. Ignore that error, so that the exit code reflects the verdict.
 for (const stream of [process.stdout, process.stderr]) {
   stream.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;

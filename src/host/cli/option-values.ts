@@ -1,4 +1,4 @@
-/** Parses values of options: numbers in a range, shares, durations, parts. */
+/** Parsers for option values such as numbers, shares, durations and shard numbers. */
 import { Option } from 'commander';
 import { parseQuantity } from '../../language/quantity.js';
 import { didYouMean } from '../../language/suggest.js';
@@ -52,7 +52,7 @@ export function milliseconds(option: string): (text: string) => number {
   return (text) => nanoseconds(option)(text) / 1e6;
 }
 
-/** An option that can be repeated. */
+/** Returns a parser that collects the values of a repeatable option. */
 export function several(
   option: string,
 ): (text: string, before: readonly string[] | undefined) => readonly string[] {

@@ -1,4 +1,4 @@
-/** The page of `foretell open`: puts a scenario into the built page, and shows files in the browser. */
+/** Embeds a scenario in the interactive page of `foretell open`, and opens files in the browser. */
 import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -34,8 +34,8 @@ export async function pageWith(packed?: PackedFile): Promise<string> {
     data: [],
   }));
   const starts = packed ? [{ title: packed.file, ...packed }, ...templates] : templates;
-  const [, reply] = replies({ ...starts[0]!, task: 'glimpse', fromLink: false, version: version() });
-  const opened: Opened = { starts, glimpse: reply?.kind === 'figures' ? reply : undefined };
+  const [, reply] = replies({ ...starts[0]!, task: 'preview', fromLink: false, version: version() });
+  const opened: Opened = { starts, preview: reply?.kind === 'figures' ? reply : undefined };
   const json = JSON.stringify(opened).replaceAll('<', '\\u003c');
   return readFileSync(inPackage('dist/page.html'), 'utf8').replace(
     'id="opened">null',
@@ -56,7 +56,7 @@ export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOpti
   const code = codeOf(source.modelFiles(settings));
   if (code.length > 0)
     throw new UsageError(
-      `${source.file}: the page runs built-in families only, not ${code.join(', ')}; use foretell run without --open`,
+      `${source.file}: the browser page supports only built-in models, so it cannot load ${code.join(', ')}; use foretell run without --open`,
     );
   await source.load(settings).catch(settings.length === 0 ? ifMistake(undefined) : undefined);
   const [own, ...data] = source.sources();
@@ -70,7 +70,7 @@ export async function pageOf(source: ScenarioFile, { set, seed, runs }: PageOpti
 const codeOf = ({ own, plugins }: ModelFiles): readonly string[] =>
   [...own, ...plugins].map(({ path }) => path);
 
-/** A report's link to the page, or the command that writes the page. Empty if the page cannot run this scenario. */
+/** Returns a report block that links to the interactive page or shows the command to create it. Empty for custom models. */
 export function wayToPage(
   file: string,
   { modelFiles }: LoadedScenario,

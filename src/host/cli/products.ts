@@ -7,7 +7,7 @@ import type { ProductUse } from '../../analysis/results/command-results.js';
 import { didYouMean } from '../../language/suggest.js';
 import { UsageError } from './exit.js';
 
-/** All known products. Products whose model was measured come before those that are only approximated. */
+/** All known products. Models that were validated against the real product come before approximations. */
 const PRODUCTS = builtinFamilies
   .flatMap(({ products }) => products)
   .toSorted((a, b) => Number('approximation' in a) - Number('approximation' in b));

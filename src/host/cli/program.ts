@@ -38,7 +38,7 @@ runs(program.command('run'))
   .argument('<file...>', 'scenario files')
   .option(
     '--set <path=value>',
-    'override a value, such as nodes.db.count=5, or select an alternative from the file’s sweep, such as size=small; repeatable',
+    'override a value, such as nodes.db.count=5, or select a named variant from the file’s sweep, such as size=small; repeatable',
     several('--set'),
   )
   .addOption(untilCi())
@@ -118,7 +118,7 @@ common(program.command('hunt'))
   .option('--as-is', 'run the file unchanged with many seeds, without random faults')
   .option(
     '--progress <duration>',
-    'also check liveness: heal a majority of the nodes, then require a successful operation in every interval of this length',
+    'also check liveness: end the faults on a majority of the nodes, then require a successful operation in every interval of this length',
     nanoseconds('--progress'),
   )
   .option('--require', 'fail if a coverage condition declared by a model is never reached')
@@ -177,7 +177,7 @@ program
   .addOption(
     new Option(
       '--against <what>',
-      'what to compare the run with: a repetition (again), a run on the reference event queue (heap), or a run with frozen messages and records (freeze) (default: again, then heap)',
+      'how to perform the second run: again repeats it unchanged, heap uses the reference event queue, and freeze makes messages and records immutable (default: again, then heap)',
     ).choices(['again', 'heap', 'freeze']),
   )
   .option('--json', 'print the result as one JSON object')
@@ -193,10 +193,10 @@ program
   )
   .option(
     '--expect <expectation>',
-    'what to check, written as in scenario files, with or without the group: linearizable, serializable, read-your-writes, "staleness < 500ms", set-full, "lag < 5s", bank, …; repeatable (default with --object: linearizable, or strict-serializable for transactions)',
+    'the property to check, written as in scenario files (the group name is optional): linearizable, serializable, read-your-writes, "staleness < 500ms", set-full, "lag < 5s", bank, …; repeatable (default with --object: linearizable, or strict-serializable for transactions)',
     several('--expect'),
   )
-  // Deprecated in favour of --expect. Their values differ from expectations, so they cannot simply be renamed.
+  // These options are deprecated. They take different values from --expect, so they are not simple aliases.
   .addOption(new Option('--checker <name>').argParser(several('--checker')).hideHelp())
   .addOption(new Option('--guarantee <name>').argParser(several('--guarantee')).hideHelp())
   .addOption(new Option('--consistency-models <levels>').hideHelp())
@@ -221,18 +221,17 @@ program
   .addOption(
     new Option(
       '--failed <meaning>',
-      'whether failed operations are ignored (dropped, the default) or count as evidence of the object’s state, as a failed compare-and-set can',
+      'how to treat failed operations: dropped (the default) ignores them; observed takes a failed compare-and-set as evidence that the value was different',
     ).choices(['dropped', 'observed']),
   )
   .addOption(new Option('--format <format>', 'file format').choices(['auto', 'edn', 'jsonl']).default('auto'))
-  .option('--keyed', 'values are [key, value] pairs, one object per key')
-  .option('--no-keyed', 'values are single values, even if they look like pairs')
+  .option('--keyed', 'treat values as [key, value] pairs, and check each key separately')
+  .option('--no-keyed', 'never treat values as [key, value] pairs')
   .addOption(
-    new Option('--null-reads <meaning>', 'meaning of a read that returned null (default: auto)').choices([
-      'auto',
-      'value',
-      'unknown',
-    ]),
+    new Option(
+      '--null-reads <meaning>',
+      'whether null in a read is a real value or an unknown result (default: auto)',
+    ).choices(['auto', 'value', 'unknown']),
   )
   .addOption(
     new Option('--time-unit <unit>', 'unit of timestamps (default: inferred from their magnitude)').choices(
@@ -274,7 +273,7 @@ program
     'show how keys are assigned to nodes and how many move; without arguments, list the partitioners',
   )
   .usage('[partitioner] [options]')
-  .helpOption(false) // as for `theory`
+  .helpOption(false) // each partitioner has its own options and help
   .allowUnknownOption()
   .allowExcessArguments()
   .action(async (_, { args }: Command) => (await import('./commands/partition.js')).partition(args));

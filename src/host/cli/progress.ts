@@ -30,7 +30,7 @@ export function progressLine(path: string): { show(text: (ms: number) => string)
       if (now - began < SHOW_AFTER_MS || now - last < EVERY_MS) return;
       last = now;
       const line = `${basename(path)}: ${text(now - began)}`;
-      // A line that wraps cannot be wiped.
+      // Truncate the line to the terminal's width, because a wrapped line cannot be erased.
       stderr.write(`${WIPE}${line.slice(1 - (stderr.columns || Infinity))}`);
     },
     end: () => void stderr.write(WIPE),

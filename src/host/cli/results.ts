@@ -18,7 +18,7 @@ import { type Content, pointTo, writeFile } from '../files/read-write.js';
 /** Contents of files, by path in the folder. */
 export type Contents = Map<string, Content>;
 
-/** The keys of the result's `files` field, each with the path of the file that it refers to once written. */
+/** Lists the keys that the result's `files` field can have, each with the name of its file. */
 const named = (contents: Contents): readonly (readonly [key: string, path: string])[] => [
   ['report', 'report.html'],
   ['page', 'page.html'],
@@ -118,7 +118,7 @@ function writeResults<R extends Result>(home: string, name: string, contents: Co
   return complete;
 }
 
-/** Files of an experiment: the history of the run that its report shows, and the report if requested. */
+/** Builds the output files of an experiment: the history, tables and traces of the reported run, and the report. */
 export async function contentsOf(
   scenario: Scenario,
   { report: data, record, traces }: Experiment,

@@ -23,9 +23,9 @@ const printLine = (line: string): void =>
   void process.stderr.write(`${process.stderr.isTTY ? WIPE : ''}${line}\n`);
 
 /** With fewer runs than this, starting threads costs more time than it saves. */
-const RUNS_WORTH_THREADS = 4;
+const MIN_RUNS_FOR_THREADS = 4;
 
-/** With `out`, the outcomes from remote workers are saved in that folder until the command is complete. */
+/** Calls `use` with a runner. If `out` is set, results from remote workers are saved there until the command completes. */
 export async function withRunner<T>(
   {
     jobs,
@@ -74,7 +74,7 @@ export async function withRunner<T>(
           others = withJournal(others, journal, [buildDigest(), options]);
           return others;
         }
-        const threads = jobs ?? (runs < RUNS_WORTH_THREADS ? 1 : availableParallelism());
+        const threads = jobs ?? (runs < MIN_RUNS_FOR_THREADS ? 1 : availableParallelism());
         if (threads === 1) return here;
         const { createWorkerPool } = await import('../executors/worker-pool.js');
         others ??= createWorkerPool(options, threads);

@@ -2,7 +2,7 @@
 import { type Command, Option } from 'commander';
 import { several, share, someText, wholeNumber } from './option-values.js';
 
-/** Maximum number of threads; more would only use memory. */
+/** The maximum number of worker threads. */
 export const JOBS_MAX = 256;
 /** Maximum number of runs. Scenario files have the same limit. */
 const RUNS_MAX = 1_000_000;
@@ -74,7 +74,7 @@ export function common(command: Command): Command {
 export function sensitivity(): Option {
   return new Option(
     '--sensitivity',
-    'vary each number in the file by 20% (or over its range under sweep or hunt), and report the three with the largest effect',
+    'vary each number in the file by 20% (or over its range under sweep or hunt), and report the three numbers that affect the result most',
   );
 }
 

@@ -16,7 +16,7 @@ export interface SearchOptions extends Omit<SizingRequest, 'slo' | 'unevaluated'
   readonly slo?: readonly string[];
 }
 
-/** The scenario before the search changes it, and what the search requires. */
+/** Loads the scenario, and determines the SLO and the other expectations that the search must meet. */
 export async function requirementsOf(source: ScenarioFile, { set, slo, vary, surviving }: SearchOptions) {
   const { scenario } = await source.load(settingsOf(set));
   const ofLoad = vary === undefined || /^clients\.[^.]+\.(arrivals|count)/.test(vary);
@@ -65,7 +65,7 @@ function faultOf(text: string): string {
   return `{ at: 0s, ${name}: ${nodes.length === 1 ? nodes[0] : `[${nodes.join(', ')}]`}${options.join('')} }`;
 }
 
-/** The number that `--vary` names. Throws {@link UsageError}. */
+/** Parses `--vary` and determines the range of values to search. Throws {@link UsageError}. */
 export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Setting[]): Axis {
   const read = parseVary(vary, (written) => {
     const loaded = source.loadAgain(fixed);
@@ -83,13 +83,13 @@ export function variedOf(source: ScenarioFile, vary: string, fixed: readonly Set
   const { whole, open, to } = read.value;
   const at = (number: number) => [...fixed, ...axisOf(read.value).settingsAt(number)];
   source.loadAgain(at(to)); // throws if the upper end of the range is not a valid value
-  // A fault that names api/3 needs three nodes.
+  // Raise the lower end until the scenario is valid. For example, a fault on api/3 needs at least three nodes.
   let { from } = read.value;
   while (whole && open && !accepts(source, at(from))) from++;
   return axisOf({ ...read.value, from });
 }
 
-/** Default and limits of a path that is not in the file. */
+/** Returns the default value and the limits of a setting that the file does not specify. */
 function defaultAt({ scenario, models }: LoadedScenario, path: string): Current {
   const [section, group, key, param] = path.split('.');
   if (section !== 'nodes' && section !== 'clients') return { text: undefined };

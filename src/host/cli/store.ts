@@ -20,7 +20,7 @@ export interface Store extends PointStore {
 const BLOCK_BYTES = 2 ** 20;
 const NEWLINE = 10;
 
-/** @param resume whether to keep the points that the file has */
+/** @param resume whether to keep the points that are already in the file */
 export function openStore(path: string, resume: boolean, parameters: readonly SweepParameter[]): Store {
   if (!resume || !existsSync(path)) writeFile(path, '');
   const offsets = new Float64Array(sizeOf(parameters));

@@ -104,7 +104,9 @@ expect:
   },
   store: {
     title: 'A replicated store',
-    text: (name) => `# Raft elects a new leader. Try reads: stale, and step through the stale read.
+    text: (
+      name,
+    ) => `# Raft elects a new leader when the old one is partitioned. Set the parameter reads: stale to see a stale read.
 name: ${name}
 question: Does the store stay correct when its leader is cut off?
 duration: 20s
@@ -210,7 +212,9 @@ expect:
   },
   'retry-storm': {
     title: 'A retry storm',
-    text: (name) => `# Retries keep the service overloaded after the fault. Try budget: share(10%).
+    text: (
+      name,
+    ) => `# Retries keep the service overloaded after the fault. Set budget: share(10%) to limit the retries.
 name: ${name}
 question: Does a service recover from five slow seconds if its clients retry?
 duration: 60s
@@ -244,7 +248,7 @@ expect:
   cache: {
     title: 'A cache in front of a database',
     text: (name) => `# A read-through cache of two nodes, one of which restarts empty.
-# \`npx foretell models caching/cache\` lists the patterns and protections.
+# \`npx foretell models caching/cache\` lists the caching patterns and stampede protections.
 name: ${name}
 question: Do users notice when a cache node restarts?
 duration: 40s

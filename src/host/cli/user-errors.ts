@@ -7,13 +7,12 @@ import { UsageError } from './exit.js';
 const REPEATABLE =
   'Use ctx.random and the node’s clocks in a model. Math.random(), Date.now() and module variables differ from run to run.';
 
-/** The message for an error in the command, in `file` or in a model; `undefined` for bugs. */
+/** Returns the message for a user error in the command, the scenario or a model. Returns `undefined` for a Foretell bug. */
 export function mistakeOf(error: unknown, file = 'FILE'): string | undefined {
   if (error instanceof UsageError) return error.message;
   if (error instanceof ModelMistake)
-    return `${file}: ${error.message} ${REPEATABLE}\nhint: foretell determinism ${quoted(file)} shows more of both runs`;
-  // An error that a model throws during a run is part of the run's outcome, so this error was thrown before or after a
-  // run.
+    return `${file}: ${error.message} ${REPEATABLE}\nhint: foretell determinism ${quoted(file)} shows where the runs diverge`;
+  // Errors thrown during a run become part of its outcome. An error that gets here was thrown outside a run.
   const isOurs = error instanceof InvariantViolation || placeInModel(error)?.isUsers !== true;
   return isOurs ? undefined : `${file}: your code threw ${describeThrown((error as Error).cause ?? error)}`;
 }

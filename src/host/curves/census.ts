@@ -6,7 +6,7 @@
  * number of keys is then off by about 0.1 %.
  */
 import type { KeyClass } from '../../analysis/stats/theory.js';
-import { KeyMap, lotOf } from '../traces/key-map.js';
+import { KeyMap, sampleHashOf } from '../traces/key-map.js';
 import type { Requests } from '../traces/requests.js';
 
 const SALT = 0x5bd1e995;
@@ -31,13 +31,13 @@ export class Census {
     const { seen } = this;
     this.requests += length;
     for (let i = 0; i < length; i++) {
-      if (this.rate < 1 && lotOf(keys[i]!, SALT) >= this.rate) continue;
+      if (this.rate < 1 && sampleHashOf(keys[i]!, SALT) >= this.rate) continue;
       const at = seen.place(keys[i]!);
       seen.cells[at + 1] = (seen.cells[at + 1] || 0) + 1;
       seen.cells[at + 2] ||= sizes[i]!;
       if (seen.size <= this.keysMax) continue;
       this.rate /= 2;
-      seen.keep((key) => lotOf(key, SALT) < this.rate);
+      seen.keep((key) => sampleHashOf(key, SALT) < this.rate);
     }
   }
 

@@ -3,7 +3,7 @@ import type { PolicyName } from '../../../models/kit/eviction/index.js';
 import type { CacheRow } from '../../analysis/results/curves.js';
 import { che, type KeyClass } from '../../analysis/stats/theory.js';
 import { createStreams } from '../../kernel/random.js';
-import { lotOf } from '../traces/key-map.js';
+import { sampleHashOf } from '../traces/key-map.js';
 import { BATCH, READ, type Requests } from '../traces/requests.js';
 import { Census } from './census.js';
 import { LruLog } from './lru-log.js';
@@ -26,14 +26,14 @@ export class Curves {
   changes = 0;
   readonly requested: CurveOptions;
   private readonly points: readonly Point[];
-  /** The points that are simulated with separate caches. The others share `lru`. */
+  /** The (policy, size) pairs that need their own simulated cache. All other pairs are simulated together by `lru`. */
   private readonly separate: readonly Point[];
   private readonly lru: LruLog | undefined;
   private readonly salt: number;
-  private readonly lots = new Float64Array(BATCH);
+  private readonly sampleHashes = new Float64Array(BATCH);
   private readonly indices = new Int32Array(BATCH);
 
-  /** @param first the first batch, which shows how large entries are; it is not replayed */
+  /** @param first the first batch, used only to estimate the typical entry size */
   constructor(requested: CurveOptions, first: Requests) {
     const entrySize = requested.settings.bytes ? typicalSize(first) : 1;
     this.requested = requested;
@@ -50,11 +50,11 @@ export class Curves {
 
   /** Replays a batch of requests. Their times are in ns, starting from 0. */
   add(batch: Requests): void {
-    const { lots, requested } = this;
+    const { sampleHashes, requested } = this;
     const countFrom = requested.warmUp - this.census.requests;
     this.census.add(batch);
     for (let i = 0; i < batch.length; i++) {
-      if (requested.sample < 1) lots[i] = lotOf(batch.keys[i]!, this.salt);
+      if (requested.sample < 1) sampleHashes[i] = sampleHashOf(batch.keys[i]!, this.salt);
       if (batch.operations[i] !== READ) this.changes++;
       if (i < countFrom || (requested.operations && batch.operations[i] !== READ)) continue;
       this.requests++;
@@ -64,14 +64,14 @@ export class Curves {
     let [rate, indices] = [0, this.indices];
     for (const point of this.separate) {
       if (point.rate !== rate) [rate, indices] = [point.rate, this.below(point.rate, batch.length)];
-      point.replay({ batch, indices, lots, countFrom });
+      point.replay({ batch, indices, sampleHashes, countFrom });
     }
   }
 
   /**
    * The results so far, by policy and size.
    *
-   * @param popularity of the keys, for Che's approximation
+   * @param popularity the popularity distribution of the keys, for Che's approximation
    * @param sized whether requests have sizes
    */
   rows(popularity: readonly KeyClass[], sized: boolean): CacheRow[] {
@@ -98,11 +98,11 @@ export class Curves {
       });
   }
 
-  /** The indices of the requests whose keys are in a sample. */
+  /** Returns the indices of the requests whose keys are sampled at this rate. */
   private below(rate: number, length: number) {
-    const { lots, indices } = this;
+    const { sampleHashes, indices } = this;
     let count = 0;
-    for (let i = 0; i < length; i++) if (lots[i]! < rate) indices[count++] = i;
+    for (let i = 0; i < length; i++) if (sampleHashes[i]! < rate) indices[count++] = i;
     return indices.subarray(0, count);
   }
 }

@@ -91,7 +91,7 @@ export class LruLog {
     cache.used = used;
   }
 
-  /** Drops the positions that no cache holds, and leaves room for at least half as many new ones. */
+  /** Removes the log positions that no cache holds. Afterwards at least a third of the log is free. */
   private compact(): void {
     const { keys } = this;
     const kept = this.heldPositions();

@@ -1,5 +1,5 @@
 /**
- * One point of a miss-ratio curve: a policy at a size, over all keys or a sample of them.
+ * One point of a miss-ratio curve: simulates one eviction policy at one cache size, optionally on a sample of the keys.
  *
  * Sampling uses SHARDS (C. Waldspurger et al., FAST 2015; for any policy: USENIX ATC 2017): the cache size and the key
  * space are scaled down by the same factor. Misses are divided by the expected number of requests, because the actual
@@ -19,7 +19,7 @@ import { createStreams } from '../../kernel/random.js';
 import { READ, type Requests, WRITE } from '../traces/requests.js';
 
 const PARTS = 8;
-/** A scaled-down cache with fewer entries behaves differently from the full one, so its sample is enlarged. */
+/** The minimum number of entries in a scaled-down cache. Smaller caches are inaccurate, so the sample is enlarged. */
 const ENTRIES_MIN = 200;
 
 export interface Plan {
@@ -31,12 +31,12 @@ export interface Plan {
   readonly operations: boolean;
 }
 
-/** Some requests of a batch, whose times are in ns. */
+/** The requests of a batch that are in the sample. Times are in ns. */
 export interface Selection {
   readonly batch: Requests;
   readonly indices: Int32Array;
   /** For each request of the batch, a number in [0, 1) derived from its key. */
-  readonly lots: Float64Array;
+  readonly sampleHashes: Float64Array;
   /** The index at which the warm-up ends. */
   readonly countFrom: number;
 }
@@ -51,14 +51,14 @@ export class Point {
   /** The misses in each part of the sample. */
   readonly misses: Float64Array;
   readonly bytesMissed: Float64Array;
-  /** Entries rejected as too large, if the point is replayed by `LruLog`. */
+  /** The number of entries rejected as too large. Only `LruLog` sets it; other caches keep their own count. */
   tooLarge = 0;
   private readonly caches: readonly KeyCache[];
   private readonly bytes: boolean;
   private readonly operations: boolean;
   private readonly timed: boolean;
 
-  /** @param entrySize a typical entry, in the unit of `size` */
+  /** @param entrySize the size of a typical entry, in the unit of `size` */
   constructor(
     policy: PolicyName,
     size: number,
@@ -88,12 +88,12 @@ export class Point {
     return Math.round((this.tooLarge + sumOf(this.caches, ({ refused }) => refused)) / this.rate);
   }
 
-  replay({ batch, indices, lots, countFrom }: Selection): void {
+  replay({ batch, indices, sampleHashes, countFrom }: Selection): void {
     const { keys, sizes, times, operations, ttls, next } = batch;
     const { caches, rate, misses, bytesMissed } = this;
     for (let n = 0; n < indices.length; n++) {
       const i = indices[n]!;
-      const part = rate === 1 ? 0 : ((lots[i]! / rate) * PARTS) | 0;
+      const part = rate === 1 ? 0 : ((sampleHashes[i]! / rate) * PARTS) | 0;
       const cache = caches[part]!;
       if (rate === 1 && i % PREFETCH === 0) cache.prefetch(keys, i);
       const size = this.bytes === true ? sizes[i]! : 1;
@@ -109,7 +109,7 @@ export class Point {
     }
   }
 
-  /** Scales `misses` or `bytesMissed` up to all keys: the count, its share of `total`, and the share's 95 % interval. */
+  /** Scales sampled miss counts up to all keys. Returns the count, its ratio to `total`, and a 95 % confidence interval. */
   estimate(parts: Float64Array, total: number) {
     const counts = Array.from(parts, (each) => (each * parts.length) / this.rate);
     const count = Math.min(total, Math.round(mean(counts)));

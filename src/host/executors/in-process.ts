@@ -4,7 +4,7 @@ import { type RunOptions, runJob } from '../../experiment/run-one.js';
 import type { Executor, Job } from '../../experiment/runs.js';
 
 export interface InProcess extends Executor {
-  /** The job that is running, so that it can be named if the process exits. */
+  /** The job in progress. It is named in the error message if a model calls `process.exit`. */
   readonly running: Job | undefined;
 }
 

@@ -1,9 +1,9 @@
 /**
  * Executes runs in worker threads, one run at a time in each.
  *
- * worker-threads-pool starts one thread per `acquire` and swallows errors, so each thread is acquired once and kept,
- * and we listen for errors ourselves. Never acquires more than `max` threads, because that would wait for a thread to
- * end (`maxWaiting: 0` means no limit). Threads are ended one by one, because `destroy` uses a deprecated call.
+ * Each thread is acquired once and reused, because worker-threads-pool starts a new thread for every `acquire`. The
+ * package swallows errors, so this module listens for them directly. Acquiring more than `max` threads would block.
+ * Threads are stopped individually, because the package's `destroy` uses a deprecated call.
  */
 import type { Worker } from 'node:worker_threads';
 import Pool from 'worker-threads-pool';
@@ -15,7 +15,7 @@ import type { RunRequest, WorkerReply } from './worker.js';
 
 /** A worker thread. Every request gets a reply, which is `Died` if the thread has exited. */
 export interface Thread {
-  ask(job: Job): Promise<WorkerReply | Died>;
+  run(job: Job): Promise<WorkerReply | Died>;
   end(): Promise<unknown>;
 }
 
@@ -26,38 +26,38 @@ export interface Died {
 
 const TRIES = 2;
 
-/** @param atOnce number of threads, at least 1 */
-export function createWorkerPool(options: RunOptions, atOnce: number): Executor {
-  const pool = new Pool({ max: atOnce });
+/** @param concurrency number of threads, at least 1 */
+export function createWorkerPool(options: RunOptions, concurrency: number): Executor {
+  const pool = new Pool({ max: concurrency });
   const start = () =>
     new Promise<Thread>((resolve, reject) => {
-      invariant(pool.size < atOnce, 'a thread is started only where one is missing');
+      invariant(pool.size < concurrency, 'the pool has room for another thread');
       pool.acquire(new URL('./worker.js', import.meta.url), { workerData: options }, (error, worker) => {
         if (error === null) resolve(createThread(worker));
         else reject(error);
       });
     });
-  return createPool(start, atOnce);
+  return createPool(start, concurrency);
 }
 
-/** @param start called while fewer than `atOnce` threads are alive */
-export function createPool(start: () => Promise<Thread>, atOnce: number): Executor {
+/** @param start starts a thread; it is called only while fewer than `concurrency` threads are alive */
+export function createPool(start: () => Promise<Thread>, concurrency: number): Executor {
   const idle: Thread[] = [];
   return {
-    atOnce,
+    atOnce: concurrency,
     async run(job) {
-      const deaths: string[] = [];
-      while (deaths.length < TRIES) {
+      const crashes: string[] = [];
+      while (crashes.length < TRIES) {
         // Retries in a fresh thread, because an earlier run may have damaged this one.
-        const thread = (deaths.length === 0 ? idle.pop() : undefined) ?? (await start());
-        const reply = await thread.ask(job);
+        const thread = (crashes.length === 0 ? idle.pop() : undefined) ?? (await start());
+        const reply = await thread.run(job);
         if (reply.kind !== 'died') idle.push(thread);
         if (reply.kind === 'threw') throw reply.error;
         if (reply.kind !== 'died') return reply;
-        deaths.push(reply.why);
+        crashes.push(reply.why);
       }
-      const [first, second] = deaths;
-      const why = first === second ? `${first}, twice` : deaths.join('; then ');
+      const [first, second] = crashes;
+      const why = first === second ? `${first}, twice` : crashes.join('; then ');
       return { kind: 'lost', seed: job.seed, why };
     },
     async end() {
@@ -66,7 +66,7 @@ export function createPool(start: () => Promise<Thread>, atOnce: number): Execut
   };
 }
 
-/** Must be called before the thread can send anything. */
+/** Wraps a new worker. Call it before the worker sends its first message, or that message is lost. */
 function createThread(worker: Worker): Thread {
   let died: Died | undefined;
   let why: string | undefined;
@@ -87,8 +87,8 @@ function createThread(worker: Worker): Thread {
     settle(died);
   });
   return {
-    ask({ point, seed }) {
-      if (died !== undefined) return Promise.resolve(died); // between two runs
+    run({ point, seed }) {
+      if (died !== undefined) return Promise.resolve(died); // the thread exited while it was idle
       return new Promise((resolve) => {
         settle = resolve;
         const { name, scenario, modelFiles, cases, followed } = point;
@@ -98,7 +98,7 @@ function createThread(worker: Worker): Thread {
         ready = point;
       });
     },
-    // A thread that is terminated does not save its code cache.
+    // Send a message instead of calling `terminate`, so that the thread can save its code cache before it exits.
     end: () =>
       new Promise((resolve) => {
         if (died !== undefined) resolve(died);

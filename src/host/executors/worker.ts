@@ -1,6 +1,6 @@
 /**
- * A worker thread: receives a seed, with its scenario if that has changed, and replies with the outcome of the run.
- * Loads the models itself.
+ * The entry point of a worker thread. It receives a seed and replies with the outcome of that run. The scenario is sent
+ * only when it changes, and the thread loads the scenario's models itself.
  */
 
 import { parentPort, workerData } from 'node:worker_threads';
@@ -19,7 +19,7 @@ export interface RunRequest {
 /** A reply of kind `threw` indicates a bug in Foretell, because errors of models are part of a run's outcome. */
 export type WorkerReply = ReturnType<typeof runJob> | { readonly kind: 'threw'; readonly error: unknown };
 
-invariant(parentPort !== null, 'this module is the start of a worker thread');
+invariant(parentPort !== null, 'this module runs in a worker thread');
 const port = parentPort;
 const options = workerData as RunOptions;
 let ready: Point | undefined;
@@ -33,7 +33,7 @@ port.on('message', async (request: RunRequest | 'end') => {
       if (problems.length > 0) throw new Error(problems.join('; '));
       ready = { ...withKeywords(point, keywordsOf(families)), models };
     }
-    invariant(ready !== undefined, 'the first seed comes with its scenario');
+    invariant(ready !== undefined, 'the first request includes a scenario');
     port.postMessage(runJob(ready, seed, options) satisfies WorkerReply);
   } catch (error) {
     port.postMessage({ kind: 'threw', error } satisfies WorkerReply);

@@ -1,8 +1,8 @@
 /**
  * Loads the chunks of the bundle (`bundle.js`) with V8's code cache, so that a command compiles them only once.
  *
- * Node 20 has this cache only for scripts, so chunks are CommonJS. The cache is stored next to the bundle, because it is code
- * and needs the same protection. If that folder cannot be written, commands just start more slowly.
+ * Chunks are CommonJS, because Node 20 has no code cache for ES modules. The cache contains executable code, so it is
+ * stored next to the bundle with the same permissions. If that folder is read-only, commands just start more slowly.
  */
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
@@ -14,7 +14,7 @@ const { Script }: typeof import('node:vm') = require('node:vm');
 
 const BUNDLE = fileURLToPath(new URL('.', import.meta.url));
 const CACHE = fileURLToPath(new URL('../cache/', import.meta.url));
-/** Exit codes from this one up mean that the command ended early, so its code cache is not worth saving. */
+/** The code cache is not saved after an exit code of 64 or more, because the command ended before most code had run. */
 const EXIT_EARLY = 64;
 
 const loaded = new Map<string, unknown>();
@@ -40,7 +40,7 @@ export function useCache(name: string): void {
 /**
  * Evaluates a chunk, and returns its exports.
  *
- * @param packages ES modules that it needs, by name, because it cannot import them itself
+ * @param packages the ES modules that the chunk needs, by name; a CommonJS chunk cannot import them itself
  */
 export function evaluate(chunk: string, packages: Readonly<Record<string, unknown>> = {}): unknown {
   const filename = `${BUNDLE}${chunk}`;

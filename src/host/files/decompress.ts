@@ -43,17 +43,20 @@ function* gzip(chunks: Chunks): Chunks {
       status = zlibInflate(stream, Z_NO_FLUSH);
       yield output.subarray(0, stream.next_out);
       if (status !== Z_OK && status !== Z_STREAM_END && status !== Z_BUF_ERROR)
-        throw new BrokenTrace(`the gzip data is damaged here or before (${stream.msg})`);
+        throw new BrokenTrace(`the gzip data is damaged at or before this line (${stream.msg})`);
     } while (stream.avail_in > 0 || (stream.avail_out === 0 && status !== Z_STREAM_END));
   }
   if (status !== Z_STREAM_END) throw new BrokenTrace('the gzip data ends early; the file is truncated');
 }
 
-/** On damaged data the decoder yields empty chunks endlessly. Valid data yields at most one per 8 bytes. */
+/**
+ * Decompresses zstd. The decoder yields empty chunks endlessly on damaged data, so the data counts as damaged after more
+ * than one empty chunk per 8 bytes of input.
+ */
 function* zstd(chunks: Chunks): Chunks {
   let emptyChunksLeft = 0;
   let ended = false;
-  function* watched(): Chunks {
+  function* counted(): Chunks {
     for (const chunk of chunks) {
       emptyChunksLeft = chunk.length / 8 + 2;
       yield chunk;
@@ -61,11 +64,11 @@ function* zstd(chunks: Chunks): Chunks {
     ended = true;
   }
   try {
-    for (const chunk of new ZSTDDecoder().decodeStreaming(watched())) {
+    for (const chunk of new ZSTDDecoder().decodeStreaming(counted())) {
       if (chunk.length > 0) yield chunk;
       else if (--emptyChunksLeft < 0)
         throw new BrokenTrace(
-          'the zstd data is damaged here or before, or its window is larger than 128 MiB',
+          'the zstd data is damaged at or before this line, or its window is larger than 128 MiB',
         );
     }
   } catch (error) {

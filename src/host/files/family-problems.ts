@@ -1,4 +1,4 @@
-/** Checks the family of a plugin when it is loaded, because JavaScript gives its author no type errors. */
+/** Validates a plugin's model family at load time, because plugins written in JavaScript are not type-checked. */
 import { chartNames } from '../../../reports/charts/index.js';
 import { ARRIVALS } from '../../language/arrivals/index.js';
 import { DISTRIBUTIONS } from '../../language/distributions/index.js';
@@ -17,11 +17,11 @@ const CORE_KEYWORDS = {
   step: STEPS,
 };
 
-const WORD = ['name', 'about', 'example'];
+const KEYWORD_FIELDS = ['name', 'about', 'example'];
 const REQUIRED: Readonly<Record<string, readonly string[]>> = {
-  expectation: [...WORD, 'groups', 'read', 'groupOf', 'evaluate', 'summary', 'needs'],
-  step: [...WORD, 'inside', 'read', 'print', 'compile'],
-  fault: [...WORD, 'fields', 'read', 'print', 'inject', 'weight', 'canDraw', 'draw'],
+  expectation: [...KEYWORD_FIELDS, 'groups', 'read', 'groupOf', 'evaluate', 'summary', 'needs'],
+  step: [...KEYWORD_FIELDS, 'inside', 'read', 'print', 'compile'],
+  fault: [...KEYWORD_FIELDS, 'fields', 'read', 'print', 'inject', 'weight', 'canDraw', 'draw'],
   chart: ['name', 'title', 'question', 'howToRead', 'needs', 'applies', 'spec'],
 };
 
@@ -32,7 +32,7 @@ export function problemOfFamily(family: Family, others: readonly Family[]): stri
     ...[...family.charts, ...family.sweepCharts].map((each) => ['chart', each] as const),
   ];
   for (const [kind, part] of parts) {
-    const missing = (REQUIRED[kind] ?? WORD).filter((key) => Reflect.get(part, key) === undefined);
+    const missing = (REQUIRED[kind] ?? KEYWORD_FIELDS).filter((key) => Reflect.get(part, key) === undefined);
     if (missing.length > 0) return `the ${kind} ${part.name ?? 'without a name'} lacks ${missing.join(', ')}`;
   }
   const names = [

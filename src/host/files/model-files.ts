@@ -48,7 +48,7 @@ async function importUserModule(url: string): Promise<object> {
   }
   return import(url);
 }
-/** The family that a module exports, or an error. A single keyword is wrapped in a family. */
+/** Returns the family that a module exports, or an error message. A single keyword is wrapped in a family. */
 export function familyIn(module: object): Family | string {
   const all = [...new Set(Object.values(module))].filter((value): value is OwnKeyword =>
     KEYWORD_KINDS.some((kind) => (value as Partial<OwnKeyword> | null)?.keyword === kind),
@@ -63,7 +63,7 @@ export function familyIn(module: object): Family | string {
   return wrong < 0 ? family : `model ${wrong + 1} of the family: ${modelIn({ model: family.models[wrong] })}`;
 }
 
-/** The model that a module exports, or an error. */
+/** Returns the model that a module exports, or an error message. */
 export function modelIn(module: object): AnyModel | string {
   const found = Object.values(module).filter(isModel);
   const [model] = found;
@@ -81,13 +81,13 @@ export function modelIn(module: object): AnyModel | string {
 export function notLoaded(error: unknown): string {
   if (!(error instanceof Error)) return `cannot be loaded: ${String(error)}`;
   if (error.message.startsWith('Directory import')) return 'this is a folder; specify a file in it';
-  return `cannot be loaded: ${error.message}${placeOf(error)}${meantBy(error)}`;
+  return `cannot be loaded: ${error.message}${placeOf(error)}${hintFor(error)}`;
 }
 
 /** Matches a source position such as `own.js:12:3`. */
 const PLACE = /[^/\\\s(]+\.[cm]?[jt]s:\d+(?::\d+)?/;
 
-/** The position of an error in the user's module. For syntax errors Node reports it only with `node --check`. */
+/** Formats the position of an error in the user's module. Node gives none for syntax errors, so a hint is returned. */
 function placeOf({ name, stack = '' }: Error): string {
   const own = stack.split('\n').find((line) => PLACE.test(line) && !/node:|node_modules/.test(line));
   const place = own && PLACE.exec(own)?.[0];
@@ -95,15 +95,15 @@ function placeOf({ name, stack = '' }: Error): string {
   return name === 'SyntaxError' ? ' (node --check shows the position)' : '';
 }
 
-/** Node's errors for `import` and `export` in a CommonJS file, which is the default of `npm init`. */
+/** Matches Node's errors for `import` or `export` in a CommonJS file. Projects created by `npm init` are CommonJS. */
 const TAKEN_FOR_SCRIPT = /Cannot use import statement outside a module|Unexpected token 'export'/;
 
 /** A hint for a load error. For a missing export, it suggests a similar name or lists all exports. */
-function meantBy({ message }: Error): string {
+function hintFor({ message }: Error): string {
   if (TAKEN_FOR_SCRIPT.test(message))
     return '; rename the file to end in .mjs, or add "type": "module" to package.json';
   if (message.includes("Cannot find package 'foretell'"))
-    return '; Node searches that file’s folder and its parents, so run npm install there with the path of Foretell’s folder or .tgz file';
+    return '; install Foretell in that file’s folder or a parent folder: run npm install with the path of Foretell’s folder or .tgz file';
   const [, name] = /'foretell\/model' does not provide an export named '(\w+)'/.exec(message) ?? [];
   if (name === undefined) return '';
   const known = Object.keys(exported).toSorted();

@@ -1,4 +1,4 @@
-/** Makes commands in messages runnable: where Foretell is installed in a project, they need `npx`. */
+/** Prefixes the commands in messages with `npx` if Foretell is installed locally, so that users can paste them. */
 import process from 'node:process';
 
 const INSTALLED = /[\\/]node_modules[\\/](?:\.bin[\\/])?foretell\b/;

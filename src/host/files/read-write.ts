@@ -17,7 +17,7 @@ import { UsageError } from '../../kernel/thrown.js';
 /** Reads a text file of at most `limit` bytes. */
 export const readText = (path: string, limit: number): string => readBytes(path, limit).toString('utf8');
 
-/** Size and kind of a file that must exist. */
+/** Returns the status of a file. Throws {@link UsageError} if the file is missing or is a folder. */
 export function statOf(path: string): Stats {
   try {
     const stat = statSync(path);
@@ -55,7 +55,7 @@ export function writeFile(path: string, content: Content): void {
   }
 }
 
-/** Number of characters that are written at once. */
+/** The number of characters to buffer before each write. */
 const BLOCK = 2 ** 16;
 
 function writeParts(path: string, parts: Iterable<string>): void {
@@ -77,7 +77,7 @@ export function tryFolder(folder: string): void {
   rmSync(probe, { force: true });
 }
 
-/** Creates folders one by one, because Node's `recursive` never returns for some, such as those below /proc. */
+/** Creates a folder and its parents. Node's `recursive` option is avoided, because it hangs on paths below /proc. */
 function makeFolder(path: string): void {
   if (existsSync(path)) return;
   if (dirname(path) !== path) makeFolder(dirname(path));
@@ -98,11 +98,11 @@ export function pointTo(link: string, target: string): void {
   try {
     symlinkSync(target, link, 'dir');
   } catch {
-    writeFile(link, `${target}\n`); // the file system has no links
+    writeFile(link, `${target}\n`); // fall back to a text file if symbolic links are not supported
   }
 }
 
-/** An error of the file system in plain words. */
+/** Describes a file system error in plain words. */
 export function reason(error: unknown): string {
   const code = (error as { code?: string }).code;
   if (code === 'ENOENT') return 'there is no such file';

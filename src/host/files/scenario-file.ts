@@ -24,7 +24,7 @@ import { readText } from './read-write.js';
 import { readKeys } from './trace-file.js';
 import { printWarning } from './warnings.js';
 
-/** The parser's limit, checked before a large file is read. */
+/** The maximum size of a scenario file. The parser has the same limit; checking it here avoids reading a huge file. */
 const MAX_SCENARIO_BYTES = 2 ** 20;
 
 /** Limit for data files of a scenario, such as arrival traces. */
@@ -136,11 +136,11 @@ function readData(absolute: string, decompressors: Decompressors | undefined): s
 
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
-/** Finds paths of models, as in `model: ./mine.js`. The parser reports misplaced and missing ones. */
+/** Finds the paths of custom models, as in `model: ./mine.js`. Invalid paths are reported later by the parser. */
 const modelPaths = (text: string): readonly string[] =>
   [...text.matchAll(/\bmodel:\s*["']?(\.{1,2}\/[^\s"',}]+)/g)].map((match) => match[1]!);
 
-/** Throws a {@link UsageError} if a plugin file does not exist. The parser reports entries that are not relative paths. */
+/** Finds the plugin files that a scenario lists. Throws {@link UsageError} if one of them does not exist. */
 function pluginsOf(file: string, text: string): readonly ModuleFile[] {
   const paths = pluginPaths(text);
   const found = modulesIn(paths, dirname(file));

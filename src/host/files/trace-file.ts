@@ -13,19 +13,19 @@ const CHUNK_BYTES = 2 ** 16;
 
 interface Opening extends Stated {
   readonly decompressors: Decompressors | undefined;
-  /** Tells the user how to specify the columns if they cannot be detected. */
+  /** The hint to show if the columns cannot be detected. */
   readonly hint: string;
-  /** Receives the UTF-8 bytes of the keys that are not whole numbers. */
+  /** If given, this map is filled with the original UTF-8 bytes of every key that is hashed to a number. */
   readonly texts?: Map<number, Uint8Array>;
   /** Called with the number of the file's bytes that were read so far. */
   readonly onRead?: (bytes: number) => void;
 }
 
-/** `-` is the standard input. Reading throws {@link UsageError} if the file cannot be read. */
+/** Opens a trace file, or standard input if `path` is `-`. Iterating throws {@link UsageError} on a read error. */
 export const openTrace = (path: string, opening: Opening): Trace =>
   readTrace(path, contentOf(path, opening), opening, opening.hint, new KeyNumbers(opening.texts));
 
-/** The keys of a trace's first requests, packed for a scenario. Throws {@link UsageError} for a malformed line. */
+/** Reads and packs the keys of the first `requests` requests. Throws {@link UsageError} for a malformed line. */
 export function readKeys(
   { path, requests, column }: Excerpt,
   decompressors: Decompressors | undefined,

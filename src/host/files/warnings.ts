@@ -5,7 +5,7 @@ const printed = new Set<string>();
 
 export function printWarning(warning: Warning): void {
   const line = formatWarning(warning);
-  // Identify a warning by its old and new names, because a sweep repeats the file's paths as settings for each value.
+  // Warnings about settings are deduplicated by name, because a sweep would repeat the same warning for every value.
   const name = `${warning.from} ${warning.to}`;
   if (printed.has(warning.setting === undefined ? line : name)) return;
   printed.add(line).add(name);

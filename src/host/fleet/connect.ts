@@ -1,4 +1,4 @@
-/** The queue between a command and its workers: BullMQ on Redis, loaded only if it is used. */
+/** Connects to the BullMQ job queue on Redis that links a command to its remote workers. */
 import { createRequire } from 'node:module';
 import { setTimeout } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
@@ -74,7 +74,7 @@ function packages(): { readonly bull: Fleet['bull']; readonly io: typeof import(
   }
 }
 
-/** BullMQ includes this name in the worker's connection name, which senders of any build can list. */
+/** Encodes a worker's build and thread count in its name. The name appears in Redis's client list; see `workersAt`. */
 export const workerName = ({ build, threads }: SeenWorker): string => `foretell-${build}-threads-${threads}`;
 
 /** The workers of all builds that are connected to the same database. */

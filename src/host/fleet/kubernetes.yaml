@@ -1,5 +1,5 @@
 # Workers for `foretell … --on redis://…`, scaled by the length of the queue. Needs KEDA, an image with foretell, bullmq and ioredis,
-# and a secret with the password of Redis. BUILD is in the name of the queue, which a worker prints when it starts.
+# and a secret with the password of Redis. Replace BUILD with the digest in the queue name that a worker prints at startup.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -28,6 +28,6 @@ spec:
   minReplicaCount: 1
   maxReplicaCount: 100
   triggers:
-    # A sender keeps two chunks waiting for each thread, 8 for a worker. A lower target adds more workers.
+    # A command keeps 2 jobs waiting per thread, or 8 per worker. A listLength below 8 therefore scales the workers up.
     - type: redis
       metadata: { address: foretell-queue:6379, passwordFromEnv: PASSWORD, listName: 'bull:foretell-BUILD:wait', listLength: '4' }

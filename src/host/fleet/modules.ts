@@ -71,7 +71,7 @@ function commonFolder(files: readonly string[]): string {
 export function createModuleFolder(): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'foretell-models-')));
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }\n');
-  // Node looks for a package in the inner folder first.
+  // Node searches the inner node_modules first, so `foretell` always resolves to this installation.
   symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
   mkdirSync(join(folder, 'sent/node_modules'), { recursive: true });
   symlinkSync(packageFolder(), join(folder, 'sent/node_modules/foretell'), 'junction');

@@ -24,10 +24,10 @@ export interface Chunk {
   readonly runs: readonly { readonly point: number; readonly seed: string }[];
 }
 
-/** The outcomes of a chunk's first runs, in order. Usually all runs are included. */
+/** The outcomes of a chunk's runs, in order. A worker that exceeds its time limit omits the last runs. */
 export interface Outcomes {
   readonly outcomes: readonly Outcome[];
-  /** How long the worker took, ms. */
+  /** The time that the worker spent on the chunk, in ms. */
   readonly took: number;
 }
 
@@ -109,7 +109,7 @@ export function unpackOutcomes(
 ): Outcomes & { readonly bytes: number } {
   const { data, bytes } = unpack<Outcomes>(outcomes, text);
   const fits = data.outcomes.length > 0 && data.outcomes.every(({ seed }, i) => seed === seeds[i]);
-  if (!fits) throw new UsageError('the queue returned outcomes of other seeds');
+  if (!fits) throw new UsageError('a worker returned results for different seeds than were submitted');
   return { ...data, bytes };
 }
 
@@ -121,7 +121,7 @@ function unpack<T>(schema: z.ZodType, text: unknown): { readonly data: T; readon
     const reader = new Deserializer(bytes);
     reader.readHeader();
     const data = reader.readValue();
-    schema.parse(data); // only validates; the copy that it returns drops and reorders keys
+    schema.parse(data); // the parsed copy is discarded, because zod drops and reorders keys
     return { data, bytes: bytes.length };
   } catch (error) {
     const why = error instanceof z.ZodError ? z.prettifyError(error) : (error as Error).message;

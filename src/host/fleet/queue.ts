@@ -1,4 +1,4 @@
-/** The sender's side of the queue: adds chunks, returns their results, and counts the workers. */
+/** Submits chunks (batches of runs) to the job queue, collects their results, and tracks the connected workers. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
 import { UsageError } from '../../kernel/thrown.js';
@@ -14,18 +14,18 @@ export interface ChunkQueue {
   /** The connected workers that have this build. The list is empty while Redis is unreachable. */
   readonly workers: readonly SeenWorker[];
   execute(data: string): Promise<Reply>;
-  /** Removes all chunks; they get no reply. A worker that has started a chunk completes it, and the result is discarded. */
+  /** Removes all pending chunks without replying. Workers finish the chunks they have started, but the results are ignored. */
   clear(): void;
   end(): Promise<void>;
 }
 
-/** How long to wait at the start for Redis, and for a worker of this build if only other builds are connected, ms. */
+/** How long to wait at startup for Redis, in ms. The same limit applies if all connected workers have a different build. */
 const TIMEOUT_MS = 5000;
 /** How often the sender counts the workers, and looks for results that it missed, ms. */
 const POLL_EVERY_MS = 1000;
 /** Maximum number of events that Redis keeps. Events contain whole results, so the default of 10,000 is too high. */
 const EVENTS_MAX = 500;
-/** Results of a sender that has died are removed after this many seconds. */
+/** Redis deletes uncollected results after this many seconds, for example if the submitting command has crashed. */
 const KEPT = { age: 600 };
 
 /** Throws a `UsageError` if Redis cannot be used, or if all workers have another build. */
@@ -52,7 +52,7 @@ export async function openQueue(url: string, printLine: (line: string) => void):
   const remove = (id: string): void => {
     if (chunks.delete(id)) queue.remove(id).catch(() => {});
   };
-  /** Handles the end of a chunk. It is also called for the chunks of other senders. */
+  /** Handles a completed or failed job. Jobs that other commands submitted to the same queue are ignored. */
   const ended = (id: string, result: unknown, why?: string): void => {
     chunks.get(id)?.reply(replyOf(result, why));
     remove(id);
@@ -60,7 +60,7 @@ export async function openQueue(url: string, printLine: (line: string) => void):
   events.on('completed', ({ jobId, returnvalue }) => ended(jobId, returnvalue));
   events.on('failed', ({ jobId, failedReason }) => ended(jobId, undefined, failedReason));
 
-  /** Checks the state of a chunk directly, because a restart of Redis may have lost events and the latest chunks. */
+  /** Polls the state of a chunk and resubmits it if it is missing. A Redis restart can lose both jobs and events. */
   const check = async (id: string, data: string) => {
     const state = await queue.getJobState(id);
     if (!chunks.has(id)) return;
@@ -74,7 +74,7 @@ export async function openQueue(url: string, printLine: (line: string) => void):
     await Promise.all([...chunks].map(([id, { data }]) => check(id, data)));
     reportOnce(missingWorkers(fleet, seen));
   };
-  const watch = async () => {
+  const pollUntilClosed = async () => {
     while (!closing.signal.aborted)
       await poll().catch(
         ({ message }: Error) =>
@@ -82,7 +82,7 @@ export async function openQueue(url: string, printLine: (line: string) => void):
       );
   };
   reportOnce(missingWorkers(fleet, seen));
-  void watch();
+  void pollUntilClosed();
 
   return {
     get workers() {
@@ -92,7 +92,7 @@ export async function openQueue(url: string, printLine: (line: string) => void):
       new Promise((reply) => {
         const id = randomUUID();
         chunks.set(id, { data, reply });
-        add(id, data).catch(() => {}); // `check` adds it again
+        add(id, data).catch(() => {}); // if this fails, `check` resubmits the chunk
       }),
     clear() {
       for (const id of chunks.keys()) remove(id);

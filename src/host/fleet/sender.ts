@@ -15,15 +15,15 @@ import type { ChunkQueue } from './queue.js';
 
 /** Target duration of a chunk, ms. The queue adds about 2 ms per chunk. */
 const CHUNK_MS = 500;
-/** The number of chunks to keep in the queue per worker thread, so that no thread waits for the sender. */
-const AHEAD = 3;
+/** The number of chunks in flight per worker thread. Extra chunks keep the threads from becoming idle. */
+const CHUNKS_PER_THREAD = 3;
 /**
- * Size limit in bytes for the outcomes of all runs in progress. Twice as many outcomes may wait in memory for a late
- * run (see `runAll`).
+ * The maximum total size of the outcomes of all runs in flight, in bytes. `runAll` may buffer twice as many outcomes
+ * while it waits for a slow run.
  */
-const UNDER_WAY_BYTES = 36 * 2 ** 20;
+const IN_FLIGHT_BYTES = 36 * 2 ** 20;
 /** Limit for the outcomes of a chunk, bytes. */
-const CHUNK_BYTES = UNDER_WAY_BYTES / 3;
+const CHUNK_BYTES = IN_FLIGHT_BYTES / 3;
 /** How often the sender checks whether the command has ended while no worker is connected, ms. */
 const CHECK_EVERY_MS = 250;
 
@@ -41,7 +41,7 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
   const pack = createPacker(options);
   /** Runs that are not in a chunk yet. */
   const pending: Waiting[] = [];
-  /** Runs that are to be sent while nothing else runs. */
+  /** Runs that are suspected of crashing workers. Each is retried while no other run is in flight. */
   const suspects: Waiting[] = [];
   const sent = new Set<Chunk>();
   let alone: Chunk = [];
@@ -71,7 +71,7 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
     sent.add(chunk);
     try {
       const reply = await queue.execute(await pack(chunk.map(({ job }) => job)));
-      if (!sent.has(chunk)) return; // dropped
+      if (!sent.has(chunk)) return; // the chunk was cancelled by `drop`
       if (reply.kind === 'failed') throw new UsageError(`a worker could not run the scenario: ${reply.why}`);
       if (reply.kind === 'done') accept(chunk, reply.result);
       else again(chunk);
@@ -93,7 +93,7 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
   };
 
   const again = (chunk: Chunk): void => {
-    if (chunk === alone) lose(chunk[0]!, 'its worker died each time');
+    if (chunk === alone) lose(chunk[0]!, 'its worker died on every attempt');
     else if (chunk.length === 1) suspects.push(...chunk);
     else for (const each of chunk) void send([each]);
   };
@@ -112,8 +112,8 @@ export function createFleet(queue: ChunkQueue, options: RunOptions): Executor {
 
   return {
     get atOnce() {
-      const fitting = Math.floor(UNDER_WAY_BYTES / cost.bytes);
-      return Math.max(2 * threads(), Math.min(fitting, threads() * AHEAD * size()));
+      const fitting = Math.floor(IN_FLIGHT_BYTES / cost.bytes);
+      return Math.max(2 * threads(), Math.min(fitting, threads() * CHUNKS_PER_THREAD * size()));
     },
     get workers() {
       return queue.workers.length;

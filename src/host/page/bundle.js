@@ -32,7 +32,7 @@ const built = (name) =>
 const hashOf = (name) => `'sha256-${createHash('sha256').update(built(name)).digest('base64')}'`;
 const policy = `${POLICY}; script-src ${hashOf('main.js')}; worker-src blob:`;
 
-/** The schema of scenarios without the definitions of results, to which nothing in it refers. */
+/** Returns the scenario schema as JSON, omitting the definitions that it does not reference, such as result types. */
 function schema() {
   const { $defs, ...top } = JSON.parse(readFileSync('scenarios/foretell.schema.json', 'utf8'));
   const used = {};
@@ -54,7 +54,7 @@ const PARTS = {
     '<script type="application/json" id="opened">null</script>',
     `<script>${built('main.js')}</script>`,
     `<script type="text/plain" id="engine">${built('engine.js')}</script>`,
-    // Vega is large, and is not needed for the first results.
+    // The chart worker is compressed, because Vega is large and is not needed for the first results.
     `<script type="text/plain" id="painter">${deflateSync(built('painter.js')).toString('base64')}</script>`,
     `<script type="application/json" id="schema">${schema()}</script>`,
     `<template id="licences">${escapeHtml(licencesOf(Object.keys(metafile.inputs).map((path) => resolve(path))))}</template>`,

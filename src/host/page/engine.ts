@@ -1,6 +1,6 @@
 /**
  * The page's interface to the engine. A run cannot be interrupted, so there are two workers: one runs the scenario, and
- * the other stays free to parse the next edit and to compute its preview (the glimpse).
+ * the other stays free to parse the next edit and to compute a quick preview.
  */
 
 import type { PackedFile } from '../../scenario/source.js';
@@ -12,28 +12,28 @@ import { createWorker } from './worker.js';
  * How long to wait for a busy worker before replacing it. Waiting pays off, because a warm worker is faster than a new
  * one.
  */
-const TIMEOUT_MS = { glimpse: 3000, runs: 400 };
+const TIMEOUT_MS = { preview: 3000, runs: 400 };
 
 export function createEngine(receive: (reply: Reply) => void) {
   let address: string | undefined;
-  let wantsGlimpse = false;
+  let wantsPreview = false;
   const spawn = () => {
     address ??= workerAddress(byId('engine').textContent);
     return new Worker(address);
   };
-  const quick = createWorker(spawn, TIMEOUT_MS.glimpse, (reply) => {
-    if (reply.kind === 'read' || (reply.kind === 'figures' && wantsGlimpse)) receive(reply);
+  const quick = createWorker(spawn, TIMEOUT_MS.preview, (reply) => {
+    if (reply.kind === 'read' || (reply.kind === 'figures' && wantsPreview)) receive(reply);
   });
   const thorough = createWorker(spawn, TIMEOUT_MS.runs, (reply) => {
     if (reply.kind === 'read') return;
-    wantsGlimpse = false;
+    wantsPreview = false;
     receive(reply);
   });
   return {
     stop: thorough.stop,
     run(file: PackedFile, fromLink: boolean, varied: readonly string[]): void {
-      wantsGlimpse = true;
-      quick.run({ ...file, fromLink, varied, task: 'glimpse' });
+      wantsPreview = true;
+      quick.run({ ...file, fromLink, varied, task: 'preview' });
       thorough.run({ ...file, fromLink, varied, task: 'runs' });
     },
   };

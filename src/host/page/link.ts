@@ -31,7 +31,7 @@ export const inflated = (base64: string): ReadableStream<Uint8Array> =>
     .stream()
     .pipeThrough(new DecompressionStream('deflate'));
 
-/** Stops reading at the limit, because a short link can inflate a thousandfold. */
+/** Reads a stream of at most `BYTES_MAX` bytes. The limit guards against links that are decompression bombs. */
 async function bytesOf(stream: ReadableStream<Uint8Array>): Promise<Uint8Array> {
   const bytes = new Uint8Array(BYTES_MAX);
   let length = 0;

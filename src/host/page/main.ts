@@ -10,21 +10,21 @@ import { createEngine } from './engine.js';
 import { fragmentOf, PREFIX, textOf } from './link.js';
 import type { Opened, Reply } from './messages.js';
 import { save } from './save.js';
-import { createAnswers } from './view/answers.js';
+import { createResults } from './view/results.js';
 import { showSliders } from './view/sliders.js';
 import { createSystem } from './view/system.js';
 
-/** Pause in typing after which the text is run. */
+/** The scenario is rerun after the user has stopped typing for this long. */
 const TYPING_MS = 300;
 
-const { starts, glimpse }: Opened = JSON.parse(byId('opened').textContent);
+const { starts, preview }: Opened = JSON.parse(byId('opened').textContent);
 let design: PackedFile = starts[0]!;
 /** The paths that sliders have changed since the design was opened. */
 const varied = new Set<string>();
 let typing: number | undefined;
 
 const engine = createEngine(receive);
-const answers = createAnswers();
+const results = createResults();
 const system = createSystem((fault) => {
   const text = withFault(design.text, fault);
   const isAdded = text !== design.text;
@@ -79,7 +79,7 @@ function receive(reply: Reply): void {
     if (reply.problems.length > 0) showStatus('Not run: see the problems below the scenario.', false);
   } else {
     document.body.dataset.stage = reply.stage;
-    answers.show(reply);
+    results.show(reply);
     system.show(reply);
     performance.mark(reply.stage);
   }
@@ -121,14 +121,14 @@ async function share(): Promise<void> {
 
 const choice = byId<HTMLSelectElement>('starts');
 choice.append(...starts.map(({ title }) => html('option', {}, title)));
-// The data files stay, because Undo can bring back the text that needs them.
+// Keep the data files when switching templates, because Undo can restore the scenario that needs them.
 choice.onchange = () => open({ ...starts[choice.selectedIndex - 1]!, data: starts[0]!.data });
 byId('undo').onclick = () => editor.then(({ undo }) => undo());
 byId('save').onclick = () => save(design.file, design.text);
 byId('share').onclick = () =>
   share().catch((error: Error) => notify(`No link was created: ${error.message}.`));
 addEventListener('hashchange', followLink);
-const first = location.hash.startsWith(PREFIX) ? undefined : glimpse;
+const first = location.hash.startsWith(PREFIX) ? undefined : preview;
 if (first) receive(first);
 loaded.then(() => {
   followLink();

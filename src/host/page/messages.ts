@@ -1,4 +1,4 @@
-/** What the page and its workers send each other. Plain data. */
+/** The messages between the page and its web workers. */
 
 import type { Layout } from '../../../reports/charts/system/layout.js';
 import type { Block } from '../../../reports/pages/page.js';
@@ -7,12 +7,12 @@ import type { ReportData } from '../../analysis/results/result.js';
 import type { Problem } from '../../language/problem.js';
 import type { PackedFile } from '../../scenario/source.js';
 
-/** What `foretell open` puts into the page. */
+/** The data that `foretell open` embeds in the page. */
 export interface Opened {
   /** The user's file, if there is one, and the templates. The page opens the first. */
   readonly starts: readonly (PackedFile & { readonly title: string })[];
   /** A preview of the first scenario, shown while the workers start. */
-  readonly glimpse: Metrics | undefined;
+  readonly preview: Metrics | undefined;
 }
 
 /** A request to a worker. It supersedes the previous request. */
@@ -22,10 +22,10 @@ export interface Sent {
 }
 
 export interface Request extends PackedFile {
-  readonly task: 'glimpse' | 'runs';
+  readonly task: 'preview' | 'runs';
   /** Whether the scenario came from a link. A large scenario from a link is not run automatically. */
   readonly fromLink: boolean;
-  /** The paths that sliders have changed. These changes may leave other settings without effect. */
+  /** The paths that sliders have changed. The parser accepts settings that have no effect because of these changes. */
   readonly varied?: readonly string[];
 }
 
@@ -38,10 +38,10 @@ export type Reply =
 export interface Metrics {
   readonly kind: 'figures';
   /**
-   * How far the runs have progressed. `glimpse` is a preview from the start of one run. `partial` and `complete` cover
+   * How far the runs have progressed. `preview` covers the start of one run. `partial` and `complete` cover
    * some or all of the file's runs. `refined` covers more or longer runs.
    */
-  readonly stage: 'glimpse' | 'partial' | 'complete' | 'refined';
+  readonly stage: 'preview' | 'partial' | 'complete' | 'refined';
   readonly report: ReportData;
   readonly layout: Layout;
   /** The report's page, without charts. */

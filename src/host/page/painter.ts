@@ -5,7 +5,7 @@ import { compile } from 'vega-lite';
 import { rendererOf } from '../../../reports/pages/svg.js';
 import type { Painted, Picture } from './messages.js';
 
-/** Vega's text measurement API, which its types omit. Vega finds no canvas in a worker, and would guess text widths. */
+/** Vega's untyped API for measuring text. It is overridden below, because Vega would only guess text widths in a worker. */
 interface Texts {
   readonly font: (item: object) => string;
   readonly textMetrics: { width: (item: object, text: unknown) => number };

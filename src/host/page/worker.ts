@@ -1,7 +1,7 @@
 /** The page's side of a worker that runs scenarios. Only replies to the newest request are passed on. */
 import type { Reply, Request, Sent } from './messages.js';
 
-/** @param timeoutMs how long the worker may be too busy to read a request, before a new one replaces it */
+/** @param timeoutMs if the worker has not started on a request within this time, it is terminated and replaced */
 export function createWorker(spawn: () => Worker, timeoutMs: number, receive: (reply: Reply) => void) {
   let newest: Sent | undefined;
   let requests = 0;

@@ -18,7 +18,7 @@ import { arbitraryOf, hasKeys, type Pass } from './arbitrary.js';
 import type { Loaded } from './load.js';
 import type { Runnable } from './run.js';
 
-/** Overrides the file's `hunt` settings, or its defaults. */
+/** Options for generated fault plans. They override the file's `hunt` settings. */
 export interface PlanOptions extends Partial<Pick<Hunting, 'kinds' | 'targets'>> {
   /** Number of faults; default 0 to 12. */
   readonly faults?: Hunting['faults'];
@@ -84,10 +84,10 @@ export function networks(loaded: Loaded): fc.Arbitrary<Network> {
 }
 
 /**
- * Whole scenarios as `foretell hunt` generates them: faults, network, workload and the values that the file varies. Each
- * case first chooses which kinds of faults occur at all. Everything except the seed is shrunk.
+ * Generates whole scenarios in the same way as `foretell hunt`, with random faults, network, workload and `hunt.vary`
+ * values. Each case uses a random subset of the fault kinds. Shrinking can change everything except the seed.
  *
- *     fc.property(scenarios(loaded), (drawn) => expect(runScenario(drawn)).toSatisfy('read-your-writes'))
+ *     fc.property(scenarios(loaded), (generated) => expect(runScenario(generated)).toSatisfy('read-your-writes'))
  */
 export function scenarios(loaded: Loaded, options: CaseOptions = {}): fc.Arbitrary<Case> {
   const { models } = loaded;

@@ -7,14 +7,14 @@ import type * as fc from 'fast-check';
 import type { Choose } from '../../kernel/choose.js';
 import { fastCheck } from './fast-check.js';
 
-/** Related simplifications of a value. */
+/** A shrinking pass: a sequence of simpler candidates for a value. */
 export interface Pass<T> {
   readonly ways: Iterable<T>;
   /** Whether to continue after a successful simplification, instead of starting again. */
   readonly goesOn: boolean;
 }
 
-export interface Drawing<T> {
+export interface ArbitrarySpec<T> {
   readonly draw: (choose: Choose) => T;
   /**
    * Creates fresh passes that yield all one-step simplifications of a value, each pass starting with its largest step.
@@ -27,34 +27,34 @@ export interface Drawing<T> {
   readonly text: (value: T) => string;
 }
 
-export function arbitraryOf<T extends object>(drawing: Drawing<T>): fc.Arbitrary<T> {
+export function arbitraryOf<T extends object>(spec: ArbitrarySpec<T>): fc.Arbitrary<T> {
   const { Arbitrary, Value, stream, toStringMethod } = fastCheck();
 
   const wrap = (value: T, place?: Place): fc.Value<T> =>
-    new Value(described(value, drawing.text, toStringMethod), place);
+    new Value(described(value, spec.text, toStringMethod), place);
 
-  class Drawn extends Arbitrary<T> {
+  class Generated extends Arbitrary<T> {
     override generate(random: fc.Random): fc.Value<T> {
-      return wrap(drawing.draw(chooseFrom(random)));
+      return wrap(spec.draw(chooseFrom(random)));
     }
 
     override canShrinkWithoutContext(value: unknown): value is T {
-      return drawing.belongs(value);
+      return spec.belongs(value);
     }
 
     override shrink(value: T, context: unknown): fc.Stream<fc.Value<T>> {
       const from = (context as Place | undefined) ?? { pass: 0, at: 0 };
-      return stream(smaller(drawing, value, from)).map(([candidate, place]) => wrap(candidate, place));
+      return stream(smaller(spec, value, from)).map(([candidate, place]) => wrap(candidate, place));
     }
   }
-  return new Drawn();
+  return new Generated();
 }
 
 /**
- * After a successful simplification, continues in the same pass and then with the others, because earlier attempts
- * would mostly fail again. Finally repeats all passes, so that nothing is missed.
+ * Yields shrink candidates, starting at the position where the previous shrink step succeeded. The candidates before
+ * that position are yielded last, because they have failed once and will probably fail again.
  */
-function* smaller<T>({ passes }: Drawing<T>, value: T, from: Place): IterableIterator<[T, Place]> {
+function* smaller<T>({ passes }: ArbitrarySpec<T>, value: T, from: Place): IterableIterator<[T, Place]> {
   const count = passes(value).length;
   for (let i = 0; i <= count; i++) {
     const pass = (from.pass + i) % count;
@@ -77,7 +77,7 @@ interface Place {
 export const hasKeys = (value: unknown, ...keys: readonly string[]): boolean =>
   typeof value === 'object' && value !== null && keys.every((key) => key in value);
 
-/** Gives a value a readable form for fast-check and for template strings. Copies of the value are plain data. */
+/** Returns a copy of the value with non-enumerable methods that print it readably in fast-check and in template strings. */
 function described<T extends object>(value: T, text: (value: T) => string, printedBy: symbol): T {
   const print = { value: () => text(value), enumerable: false };
   const copy = (Array.isArray(value) ? [...value] : { ...value }) as T;

@@ -9,8 +9,8 @@ export interface DeterminismOptions {
   /** Default: the scenario's own seed. */
   readonly seed?: string | number;
   /**
-   * The variants to compare the run with: a plain repetition, a run with another event queue, or a run with frozen
-   * messages and records, in which a model throws if it changes what it has sent. By default, all three are used.
+   * How to repeat the run. `again` repeats it unchanged, `heap` uses another event queue, and `freeze` makes messages
+   * and records immutable, so that a model throws if it modifies them. By default, all three are used.
    */
   readonly against?: readonly Against[];
 }

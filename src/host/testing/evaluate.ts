@@ -31,7 +31,7 @@ export interface EvaluatedExpectation {
   /** Why the expectation failed or is undecided. */
   readonly reason: string | undefined;
   readonly runs: readonly Run[];
-  /** The first run with the same verdict as all runs together. */
+  /** The first run whose verdict equals the pooled verdict. */
   readonly run: Run;
   /** The evaluation of that run. */
   readonly evaluation: Evaluation;
@@ -105,7 +105,7 @@ function withNeeds(expectation: Expectation, run: Run): Run {
   const needsMore = (keywordAndDataOf(expectation)?.[0].needs.length ?? 0) > 0;
   if (!needsMore || expect.some(({ text }) => text === expectation.text)) return run;
   const repeated = simulate({ ...scenario, expect: [expectation] }, models, { seed: record.seed });
-  // Recording does not change the run.
+  // Recording more data must not change the run, so a different digest means that a model is not deterministic.
   if (repeated.record.digest !== record.digest) throw unrepeatable(scenario, models, record.seed);
   return { ...run, record: repeated.record };
 }
@@ -130,7 +130,7 @@ export function textsOf(expectation: string, { scenario, models }: Runnable): re
   return groups.length === 0 ? [expectation] : groups.map((group) => `${name}(${group.name})${rest}`);
 }
 
-/** Expectations about node groups, and what their models must define. */
+/** Maps each expectation about node groups to the model property that it requires. */
 const OF_NODES: ReadonlyMap<string, 'monitor' | 'contents'> = new Map([
   ['invariant', 'monitor'],
   ['converges', 'contents'],

@@ -1,7 +1,7 @@
 /**
  * Error messages of failing tests, in lines of at most 80 columns.
  *
- * The cause comes first, then the events of the failing window with active faults, then the command that reproduces it.
+ * A message states the cause, lists the operations and faults involved, and ends with the command that reproduces it.
  */
 import { operationText, processName, seconds } from '../../../reports/charts/text.js';
 import { wrap } from '../../../reports/pages/terminal-text.js';
@@ -18,7 +18,7 @@ import type { EvaluatedExpectation } from './evaluate.js';
 
 const WIDTH = 80;
 const INDENT = '  ';
-/** Maximum number of events. */
+/** The maximum number of events listed in an error message. */
 const EVENTS_MAX = 16;
 const NODES_MAX = 4;
 
@@ -38,7 +38,7 @@ export function lines(text: string, indent = INDENT, hanging = indent): readonly
 }
 
 /** Explains why an expectation does not hold, or could not be checked. */
-export function explain(evaluated: EvaluatedExpectation, last = again(evaluated)): string {
+export function explain(evaluated: EvaluatedExpectation, last = reproduceLines(evaluated)): string {
   const { expectation, finding, observed, reason, run, evaluation } = evaluated;
   const { text } = expectation;
   if (finding === 'undecided')
@@ -51,7 +51,7 @@ export function explain(evaluated: EvaluatedExpectation, last = again(evaluated)
     lines(title, ''),
     lines(cause),
     lines(timeline?.context ?? ''),
-    happened(run.record, evaluation.window),
+    eventLines(run.record, evaluation.window),
     last,
   ]);
 }
@@ -61,7 +61,7 @@ export const explainHolds = (evaluated: EvaluatedExpectation): string =>
   compose([
     lines(`${evaluated.expectation.text} holds, but was expected to fail`, ''),
     lines(`Observed: ${evaluated.observed}.`),
-    again(evaluated),
+    reproduceLines(evaluated),
   ]);
 
 function timelineOf({ expectation, run, evaluation }: EvaluatedExpectation) {
@@ -74,7 +74,7 @@ function timelineOf({ expectation, run, evaluation }: EvaluatedExpectation) {
   });
 }
 
-/** A minimal result for the explanation of one run. */
+/** Creates a placeholder result for one failed run, as required by `failureOf`. */
 export const failedRun = (seed: string): Result => ({
   scenario: '',
   question: '',
@@ -91,8 +91,8 @@ export const failedRun = (seed: string): Result => ({
   seeds: [seed],
 });
 
-/** The operations of the failing window and the faults active at that time, sorted by time. */
-function happened(
+/** Lists the operations involved in a failure and the faults that were active meanwhile, sorted by time. */
+function eventLines(
   record: RunRecord,
   window: EvaluatedExpectation['evaluation']['window'],
 ): readonly string[] {
@@ -141,7 +141,7 @@ function faultLine({ text, nodes, affected, unit }: FaultRecord): string {
 }
 
 /** The command that reproduces the failure. It is not wrapped, so that it can be copied. */
-function again({ expectation, runs, run }: EvaluatedExpectation): readonly string[] {
+function reproduceLines({ expectation, runs, run }: EvaluatedExpectation): readonly string[] {
   const { file, settings = [], record } = run;
   // Metrics are computed over all runs, so all of them must be repeated.
   const [seed, count] = isMetric(expectation) ? [runs[0]!.record.seed, runs.length] : [record.seed, 1];

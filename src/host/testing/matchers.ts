@@ -35,7 +35,7 @@ type Predicate = (value: unknown) => boolean;
 
 /** For `expect.extend(matchers)`. Each takes a {@link Run}, or several runs to be checked together. */
 export const matchers = {
-  /** All operations are linearizable. */
+  /** Checks that all operations are linearizable. */
   toBeLinearizable(this: State, received: unknown, client?: string): Outcome {
     return verdictOn(received, client === undefined ? 'linearizable' : `linearizable(${client})`, this.isNot);
   },
@@ -46,12 +46,12 @@ export const matchers = {
     return satisfies(this, received, expectation, message);
   },
 
-  /** A metric is within its bound: `p99(app) < 50ms outside faults`. */
+  /** Checks that a metric is within its bound, as in `p99(app) < 50ms outside faults`. */
   toMeet(this: State, received: unknown, expectation: string): Outcome {
     return verdictOn(received, expectation, this.isNot);
   },
 
-  /** All replicas have equal contents within a time after the last fault. */
+  /** Checks that all replicas have equal contents within the given time after the last fault. */
   toConverge(this: State, received: unknown, { within, of }: ConvergeOptions): Outcome {
     const subject = of === undefined ? '' : `(${of})`;
     return verdictOn(received, `converges${subject} within ${within}`, this.isNot);
@@ -68,7 +68,7 @@ function verdictOn(received: unknown, expectation: string, isNot: boolean): Outc
     const failing = broken ?? undecided;
     return { pass: failing === undefined, message: () => explain(failing!) };
   }
-  // With `.not`, `pass` means failure.
+  // With `.not`, vitest fails the test if `pass` is true. An undecided expectation must fail too, so it counts as true.
   return { pass: broken === undefined, message: () => heldAgainst(all, undecided) };
 }
 
@@ -87,7 +87,7 @@ function runsIn(received: unknown): readonly Run[] {
 const isRun = (value: unknown): value is Run =>
   typeof value === 'object' && value !== null && 'record' in value && 'scenario' in value;
 
-/** vitest's own `toSatisfy`. */
+/** Reimplements vitest's built-in `toSatisfy`, which the matcher of the same name replaces. */
 function satisfies({ utils }: State, received: unknown, predicate: Predicate, message?: string): Outcome {
   const pass = predicate(received);
   const { matcherHint, printExpected, printReceived } = utils;

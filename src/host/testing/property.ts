@@ -23,7 +23,7 @@ import { type Shrunk, writeMinimal } from './minimal.js';
 import { runScenario } from './run.js';
 
 export interface PropertyOptions extends CaseOptions {
-  /** Expectations to check, written as for matchers. Default: those of the file, without bounds on metrics. */
+  /** The expectations to check, written as for matchers. The default is the file's expectations, except bounds on metrics. */
   readonly expectations?: readonly string[];
   /** Number of cases; default 100. */
   readonly runs?: number;
@@ -94,7 +94,7 @@ export function assertHolds(loaded: Loaded, options: PropertyOptions = {}): Held
 /** A setting as code: `'nodes.db.count': '3'` for `nodes.db.count=3`. */
 const asCode = (setting: string): string => `'${setting.replace('=', "': '")}'`;
 
-/** The expectations about correctness, which apply to every case. */
+/** Selects the correctness expectations to check in every case. Throws if there are none, or if one is a metric bound. */
 function expectationsOf(loaded: Loaded, expectations: readonly string[] | undefined): readonly Expectation[] {
   const { scenario, models, file } = loaded;
   const expect =
@@ -115,7 +115,7 @@ function expectationsOf(loaded: Loaded, expectations: readonly string[] | undefi
   return expect;
 }
 
-/** Checks cases. After the first failure, only the same failure counts. */
+/** Creates the checker for generated cases. Once a case has failed, only failures with the same signature are reported. */
 function createSearch(expect: readonly Expectation[], triesMax: number) {
   const untested = new Set(expect);
   const unknown: CaseOutcome[] = [];
@@ -135,7 +135,7 @@ function createSearch(expect: readonly Expectation[], triesMax: number) {
       throw new Error(failure.signature);
     }
     if (outcome.unknown !== undefined) unknown.push(outcome);
-    // Repeats the first cases until each expectation has been tested once.
+    // Until every expectation has checked at least one operation, rerun the case to find out which ones have.
     if (untested.size === 0) return;
     const run = runScenario(drawn);
     for (const each of untested) if (evaluateRuns([run], each).evaluation.checked > 0) untested.delete(each);

@@ -35,7 +35,7 @@ export function runScenario(what: Runnable, { seed, ...parts }: RunOneOptions = 
 }
 
 /**
- * Runs the scenario with as many seeds as it states, like `foretell run`. Pass all runs to a matcher to check metrics
+ * Runs the scenario once per seed, as often as its `runs` setting specifies, like `foretell run`. Pass all runs to a matcher to check metrics
  * over all of them.
  */
 export function runScenarios(

@@ -1,7 +1,7 @@
 /**
- * Creates tests from a scenario file: one for each expectation, and one for everything else.
+ * Creates tests from a scenario file: one per expectation, and one that checks invariants, faults and completion.
  *
- * The file is read when tests are collected, and runs when they start.
+ * The file is read when the tests are collected. The simulation runs once, before the first test.
  */
 import { beforeAll, describe, test } from 'vitest';
 import { outcomeOf } from '../../experiment/aggregate/reasons.js';
@@ -32,8 +32,8 @@ export function testScenario(file: string | URL, options: TestScenarioOptions = 
   describe(scenario.name, () => {
     let runs: readonly Run[] = [];
     beforeAll(() => {
-      const often = { ...(count !== undefined && { runs: count }), ...(seed !== undefined && { seed }) };
-      runs = runScenarios(loaded, often);
+      const overrides = { ...(count !== undefined && { runs: count }), ...(seed !== undefined && { seed }) };
+      runs = runScenarios(loaded, overrides);
     }, timeout);
 
     for (const expectation of scenario.expect)

@@ -8,7 +8,7 @@ const NAMES = {
   size: ['size', 'objsize', 'objectsize', 'valuesize', 'sizebytes', 'bytes'],
   operation: ['operation', 'op', 'command', 'method'],
   ttl: ['ttl'],
-  /** In CacheLib's traces, a line stands for this many equal requests. */
+  /** In CacheLib's traces, this column holds the number of identical requests that the line represents. */
   count: ['opcount'],
 };
 
@@ -35,7 +35,7 @@ export interface Layout {
   readonly skip: number;
 }
 
-/** github.com/twitter/cache-trace: timestamp, key, key size, value size, client, operation, TTL. */
+/** The columns of github.com/twitter/cache-trace: timestamp, key, key size, value size, client, operation, TTL. */
 const TWITTER: Columns = { time: [1], key: [2], size: [3, 4], operation: [6], ttl: [7] };
 const TWITTER_FIELDS = 7;
 
@@ -78,7 +78,7 @@ export function layoutOf(head: string, stated: Stated, hint: string): Layout {
   };
 }
 
-/** Removes quotes, and the separators between them. */
+/** Removes the quotes around fields, and replaces separators inside quoted fields with underscores. */
 const unquoted = (line: string): string =>
   line.replace(/(?<=^|[\t,; ])"(?:[^"]|"")*"/g, (field) => field.replace(/["\t,; ]/g, '_').slice(1, -1));
 

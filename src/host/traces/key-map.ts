@@ -3,7 +3,7 @@
  * lives on the heap and holds at most 2^24 keys.
  */
 
-/** Open addressing with linear probing. A place is the index of a key in `cells`; its numbers follow it. */
+/** A hash table with linear probing. Each key is stored in `cells`, immediately followed by its numbers. */
 export class KeyMap {
   size = 0;
   /** The keys and their numbers. Unused cells are `NaN`. The array is replaced when the map grows. */
@@ -16,7 +16,7 @@ export class KeyMap {
     this.cells = new Float64Array((this.mask + 1) * this.stride).fill(NaN);
   }
 
-  /** The place of a key, or the empty place where it would be. */
+  /** Returns the index of the key in `cells`, or the index of the empty slot where it would be inserted. */
   find(key: number): number {
     const { cells, mask, stride } = this;
     for (let slot = hashOf(key, 0) & mask; ; slot = (slot + 1) & mask) {
@@ -25,7 +25,7 @@ export class KeyMap {
     }
   }
 
-  /** The place of a key, which is added if it is new. */
+  /** Returns the index of the key in `cells`, inserting the key if it is new. */
   place(key: number): number {
     const at = this.find(key);
     if (this.cells[at] === key) return at;
@@ -61,4 +61,4 @@ export function mix(word: number): number {
 export const hashOf = (key: number, salt: number): number => mix(mix(key) + mix((key / 2 ** 32) ^ salt));
 
 /** Hashes a key to a number in [0, 1), for sampling keys. `salt` must be an integer other than 0. */
-export const lotOf = (key: number, salt: number): number => (hashOf(key, salt) >>> 0) / 2 ** 32;
+export const sampleHashOf = (key: number, salt: number): number => (hashOf(key, salt) >>> 0) / 2 ** 32;

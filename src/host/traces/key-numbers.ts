@@ -17,7 +17,7 @@ export class KeyNumbers {
   overflowed = false;
   private readonly checks = new KeyMap(1);
 
-  /** @param texts receives the bytes of each key that becomes a hash */
+  /** @param texts if given, is filled with the original bytes of every hashed key */
   constructor(private readonly texts?: Map<number, Uint8Array>) {}
 
   /**

@@ -33,13 +33,13 @@ export class OracleParser implements Parser {
   }
 }
 
-/** Whether a file begins with records. Other binary files often have a few that look right. */
+/** Whether the file starts with valid records. Up to 64 are tested, because other binary files can match a few by chance. */
 export function hasRecords(head: Uint8Array): boolean {
   const length = Math.min(64, Math.floor(head.length / RECORD_BYTES));
   return length > 0 && Array.from({ length }).every((_, i) => isRecord(head, i * RECORD_BYTES));
 }
 
-/** Whether the last field is below 2^40, negative, or the largest int64. Text is never a record. */
+/** Whether the record's last field is a plausible position: below 2^40, negative, or the largest int64. */
 function isRecord(bytes: Uint8Array, at: number): boolean {
   const high = wordAt(bytes, at + 20);
   return high < 256 || high === 0xffffffff || high === 0x7fffffff;

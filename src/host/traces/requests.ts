@@ -1,4 +1,4 @@
-/** The requests of a cache trace, in batches of typed arrays, and what is known about their file. */
+/** Represents the requests of a cache trace as batches of typed arrays. */
 
 export const BATCH = 2 ** 16;
 
@@ -16,17 +16,17 @@ export class Requests {
   readonly operations = new Uint8Array(BATCH);
   /** The time to live in seconds, or 0 if the request has none. */
   readonly ttls = new Float64Array(BATCH);
-  /** The position of the key's next read, or `Infinity`. Readers do not fill it. */
+  /** The position of the key's next read, or `Infinity`. It is filled in by `Future`, not by the parsers. */
   readonly next = new Float64Array(BATCH);
 }
 
 export const FORMATS = ['csv', 'twitter', 'oracleGeneral', 'keys'] as const;
 export type Format = (typeof FORMATS)[number];
 
-/** The next line or record of a trace cannot be read. The message says what was expected. */
+/** Thrown if a line or record of a trace is malformed. The message states what was expected. */
 export class BrokenTrace extends Error {}
 
-/** Bytes as text for names and messages, with `?` for all but printable ASCII and white space. */
+/** Converts bytes to text, replacing everything except printable ASCII and white space with `?`. */
 export const asciiOf = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => String.fromCharCode(byte))
     .join('')

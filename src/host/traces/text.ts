@@ -1,4 +1,4 @@
-/** Parses text traces from their bytes. It makes no strings, because a trace has hundreds of millions of lines. */
+/** Parses text traces directly from bytes. It avoids creating strings, because traces can have 100 million lines or more. */
 import type { Columns, Layout } from './columns.js';
 import { digitsOf, type KeyNumbers } from './key-numbers.js';
 import type { Parser } from './parser.js';
@@ -100,7 +100,7 @@ export class TextParser implements Parser {
     into.length++;
   }
 
-  /** Whether the line stands for further requests. An empty count, or 0, is one request. */
+  /** Whether the current line must be repeated, according to its count column. An empty count or 0 means one request. */
   private repeats(bytes: Uint8Array, column: number): boolean {
     const what = `a count of at most ${REPEATS_MAX}`;
     const count = this.whole(bytes, column, what, true);
@@ -109,7 +109,7 @@ export class TextParser implements Parser {
     return this.repeated > 0;
   }
 
-  /** Selects a field without its spaces and quotes. Returns whether anything is left. */
+  /** Sets `from` and `to` to the bounds of a field, excluding spaces and quotes. Returns false if the field is empty. */
   private select(bytes: Uint8Array, column: number): boolean {
     let from = this.bounds[column - 1]! + 1;
     let to = this.bounds[column]!;
@@ -159,7 +159,7 @@ export class TextParser implements Parser {
   }
 }
 
-/** A number with a sign or an exponent, or a date in seconds, which is in UTC unless it has a zone. */
+/** Parses a number or an ISO date, and returns dates as Unix seconds. A date without a time zone is taken as UTC. */
 function timeOf(text: string): number {
   const [, day, clock, zone = 'Z'] =
     /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d:[\d.]+)(Z|[+-]\d\d:\d\d)?$/.exec(text) ?? [];

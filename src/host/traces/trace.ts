@@ -1,4 +1,4 @@
-/** Reads a cache trace of any format from chunks of bytes, a batch at a time, up to its end or its first broken line. */
+/** Reads a cache trace of any format in batches, and stops at the first malformed line. */
 import { type Columns, layoutOf, type Stated } from './columns.js';
 import { KeyNumbers } from './key-numbers.js';
 import { hasRecords, OracleParser, RECORD_BYTES } from './oracle.js';
@@ -14,15 +14,15 @@ const NEWLINE = 10;
 export interface Trace extends Iterable<Requests> {
   readonly format: Format | 'generated';
   readonly columns: Columns;
-  /** The line or record, from 1, at which reading ended early. The message names the file and that place. */
+  /** The malformed line or record at which reading stopped, counted from 1, with an error message. */
   readonly broken?: { readonly line: number; readonly message: string } | undefined;
-  /** Whether some keys are known by a 53-bit hash alone. */
+  /** Whether the collision table overflowed, so that some keys are identified only by a 53-bit hash. */
   readonly hashed?: boolean;
 }
 
 /**
- * @param chunks may throw {@link BrokenTrace}, and may use a chunk's memory again for the next one
- * @param hint how to name the columns, for the error if they are unknown
+ * @param chunks the file's bytes; the iterator may throw {@link BrokenTrace}, and may reuse its buffer between chunks
+ * @param hint the hint to show if the columns cannot be detected
  */
 export function readTrace(
   name: string,

@@ -17,7 +17,7 @@ function poolOf(
   const threads = { started: 0, ended: 0 };
   const start = async (): Promise<Thread> => {
     const number = ++threads.started;
-    return { ask: async ({ seed }) => answer(seed, number), end: async () => void threads.ended++ };
+    return { run: async ({ seed }) => answer(seed, number), end: async () => void threads.ended++ };
   };
   const pool = createPool(start, atOnce);
   const run = async (count: number) => {

@@ -7,14 +7,14 @@ import { closeSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { reason } from '../../files/read-write.js';
-import { KeyMap, lotOf } from '../../traces/key-map.js';
+import { KeyMap, sampleHashOf } from '../../traces/key-map.js';
 import { BATCH, READ, type Requests } from '../../traces/requests.js';
 import { UsageError } from '../exit.js';
 
 const BYTES = 16;
 const SALT = 0x27d4eb2f;
 
-/** Call `add` for all batches, run `link`, and call `fill` for the same batches. */
+/** To use this class, call `add` for every batch, run `link`, and then call `fill` for the same batches. */
 export class Future {
   private readonly file: number;
   private readonly pairs = new Float64Array(2 * BATCH);
@@ -24,7 +24,7 @@ export class Future {
   constructor() {
     const path = join(tmpdir(), `foretell-${randomUUID()}`);
     this.file = writing(() => openSync(path, 'wx+', 0o600));
-    unlinkSync(path); // the space is freed however the process ends
+    unlinkSync(path); // the file stays open, and its space is freed even if the process crashes
   }
 
   /**
@@ -52,7 +52,7 @@ export class Future {
         const length = Math.min(BATCH, end);
         this.read(end - length, length);
         for (let i = 2 * length - 2; i >= 0; i -= 2) {
-          if (Math.floor(lotOf(pairs[i]!, SALT) * rounds) !== round) continue;
+          if (Math.floor(sampleHashOf(pairs[i]!, SALT) * rounds) !== round) continue;
           const at = later.place(pairs[i]!) + 1;
           const next = later.cells[at] || Infinity;
           later.cells[at] = pairs[i + 1]!;

@@ -14,9 +14,9 @@ const NAMES: readonly PolicyName[] = POLICIES.map(({ name }) => name);
 const PROGRAMS = ['redis', 'memcached'];
 /** The product versions that were measured, written as in scenario files. */
 const VERSIONS = ['redis@7.0', 'memcached@1.6'];
-const USUAL = 'lru,fifo,arc,w-tinylfu,sieve,s3-fifo';
+const DEFAULT_POLICIES = 'lru,fifo,arc,w-tinylfu,sieve,s3-fifo';
 
-/** The units of times in traces. */
+/** Nanoseconds per time unit, for the units that traces use. */
 export const NS = { s: 1e9, ms: 1e6, us: 1e3, ticks: 100, ns: 1 } as const;
 
 export interface CacheOptions extends OutputOptions, Stated {
@@ -63,12 +63,12 @@ export function readOptions(args: readonly string[]): CacheOptions {
     )
     .option(
       '--eviction <names>',
-      `comma-separated eviction policies, or all (default: ${USUAL}; with --like: lru)`,
+      `comma-separated eviction policies, or all (default: ${DEFAULT_POLICIES}; with --like: lru)`,
       several('--eviction'),
     )
     .option(
       '--sizes <sizes>',
-      `entries (1000,5000), bytes (4096B,64MiB), shares of the working set (1%,10%), or a range (1MiB..1GiB:6log) (default: ${SIZES})`,
+      `cache sizes in entries (1000,5000), bytes (4096B,64MiB), shares of the working set (1%,10%), or a range (1MiB..1GiB:6log) (default: ${SIZES})`,
       several('--sizes'),
     )
     .option(
@@ -81,7 +81,7 @@ export function readOptions(args: readonly string[]): CacheOptions {
     )
     .option(
       '--columns <columns>',
-      `column numbers of ${ROLES.join(', ')}, such as key=2,size=3+4 (default: taken from the header)`,
+      `which columns of the trace hold the fields ${ROLES.join(', ')}, such as key=2,size=3+4 (default: taken from the header)`,
       readColumns,
     )
     .option(
@@ -90,7 +90,14 @@ export function readOptions(args: readonly string[]): CacheOptions {
       wholeNumber('--requests', 1),
     )
     .option('--warm-up <n>', 'exclude the first n requests from the statistics', wholeNumber('--warm-up', 0))
-    .addOption(quantity('--sample <share>', 'estimate from this share of the keys (SHARDS)', 'ratio', '1%'))
+    .addOption(
+      quantity(
+        '--sample <share>',
+        'estimate miss ratios by simulating only this share of the keys (SHARDS sampling)',
+        'ratio',
+        '1%',
+      ),
+    )
     .option(
       '--operations',
       'apply the trace’s writes (with their TTL) and deletes, and count only reads (default: every request is a read)',
@@ -114,7 +121,7 @@ export function readOptions(args: readonly string[]): CacheOptions {
     .addOption(quantity('--jitter <share>', 'shorten each TTL at random by up to this share', 'ratio', '10%'))
     .option(
       '--admit-after <n>',
-      'admit a key only at its n-th recent miss',
+      'cache a key only after it has missed n times recently',
       wholeNumber('--admit-after', 1, 255),
     )
     .addOption(quantity('--admit-share <share>', 'admit a new key with this probability', 'ratio', '50%'))
@@ -130,7 +137,12 @@ export function readOptions(args: readonly string[]): CacheOptions {
     .option('--no-report', 'skip the report; write only the result and rows.csv')
     .option('--png', 'also write the charts as PNG')
     .parse(args.length === 0 ? ['--help'] : args, { from: 'user' });
-  const { like, eviction: policy = [like ? 'lru' : USUAL], sizes = [SIZES], ...rest } = command.opts();
+  const {
+    like,
+    eviction: policy = [like ? 'lru' : DEFAULT_POLICIES],
+    sizes = [SIZES],
+    ...rest
+  } = command.opts();
   return {
     ...(rest as CacheOptions),
     trace: command.args[0]!,

@@ -26,7 +26,7 @@ export interface Replayed {
   readonly stopped: CacheResult['stopped'];
 }
 
-/** A task that yields its stage and progress after each batch. The value passed to `next` requests a stop. */
+/** A generator that yields its stage and progress after each batch. Pass `true` to `next` to stop it. */
 type Work<T> = Generator<readonly [stage: string, share: number, requests?: number], T, boolean>;
 
 /** Returns `undefined` if Ctrl-C was pressed before there were any results. */
@@ -83,7 +83,7 @@ function* passes(
   let curves: Curves | undefined;
   const ended = (stopped: Replayed['stopped']) => ({ pass, curves: curves!, stopped });
   for (const batch of pass) {
-    curves ??= new Curves(requestsOf(options, pass, workingSet), batch);
+    curves ??= new Curves(curveOptionsOf(options, pass, workingSet), batch);
     future?.fill(batch);
     curves.add(batch);
     if (yield ['replaying', pass.share, pass.requests])
@@ -104,13 +104,15 @@ function* survey(
   future: Future | undefined,
 ): Work<number | undefined> {
   if (source.isPipe) {
-    const what = future ? 'belady needs a file' : 'specify --sizes in entries or bytes, such as 1000,10000';
+    const what = future
+      ? 'save the trace to a file to use belady'
+      : 'specify --sizes in entries or bytes, such as 1000,10000';
     throw new UsageError(`a pipe cannot be read twice: ${what}`);
   }
   const pass = new Pass(source, options);
   const census = new Census();
   for (const batch of pass) {
-    if (census.requests === 0) requestsOf(options, pass, 0); // reports usage errors before the slow pass
+    if (census.requests === 0) curveOptionsOf(options, pass, 0); // reports usage errors before the slow pass
     census.add(batch);
     future?.add(batch, options.operations === true);
     if (yield ['counting keys', pass.share, pass.requests]) return undefined;
@@ -120,8 +122,8 @@ function* survey(
   return sumOf(census.classes(), ({ size }) => size);
 }
 
-/** Throws {@link UsageError} if the options need a column that the trace lacks. */
-function requestsOf(options: CacheOptions, { trace, sized }: Pass, workingSet: number): CurveOptions {
+/** Builds the options for `Curves`. Throws {@link UsageError} if an option needs a column that the trace lacks. */
+function curveOptionsOf(options: CacheOptions, { trace, sized }: Pass, workingSet: number): CurveOptions {
   const { policies, sizes, seed, sample = 1, warmUp = 0, operations = false } = options;
   const { ttl, jitter, admitAfter, admitShare, admitSize, maxmemorySamples: samples } = options;
   const bytes = sizes.unit === 'bytes' || (sizes.unit === 'share' && sized);

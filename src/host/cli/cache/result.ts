@@ -69,7 +69,7 @@ function notesOf({ pass, curves }: Replayed, rows: readonly CacheRow[], isZipf: 
     refusing.length > 0 &&
       `Some entries did not fit into the cache, or into its segment for new entries, with these policies: ${[...new Set(refusing.map(({ policy }) => policy))].join(', ')}. See the column refused in rows.csv.`,
     refusing.some((row) => row.sample < 1) &&
-      'Sampling scales the caches down, so they reject more entries than a full-size cache would. The intervals do not include this error. Use a larger --sample.',
+      'Sampling scales the caches down, so they reject more entries than a full-size cache would. The confidence intervals do not include this error. Use a larger --sample.',
     pass.inSeconds &&
       policies.some((policy) => policy.startsWith('memcached')) &&
       'Timestamps are whole seconds, so the requests of each second arrive together, faster than the background threads of memcached can work. Use --rate to spread them out.',
@@ -77,7 +77,7 @@ function notesOf({ pass, curves }: Replayed, rows: readonly CacheRow[], isZipf: 
       !settings.bytes &&
       'Cache sizes are numbers of entries. For sizes in bytes, add a unit, as in --sizes 4096B,64MiB.',
     isCold &&
-      `The caches start empty, and ${formatRatio(cold)} of the requests are the first for their key. Use --warm-up to exclude the start.`,
+      `The caches start empty, and ${formatRatio(cold)} of the requests are the first for their key. Use --warm-up to exclude these cold misses.`,
     changes > 0 &&
       !operations &&
       `Writes and deletes (${formatCount(changes)}) count as reads, as in libCacheSim. Use --operations to apply them as writes and deletes.`,
@@ -88,11 +88,11 @@ function notesOf({ pass, curves }: Replayed, rows: readonly CacheRow[], isZipf: 
       `A sample of ${formatRatio(sample)} would be inaccurate for small caches, Redis and memcached, so these were simulated with a larger sample or with all keys.`,
     settings.bytes === true &&
       policies.some((policy) => needsOf(policy) === 'future') &&
-      'Belady is the optimum for entries of equal size. With different sizes, another policy can have fewer misses.',
+      'Belady’s policy is optimal only if all entries have the same size. With different sizes, another policy can have fewer misses.',
     census.rate < 1 &&
       !isZipf &&
       rows[0]!.che !== null &&
-      `Che’s approximation uses one key in ${1 / census.rate}, and is rough for small caches.`,
+      `Che’s approximation is computed from a sample of 1 in ${1 / census.rate} keys, so it is inaccurate for small caches.`,
     pass.trace.hashed === true &&
       `Keys after the first ${formatCount(CHECKED_MAX)} are identified only by a 53-bit hash. In a cache of a million entries, about one miss in nine billion counts as a hit.`,
   ].filter((note) => note !== false);

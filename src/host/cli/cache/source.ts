@@ -1,4 +1,4 @@
-/** The requests that `foretell cache` replays: from a file or generated, with the sizes and times that the options specify. */
+/** Reads or generates the requests for `foretell cache`, and applies the options for sizes and times. */
 import { existsSync } from 'node:fs';
 import { isatty } from 'node:tty';
 import { createStreams } from '../../../kernel/random.js';
@@ -80,13 +80,13 @@ const generated = (keys: Keys, seed: string): Trace => ({
 const isInTicks = (time: number): boolean =>
   (time >= 1.16e17 && time < 1.5e17) || (time >= 6.2e17 && time < 6.6e17);
 
-/** Infers the unit of a timestamp. One that is too large for seconds is taken as Unix time in a smaller unit. */
+/** Infers the unit of a timestamp from its magnitude, assuming that large values are Unix times. */
 function unitOf(time: number): keyof typeof NS {
   if (isInTicks(time)) return 'ticks';
   return time < 1e11 ? 's' : time < 1e14 ? 'ms' : time < 1e17 ? 'us' : 'ns';
 }
 
-/** One pass over a source. Its batches are never empty, and have times in ns from the first request. */
+/** One pass over the requests of a source. Batches are never empty, and times are in ns since the first request. */
 export class Pass implements Iterable<Requests> {
   readonly trace: Trace;
   requests = 0;
@@ -96,7 +96,7 @@ export class Pass implements Iterable<Requests> {
   backwards = 0;
   /** The time of the last request. */
   elapsed = 0;
-  /** Whether times are whole seconds, as sampled at the end of each batch. */
+  /** Whether timestamps are whole seconds. Only the last request of each batch is examined. */
   inSeconds = true;
   private shareRead = 0;
   private start = NaN;
@@ -111,7 +111,7 @@ export class Pass implements Iterable<Requests> {
     this.options = options;
   }
 
-  /** The progress, from 0 to 1; 0 if that is unknown. */
+  /** The progress from 0 to 1, or 0 if the length of the trace is unknown. */
   get share(): number {
     return Math.max(this.shareRead, this.requests / this.limit);
   }
@@ -121,7 +121,7 @@ export class Pass implements Iterable<Requests> {
     return this.trace.columns.size !== undefined || this.options.valueSize !== undefined;
   }
 
-  /** A malformed line is ignored if it comes after the request limit. */
+  /** The malformed line that ended the trace, unless the request limit was reached first. */
   get broken(): Trace['broken'] {
     return this.requests < this.limit ? this.trace.broken : undefined;
   }

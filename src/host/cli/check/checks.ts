@@ -30,7 +30,7 @@ const ALL_NAMES = [...new Set<string>([...OBJECT_NAMES, ...TRANSACTION_MODELS])]
 export function checkNames({ object, checkers, guarantees, needsObject }: Checks): void {
   if (object === undefined && needsObject)
     throw new UsageError(
-      'specify the data type of the history, such as --object register (the default of a scenario is cas-register), or an expectation that needs none, such as --expect set-full',
+      'specify the data type of the history, such as --object register (scenarios use cas-register by default); only some expectations, such as --expect set-full, work without a data type',
     );
   for (const { name } of checkers) checkerOf(name);
   for (const { name } of guarantees) known('guarantee', name, GUARANTEES);
@@ -57,7 +57,7 @@ function checksOfObject(
   const wantsTransactions = [consistencyModels, anomalies, assume].some((option) => option !== undefined);
   if (transactional === undefined && expect !== undefined && (consistencyModels ?? anomalies) !== undefined)
     throw new UsageError(`${consistencyModels ?? anomalies} applies to ${TRANSACTIONS[0]}, not to ${model}`);
-  // list-append is also a data type for single operations.
+  // list-append names both a transaction workload and a data type, so the options and the history decide which is meant.
   const isSingle = isObjectName(model) && !wantsTransactions && !isOfTransactions(history);
   if (transactional !== undefined && !isSingle) {
     if (guarantees.length === 0) return [{ kind: 'transactions', model: transactional }];
@@ -72,19 +72,19 @@ function checksOfObject(
   );
 }
 
-type GoesWith = (spec: CheckSpec) => boolean;
+type AppliesTo = (spec: CheckSpec) => boolean;
 const checker =
-  (wanted: CountingCheckerName): GoesWith =>
+  (wanted: CountingCheckerName): AppliesTo =>
   (spec) =>
     spec.kind === 'checker' && spec.name === wanted;
-const ofTransactions: GoesWith = ({ kind }) => kind === 'transactions';
-const ofOperations: GoesWith = ({ kind }) => kind === 'linearizable' || kind === 'guarantee';
+const ofTransactions: AppliesTo = ({ kind }) => kind === 'transactions';
+const ofOperations: AppliesTo = ({ kind }) => kind === 'linearizable' || kind === 'guarantee';
 
 const BANK = ['--expect bank', checker('bank')] as const;
 const TRANSACTIONS = ['transactions (--object list-append or rw-register)', ofTransactions] as const;
 
-/** Purpose of each option, and the checks that it applies to. */
-const FLAGS: { readonly [flag: string]: readonly [string, GoesWith] } = {
+/** Maps each option to a description of the checks that accept it, and a predicate that selects those checks. */
+const FLAGS: { readonly [flag: string]: readonly [string, AppliesTo] } = {
   '--linearizable': ['--expect set-full', checker('set-full')],
   '--group-size': ['--expect long-fork', checker('long-fork')],
   '--accounts': BANK,
@@ -113,23 +113,23 @@ const FLAGS: { readonly [flag: string]: readonly [string, GoesWith] } = {
   ],
 };
 
-/** For each check, a note on the options that do not apply to it. */
+/** Returns, for each check, a note about every option that it ignores. Throws if no check uses an option. */
 export function notesOnFlags(
   specs: readonly CheckSpec[],
   options: { readonly [name: string]: unknown },
 ): readonly (readonly string[])[] {
   const given = Object.entries(FLAGS).filter(([flag]) => options[nameOf(flag)] !== undefined);
-  for (const [flag, [what, goesWith]] of given)
-    if (!specs.some(goesWith))
+  for (const [flag, [what, appliesTo]] of given)
+    if (!specs.some(appliesTo))
       throw new UsageError(`${flag} is for ${what}, not for ${specs.map(describe).join(' and ')}`);
   return specs.map((spec) =>
     given
-      .filter(([, [, goesWith]]) => !goesWith(spec))
+      .filter(([, [, appliesTo]]) => !appliesTo(spec))
       .map(([flag]) => `${flag} does not apply to this check`),
   );
 }
 
-/** The option's name in the command-line parser. */
+/** Converts a flag such as `--group-size` to its property name, `groupSize`. */
 const nameOf = (flag: string): string =>
   flag.slice(2).replace(/-(.)/g, (_, letter: string) => letter.toUpperCase());
 

@@ -65,7 +65,7 @@ export function checkCountingOf(
   };
 }
 
-/** The longest allowed lag in ns. */
+/** Parses a bound such as `< 5s` and returns the maximum allowed lag in ns. */
 function lagOf(bound = ''): number {
   const [, comparison, duration = ''] = /^(<=?)(.*)$/.exec(bound) ?? [];
   const read = parseQuantity('duration', duration);

@@ -63,9 +63,9 @@ export function withExpectations(options: Requested): Checks {
 
 /** Splits `staleness(app) < 500ms`. The group is optional and is ignored, because a history has no groups. */
 function parse(text: string): Named & { readonly subject: string } {
-  const [, word = text, subject = '', rest] =
+  const [, keyword = text, subject = '', rest] =
     /^\s*:?([\w.+-]+)\s*(?:\(([^()]*)\))?\s*(.*?)\s*$/.exec(text) ?? [];
-  const name = known('expectation for histories', word, NAMES);
+  const name = known('expectation for histories', keyword, NAMES);
   const bound = rest || undefined;
   if (bound !== undefined && name !== STALENESS && name !== 'lag')
     throw new UsageError(`--expect ${name} takes no bound; remove "${bound}"`);

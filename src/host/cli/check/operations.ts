@@ -21,7 +21,7 @@ export interface OperationFlags extends Pick<CheckHistoryOptions, 'failed' | 'nu
 }
 
 /** The state before the first operation. */
-export type First = Pick<CheckHistoryOptions, 'initial' | 'initialUnknown'>;
+export type InitialState = Pick<CheckHistoryOptions, 'initial' | 'initialUnknown'>;
 
 const PREFIXES_SHOWN = 3;
 
@@ -30,9 +30,9 @@ export function checkOperationsOf(
   history: ReadHistory,
   { model, name: guarantee, bound }: { readonly model: ObjectName } & Partial<Named>,
   { budget, failed, nullReads, keyed }: OperationFlags,
-  first: First,
+  initial: InitialState,
 ): CheckOutput {
-  if (first.initialUnknown && !GUARANTEE_OBJECTS.some((each) => each === model))
+  if (initial.initialUnknown && !GUARANTEE_OBJECTS.some((each) => each === model))
     throw new UsageError(
       `--initial unknown applies to --object ${GUARANTEE_OBJECTS.join(', ')}, not to ${model}`,
     );
@@ -40,7 +40,7 @@ export function checkOperationsOf(
   if (wanted?.kind === 'staleness' && wanted.bound.unit === 'time' && history.timesWarning !== undefined)
     throw new UsageError(`${file}: ${history.timesWarning}`);
   const how = {
-    ...{ model, ...first },
+    ...{ model, ...initial },
     ...(nullReads && { nullReads }),
     ...(keyed !== undefined && { keyed }),
   };

@@ -19,7 +19,7 @@ interface CheckText {
   /** What was checked, and as which kind of object. */
   readonly title: string;
   readonly reason: string | undefined;
-  /** The lines of text to show. */
+  /** The details, such as the explanation of a failure, as lines of text. */
   readonly shown: readonly string[];
   readonly counts: readonly string[];
   /** Notes on suspicious, omitted or assumed events. */
@@ -56,7 +56,7 @@ export function accepted<C extends { readonly kind: 'checked' }>(
 const SHOWN_MAX = 20;
 const VALUE_MAX = 200;
 
-/** The reason of the failure, and the operations that show it. */
+/** Formats the explanation of a failure and the operations involved. */
 export function failureText({
   explanation,
   window,

@@ -1,4 +1,4 @@
-/** `foretell check` for histories of transactions: their anomalies, and the isolation levels that these rule out. */
+/** `foretell check` for transaction histories: reports anomalies and the isolation levels that they violate. */
 
 import { wrap } from '../../../../reports/pages/terminal-text.js';
 import { ANOMALY_NAMES } from '../../../analysis/check/transactions/anomalies.js';
@@ -10,7 +10,7 @@ import type { Anomaly, TransactionModel, TransactionResult } from '../../../anal
 import type { HistoryText } from '../../../analysis/history/event-fields.js';
 import type { Transaction } from '../../../analysis/history/transaction.js';
 import { known } from '../option-values.js';
-import type { First } from './operations.js';
+import type { InitialState } from './operations.js';
 import { accepted, type CheckOutput, resultText, wrapped } from './output.js';
 
 export interface TransactionFlags {
@@ -28,7 +28,7 @@ export function checkTransactionsOf(
   history: HistoryText,
   model: TransactionModel,
   flags: TransactionFlags,
-  first: First,
+  initial: InitialState,
 ): CheckOutput {
   const levels = namesIn(flags.consistencyModels, 'isolation level', LEVEL_NAMES)?.map(
     (name) => levelOf(name)!,
@@ -36,7 +36,7 @@ export function checkTransactionsOf(
   const anomalies = namesIn(flags.anomalies, 'anomaly', ANOMALY_NAMES);
   const assume = namesIn(flags.assume, 'assumption', ASSUMPTIONS);
   const checked = checkTransactionHistory(history, {
-    ...{ model, ...first },
+    ...{ model, ...initial },
     ...(levels && { levels }),
     ...(anomalies && { anomalies }),
     ...(assume && { assume }),
@@ -71,7 +71,7 @@ export function checkTransactionsOf(
         ...(found.length === 0 ? [] : wrapped(`Found: ${found.join(', ')}`)),
         ...(ruledOut.length === 0
           ? []
-          : wrapped(`Ruled out: ${ruledOut.join(', ')}, and all stronger levels`)),
+          : wrapped(`Violated isolation levels: ${ruledOut.join(', ')}, and all stronger levels`)),
         ...(found.length === 0 ? [] : ['']),
         ...Object.keys(counts).flatMap((type) => examplesText(type, result, transactions)),
       ],
@@ -79,7 +79,7 @@ export function checkTransactionsOf(
         `${transactions.length} transactions, ${checkedCount} committed; ${dependencies} dependencies; ${components} components with cycles`,
         ...(notSearched.length === 0
           ? []
-          : [`The budget ran out before the search for: ${notSearched.join(', ')}`]),
+          : [`The search reached its step limit (--budget) before it checked for ${notSearched.join(', ')}`]),
       ],
       notes,
     }),
@@ -110,12 +110,12 @@ function exampleText(
   { type, explanation, cycle, transactions: ids }: Anomaly,
   all: readonly Transaction[],
 ): readonly string[] {
-  const accused = ids.slice(0, 8).map((id, at) => {
+  const involved = ids.slice(0, 8).map((id, at) => {
     const { process, index, outcome, steps } = all[id]!;
     const text = JSON.stringify(steps);
     const cut = text.length > STEPS_SHOWN ? `${text.slice(0, STEPS_SHOWN)}…` : text;
     return `  T${at + 1} = ${cut} (${outcome}, process ${process}, event ${index})`;
   });
   const sentence = cycle === undefined ? `T1: ${explanation}` : explanation;
-  return [type, ...accused, ...wrap(sentence, 78).map((line) => `  ${line}`), ''];
+  return [type, ...involved, ...wrap(sentence, 78).map((line) => `  ${line}`), ''];
 }

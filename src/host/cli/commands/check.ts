@@ -7,7 +7,7 @@ import { readText } from '../../files/read-write.js';
 import { checkNames, checksOf, notesOnFlags } from '../check/checks.js';
 import { type CountingFlags, checkCountingOf } from '../check/counting.js';
 import { type Requested, withExpectations } from '../check/expectations.js';
-import { checkOperationsOf, type First, type OperationFlags } from '../check/operations.js';
+import { checkOperationsOf, type InitialState, type OperationFlags } from '../check/operations.js';
 import type { CheckOutput } from '../check/output.js';
 import { checkTransactionsOf, type TransactionFlags } from '../check/transactions.js';
 import { exitOf, UsageError } from '../exit.js';
@@ -22,22 +22,22 @@ export interface CheckOptions
   readonly json?: boolean;
 }
 
-/** Maximum size of a history, which is read as a whole. */
+/** The maximum size of a history file. The whole file is read into memory. */
 const MAX_HISTORY_BYTES = 512 * 2 ** 20;
 
 /** Reads the history once and runs all requested checks. Returns the exit code for the worst verdict. */
 export function check(file: string, given: CheckOptions): number {
   const options = { ...given, ...withExpectations(given) };
   checkNames(options);
-  const first = options.initial === undefined ? {} : parseInitial(options.initial);
+  const initial = options.initial === undefined ? {} : parseInitial(options.initial);
   const history = readHistory(readText(file, MAX_HISTORY_BYTES), options);
   const checks = checksOf(history, options);
   const notes = notesOnFlags(checks, { ...given });
   const outputs = checks.map((spec, at): CheckOutput => {
     const own = { ...history, notes: [...history.notes, ...notes[at]!] };
     if (spec.kind === 'checker') return checkCountingOf(file, own, spec, options);
-    if (spec.kind === 'transactions') return checkTransactionsOf(file, own, spec.model, options, first);
-    return checkOperationsOf(file, own, spec, options, first);
+    if (spec.kind === 'transactions') return checkTransactionsOf(file, own, spec.model, options, initial);
+    return checkOperationsOf(file, own, spec, options, initial);
   });
   const verdict = worst(outputs.map((output) => output.verdict));
   const [only, ...others] = outputs.map(({ json }) => json);
@@ -51,7 +51,7 @@ export function check(file: string, given: CheckOptions): number {
  * Parses the initial state as JSON, or else as a plain word, so that `--initial x` needs no nested quotes. The word
  * `unknown` means that the initial state is unknown.
  */
-function parseInitial(text: string): First {
+function parseInitial(text: string): InitialState {
   if (text === 'unknown') return { initialUnknown: true };
   try {
     return { initial: JSON.parse(text) as Json };

@@ -1,7 +1,7 @@
 /**
- * `foretell hunt`: runs a random case for each of many seeds until one fails, and shrinks it.
+ * `foretell hunt`: runs randomly generated test cases until one fails, and then shrinks the failing case.
  *
- * Runs past failures first.
+ * Saved regression cases run first.
  */
 import { join } from 'node:path';
 import { suiteOfHunt } from '../../../../reports/pages/ci/hunt-suite.js';

@@ -1,7 +1,7 @@
 /**
  * `foretell merge`: merges the shards of a hunt that ran on several machines.
  *
- * Copies the minimal cases that the shards have written.
+ * The shrunk failing cases of the shards are copied into the merged result folder.
  */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
@@ -41,7 +41,9 @@ export async function merge(paths: readonly string[], options: MergeOptions): Pr
   const name = `hunt-seed-${slug(first)}-seeds-${done}-${result.digest.slice(0, 8)}-merged`;
   const home = homeOf(options.out, result.file);
   const contents: Contents = new Map();
-  const failures = result.failures.map((group, i) => moved(group, parts, join(home, name), i + 1, contents));
+  const failures = result.failures.map((group, i) =>
+    copyMinimalCase(group, parts, join(home, name), i + 1, contents),
+  );
   const whole = { ...result, failures };
   const written = await keepAndPrint(whole, { home, name }, async () => contents, huntSummary, options);
   reportToCi([suiteOfHunt(written, sourceOf(written.file))], options);
@@ -65,7 +67,7 @@ function readPart(path: string): Part {
 }
 
 /** Copies the minimal case of a failure into the merged folder, if the shard still has the file. */
-function moved(
+function copyMinimalCase(
   group: FailureGroup,
   parts: readonly Part[],
   folder: string,

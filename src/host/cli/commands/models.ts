@@ -140,7 +140,7 @@ function kindOf(spec: ParamSpec): string {
     case 'delays':
       return 'a delay, or a mapping from operations to delays, where the key other is the default';
     case 'routes':
-      return 'shares by node group';
+      return 'a mapping from node groups to shares';
     case 'counts':
       return 'a list of whole numbers';
     case 'durations':

@@ -51,7 +51,7 @@ const paramLines = (model: AnyModel): readonly string[] =>
     .filter(([param, spec]) => spec.default !== '' && model.appliesWhen?.[param] === undefined)
     .map(([param, spec]) => `      ${param}: ${String(spec.default)}`);
 
-/** A scenario for a service or a queue that measures latency, with other nodes if the model needs them. */
+/** Generates a scenario that measures the latency of a service or queue. Adds worker nodes if the model needs them. */
 function serviceStarter(name: string, model: AnyModel): string {
   const others = specsOf(model).flatMap(([param, { kind }]) => (kind === 'nodes' ? [param] : []));
   const isSource = model.queue?.kind === 'source';
@@ -87,7 +87,7 @@ expect:
 `;
 }
 
-/** A scenario for a protocol that checks consistency when a node fails. */
+/** Generates a scenario that checks whether a protocol stays linearizable when a node crashes. */
 function protocolStarter(name: string, model: AnyModel): string {
   const victim = model.selectors?.leader === undefined ? 'db/1' : 'leader(db)';
   return `${head(name, model, 'What happens when one node is lost?')}

@@ -1,4 +1,4 @@
-/** `foretell partition`: shows which node owns each key, the balance, and which keys a change of nodes moves. */
+/** `foretell partition`: shows which node owns each key, how even the load is, and which keys move when nodes change. */
 
 import {
   ALGORITHMS,

@@ -1,7 +1,7 @@
 /**
- * `foretell replay`: repeats one run of a scenario file or of a hunt's failure, with its report.
+ * `foretell replay`: reruns a scenario file or a failure that a hunt found, and writes the report.
  *
- * If the file states a digest, the run must reproduce it.
+ * If the file records the digest of the original run, the command reports whether the new run matches it.
  */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';

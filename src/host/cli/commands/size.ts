@@ -22,7 +22,7 @@ export async function size(file: string, options: SizeOptions): Promise<number> 
   const { slo, expected, unevaluated } = await requirementsOf(source, options);
   if (slo.length === 0)
     throw new UsageError(
-      `${file} has no bound under expect that size can use; specify an SLO, as in --slo "p99(app) < 200ms"`,
+      `${file} has no bound under expect that can serve as an SLO; specify an SLO, as in --slo "p99(app) < 200ms"`,
     );
   const asked = { ...options, slo, unevaluated };
   const fixed = await fixedOf(source, asked, expected);

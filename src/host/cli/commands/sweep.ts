@@ -39,7 +39,7 @@ export async function sweep(file: string, options: SweepOptions): Promise<number
     process.stderr.write(`${file}: the last point was saved incompletely and will run again\n`);
   const [before, all] = [store.size, formatCount(plan.size, 'point')];
   if (resume && before > 0) process.stderr.write(`${file}: ${before} of ${all} already completed\n`);
-  // The store keeps whole points, so single outcomes need not be kept.
+  // The sweep saves each completed point itself, so the runner does not need to save individual runs.
   const result = await withRunner({ ...options, out: undefined }, (runner) => runSweep(plan, store, runner));
   if (result === undefined) return EXIT.interrupted;
   const { families } = await loadModels(source.modelFiles([]));
@@ -66,7 +66,7 @@ async function contentsOf(
   return contents.set('rows.csv', sweepLines(parameters, all));
 }
 
-/** Everything that the results of the points depend on. */
+/** Lists all inputs that affect a sweep's results. Their hash names the result folder. */
 const partsOf = (
   source: ScenarioFile,
   { swept, seeds }: SweepPlan,

@@ -1,4 +1,4 @@
-/** `foretell theory`: computes closed forms for a station or a network, as a table or JSON. */
+/** `foretell theory`: evaluates queueing formulas, and prints the results as a table or as JSON. */
 
 import type { TheoryResult } from '../../../analysis/results/command-results.js';
 import type { Row } from '../../../analysis/results/result.js';

@@ -37,7 +37,7 @@ async function inspect(file: string, json = false) {
   const warnings: Problem[] = [];
   const warn = (warning: Warning) => {
     const { from, to, ...position } = warning;
-    // Settings come from the file's own `sweep` and `hunt`, whose warnings have a position in the file too.
+    // Skip duplicates. A warning about a value from `sweep` or `hunt` is also reported with its position in the file.
     const isKnown = warnings.some(({ line, column }) => line === position.line && column === position.column);
     if (isKnown || position.setting !== undefined) return;
     warnings.push({
@@ -68,7 +68,7 @@ const ofWholeFile = (file: string, received: string): Problem => ({
   ...{ expected: 'a scenario file whose models and data can be loaded', received, hint: undefined },
 });
 
-/** The position of a problem in a swept value refers to that value, so the start of the file is reported instead. */
+/** Converts a problem to JSON. A problem in a swept value has no position in the file, so it gets line 1, column 1. */
 const asJson = ({ file, setting, line, column, path, expected, received, hint }: Problem) => ({
   file,
   ...(setting === undefined ? { line, column } : { line: 1, column: 1 }),

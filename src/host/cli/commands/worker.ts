@@ -9,7 +9,7 @@ export interface WorkerCommandOptions {
   readonly lock?: number;
 }
 
-/** Ends with Ctrl-C or SIGTERM, after the runs in progress. */
+/** Runs until Ctrl-C or SIGTERM, then finishes the runs in progress and exits. */
 export async function worker({
   on: redis,
   jobs = availableParallelism(),
@@ -30,6 +30,6 @@ export async function worker({
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => resolve());
   });
   await started.end();
-  process.stderr.write(`${runs} runs\n`);
-  return process.exit(EXIT.pass); // BullMQ may still wait for a Redis that is gone
+  process.stderr.write(`completed ${runs} runs\n`);
+  return process.exit(EXIT.pass); // BullMQ would keep the process alive if Redis is unreachable
 }

@@ -10,7 +10,7 @@ import { hashOf } from '../results.js';
 
 const EVERY_MS = 1000;
 
-/** @param parts all inputs, other than the build, that determine the outcomes and their order */
+/** @param parts the inputs that determine the hunt's results; their hash is part of the checkpoint's file name */
 export function openCheckpoints(home: string, resume: boolean, parts: readonly unknown[]): Checkpoints {
   let known: string | undefined;
   // The path is computed lazily, because a hunt shorter than a second saves nothing and needs no digest of the build.

@@ -13,7 +13,7 @@ import { modelPathFrom } from '../../files/model-files.js';
 import { type Contents, contentsOf, type OutputOptions } from '../results.js';
 
 export interface FailureOptions extends OutputOptions {
-  /** If false, the case is written as it was generated. */
+  /** Whether to shrink a failing case before writing it. */
   readonly shrink: boolean;
   /** Time limit for shrinking in milliseconds. */
   readonly shrinkFor: number;

@@ -1,7 +1,7 @@
 /**
- * Past failures: scenario files in a folder `regressions`, which run before a hunt generates new cases.
+ * Runs regression cases before a hunt generates new cases.
  *
- * Each is an ordinary scenario file with the seed that failed.
+ * A regression case is an ordinary scenario file in a folder named `regressions`. It records a seed that once failed.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
@@ -50,6 +50,6 @@ export async function replayCorpus(
   return regressions;
 }
 
-/** The names of a scenario's models, independent of their paths. */
+/** Returns the declared names of a scenario's models, which do not depend on where the model files are. */
 const namesOf = ({ scenario, models }: LoadedScenario): readonly string[] =>
   scenario.nodes.map(({ model }) => models.get(model)!.name);

@@ -7,6 +7,6 @@ export interface PartitionOptions {
   readonly keys: Keys;
   readonly changes: readonly Change[];
   readonly replicas: number | undefined;
-  /** Whether ids are numbers. */
+  /** Whether node ids are numbers, because `--nodes` was a count. */
   readonly numbered: boolean;
 }

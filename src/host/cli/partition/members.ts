@@ -1,5 +1,5 @@
 /**
- * Parses `--nodes`, `--zones` and changes of members.
+ * Parses `--nodes`, `--zones` and membership changes.
  *
  * `3` means three nodes, numbered from 0. `a,b=2,c@eu` means three named nodes, where `b` has weight 2 and `c` is in
  * the zone `eu`.
@@ -51,7 +51,7 @@ export function readWeightChange(text: string): Change {
   return { kind: 'weight', id, weight: readWeight('--weight', weight!) };
 }
 
-/** Throws if the change is impossible. */
+/** Throws if the change adds an existing node, names an unknown node, or removes the only node. */
 export function checkChange(members: readonly Member[], change: Change): void {
   const ids = members.map(({ id }) => id);
   if (change.kind === 'add') {

@@ -5,14 +5,14 @@ import { formatCount, formatNumber } from '../../../analysis/format.js';
 import type { Spread } from '../../../analysis/results/command-results.js';
 import type { PartitionOptions } from './input.js';
 
-/** Maximum imbalance of a ring that counts as normal. */
+/** A ring gets a warning if its standard error exceeds the theoretical value by this factor. */
 const UNEVEN = 1.5;
 
 export function notesOn(options: PartitionOptions, { space }: Pick<Spread, 'space'>): readonly string[] {
   const { algorithm, layout, changes, replicas = 1 } = options;
   const { members, settings } = layout;
   const notes: string[] = [];
-  const last = algorithm.removesLast ? lastBehindOneThatLeaves(members, changes) : undefined;
+  const last = algorithm.removesLast ? lastNodeIfRenumbered(members, changes) : undefined;
   if (last !== undefined)
     notes.push(
       `${algorithm.name} numbers its nodes, so removing one renumbers all later nodes; only the last node, ${last}, can be removed without renumbering`,
@@ -30,7 +30,7 @@ export function notesOn(options: PartitionOptions, { space }: Pick<Spread, 'spac
 }
 
 /** The id of the last node, if a change removes a node other than the last. */
-function lastBehindOneThatLeaves(start: readonly Member[], changes: readonly Change[]): string | undefined {
+function lastNodeIfRenumbered(start: readonly Member[], changes: readonly Change[]): string | undefined {
   let members = start;
   for (const change of changes) {
     const last = members.at(-1)!.id;

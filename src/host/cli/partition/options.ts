@@ -1,4 +1,4 @@
-/** Options of `foretell partition` and their help. Changes keep their order on the command line. */
+/** Defines the options of `foretell partition`. Membership changes are applied in command-line order. */
 import { Command, Option } from 'commander';
 import { type Algorithm, type Change, DEFAULTS } from '../../../../models/kit/partitioners/index.js';
 import { oneOf } from '../../../language/suggest.js';

@@ -24,7 +24,7 @@ import type { ChangeRow, Moved, PartitionResult, Spread } from '../../../analysi
 import type { PartitionOptions } from './input.js';
 import { notesOn } from './notes.js';
 
-/** Maximum lengths of lists: owners, nodes, hashes, points of a ring, movements between nodes. */
+/** Limits on the lengths of the lists in the result. Longer lists are omitted or truncated. */
 const OWNERS_MAX = 1_000_000;
 const HASHES_MAX = 10_000;
 const POINTS_MAX = 200_000;
@@ -100,7 +100,7 @@ function inspectLayout(layout: Layout, options: PartitionOptions): Probe {
   return { members, owners, spread, points: pointsIn(partitioner, settings, ids) };
 }
 
-/** Number of copies per member, and the members of each key if the list is short enough. */
+/** Counts the replicas on each node. Also lists the replica nodes of each key, unless there are too many keys. */
 function copiesOf(partitioner: Partitioner, keys: Keys, replicas: number) {
   const replicasOf = createReplicas(partitioner, replicas);
   const counts = partitioner.members.map(() => 0);

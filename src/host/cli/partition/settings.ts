@@ -1,7 +1,4 @@
-/**
- * Algorithm settings as options: `--virtual-nodes`, `--table-size`, …, with their limits, and errors for settings that the
- * algorithm does not use.
- */
+/** Parses and validates the options that configure a partitioner, such as `--virtual-nodes` and `--table-size`. */
 
 import {
   ALGORITHMS,
@@ -38,7 +35,12 @@ export const SETTINGS = {
   points: whole('--virtual-nodes', 'number of virtual nodes for a node of weight 1', 1, 100_000),
   probes: whole('--probes', 'number of probes per key', 1, 10_000),
   tableSize: whole('--table-size', 'size of the lookup table; must be prime', 2, 2_097_143),
-  capacity: whole('--capacity', 'largest number of buckets ever needed', 1, 1_000_000),
+  capacity: whole(
+    '--capacity',
+    'maximum number of buckets (nodes) that the cluster can grow to',
+    1,
+    1_000_000,
+  ),
   slots: whole('--slots', 'number of slots in the directory', 1, 131_072),
   shardSize: whole('--shard-size', 'number of nodes per tenant', 1, 1000),
   bound: {
@@ -58,9 +60,9 @@ export type SettingName = keyof typeof SETTINGS;
 
 /** Maximum number of points on a ring. */
 const POINTS_MAX = 5_000_000;
-/** Limit for slots times members. At the limit, assigning the slots takes a few seconds. */
-const DEALT_MAX = 1_000_000_000;
-/** Limit for the probes of all keys together. At the limit, the lookups take a few minutes. */
+/** The maximum product of slots and nodes. At this limit, assigning the slots takes a few seconds. */
+const SLOTS_TIMES_NODES_MAX = 1_000_000_000;
+/** The maximum total number of probes over all keys. At this limit, the lookups take a few minutes. */
 const PROBES_MAX = 20_000_000_000;
 
 /** Parses the algorithm's settings. `texts` holds the option values by setting name. */
@@ -78,7 +80,7 @@ export function readSettings(
   return { ...DEFAULTS, ...algorithm.defaults, ...settings };
 }
 
-/** Throws if these members cannot be placed. */
+/** Throws if a setting is invalid for this number of nodes or their total weight. */
 export function checkSettings(
   { name, reads }: Algorithm,
   members: readonly Member[],
@@ -104,9 +106,9 @@ export function checkSettings(
   if (reads.includes('tableSize') && !isPrime(tableSize))
     refuse(`--table-size takes a prime, such as ${nextPrime(tableSize)}, not ${tableSize}`);
   if (reads.includes('slots') && slots < nodes) refuse(`--slots ${slots} are too few for ${nodes} nodes`);
-  if (reads.includes('slots') && slots * nodes > DEALT_MAX)
+  if (reads.includes('slots') && slots * nodes > SLOTS_TIMES_NODES_MAX)
     refuse(
-      `--slots: ${slots} are too many to assign to ${nodes} nodes; use at most ${Math.floor(DEALT_MAX / nodes)}`,
+      `--slots: ${slots} are too many to assign to ${nodes} nodes; use at most ${Math.floor(SLOTS_TIMES_NODES_MAX / nodes)}`,
     );
   if (reads.includes('capacity') && capacity !== 0 && capacity < nodes)
     refuse(`--capacity ${capacity} is too small for ${nodes} nodes`);

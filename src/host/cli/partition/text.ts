@@ -1,4 +1,4 @@
-/** Formats the results of `foretell partition` for a terminal, and the list of algorithms. 80 columns, no colour. */
+/** Formats the results of `foretell partition` and the list of algorithms as plain text, 80 columns wide. */
 
 import { ALGORITHMS } from '../../../../models/kit/partitioners/index.js';
 import { type Block, facts, paragraph, right, type Table, table } from '../../../../reports/pages/page.js';
@@ -41,7 +41,7 @@ export function partitionText(result: PartitionResult, keys: readonly string[]):
   return writeTerminal({ title: set.length === 0 ? title : `${title} (${set.join(', ')})`, blocks });
 }
 
-/** A table with a column for each property that occurs. */
+/** Builds a table, omitting the columns that are empty in every row. */
 function listed<Row>(
   title: string,
   rows: readonly Row[],
@@ -119,7 +119,7 @@ function changeText({ kind, id, weight }: ChangeRow): string {
   return kind === 'remove' ? `${id} leaves` : `${id} gets weight ${weight}`;
 }
 
-/** A percentage with enough digits not to become 0. */
+/** Formats a probability as a percentage, with an exponent if it would otherwise round to 0. */
 const percent = (odds: number): string =>
   odds !== 0 && odds < 1e-6 ? `${(odds * 100).toExponential(2)} %` : formatRatio(odds);
 

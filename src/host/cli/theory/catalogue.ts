@@ -16,19 +16,19 @@ export interface Found {
 }
 
 /** Finds a theory by its name, an alias, or a variant in Kendall's notation. */
-export function findTheory(word: string): Found {
-  const lower = word.toLowerCase();
+export function findTheory(written: string): Found {
+  const lower = written.toLowerCase();
   const named = CATALOGUE.find(({ name, aliases = [] }) =>
     [name, ...aliases].some((each) => each.toLowerCase() === lower),
   );
   if (named !== undefined) return { definition: named, given: new Map() };
   for (const definition of CATALOGUE) {
-    const match = definition.kendall?.exec(word);
+    const match = definition.kendall?.exec(written);
     if (match === null || match === undefined) continue;
     const groups = Object.entries(match.groups ?? {});
     return { definition, given: new Map(groups.filter(([, text]) => /^(\d+|inf)$/i.test(text ?? ''))) };
   }
   const names = CATALOGUE.flatMap(({ name, aliases = [] }) => [name, ...aliases]);
-  const meant = didYouMean(word, names);
-  throw new UsageError(`there is no theory "${word}"; ${meant ?? '`foretell theory` lists all theories'}`);
+  const meant = didYouMean(written, names);
+  throw new UsageError(`there is no theory "${written}"; ${meant ?? '`foretell theory` lists all theories'}`);
 }

@@ -26,9 +26,7 @@ export interface Definition extends Described {
   readonly compute: (values: Readonly<Record<string, unknown>>, quantiles: readonly number[]) => Steady;
 }
 
-/**
- * Defines a theory. The compiler checks that `compute` accepts the arguments' types, and the result hides those types.
- */
+/** Defines a theory. The compiler checks that `compute` matches the declared arguments. */
 export function define<const A extends ArgumentSpecs>(spec: Spec<A>): Definition {
   return { ...spec, compute: (values, quantiles) => spec.compute(values as ValuesOf<A>, quantiles) };
 }

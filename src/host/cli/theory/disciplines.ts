@@ -57,7 +57,7 @@ const moments = {
   },
 } as const;
 
-/** Maximum offered load; Erlang C is tried for up to about twice as many servers. */
+/** The maximum offered load for `staffing`, which evaluates Erlang C for up to about twice this many servers. */
 const LOAD_MAX = 100_000;
 
 export const DISCIPLINES: readonly Definition[] = [
@@ -150,7 +150,7 @@ export const DISCIPLINES: readonly Definition[] = [
   define({
     name: 'halfin-whitt',
     aliases: ['QED'],
-    about: 'the limit for a large number of servers',
+    about: 'approximation of M/M/c for a large number of servers',
     example: 'halfin-whitt --arrivals 980/s --service 1s --servers 1000',
     arguments: MMC,
     compute: halfinWhitt,

@@ -1,5 +1,5 @@
 /**
- * Theories of networks and many servers, and laws without a queue.
+ * Commands for queueing networks, load balancing, fan-out, the Universal Scalability Law and Little's law.
  *
  * The formulas are in `src/analysis/stats`.
  */
@@ -73,7 +73,7 @@ export const NETWORKS: readonly Definition[] = [
   define({
     name: 'power-of-d',
     aliases: ['two-choices', 'jsq-d'],
-    about: 'customers join the shortest of d random queues; the limit for infinitely many queues',
+    about: 'customers join the shortest of d random queues, assuming infinitely many queues',
     example: 'power-of-d --arrivals 9/s --service 100ms --choices 2',
     arguments: {
       arrivals: { ...RATE, about: 'arrival rate at each server (Poisson)' },
@@ -112,7 +112,7 @@ export const NETWORKS: readonly Definition[] = [
   define({
     name: 'tail',
     aliases: ['tail-at-scale', 'fan-out'],
-    about: 'the slowest of n independent responses',
+    about: 'latency of the slowest of n independent responses',
     example: "tail --leaves 100 --service 'lognormal(p50=1ms, p99=10ms)'",
     arguments: {
       leaves: { is: 'count', min: 1, max: COUNT_MAX, about: 'number of responses to wait for' },

@@ -15,8 +15,8 @@ export interface TheoryInput {
 const QUANTILES = '50%,90%,95%,99%,99.9%';
 const QUANTILES_MAX = 100;
 
-export function readOptions(word: string, found: Found, args: readonly string[]): TheoryInput {
-  const given = parse(word, found, args);
+export function readOptions(theoryName: string, found: Found, args: readonly string[]): TheoryInput {
+  const given = parse(theoryName, found, args);
   const problems: string[] = [];
   const attempt = <T>(option: string, read: () => T): T | undefined => {
     try {
@@ -33,7 +33,7 @@ export function readOptions(word: string, found: Found, args: readonly string[])
       const texts = textsOf(given[name]);
       const named = found.given.get(name);
       if (named !== undefined && texts.some((text) => text !== named))
-        problems.push(`${word} implies ${named}, but ${option} is ${texts.join(', ')}`);
+        problems.push(`${theoryName} implies ${named}, but ${option} is ${texts.join(', ')}`);
       const all = named === undefined ? texts : [named];
       if (isRequired(argument) && all.length === 0) {
         problems.push(`${option} <${placeholderOf(argument)}> is missing: ${argument.about}`);
@@ -75,8 +75,8 @@ export const placeholderOf = ({ is, placeholder, options }: ArgumentSpec): strin
 export const optionOf = (name: string): string =>
   `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
-function parse(word: string, { definition }: Found, args: readonly string[]): Record<string, unknown> {
-  const command = new Command(`foretell theory ${word}`)
+function parse(theoryName: string, { definition }: Found, args: readonly string[]): Record<string, unknown> {
+  const command = new Command(`foretell theory ${theoryName}`)
     .description(definition.about)
     .configureHelp({ helpWidth: 80 })
     .addHelpText('after', `\nExample:\n  foretell theory ${definition.example}`)

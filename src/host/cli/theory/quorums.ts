@@ -26,7 +26,7 @@ export const QUORUMS: readonly Definition[] = [
   define({
     name: 'wars',
     aliases: ['pbs', 't-visibility'],
-    about: 'quorums: latency of reads and writes, and how soon reads return a write',
+    about: 'quorums: latency of reads and writes, and how soon a write becomes visible to reads',
     example: "wars --n 3 --r 1 --w 1 --write 'exponential(10ms)' --ack 'exponential(1ms)' --at 10ms",
     arguments: {
       ...quorum,
@@ -53,14 +53,14 @@ export const QUORUMS: readonly Definition[] = [
         placeholder: 'time',
         repeats: true,
         optional: true,
-        about: 'share of reads that return the write this long after its acknowledgement',
+        about: 'print the share of reads that see a write this long after it was acknowledged',
       },
       visibility: {
         is: readShare,
         placeholder: 'share',
         repeats: true,
         optional: true,
-        about: 'time until this share of reads return a write (99.9%)',
+        about: 'print how long it takes until this share of reads see a write (default: 99.9%)',
       },
       trials: {
         is: 'count',
@@ -97,13 +97,14 @@ export const QUORUMS: readonly Definition[] = [
         min: 1,
         max: VERSIONS_MAX,
         optional: true,
-        about: 'largest number of versions to print: 5 by default',
+        about: 'print results for a staleness of up to this many versions (default: 5)',
       },
       writes: {
         is: 'number',
         min: 0,
         optional: true,
-        about: 'writes to a key between two reads of a client, for monotonic reads',
+        about:
+          'number of writes to a key between two reads by one client; used for the probability of monotonic reads',
       },
     },
     compute: ({ n, r, w, k, writes }) => kStalenessTheory({ ...replicated(n, r, w), k: k ?? 5, writes }),

@@ -23,8 +23,8 @@ import { type Definition, define } from './definition.js';
 import { DISTRIBUTION, MEAN_TIME, RATE, SERVERS } from './syntax.js';
 
 const ARRIVALS = 'customers per second (Poisson)';
-export const MEAN_SERVICE = 'mean service time (exponential), or a rate: 3/s is 1/3 s';
-export const ANY_SERVICE = 'service time, any distribution; 20ms alone is constant';
+export const MEAN_SERVICE = 'mean service time (exponential), or a service rate such as 3/s';
+export const ANY_SERVICE = 'service time: any distribution, or a constant such as 20ms';
 
 /** Arguments that most theories share. */
 export const MARKOVIAN = {
@@ -37,7 +37,7 @@ export const GENERAL = {
   service: { ...DISTRIBUTION, about: ANY_SERVICE },
 } as const;
 
-/** Maximum capacity; larger ones are practically unlimited. */
+/** The maximum value of `--capacity`. A larger queue behaves like an unbounded one. */
 const CAPACITY_MAX = 1_000_000;
 const CUSTOMERS_MAX = 1_000_000;
 const BATCH_MAX = 1000;
@@ -85,7 +85,7 @@ export const SINGLE_STATION: readonly Definition[] = [
         min: 0,
         max: CAPACITY_MAX,
         optional: true,
-        about: 'places in the queue, instead of --capacity',
+        about: 'maximum number of waiting customers; an alternative to --capacity',
       },
     },
     compute: ({ capacity: room, queueLimit, ...station }, quantiles) => {
@@ -170,7 +170,7 @@ export const SINGLE_STATION: readonly Definition[] = [
     arguments: {
       interarrival: {
         ...DISTRIBUTION,
-        about: 'time between arrivals, any distribution; 20ms alone is constant',
+        about: 'time between arrivals: any distribution, or a constant such as 20ms',
       },
       service: { ...MEAN_TIME, about: MEAN_SERVICE },
     },
@@ -214,7 +214,7 @@ export const SINGLE_STATION: readonly Definition[] = [
         is: 'name',
         options: ['each', 'first'],
         optional: true,
-        about: 'which customers retry: each, or only the first in the retry queue',
+        about: 'whether each blocked customer retries independently, or only the first in the retry queue',
       },
     },
     compute: ({ orbit, ...station }) => retrial({ ...station, orbit: orbit ?? 'each' }),

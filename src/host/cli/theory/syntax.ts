@@ -1,4 +1,4 @@
-/** Kinds of values that only theories take: times and distributions in seconds, and values with several parts. */
+/** Parsers for the option values of `foretell theory`: times, distributions, and compound values such as `web:100/s`. */
 import { SERVERS_MAX } from '../../../analysis/stats/theory.js';
 import type { ArgumentSpecs, ValuesOf } from '../../../language/argument-spec.js';
 import { all, andThen } from '../../../language/arguments.js';
@@ -19,7 +19,7 @@ const MAX_DATA_BYTES = 50 * 2 ** 20;
 /** The upper limit for counts that have no limit of their own. */
 export const COUNT_MAX = 10_000_000;
 
-/** The place of a problem that concerns the whole value. */
+/** The error position that is used when a value is invalid as a whole. */
 export const WHOLE = { offset: 0 };
 
 export const RATE = { is: 'rate', positive: true } as const;

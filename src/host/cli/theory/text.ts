@@ -16,7 +16,7 @@ import { isRequired } from '../../../language/argument-spec.js';
 import { CATALOGUE } from './catalogue.js';
 import { optionOf, placeholderOf } from './options.js';
 
-/** Width for values, after the names of metrics. */
+/** The number of terminal columns available for values, to the right of the metric names. */
 const ROOM = 56;
 /** Smaller values are shown with an exponent. */
 const TINY = 1e-7;
@@ -49,7 +49,7 @@ export function theoryText(theory: Theory): string {
 const percentile = ({ quantile }: Prediction): string =>
   quantile === undefined ? 'mean' : formatQuantile(quantile);
 
-/** A table of metrics by percentiles or parts; columns that do not fit go into further tables. */
+/** Builds a table with one row per metric. Columns that exceed the terminal's width continue in further tables. */
 function statistics(
   title: string,
   predictions: readonly Prediction[],

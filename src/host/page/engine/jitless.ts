@@ -1,4 +1,4 @@
-/** Keeps zod from compiling code, which the page's policy forbids. Import it before any module that defines a schema. */
+/** Disables zod's JIT, which the Content Security Policy forbids. Import this before any module that defines a schema. */
 import { config } from 'zod';
 
 config({ jitless: true });

@@ -14,7 +14,7 @@ const NO_CALLS = { nodes: [], edges: [], timeline: [], paths: [] };
 export function metricsOf(stage: Metrics['stage'], scenario: Scenario, report: ReportData): Metrics {
   const { result, detail } = report;
   const layout = arranged(result.system ?? NO_CALLS, 'TB', scenario.nodes);
-  if (stage === 'glimpse')
+  if (stage === 'preview')
     return { kind: 'figures', stage, report: brief(report), layout, blocks: [], charts: [] };
   const source: Source = { ...result, seeds: [detail.seed] };
   const charts = [

@@ -1,9 +1,8 @@
 /**
- * Produces the replies to a request: the parse errors, and then either a short preview (the glimpse) or the file's runs,
- * followed by more or longer runs.
+ * Handles a request from the page. The first reply lists the parse errors. Further replies contain either a short
+ * preview, or the results of the file's runs and then of additional or longer runs.
  *
- * Which runs are executed does not depend on wall-clock time. Complete and refined results equal the results of the
- * command line that the page shows with them.
+ * The choice of runs does not depend on wall-clock time, so the command shown with a result reproduces it exactly.
  */
 
 import { builtinFamilies } from '../../../../models/index.js';
@@ -27,10 +26,10 @@ import { metricsOf } from './metrics.js';
 type PendingRequest = Request & { readonly version: string };
 
 const MODELS = modelsOf(builtinFamilies);
-const GLIMPSE_EVENTS = 5000;
+const PREVIEW_EVENTS = 5000;
 /** The page adds runs to refine a result until it has this many, unless the file specifies more. */
 const RUNS_MAX = 128;
-/** Runs that are too short are made at most this many times as long in one step. */
+/** If runs are too short for reliable results, their duration is multiplied by at most this factor in each step. */
 const LONGER_MAX = 8;
 /**
  * Limits for work that starts automatically, which means scenarios from links and extended runs. The number of events
@@ -54,19 +53,19 @@ export function* replies(request: PendingRequest): Replies {
   const nodes = [...scenario.nodes, ...scenario.clients].reduce((sum, { count }) => sum + count, 0);
   if (request.fromLink && nodes > NODES_MAX) return yield tooLarge(formatCount(nodes, 'node'));
   const start = startOf(scenario);
-  const longest = (start.duration * EVENTS_MAX) / GLIMPSE_EVENTS;
+  const longest = (start.duration * EVENTS_MAX) / PREVIEW_EVENTS;
   if (request.fromLink && scenario.duration > longest)
     return yield tooLarge(`more than ${formatCount(EVENTS_MAX, 'event')} in a run`);
   if (request.task === 'runs') return yield* runs(request, scenario, longest);
   const experiment = experimentOf(request, start, [start.seed], []);
   experiment.add(runOne(start, MODELS, start.seed));
-  yield metricsOf('glimpse', start, experiment.conclude(false, false).report);
+  yield metricsOf('preview', start, experiment.conclude(false, false).report);
 }
 
 /** Shortens the scenario to its first events and removes its expectations, for the preview. */
 function startOf(scenario: Scenario): Scenario {
   const plain: Scenario = { ...scenario, warmUp: 0, warmUpBy: { kind: 'time' }, expect: [], observe: [] };
-  const { endedAt } = simulate({ ...plain, maxEvents: GLIMPSE_EVENTS }, MODELS, { seed: plain.seed }).record;
+  const { endedAt } = simulate({ ...plain, maxEvents: PREVIEW_EVENTS }, MODELS, { seed: plain.seed }).record;
   const duration = Math.min(Math.max(1e6, endedAt), scenario.duration);
   return { ...plain, duration, faults: plain.faults.filter(({ at }) => at < duration) };
 }
@@ -75,7 +74,7 @@ function startOf(scenario: Scenario): Scenario {
  * Executes runs, and replies after 1, 2, 4, … runs and after the number of runs that the file specifies.
  *
  * @param longest the duration up to which runs may be made longer, ns
- * @param settings defined once the file's own runs are complete
+ * @param settings the overrides for extended runs; `undefined` while the file's own runs are executed
  */
 function* runs(
   request: PendingRequest,
@@ -109,7 +108,7 @@ function* runs(
       const parsed = parse(request, longer);
       if (parsed.ok) return yield* runs(request, parsed.scenario, longest, longer);
     }
-    // More runs use more pilot runs, which can change the detected warm-up.
+    // Start again with the full number of pilot runs, because they may detect a different warm-up period.
     if (needsPilots(requested) && least < PILOTS) return yield* runs(request, requested, longest, []);
   }
   yield ended(`Done after ${formatCount(seeds.length, 'run')}.`);
@@ -146,7 +145,7 @@ function parse({ file, text, data, varied }: PendingRequest, settings: readonly 
 }
 
 const NO_FILES =
-  'The page runs no code from files or links, and has only the data files that foretell open put into it';
+  'The page cannot load custom code, and can read only the data files that foretell open embedded in it';
 
 const withFileHint = (problem: Problem): Problem =>
   /\.([cm]?[jt]s|txt|csv)\b|^"?\.\.?\//.test(problem.received) ? { ...problem, hint: NO_FILES } : problem;

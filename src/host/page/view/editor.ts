@@ -1,4 +1,4 @@
-/** The editor of the scenario, with the parser's problems in the text and below it. */
+/** The scenario editor. It underlines parse errors in the text and lists them below it. */
 import { autocompletion } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, undo } from '@codemirror/commands';
 import { yaml } from '@codemirror/lang-yaml';

@@ -3,14 +3,14 @@
  */
 import { button, byId, notify } from '../dom.js';
 
-interface Offer {
+interface FaultOption {
   readonly label: string;
   readonly target: 'node' | 'link';
-  /** @param caller the other end of a link */
+  /** @param caller for link faults, the node group at the calling end of the link */
   readonly action: (nodes: string, caller: string) => string;
 }
 
-const OFFERS: readonly Offer[] = [
+const FAULT_OPTIONS: readonly FaultOption[] = [
   { label: 'Crash', target: 'node', action: (nodes) => `crash: ${nodes}` },
   { label: 'Slow', target: 'node', action: (nodes) => `slow: ${nodes}, by: 5` },
   { label: 'Pause', target: 'node', action: (nodes) => `pause: ${nodes}` },
@@ -36,22 +36,22 @@ const OFFERS: readonly Offer[] = [
 /** @param now returns the selected time, in seconds */
 export function offerFaults(now: () => number, add: (fault: string) => void): void {
   const graph = byId('graph');
-  let chosen: Offer | undefined;
-  const buttons = OFFERS.map((offer) => {
+  let chosen: FaultOption | undefined;
+  const buttons = FAULT_OPTIONS.map((option) => {
     const press = () => {
-      choose(chosen === offer ? undefined : offer);
-      if (chosen) graph.querySelector<SVGElement>(`.${offer.target}`)?.focus();
+      choose(chosen === option ? undefined : option);
+      if (chosen) graph.querySelector<SVGElement>(`.${option.target}`)?.focus();
     };
-    const element = button(offer.label, press, { draggable: 'true', 'aria-pressed': 'false' });
-    element.ondragstart = () => choose(offer);
+    const element = button(option.label, press, { draggable: 'true', 'aria-pressed': 'false' });
+    element.ondragstart = () => choose(option);
     element.ondragend = () => choose(undefined);
     return element;
   });
 
-  function choose(offer: Offer | undefined): void {
-    chosen = offer;
-    graph.dataset.target = offer?.target ?? '';
-    for (const [i, element] of buttons.entries()) element.ariaPressed = String(OFFERS[i] === offer);
+  function choose(option: FaultOption | undefined): void {
+    chosen = option;
+    graph.dataset.target = option?.target ?? '';
+    for (const [i, element] of buttons.entries()) element.ariaPressed = String(FAULT_OPTIONS[i] === option);
   }
 
   const targetOf = ({ target }: Event) =>
@@ -63,7 +63,7 @@ export function offerFaults(now: () => number, add: (fault: string) => void): vo
     if (chosen === undefined || ends === undefined) {
       notify(
         chosen
-          ? `${chosen.label} needs one of the dashed ${chosen.target}s.`
+          ? `To add the fault ${chosen.label}, select one of the ${chosen.target}s with a dashed outline.`
           : 'Choose a fault first, then its target.',
       );
       return;

@@ -1,4 +1,4 @@
-/** The system as a graph. Its nodes and links are buttons, named in `data-name`. */
+/** Draws the call graph. Each node and link is a button whose `data-name` attribute holds its name. */
 import { arrowhead } from '../../../../reports/charts/system/graph.js';
 import { type Box, type Layout, LINE_HEIGHT, type Point } from '../../../../reports/charts/system/layout.js';
 import { byId, refill, svg } from '../dom.js';
@@ -21,7 +21,7 @@ export function showGraph({ width, height, nodes, edges }: Layout): void {
   ]);
 }
 
-/** Marks these groups and links, and no others. */
+/** Highlights the named node groups and links, and clears any previous highlight. */
 export function highlight(names: readonly string[]): void {
   for (const each of byId('graph').querySelectorAll<SVGElement>('.part'))
     each.classList.toggle('current', names.includes(each.dataset.name!));

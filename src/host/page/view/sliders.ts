@@ -17,7 +17,7 @@ type Change = (path: string, edit: (text: string) => string) => void;
 const LOAD = /\.arrivals$|^clients\.[^.]+\.count$/;
 const SLIDERS_MAX = 300;
 /** A slider can multiply or divide its number by up to this factor. */
-const REACH = 10;
+const RANGE_FACTOR = 10;
 const ROUND = [
   1, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.8, 2, 2.2, 2.5, 2.8, 3, 3.5, 4, 4.5, 5, 5.5, 6, 6.5, 7, 7.5, 8, 8.5, 9,
   9.5,
@@ -73,7 +73,10 @@ function stopsOf({ number, unit }: Slider): readonly number[] {
   const isCount = unit === '' && Number.isInteger(number);
   const around = [-1, 0, 1]
     .flatMap((shift) => ROUND.map((digits) => Number(`${digits}e${decade + shift}`)))
-    .filter((stop) => stop >= size / REACH && stop <= size * REACH && (!isCount || Number.isInteger(stop)));
+    .filter(
+      (stop) =>
+        stop >= size / RANGE_FACTOR && stop <= size * RANGE_FACTOR && (!isCount || Number.isInteger(stop)),
+    );
   const stops = (unit === '%' ? PERCENTS : around).map((stop) => (number < 0 ? -stop : stop));
   return [...new Set([number, ...stops])].sort((a, b) => a - b);
 }

@@ -1,4 +1,4 @@
-/** The middle column: graph, time, faults and steps. */
+/** The middle column of the page: the call graph, the time slider, the fault palette and the stepper. */
 import { seconds } from '../../../../reports/charts/text.js';
 import { byId } from '../dom.js';
 import type { Metrics } from '../messages.js';
@@ -18,10 +18,13 @@ export function createSystem(add: (fault: string) => void) {
   return {
     show({ stage, report, layout }: Metrics): void {
       const { seed, duration_s } = report.detail;
-      const caveat = report.result.steadiness.kind === 'too short' ? 'too short to trust' : 'no intervals';
+      const caveat =
+        report.result.steadiness.kind === 'too short'
+          ? 'too short for reliable results'
+          : 'no confidence intervals';
       byId('graph-about').textContent = `one run of ${seconds(duration_s)}, seed ${seed}: ${caveat}`;
       showGraph(layout);
-      if (stage === 'glimpse') return;
+      if (stage === 'preview') return;
       // Faults are added to the file, so the timeline keeps the file's duration even if the runs are extended.
       if (report.result.settings === undefined) timeline.show(report);
       stepper.show(report, report.result.seeds.length > 1);

@@ -29,7 +29,7 @@ function keptLine(row: Row): HTMLElement {
   return html('small', { class: 'kept' }, `kept: ${text}${interval ? ` (${interval})` : ''}`);
 }
 
-/** The metrics of the clients, or the first rows if there are no clients. */
+/** Selects the clients' throughput, availability and latency. Without clients, selects the first metrics of any kind. */
 function mainRows(rows: readonly Row[]): readonly Row[] {
   const whole = rows.filter(
     ({ operation, quantile }) => operation === 'all' && [undefined, 0.5, 0.99].includes(quantile),

@@ -17,7 +17,7 @@ export interface Step {
   /** The time as it is shown. */
   readonly when: string;
   readonly text: string;
-  /** Names of groups and links in the graph. */
+  /** The node groups and links to highlight in the graph at this step. */
   readonly at: readonly string[];
   readonly failing: boolean;
 }
@@ -112,7 +112,7 @@ function operation({ client, operation: name, roles, start_s, spans }: Operation
     ),
     when: `+ ${ms(after_ms)}`,
   });
-  // Depth first, so that steps of the same instant stay in the order of their causes.
+  // Visit spans depth first, so that simultaneous steps stay in causal order after the stable sort by time.
   const below = (parent: number | undefined): readonly Step[] =>
     spans.flatMap((span, i) => {
       if (span.parent !== parent) return [];

@@ -12,7 +12,7 @@ import { tiles } from './tiles.js';
 /** Sections that are open by default, and appear above the charts. */
 const FINDINGS = ['failure', 'glance', 'expectations', 'observed', 'story'];
 
-export function createAnswers() {
+export function createResults() {
   const showCharts = createCharts();
   let rows: readonly Row[] = [];
   let kept: readonly Row[] = [];
@@ -26,20 +26,20 @@ export function createAnswers() {
       const runs = formatCount(result.seeds.length, 'run');
       const length = seconds(detail.duration_s);
       rows = result.rows;
-      const verdict = stage === 'glimpse' ? 'inconclusive' : result.verdict;
+      const verdict = stage === 'preview' ? 'inconclusive' : result.verdict;
       const label = verdict.toUpperCase();
       refill(byId('brief'), [
         html('b', { class: `tag ${verdict}` }, stage === 'partial' ? `${label} so far` : label),
       ]);
       refill(byId('tiles'), tiles(rows, kept));
       byId('basis').textContent =
-        `${runs} of ${length}, with 95 % intervals. ${stage === 'glimpse' ? '' : result.steadiness.text}`;
+        `${runs} of ${length}, with 95 % confidence intervals. ${stage === 'preview' ? '' : result.steadiness.text}`;
       if (stage !== 'refined')
         byId('as-written').textContent =
           stage === 'complete'
-            ? `The file’s ${runs}, as on the command line: ${result.verdict.toUpperCase()}, digest ${result.digest}`
+            ? `Result of the file’s ${runs}, identical to foretell run: ${result.verdict.toUpperCase()}, digest ${result.digest}`
             : 'The runs of the file are not complete yet.';
-      if (stage === 'glimpse') {
+      if (stage === 'preview') {
         const text = `Preview: only the first ${length}, warm-up included.`;
         byId('verdict').innerHTML = writeBlocks([
           { kind: 'question', text: result.question },
@@ -80,7 +80,7 @@ function sectionsOf(blocks: readonly Block[]): readonly Section[] {
   return sections;
 }
 
-/** Sections stay open or closed as the reader left them. */
+/** Replaces the sections, and preserves whether each one is expanded or collapsed. */
 function showSections(parent: HTMLElement, sections: readonly Section[]): void {
   const elements = sections.map(({ id, text, blocks }) => {
     const details = html('details', { id: `section-${id}` }, html('summary', {}, text));

@@ -1,8 +1,8 @@
 /**
- * Percentiles that fall on a failed operation, drawn as arrows in all charts.
+ * Draws arrows for percentiles that cannot be measured because too many operations failed.
  *
- * The arrow starts at the timeout. Rejected operations count as infinitely slow, so their arrow is drawn at the
- * highest value.
+ * If the operations timed out, the arrow is drawn at the timeout, which is a lower bound. Rejected operations count as
+ * infinitely slow, so their arrow is drawn at the highest value in the chart.
  */
 import { formatMissing } from '../../src/analysis/format.js';
 import type { Spec } from '../../src/analysis/results/chart.js';
@@ -18,7 +18,7 @@ export interface Latency {
 
 /** Explanation below the title if there are arrows. */
 export const ARROWS_LEGEND =
-  'Arrows: operations timed out or were rejected, so they count as slower than any bound.';
+  'Arrows: too many operations timed out or were rejected to measure the percentile.';
 
 /** The latency of a row of results; `undefined` if there is nothing to draw. */
 export function latencyOf(
@@ -31,7 +31,7 @@ export function latencyOf(
   return { latency_ms: at_least_ms ?? 0, missing };
 }
 
-/** `31.2 ms`, `over 1.00 s (timeout)`, or the reason why there is no value. */
+/** Formats a latency such as `31.2 ms`, a lower bound such as `over 1.00 s (timeout)`, or the reason why it is missing. */
 export const latencyText = ({ latency_ms, missing }: Latency): string =>
   formatMissing({ ...(missing && { missing }), at_least_ms: latency_ms }) ?? quantity(latency_ms, 'ms');
 
@@ -44,7 +44,7 @@ export function raised<T extends { readonly missing?: NoValue }>(
   return rows.map((row) => (row.missing === 'failed' ? { ...row, [metric]: top } : row));
 }
 
-/** Cuts a curve after its first point that falls on a failed operation, because all later points fall on one too. */
+/** Cuts a curve after its first unmeasurable percentile, because all higher percentiles are unmeasurable too. */
 export function upToNoResponse<T extends Latency>(curve: readonly T[]): readonly T[] {
   const first = curve.findIndex(({ missing }) => missing !== undefined);
   return first < 0 ? curve : curve.slice(0, first + 1);
@@ -57,7 +57,7 @@ export const slower = (a: Latency, b: Latency): number =>
 /** Half of an arrow's length in pixels, to place its tip. */
 const HALF = 9;
 
-/** Arrows for rows that fall on a failed operation; where they overlap, the first is on top. */
+/** Draws an arrow for each row that has only a lower bound. Where arrows overlap, the earlier row is on top. */
 export function arrows(
   rows: readonly Spec[],
   encoding: Spec,
