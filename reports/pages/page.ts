@@ -150,7 +150,7 @@ export function question(
   settings: readonly string[] = [],
 ): Block[] {
   const set = settings.length === 0 ? [] : [`Overrides: ${settings.join(', ')}.`];
-  const text = said !== '') => [questionText, ...set].filter((part) => part !== '') => said !== '').join(' ');
+  const text = [questionText, ...set].filter((part) => part !== '').join(' ');
   return text === '' ? [] : [{ kind: 'question', text }];
 }
 

@@ -49,7 +49,7 @@ export interface PilotRun {
   readonly pilot: Pilot;
 }
 
-/** A scenario to run with many seeds. Plain data except for the models; other threads load those from `modelFiles`. */
+/** A scenario to run with many seeds, such as one point of a sweep. Worker threads load its models from `modelFiles`. */
 export interface Point {
   /** Name in progress and errors: `raft.yaml`, or `queue.yaml: servers 2` in a sweep. */
   readonly name: string;
@@ -92,7 +92,7 @@ export function runOne(
   follow?: 'system',
 ): FinishedRun {
   invariant(!needsPilots(scenario), 'the warm-up is known before a measured run');
-  const { record, retell } = simulateAndFollow(scenario, models, { ...options, seed }, follow);
+  const { record, withFocus } = simulateAndFollow(scenario, models, { ...options, seed }, follow);
   const summary = summarise(
     scenario,
     record,
@@ -104,6 +104,6 @@ export function runOne(
     seed,
     summary,
     span: spanToShow(record, [...summary.evaluations, ...summary.informational]),
-    ...(retell && { system: retell(focusOf(scenario, summary.evaluations, record)) }),
+    ...(withFocus && { system: withFocus(focusOf(scenario, summary.evaluations, record)) }),
   };
 }

@@ -243,7 +243,7 @@ describe('sizing', () => {
     const spec = sizingChart.spec(growing());
     expect(texts(spec)).toContain('3 fails: the backlog grows');
     expect(subtitleOf(spec)).toContain(
-      'Arrows at the top: the backlog grows without bound, and so does the metric.',
+      'An arrow at the top means that the backlog grows without bound, and so does the metric.',
     );
     expect(subtitleOf(spec)).not.toContain('Not shown');
   });
@@ -260,9 +260,9 @@ describe('sizing', () => {
   test('the next cheaper value may be undecided, or there may be none', () => {
     const undecided = { ...last(sizing()), verdict: 'inconclusive' as const, confidenceReached: 0.8 };
     expect(nextCheaperText({ ...sizing(), nextCheaper: undecided })).toMatch(
-      /^3, the next cheaper value, is inconclusive: .*; a verdict would have only 80 % confidence$/,
+      /^3, the next cheaper value, is inconclusive: .*; the runs reach only 80 % confidence$/,
     );
-    expect(nextCheaperText({ ...sizing(), nextCheaper: null })).toBe('No cheaper value lies in the range');
+    expect(nextCheaperText({ ...sizing(), nextCheaper: null })).toBe('The search range contains no cheaper value');
     expect(nextCheaperText(sizingWithoutAnswer())).toBeUndefined();
   });
 

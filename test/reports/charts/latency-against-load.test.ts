@@ -57,7 +57,7 @@ test('a latency that never doubles is described as steady, and a single point by
     [20, 60],
   ] as const;
   expect(title(curve(flat))).toBe(
-    'The p99 latency of users stays between 50 and 60 ms, less than twice its minimum, from arrivals = 10 per s to 20 per s',
+    'The p99 latency of users stays between 50 and 60 ms over the whole sweep, from arrivals = 10 per s to 20 per s',
   );
   expect(title(curve(flat.slice(0, 1)))).toBe('The p99 latency of users is 50 ms at arrivals = 10 per s');
 });
@@ -73,7 +73,7 @@ test('omitted data is mentioned', () => {
   expect(subtitleOf(spec)).toContain('Lost: 1 run. Not run: 1 of 72 points.');
   expect(subtitleOf(spec)).toContain('Hollow points: servers were saturated.');
   expect(subtitleOf(latencyAgainstLoad.spec(small()))).toContain(
-    'Too few operations to show: p99.9 at 1 of 3 points.',
+    'There were too few operations to measure p99.9 at 1 of 3 points.',
   );
   const none = curve([
     [1, 0],
@@ -134,7 +134,7 @@ test('the limit of an expectation is drawn, and the title says where it is excee
   const limits = [{ client: 'users', limit_ms: 150 }];
   const spec = latencyAgainstLoad.spec({ ...rising, limits });
   expect(titleOf(spec)).toBe(
-    'The p99 latency of users stays between 80 and 155 ms, less than twice its minimum, from arrivals = 10 per s to 30 per s; it exceeds the limit of 150 ms at 30 per s',
+    'The p99 latency of users stays between 80 and 155 ms over the whole sweep, from arrivals = 10 per s to 30 per s; it exceeds the limit of 150 ms at 30 per s',
   );
   expect(texts(spec)).toContain('limit of p99: 150 ms');
   expect(texts(latencyAgainstLoad.spec(rising))).not.toContain('limit of p99: 150 ms');
@@ -155,7 +155,7 @@ test('points whose runs are too short may hide a knee', () => {
     rows: each.rows.map((row) => (row.value === null ? { ...row, missing: 'too short' as const } : row)),
   }));
   expect(title({ ...result, points: short })).toMatch(
-    /; at 1 of 3 values runs were too short to measure it$/,
+    /; at 1 of 3 values, the runs were too short to measure it$/,
   );
 });
 

@@ -37,7 +37,7 @@ test('more curves than there are colours get a panel each, with their own name, 
     ([, it]) => it,
   );
   expect(new Set(domains).size).toBe(2); // one for each axis
-  expect(measuresByValue.howToRead(result)).toContain('each small panel one variant');
+  expect(measuresByValue.howToRead(result)).toContain('Each small panel highlights one variant');
 });
 
 test('negative control: curves share one panel if there are enough colours', () => {

@@ -192,9 +192,9 @@ test('the heat map marks saturated cells, and shows why cells are empty', () => 
   expect(titleOf(spec)).toMatch(
     /^Without saturation, the p99 latency of users is [\d.]+ ms \(users arrivals 80\/s, desk servers 6\) to 246 ms \(.*\); 26 of 72 combinations saturate$/,
   );
-  expect(subtitleOf(spec)).toContain('Black, with a dot: servers were saturated (26 cells).');
+  expect(subtitleOf(spec)).toContain('In black cells with a dot, servers were saturated (26 cells).');
   expect(subtitleOf(spec)).toContain(
-    'Pale grey: no value. Reasons: too few (2 cells), lost (1 cell) and not run (1 cell).',
+    'Pale grey cells have no value. Reasons: too few (2 cells), lost (1 cell) and not run (1 cell).',
   );
   const written = texts(spec);
   for (const text of ['too few', 'lost', 'not run']) expect(written).toContain(text);

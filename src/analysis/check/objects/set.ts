@@ -1,13 +1,13 @@
 /**
  * A set. `add` and `remove` take an element, and `read` returns all elements. `contains` returns whether an element is
- * present: its value is `[element, answer]`, or only the answer if the invocation names the element.
+ * present: its result is `[element, boolean]`, or only the boolean if the invocation names the element.
  */
 import { countHolding } from '../../../kernel/collect.js';
 import type { Json, Operation } from '../../history/history.js';
 import { differenceOf } from './difference.js';
-import { foreseeGrowth, LOST } from './foresight.js';
 import { isMalformedRead } from './list-append.js';
-import { type Call, type Foresight, ILLEGAL, type Specification } from './specification.js';
+import { LOST, lookAheadForGrowth } from './lookahead.js';
+import { type Call, ILLEGAL, type Lookahead, type Specification } from './specification.js';
 import {
   bothEnds,
   compareJson,
@@ -49,7 +49,7 @@ export function set(): Specification<string> {
         : undefined,
     malformed: (call) => (isMalformedRead(call) ? 'a list of elements as the result of a read' : undefined),
     isRead: (call) => call.f === 'read' || call.f === 'contains',
-    foresee: (operations) => foresee(operations, codes, setOf),
+    lookAhead: (operations) => lookAhead(operations, codes, setOf),
   };
 }
 
@@ -64,7 +64,7 @@ function step(
     if (call.outcome !== 'ok') return state;
     const response = isList(call.output) ? call.output[1] : call.output;
     const element = isList(call.input) && isList(call.output) ? (call.input[0] as Json) : call.input;
-    return isThere(state, codes.code(element)) === (response === true) ? state : ILLEGAL;
+    return hasElement(state, codes.code(element)) === (response === true) ? state : ILLEGAL;
   }
   if (state === LOST) return LOST;
   const element = codes.code(call.input);
@@ -74,7 +74,7 @@ function step(
   return there ? state.slice(0, at) + state.slice(at + 2) : state;
 }
 
-const isThere = (state: string, element: string) => state.startsWith(element, placeOf(state, element));
+const hasElement = (state: string, element: string) => state.startsWith(element, placeOf(state, element));
 
 /** Position of an element, or where it would be inserted. */
 const placeOf = (state: string, element: string): number =>
@@ -86,17 +86,17 @@ function describeCall(call: Call): string {
   return `${call.f} ${showJson(call.input)}${response}`;
 }
 
-/** Without removals, every later read contains all current elements. */
-function foresee(
+/** Prunes the search if the history has no removals, because every later read must then contain all current elements. */
+function lookAhead(
   operations: readonly Operation[],
   codes: ValueCodes,
   setOf: (list: Json) => string,
-): Foresight<string> {
+): Lookahead<string> {
   if (operations.some((call) => call.f === 'remove' || call.f === 'contains')) return {};
   const reads = operations.filter((call) => call.f === 'read' && call.outcome === 'ok');
   const responseOf = (read: Operation) => setOf(read.output);
   return {
-    ...foreseeGrowth(reads, codes, responseOf, (seen, state) => missing(state, seen) !== undefined),
+    ...lookAheadForGrowth(reads, codes, responseOf, (seen, state) => missing(state, seen) !== undefined),
     reach(state, read, open) {
       const goal = setOf(read.output);
       const elements = state === LOST ? undefined : missing(state, goal);

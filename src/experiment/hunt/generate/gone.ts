@@ -1,19 +1,19 @@
 /** Generates permanent failures: a minority of nodes stays down until the run ends, and the rest must make progress. */
 
 import { type Choose, chance, oneOf, weighted } from '../../../kernel/choose.js';
-import { ask } from '../../../sim/faults/ask.js';
 import { crash } from '../../../sim/faults/crash.js';
 import { generateMembers } from '../../../sim/faults/generate/nodes.js';
 import { generateInstant, type Span } from '../../../sim/faults/generate/times.js';
 import type { AnyFault, Fault, FaultAction, HuntedCluster } from '../../../sim/faults/index.js';
 import { partition } from '../../../sim/faults/partition.js';
 import { pause } from '../../../sim/faults/pause.js';
+import { request as requestFault } from '../../../sim/faults/request.js';
 
 const OFTEN = 0.5;
 
 /**
- * Generates at most one fault that lasts until the end of the run, and only if the run has a phase without other
- * faults.
+ * Generates at most one permanent fault. It does so only if the run ends with a phase in which all other faults have
+ * ended.
  */
 export function generateGone(
   choose: Choose,
@@ -23,7 +23,7 @@ export function generateGone(
 ): readonly Omit<Fault, 'text'>[] {
   if (cluster.healedAt === undefined || cluster.healedAt < span.endsBy || !chance(choose, OFTEN)) return [];
   // Skip permanent failures if the membership can change, because the failed nodes might be the only remaining members.
-  const groups = kinds.includes(ask) ? [] : cluster.groups.filter(({ goneMax }) => goneMax > 0);
+  const groups = kinds.includes(requestFault) ? [] : cluster.groups.filter(({ goneMax }) => goneMax > 0);
   if (groups.length === 0) return [];
   const group = oneOf(choose, groups);
   const ways = [crash, partition, pause].filter(

@@ -1,11 +1,11 @@
 /** Finds values that a queue lost: their enqueue was acknowledged, but only later values were dequeued. */
 import { byStart } from '../../../../kernel/collect.js';
 import type { Operation } from '../../../history/history.js';
-import { whatTheyShare } from '../../shared.js';
+import { describeCommonCause } from '../../shared.js';
 import type { Contradiction } from '../specification.js';
 import { jsonKey, showJson } from '../value.js';
 
-/** Explains the loss with the given `dequeue` if possible; `undefined` if nothing was lost. */
+/** Explains a lost value, preferably with `stuckAt` as the evidence. Returns `undefined` if nothing was lost. */
 export function explainLost(history: readonly Operation[], stuckAt: Operation): Contradiction | undefined {
   const taken = new Map<string | number, Operation>();
   for (const one of history)
@@ -35,8 +35,8 @@ export function explainLost(history: readonly Operation[], stuckAt: Operation): 
   return {
     window: [first, behind, by].sort(byStart),
     because: [
-      `${count} confirmed and never seen again${maybe}, ${whatTheyShare(lost, [])}. `,
-      many ? 'The first comes from ' : 'It comes from ',
+      `${count} confirmed and never seen again${maybe}, ${describeCommonCause(lost, [])}. `,
+      many ? 'The first was added by ' : 'It was added by ',
       { nameOf: first },
       `; ${showJson(behind.input)}, which was enqueued after it, was dequeued by `,
       { nameOf: by },
