@@ -21,8 +21,8 @@ export interface Row extends Spec {
 
 export interface Reading {
   /** Name of the column with the value. */
+  readonly statistic?: string;
   /** The axis on which the value is plotted. */
-  /** The axis of the value. */
   readonly along?: 'x' | 'y';
   /** Properties of the curve or the dots. */
   readonly mark?: Spec;

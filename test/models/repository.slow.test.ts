@@ -38,7 +38,7 @@ describe('as it is', () => {
 
   test('its hunt replays past failures, and finds nothing', () => {
     const { status, stdout } = hunt('--runs', `${effort(40, 200)}`);
-    expect(stdout).toContain('1 past failure run first, all passed');
+    expect(stdout).toContain('Replayed 1 past failure; all passed');
     expect(status).toBe(0);
   });
 });

@@ -43,19 +43,19 @@ const rowOf = ({ rows }: SweepPoint, measure: string): Row | undefined =>
 /** The share of moved keys for each variant that measured it, in ascending order. */
 const movedOf = (result: SweepResult) =>
   variantsAlone(result)
-    .flatMap(({ told, points }) =>
+    .flatMap(({ fullName, points }) =>
       points.flatMap(({ point }) => {
         const value = rowOf(point, MOVED)?.value;
-        return value == null ? [] : [{ told, value }];
+        return value == null ? [] : [{ fullName, value }];
       }),
     )
-    .sort((a, b) => a.value - b.value || (a.told < b.told ? -1 : 1));
+    .sort((a, b) => a.value - b.value || (a.fullName < b.fullName ? -1 : 1));
 
 /** Summarises the extremes, as in `9.8 % of the keys move with partitioner rendezvous, 83 % with partitioner modulo`. */
 function finding(result: SweepResult): string {
   const moved = movedOf(result);
   const [least, most] = [moved[0]!, moved.at(-1)!];
-  return `${number(100 * least.value)} % of the keys move with ${least.told}, ${number(100 * most.value)} % with ${most.told}`;
+  return `${number(100 * least.value)} % of the keys move with ${least.fullName}, ${number(100 * most.value)} % with ${most.fullName}`;
 }
 
 function spec(result: SweepResult): Spec {

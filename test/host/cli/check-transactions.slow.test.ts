@@ -30,7 +30,7 @@ test('write skew breaks serializability and not snapshot isolation', () => {
   const bad = check('skew.jsonl', '--object', 'list-append', '--expect', 'serializable');
   expect(bad.status).toBe(1);
   expect(bad.stdout).toMatch(
-    /FAIL.*serializable[\s\S]*G2-item[\s\S]*Ruled out: repeatable-read[\s\S]*T1 < T2/,
+    /FAIL.*serializable[\s\S]*G2-item[\s\S]*Violated isolation levels: repeatable-read[\s\S]*T1 < T2/,
   );
   expect(bad.stdout).toContain('(write skew)');
   const good = check('skew.jsonl', '--object', 'list-append', '--expect', ':snapshot-isolation');

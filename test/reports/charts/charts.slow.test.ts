@@ -75,7 +75,7 @@ test('every chart over time shades the faults and names them', () => {
   for (const chart of timed) {
     expect(texts(chart.spec(data)), chart.name).toContain('1 partition');
     expect(texts(chart.spec(data).title!).join(' ')).toContain(
-      'Shaded 1: partition: isolate(leader(db)) hit db/1',
+      'Shaded 1: partition: isolate(leader(db)) affected db/1',
     );
     const calm = { ...data, detail: { ...data.detail, faults: [] } };
     const said = texts(chart.spec(calm)).filter(

@@ -262,7 +262,9 @@ describe('sizing', () => {
     expect(nextCheaperText({ ...sizing(), nextCheaper: undecided })).toMatch(
       /^3, the next cheaper value, is inconclusive: .*; the runs reach only 80 % confidence$/,
     );
-    expect(nextCheaperText({ ...sizing(), nextCheaper: null })).toBe('The search range contains no cheaper value');
+    expect(nextCheaperText({ ...sizing(), nextCheaper: null })).toBe(
+      'The search range contains no cheaper value',
+    );
     expect(nextCheaperText(sizingWithoutAnswer())).toBeUndefined();
   });
 

@@ -31,7 +31,7 @@ test('the title says at which load the latency doubles and how high it gets', ()
       ]),
     ),
   ).toBe(
-    'The p99 latency of users doubles by arrivals ≈ 25 per s and reaches 500 ms, 10 times its minimum, at 40 per s',
+    'The p99 latency of users doubles at arrivals ≈ 25 per s and reaches 500 ms, 10 times its minimum, at 40 per s',
   );
 });
 
@@ -48,7 +48,7 @@ test('with the number of servers on the axis, the knee is in the opposite direct
         'count',
       ),
     ),
-  ).toBe('The p99 latency of users doubles by servers ≈ 3 and reaches 900 ms, 18 times its minimum, at 1');
+  ).toBe('The p99 latency of users doubles at servers ≈ 3 and reaches 900 ms, 18 times its minimum, at 1');
 });
 
 test('a latency that never doubles is described as steady, and a single point by its value', () => {
@@ -70,7 +70,7 @@ test('two designs are compared at a load at which neither is saturated', () => {
 
 test('omitted data is mentioned', () => {
   const spec = latencyAgainstLoad.spec(grid());
-  expect(subtitleOf(spec)).toContain('Lost: 1 run. Not run: 1 of 72 points.');
+  expect(subtitleOf(spec)).toContain('1 run produced no result. Not run: 1 of 72 points.');
   expect(subtitleOf(spec)).toContain('Hollow points: servers were saturated.');
   expect(subtitleOf(latencyAgainstLoad.spec(small()))).toContain(
     'There were too few operations to measure p99.9 at 1 of 3 points.',
@@ -80,7 +80,9 @@ test('omitted data is mentioned', () => {
     [2, 1],
     [3, 100],
   ]);
-  expect(texts(latencyAgainstLoad.spec(none))).toContainEqual(expect.stringContaining('0 at the edge'));
+  expect(texts(latencyAgainstLoad.spec(none))).toContainEqual(
+    expect.stringContaining('zero drawn at the edge'),
+  );
   const calm = subtitleOf(
     latencyAgainstLoad.spec(
       curve([

@@ -80,7 +80,7 @@ test('0 is drawn at the lower edge of a logarithmic scale, and the axis says so'
   const view = await new View(parse(compile(spec as never).spec)).runAsync();
   const scale = view.scale('y') as (value: number) => number;
   expect([scale(0), scale(100)]).toEqual([90, 0]);
-  expect(metrics.axis).toMatchObject({ title: 'ms, log scale, 0 at the edge' });
+  expect(metrics.axis).toMatchObject({ title: 'ms, log scale, zero drawn at the edge' });
   expect(valueScale([1, 100], 'ms').axis).toMatchObject({ title: 'ms, log scale' });
 });
 

@@ -214,7 +214,7 @@ test('the colour scale of a heat map covers only unsaturated cells, and is logar
 test('if cells are too small for numbers, cells without a value keep their mark', () => {
   const spec = heatMap.spec(grid(range(10, 10, 50), range(1, 1, 20)));
   expect(texts(spec)).toContain('×');
-  expect(subtitleOf(spec)).toContain('Pale grey, with ×: no value');
+  expect(subtitleOf(spec)).toContain('Pale grey cells with × have no value');
 });
 
 test('the scalability chart states the serial fraction, the coherency cost and the peak', () => {
@@ -229,7 +229,7 @@ test('the scalability chart states the serial fraction, the coherency cost and t
     'Throughput of workers still grows at workers = 96; the fitted curve peaks at workers ≈ 311',
   );
   expect(subtitleOf(scalability.spec(threads()))).toContain(
-    '3.1 % of the work is serial (sigma 0.031); coherency adds 0.04 % per pair (kappa 0.0004).',
+    '3.1 % of the work is serial (sigma 0.031); coherency adds 0.04 % per pair of clients (kappa 0.0004).',
   );
   expect(scalability.applies(hockeyStick())).toBe(false);
 });

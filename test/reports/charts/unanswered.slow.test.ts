@@ -139,7 +139,9 @@ describe('of a sweep', () => {
       heatMap,
       overloaded(grid(), ([a, b]) => a === 0 && b === 0),
     );
-    expect(title).toContain('at 1 of 72 combinations it cannot be measured, because too many operations fail');
+    expect(title).toContain(
+      'at 1 of 72 combinations it cannot be measured, because too many operations fail',
+    );
     expect(subtitle).toContain('more than 1 % of the operations failed (1 cell)');
     expect(JSON.stringify(spec)).toContain('"kind":"unanswered"');
   });

@@ -33,7 +33,7 @@ test('a sweep shows question, verdict and answer first, then charts, points and 
   const order = [
     'How busy can a server be before its users notice?',
     '**PASS** No expectation failed. Completed 11 of 11 points in 220 runs.',
-    '**ANSWER** The p99 response time of server doubles by users arrivals ≈ 54 per s',
+    '**ANSWER** The p99 response time of server doubles at users arrivals ≈ 54 per s',
     '## Charts',
     'How to read it.',
     '## Points',

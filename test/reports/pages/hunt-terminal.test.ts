@@ -65,7 +65,7 @@ test('inconclusive runs are named, and never counted as passing', () => {
 test('a past failure that recurs is not reported as new', () => {
   const text = huntSummary(staleHunt(), plain);
   expect(text).toContain('0 seeds, 0 operations, no new failure, 1 past failure recurred');
-  expect(text).toContain('1 past failure run first, 1 did not pass');
+  expect(text).toContain('Replayed 1 past failure; 1 did not pass');
 });
 
 test('a failure that could not be shrunk in time is marked', () => {

@@ -67,7 +67,7 @@ test('a failing report gives the cause, operations, faults and the command to re
 test('a passing report shows no failure', () => {
   const page = text(healthy, 'report.md');
   expect(page).toContain('> **PASS** All expectations passed in 20 runs.');
-  expect(page).not.toMatch(/## Failure|\*\*FAIL\*\*|failing|red outlines/i);
+  expect(page).not.toMatch(/## Failure|\*\*FAIL\*\*|failing|outlined in red/i);
 });
 
 test('a report of an empty run says that it is empty', async () => {

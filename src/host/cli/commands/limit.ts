@@ -26,7 +26,9 @@ export async function limit(file: string, options: LimitOptions): Promise<number
   const slo = stated.length > 0 ? stated : scenario.clients.map(({ name }) => `availability(${name}) > 99%`);
   const notes = stated.length > 0 ? [] : [NO_SLO];
   if (slo.length === 0)
-    throw new UsageError(`${file} has no clients and no bound under expect; use --vary to name the value to change, and --slo to state the requirement`);
+    throw new UsageError(
+      `${file} has no clients and no bound under expect; use --vary to name the value to change, and --slo to state the requirement`,
+    );
   const request = { ...options, slo, unevaluated };
   const fixed = await fixedOf(source, request, expected);
   const axis = vary === undefined ? undefined : variedOf(source, vary, fixed);
