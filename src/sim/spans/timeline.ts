@@ -2,7 +2,7 @@
 
 import { formatDuration, formatInstant } from '../../analysis/format.js';
 import type { ResourceMetrics } from '../../analysis/metrics/resource.js';
-import { GIVING, OF_CLIENTS } from '../../analysis/results/first-to-fail.js';
+import { OF_CLIENTS, SATURATION_KINDS } from '../../analysis/results/first-to-fail.js';
 import type { TimelineEvent } from '../../analysis/results/system.js';
 import { greatest, sumOf } from '../../kernel/collect.js';
 import { type Duration, type Instant, MILLISECOND, SECOND } from '../../kernel/time.js';
@@ -152,7 +152,7 @@ const failsFirst = (
   triggers: readonly Trigger[],
 ) =>
   triggers.some((trigger) => trigger.from <= from && ` ${trigger.at}`.includes(` ${to}/`)) &&
-  !others.some((other) => GIVING.includes(other.kind) && other.from <= from);
+  !others.some((other) => SATURATION_KINDS.includes(other.kind) && other.from <= from);
 
 /** Returns the last event of the timeline, which states whether the system recovered from the triggers. */
 function ending(
