@@ -16,18 +16,20 @@ import {
 } from '../../src/model/index.js';
 
 export interface Broker<Params, State> {
-  /** The operations that publish a message; the response `ok` confirms it. The default is all operations. */
+  /**
+   * The operations that publish a message. An `ok` response confirms the publish. By default, all operations publish.
+   */
   readonly publishes?: readonly string[];
   /** Operations that do not publish a message, such as administrative commands. */
   readonly commands?: readonly string[];
   /** The consumers of each subscription. Every subscription gets every message; its consumers compete. */
   readonly subscriptions: (params: Params, name: (node: NodeId) => string) => readonly (readonly NodeId[])[];
   /**
-   * Ids of the messages that the group still holds for the subscription with that index: ready, delayed or
-   * unacknowledged. They are late, not lost. Called at the end of a run.
+   * Returns the ids of the messages that the broker still holds for a subscription, whether ready, delayed or
+   * unacknowledged. It is called at the end of a run, so that these messages are not reported as lost.
    */
   readonly held: (nodes: readonly NodeView<State>[], subscription: number) => Iterable<number>;
-  /** Like `held`, for the dead letters that the group stores itself. */
+  /** Returns the ids of the dead letters that the broker itself stores for a subscription. */
   readonly dead?: (nodes: readonly NodeView<State>[], subscription: number) => Iterable<number>;
 }
 
@@ -40,7 +42,7 @@ export const broker = <Params, State>(declared: Broker<Params, State>): TraitVal
 export interface Delivery {
   /** The `operationSeed` of the request that published the message. It becomes the `operationSeed` of this request. */
   readonly id: number;
-  /** Whether a consumer may have received the message before, according to the broker. */
+  /** Whether the broker flags the delivery as a redelivery, meaning that a consumer may have seen the message. */
   readonly redelivered: boolean;
 }
 

@@ -32,7 +32,10 @@ export const database: Model<Database> = {
       (param) => times[param] === 0 && { param, problem: 'more than 0s' },
     ),
     outbox !== 'none' &&
-      upstream.length === 0 && { param: 'upstream', problem: 'the group that the outbox is published to' },
+      upstream.length === 0 && {
+        param: 'upstream',
+        problem: 'the name of the node group that the outbox is published to',
+      },
   ],
   sometimes: ({ outbox, inbox }) => [
     outbox !== 'none' && 'a restart finds messages in the outbox',

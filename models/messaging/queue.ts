@@ -1,8 +1,9 @@
 /**
  * A message broker with one work queue or topic. docs/how-to/queues.md describes its use.
  *
- * `queue/machine.ts` holds the rules. The leader turns publishes, consumer responses and timers into commands, which
- * reach the machine through a journal (one node, mirrors) or through Raft.
+ * The queue itself is a state machine (`queue/machine.ts`). The leader converts publishes, consumer responses and
+ * timers into commands for it. The commands are stored in a Raft log, or in a journal if the broker has one node or
+ * mirrors.
  */
 
 import type { Model } from '../../src/model/index.js';
@@ -12,12 +13,12 @@ import { logHandlers } from '../kit/replicated-log.js';
 import { broker } from './api.js';
 import { COMMANDS } from './queue/admin.js';
 import {
+  checkConsumers,
   consumerCrashed,
   consumerStarted,
   onPong,
   onRenew,
   onReply,
-  watchConsumers,
 } from './queue/channels.js';
 import { journalSynced } from './queue/journal.js';
 import { forgetEffects } from './queue/ledger.js';
@@ -25,7 +26,7 @@ import { measures, monitor } from './queue/measures.js';
 import { mirrorHandlers } from './queue/mirrors.js';
 import { held, onResend, onTick, proceed, start } from './queue/node.js';
 import { appliesWhen, checkParams, params } from './queue/params.js';
-import { onStatus, peerCrashed, watchPeers } from './queue/peers.js';
+import { checkPeers, onStatus, peerCrashed } from './queue/peers.js';
 import { PROGRAMS } from './queue/programs.js';
 import { propose } from './queue/propose.js';
 import { onRequest } from './queue/requests.js';
@@ -83,7 +84,7 @@ export const queue: Model<Broker> = {
     renew: onRenew,
     tick: (state, _timer, ctx) => onTick(state, ctx),
     resend: (state, _timer, ctx) => onResend(state, ctx),
-    'watch-peers': (state, _timer, ctx) => watchPeers(state, ctx),
-    'watch-consumers': (state, _timer, ctx) => watchConsumers(state, ctx),
+    'watch-peers': (state, _timer, ctx) => checkPeers(state, ctx),
+    'watch-consumers': (state, _timer, ctx) => checkConsumers(state, ctx),
   },
 };

@@ -1,8 +1,9 @@
 /**
- * A read model (CQRS): a copy of a database that messages keep up to date, and that therefore lags. See docs/how-to/message-delivery.md.
+ * A read model (CQRS): a copy of a database that is updated by messages and therefore lags behind. See
+ * docs/how-to/message-delivery.md.
  *
- * Messages may arrive twice and in any order, so each row keeps its version. A session's token is the highest version
- * that it has written or read.
+ * Messages may arrive twice and in any order, so each row stores its version. A session's token is the highest
+ * version that the session has written or read.
  */
 
 import {
@@ -25,7 +26,7 @@ const params = {
   whenBehind: choice(
     ['read-stale', 'wait', 'read-database'],
     'read-stale',
-    'What a read does if the copy lacks a version that its session has written or read',
+    'How a read is handled if the copy does not yet have a version that the same session has written or read. With read-stale, it returns the old value. With wait, it waits for that version. With read-database, it is forwarded to the database',
   ),
   maxWait: duration('500ms', 'Time after which a waiting read is forwarded to the database'),
 };
@@ -35,7 +36,7 @@ interface State {
   upTo: number;
   /** The applied versions that are above a missing version. */
   readonly ahead: Set<number>;
-  /** Reads, with the version that each waits for. */
+  /** Maps each waiting read to the version that it needs. */
   readonly waiting: Map<Request, number>;
 }
 
@@ -67,7 +68,7 @@ export const readModel: Model<ReadModel> = {
     upstream.length !== 1 && { param: 'upstream', problem: 'exactly one database' },
   ],
   measures: {
-    behind: share('reads that found the copy behind their session'),
+    behind: share('reads for which the copy lacked a version that the session had already seen'),
     forwarded: share('reads forwarded to the database'),
   },
   resources: () => ({ projector: { servers: 1, queueLimit: Infinity } }),
@@ -90,7 +91,7 @@ export const readModel: Model<ReadModel> = {
       for (const [reader, needed] of state.waiting)
         if (needed <= state.upTo) {
           state.waiting.delete(reader);
-          answer(reader, needed, ctx);
+          respondFromCopy(reader, needed, ctx);
         }
     },
     stored: (_state, { request }, ctx) => ctx.ok(request, null),
@@ -107,7 +108,7 @@ function read(state: State, request: Request, ctx: Ctx): void {
   const isBehind = needed > state.upTo;
   ctx.measure('behind', isBehind);
   if (isBehind) ctx.sometimes('a read finds the copy behind');
-  if (!isBehind || whenBehind === 'read-stale') answer(request, needed, ctx);
+  if (!isBehind || whenBehind === 'read-stale') respondFromCopy(request, needed, ctx);
   else if (whenBehind === 'read-database') callDatabase(request, ctx);
   else {
     state.waiting.set(request, needed);
@@ -115,7 +116,7 @@ function read(state: State, request: Request, ctx: Ctx): void {
   }
 }
 
-function answer(request: Request, needed: number, ctx: Ctx): void {
+function respondFromCopy(request: Request, needed: number, ctx: Ctx): void {
   const { value, version } = rowOf(request, ctx);
   ctx.measure('forwarded', false);
   ctx.ok(request, value, Math.max(needed, version));
@@ -126,7 +127,10 @@ function callDatabase(request: Request, ctx: Ctx): void {
   ctx.forward(request, ctx.params.upstream);
 }
 
-/** Writes the row before the position, so that a crash never leaves the position ahead. */
+/**
+ * Applies a message to the copy. The row is written before `upTo`, so that after a crash `upTo` never covers a
+ * missing row.
+ */
 function store(state: State, request: Request, ctx: Ctx): void {
   const { disk } = ctx;
   const change = changeIn(request.value ?? null);

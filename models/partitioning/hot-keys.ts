@@ -1,18 +1,17 @@
 /**
  * A router that detects hot keys and applies a mitigation to them until their load has dropped.
  *
- * Requests are counted in a Count-Min sketch and a Space-Saving sketch. A key is hot when its share of requests exceeds
- * a threshold, until it falls below a lower one (hysteresis). Mitigations: none; split the key into parts (a write goes
- * to one part, a read to all); copy it (a write goes to all copies, a read to one); let concurrent reads share one
- * response; cache responses in the router. A copied key is not linearizable, because one read may see a write before
- * all copies have it and the next one may not. Reading only clean copies avoids that, as in CRAQ.
+ * Requests are counted in a Count-Min sketch and a Space-Saving sketch. A key becomes hot when its share of requests
+ * exceeds one threshold, and stays hot until the share falls below a lower threshold. The parameter `mitigation`
+ * selects how hot keys are served. A copied key is not linearizable, because a read may see a write that has not yet
+ * reached the copy that the next read uses. `cleanReads` prevents this, as in CRAQ.
  *
  * One node represents several router processes that agree on which keys are hot. Each process has its own cache and
  * coalesces its own reads.
  */
 import type { Model } from '../../src/model/index.js';
 import { coolDown, merge } from './hot-keys/cool.js';
-import { notice } from './hot-keys/detect.js';
+import { countRequest } from './hot-keys/detect.js';
 import { monitor } from './hot-keys/monitor.js';
 import { params } from './hot-keys/params.js';
 import { read } from './hot-keys/read.js';
@@ -42,7 +41,10 @@ export const hotKeys: Model<HotKeys> = {
     ttl: { mitigation: ['near-cache'] },
   },
   checkParams: ({ upstream, cleanReads, waitForCopies }) => [
-    upstream.length === 0 && { param: 'upstream', problem: 'a node group of model partitioning/shard' },
+    upstream.length === 0 && {
+      param: 'upstream',
+      problem: 'a node group that uses the model partitioning/shard',
+    },
     cleanReads &&
       !waitForCopies && {
         param: 'cleanReads',
@@ -65,7 +67,7 @@ export const hotKeys: Model<HotKeys> = {
         return;
       }
       const key = String(request.key);
-      notice(state, key, ctx);
+      countRequest(state, key, ctx);
       if (request.f === 'write') yield* write(state, request, key, ctx);
       else yield* read(state, request, key, ctx);
     },

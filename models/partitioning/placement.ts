@@ -58,12 +58,12 @@ export const placement: Model<Placement> = {
     partitioner === 'maglev' &&
       (tableSize < members || !isPrime(tableSize)) && {
         param: 'tableSize',
-        problem: 'a prime that is at least the number of members',
+        problem: 'a prime number that is at least the number of members',
       },
   ],
   init(_durable, ctx) {
     const { params } = ctx;
-    const layout = draw(ctx);
+    const layout = randomLayout(ctx);
     const { settings } = layout;
     const texts = Array.from({ length: params.keys }, () => textOf(ctx.random()));
     const keys = { length: texts.length, at: (i: number) => keyOf(texts[i]!, settings.hash) };
@@ -82,7 +82,7 @@ export const placement: Model<Placement> = {
   monitor,
 };
 
-/** Records the measures, with closed forms where they exist. */
+/** Records the measures, together with their theoretical values where a formula exists. */
 function report(layout: Layout, { keys, balance, busiest, moves, probes }: PlacementMetrics, ctx: Ctx): void {
   if (balance !== undefined) {
     ctx.measure('error', balance.standardError, { theory: standardErrorExpected(layout, keys) });
@@ -98,7 +98,7 @@ function report(layout: Layout, { keys, balance, busiest, moves, probes }: Place
 }
 
 /** Creates a layout whose members have random names, because the names determine the members' positions. */
-function draw(ctx: Ctx): Layout {
+function randomLayout(ctx: Ctx): Layout {
   const { partitioner, hash, members, virtualNodes, probes, tableSize, maxImbalance } = ctx.params;
   const run = textOf(ctx.random());
   const settings: Partial<Settings> = {

@@ -93,10 +93,9 @@ export const shard: Model<Shard> = {
   },
 };
 
-/** A JSON key as text. */
 const nameOf = (key: Json | undefined): string => JSON.stringify(key ?? null);
 
-/** Stores a cell unless a newer version is there. */
+/** Stores a cell unless the shard already has the same or a newer version. */
 function store(cells: Map<string, Cell>, name: string, cell: Cell): void {
   const old = cells.get(name);
   if (old === undefined || old[0] < cell[0]) cells.set(name, cell);

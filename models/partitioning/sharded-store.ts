@@ -1,28 +1,29 @@
 /**
- * A sharded, replicated store whose nodes join, leave and fail while clients continue.
+ * A sharded, replicated store whose nodes join, leave and fail while it serves clients.
  *
- * Keys map to slots. A partitioner computes the target nodes of each slot. A coordinator decides which nodes currently
- * hold it, in numbered views: each view lists the holders (replicas), one of which is the owner (primary). The owner
- * serves clients. It replicates each operation to all holders before committing it, and before a read it confirms with
- * them that its view is current.
+ * Keys are hashed to slots, and a partitioner computes the target nodes of each slot. A coordinator records which
+ * nodes currently store a slot in a numbered view. A view lists the holders (replicas), one of which is the owner
+ * (primary). The owner serves clients. It replicates each operation to all holders before committing it. Before a
+ * read, it confirms with the holders that its view is current. The coordinator is the first node of the group and
+ * stores no keys.
  *
- * Every change is a new view. Failed nodes are removed. A new holder first receives a copy, at a limited rate, and from
- * then on must acknowledge every operation. A slot moves by being copied to its next holders. So at most one owner can
- * commit at any time, despite crashes and lost, late or duplicate messages, and without relying on clocks. Sessions move
- * with their keys, so that retried requests are applied once.
+ * Every change of holders, such as the removal of a failed node, creates a new view. A new holder first receives a
+ * rate-limited copy of the slot, and must then acknowledge every operation. At most one owner can therefore commit at
+ * any time, despite crashes and lost, late or duplicate messages, and without relying on clocks. Client sessions move
+ * with their keys, so that a retried request is applied only once.
  *
- * W. Lin et al., "PacificA: Replication in Log-Based Distributed Storage Systems", MSR-TR-2008-25 (primary, prepared
- * lists, configurations by number); L. Lamport, D. Malkhi and L. Zhou, "Vertical Paxos and Primary-Backup Replication",
- * PODC 2009; A. Adya et al., "Slicer", OSDI 2016 (assignments from a coordinator off the data path); Redis Cluster
+ * Sources: W. Lin et al., "PacificA: Replication in Log-Based Distributed Storage Systems", MSR-TR-2008-25 (primary,
+ * prepared lists, numbered configurations); L. Lamport, D. Malkhi and L. Zhou, "Vertical Paxos and Primary-Backup
+ * Replication", PODC 2009; A. Adya et al., "Slicer", OSDI 2016 (a coordinator outside the data path); Redis Cluster
  * specification (slots, MOVED); C. Clark et al., NSDI 2005 (pre-copy); C. Lee et al., "RIFL", SOSP 2015 (completion
- * records move with the data). The first node of the group is the coordinator and holds no keys.
+ * records move with the data).
  */
 
 import type { Model, NodeId, NodeView } from '../../src/model/index.js';
 import { startSync } from '../kit/group-commit.js';
 import { OPERATIONS } from '../kit/key-value.js';
 import { detectFailures, onReport, sendConfig } from './sharded-store/coordinator.js';
-import { goOn, onPacked, onTook, sendCopyAgain } from './sharded-store/copying.js';
+import { continueCopy, onPacked, onTook, sendCopyAgain } from './sharded-store/copying.js';
 import { onAppend } from './sharded-store/following.js';
 import type { Durable } from './sharded-store/messages.js';
 import { monitor } from './sharded-store/monitor.js';
@@ -85,7 +86,7 @@ export const shardedStore: Model<ShardedStore> = {
       if (onTook(state, took, ctx)) report(state, ctx);
     },
     tick: (state, _, ctx) => onTick(state, ctx),
-    pace: (state, _, ctx) => goOn(state, ctx),
+    pace: (state, _, ctx) => continueCopy(state, ctx),
     served: (state, served, ctx) => onServed(state, served, ctx),
     packed: (state, { attempt }, ctx) => onPacked(state, attempt, ctx),
     unpacked: onUnpacked,

@@ -30,8 +30,8 @@ export const tablets: Model<Tablets> = {
     'Chang et al., Bigtable: A Distributed Storage System for Structured Data, OSDI 2006, §5; hot ranges and ' +
     'salted keys: Kleppmann, Designing Data-Intensive Applications, 2017, chapter 6',
   leavesOut:
-    'Stored data: the servers (such as queueing/station) only take time to respond. Scans. Server ' +
-    'failures. Moving a tablet without splitting it.',
+    'The servers (such as queueing/station) store no data and only simulate response time. Scans and server ' +
+    'failures are not modelled. A tablet moves only when it is split or merged.',
   params,
   callees: ['named'],
   measures,
@@ -56,7 +56,7 @@ export const tablets: Model<Tablets> = {
     *request(state, request, ctx) {
       const key = rowKey(request, ctx);
       let tablet = tabletOf(state.tablets, key);
-      // The tablet may have moved again in the meantime.
+      // Look the tablet up again after each wait, because it may have moved again in the meantime.
       for (let wait = waitFor(tablet, ctx); wait > 0; wait = waitFor(tablet, ctx)) {
         yield* ctx.sleep(wait);
         tablet = tabletOf(state.tablets, key);

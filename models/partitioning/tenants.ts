@@ -1,9 +1,10 @@
 /**
- * A router that isolates tenants. It gives each tenant a cell, a shuffle shard or all workers, and tries these in turn.
+ * A router that isolates tenants. Each tenant is assigned a cell, a shuffle shard or all workers. A request tries the
+ * tenant's workers in turn.
  *
- * The key of a request is its tenant. A poisonous tenant, whose requests never end or crash workers, also takes down
+ * The key of a request identifies its tenant. A tenant whose requests hang or crash workers also takes down the
  * tenants that have no other workers. The assignment is random in each run, so that the share of affected tenants can
- * be compared with its probability. Workers may be any stateless model that responds to requests.
+ * be compared with its theoretical probability. A worker can be any stateless model that responds to requests.
  */
 import {
   type Context,
@@ -16,7 +17,7 @@ import {
 } from '../../src/model/index.js';
 import { shared } from '../kit/params.js';
 import { keyOf, layoutOf, member, partitionerOf } from '../kit/partitioners/index.js';
-import { type Harm, measureHarm, measures, type Odds, oddsOf } from './tenants/harm.js';
+import { measureAffected, measures, type Odds, oddsOf, type TenantStats } from './tenants/harm.js';
 
 const params = {
   upstream: shared.upstream('Their nodes are the workers'),
@@ -25,10 +26,14 @@ const params = {
     'none',
     'Which workers a tenant uses. `none`: any worker. `cells`: the workers of its cell. `shuffle`: its own random subset (shuffle sharding)',
   ),
-  workersPerTenant: count(2, 'Number of workers that a request tries, one after another, before it fails', {
-    min: 1,
-  }),
-  measureFrom: duration('2s', 'Time from which requests count towards the measures'),
+  workersPerTenant: count(
+    2,
+    'The number of workers per cell or shuffle shard. A request tries this many workers in turn before it fails',
+    {
+      min: 1,
+    },
+  ),
+  measureFrom: duration('2s', 'The time at which measurement starts. Earlier requests are not counted'),
 };
 
 /** Policy for calls to workers, unless the scenario sets one. */
@@ -36,7 +41,7 @@ const POLICY = { timeout: 100 * MILLISECOND };
 
 interface State {
   readonly workersOf: (tenant: string) => readonly NodeId[];
-  readonly tenants: Map<string, Harm>;
+  readonly tenants: Map<string, TenantStats>;
   readonly odds: Odds;
 }
 
@@ -65,17 +70,17 @@ export const tenants: Model<Tenants> = {
   init(_durable, ctx) {
     const { sharding } = ctx.params;
     const { workers, each } = sizesOf(ctx);
-    return { workersOf: dealt(ctx), tenants: new Map(), odds: oddsOf(sharding, workers, each) };
+    return { workersOf: assignWorkers(ctx), tenants: new Map(), odds: oddsOf(sharding, workers, each) };
   },
   on: {
     *request(state, request, ctx) {
       const tenant = String(request.key);
-      const harm = harmOf(state, tenant);
-      if (request.f !== 'request') harm.poisonous = true;
+      const stats = statsOf(state, tenant);
+      if (request.f !== 'request') stats.poisonous = true;
       const measured = request.f === 'request' && ctx.monotonicClock() >= ctx.params.measureFrom;
-      if (measured) harm.requests += 1;
+      if (measured) stats.requests += 1;
       const workers = state.workersOf(tenant);
-      const first = harm.turn++;
+      const first = stats.turn++;
       for (let tried = 0; tried < workers.length; tried++) {
         const to = workers[(first + tried) % workers.length]!;
         const result = yield* ctx.call(to, request, POLICY);
@@ -83,9 +88,9 @@ export const tenants: Model<Tenants> = {
           ctx.respond(request, result);
           return;
         }
-        if (measured) harm.retried += 1;
+        if (measured) stats.retried += 1;
       }
-      if (measured) harm.failed += 1;
+      if (measured) stats.failed += 1;
       ctx.unknown(request, 'none of the tenant’s workers responded');
     },
   },
@@ -97,7 +102,7 @@ export const tenants: Model<Tenants> = {
         return undefined;
       },
       ended() {
-        for (const state of states) measureHarm(state.tenants.values(), state.odds, measure);
+        for (const state of states) measureAffected(state.tenants.values(), state.odds, measure);
       },
     };
   },
@@ -110,16 +115,16 @@ const sizesOf = ({ params: { upstream: workers, workersPerTenant } }: Ctx) => ({
 });
 
 /** Assigns workers to tenants at random. */
-function dealt(ctx: Ctx): State['workersOf'] {
+function assignWorkers(ctx: Ctx): State['workersOf'] {
   const { upstream: workers, sharding } = ctx.params;
   const { each } = sizesOf(ctx);
   const run = ctx.random();
   const key = (tenant: string) => keyOf(`${run} ${tenant}`, 'murmur3-128');
   if (sharding === 'cells') {
-    // Remaining workers are not assigned.
+    // Workers that do not fill a whole cell stay unused.
     const cells = Array.from({ length: Math.floor(workers.length / each) }, (_, i) => member(`cell ${i}`));
     const { owner } = partitionerOf(layoutOf('cells', cells));
-    return remembered((tenant) => {
+    return memoised((tenant) => {
       const cell = owner(key(tenant));
       return workers.slice(cell * each, (cell + 1) * each);
     });
@@ -127,21 +132,21 @@ function dealt(ctx: Ctx): State['workersOf'] {
   const all = workers.map((worker) => member(ctx.name(worker)));
   const { order } = partitionerOf(layoutOf('shuffle', all, { shardSize: each }));
   if (sharding === 'shuffle')
-    return remembered((tenant) => [...order(key(tenant))].map((place) => workers[place]!));
+    return memoised((tenant) => [...order(key(tenant))].map((place) => workers[place]!));
   return () => Array.from({ length: each }, () => workers[Math.floor(ctx.random() * workers.length)]!);
 }
 
-function remembered(deal: State['workersOf']): State['workersOf'] {
+function memoised(assign: State['workersOf']): State['workersOf'] {
   const known = new Map<string, readonly NodeId[]>();
   return (tenant) => {
-    const workers = known.get(tenant) ?? deal(tenant);
+    const workers = known.get(tenant) ?? assign(tenant);
     known.set(tenant, workers);
     return workers;
   };
 }
 
-function harmOf({ tenants }: State, tenant: string): Harm {
-  const harm = tenants.get(tenant) ?? { requests: 0, retried: 0, failed: 0, turn: 0, poisonous: false };
-  tenants.set(tenant, harm);
-  return harm;
+function statsOf({ tenants }: State, tenant: string): TenantStats {
+  const stats = tenants.get(tenant) ?? { requests: 0, retried: 0, failed: 0, turn: 0, poisonous: false };
+  tenants.set(tenant, stats);
+  return stats;
 }

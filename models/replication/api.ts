@@ -2,9 +2,9 @@
 import { defineTrait, type ParamsSpec, type SettingsOf, type TraitValue } from '../../src/model/index.js';
 
 /**
- * Names the parameters of a quorum system that theory needs: the quorum sizes, the four delays of the WARS model, and
- * the probe times. `plain` returns whether requests go to all replicas or to a random quorum, or `undefined` if other
- * settings make the theory inapplicable.
+ * Names the model parameters from which stale reads can be predicted: the quorum sizes, the probe times, and the four
+ * message delays of the WARS model (write, ack, read, response). `plain` returns whether requests go to all replicas
+ * or to a random quorum. It returns `undefined` if other settings make the prediction inapplicable.
  */
 export interface Quorums<P extends ParamsSpec = ParamsSpec, Measure = string> {
   readonly replicas: keyof P & string;

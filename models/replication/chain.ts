@@ -1,11 +1,12 @@
 /**
- * Chain replication: writes enter at the head and pass down to the tail, which acknowledges them and serves all reads.
+ * Chain replication. Writes enter at the head and pass down to the tail, which acknowledges them and serves all
+ * reads. The first node of the group is the master, which stores no data. The other nodes form the chain.
  *
  * R. van Renesse and F. Schneider, "Chain replication for supporting high throughput and availability", OSDI 2004.
- * With `reads: any`, CRAQ: J. Terrace and M. Freedman, "Object storage on CRAQ", USENIX ATC 2009. The first node of the
- * group is the master and holds no copy; the others are the chain. The paper assumes fail-stop nodes. Here a failure
- * shows only as missing messages, so nodes serve under leases, and the master removes a node only after its lease has expired
- * (Gray and Cheriton, SOSP 1989).
+ * `reads: any` selects CRAQ (J. Terrace and M. Freedman, "Object storage on CRAQ", USENIX ATC 2009).
+ *
+ * The paper assumes fail-stop nodes, but here a failure shows only as missing messages. Nodes therefore serve under
+ * leases, and the master removes a node only after its lease has expired (Gray and Cheriton, SOSP 1989).
  */
 
 import type { Model, NodeId, NodeView } from '../../src/model/index.js';
@@ -14,7 +15,7 @@ import { reportReplication } from '../kit/replication-meter.js';
 import { acknowledge, onForward, onHave, settle } from './chain/links.js';
 import { dropSilent, onRenew, startMaster } from './chain/master.js';
 import { monitor } from './chain/monitor.js';
-import { onAsk, onRenewed, onRequest, onVersion, renew } from './chain/node.js';
+import { onRenewed, onRequest, onVersion, onVersionQuery, renew } from './chain/node.js';
 import { params } from './chain/params.js';
 import { createState, isHead, isMember } from './chain/state.js';
 import { assumes, sometimes } from './chain/testing.js';
@@ -39,7 +40,10 @@ export const chain: Model<Chain> = {
   callees: [],
   rules: RULES,
   checkParams: ({ heartbeat, lease }) => [
-    heartbeat >= lease && { param: 'heartbeat', problem: 'must be shorter than the lease' },
+    heartbeat >= lease && {
+      param: 'heartbeat',
+      problem: 'an interval shorter than lease, so that leases are renewed before they expire',
+    },
   ],
   init(durable, ctx) {
     const state = createState(durable as Config | undefined, ctx);
@@ -57,7 +61,7 @@ export const chain: Model<Chain> = {
     renew: onRenew,
     renewed: onRenewed,
     nudge: (state, _, ctx) => renew(state, ctx),
-    ask: onAsk,
+    ask: onVersionQuery,
     version: onVersion,
     tick: (state, _, ctx) => onTick(state, ctx),
     synced: (state, { writes }, ctx) => {

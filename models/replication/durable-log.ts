@@ -10,7 +10,10 @@ interface Numbered {
 export interface DurableLog<Entry> extends GroupCommit {
   /** The entries. The entry with log index `i` is stored at array position `i - 1`. */
   readonly log: Entry[];
-  /** The last durable entry, and the last one that the sync in progress covers. */
+  /**
+   * `durableIndex` is the index of the last durable entry. `syncingIndex` is the last index that the sync in progress
+   * covers.
+   */
   durableIndex: number;
   syncingIndex: number;
 }
@@ -25,7 +28,10 @@ interface Ctx extends SyncContext {
   sometimes(condition: 'entries are cut from a log'): void;
 }
 
-/** Reads the log when a node starts, up to the first gap, because a crash may have torn the rest. */
+/**
+ * Reads the log when a node starts. Entries after the first gap are discarded, because a crash interrupted their
+ * write.
+ */
 export function openLog<Entry extends Numbered>({ disk }: Pick<Ctx, 'disk'>): DurableLog<Entry> {
   const records = disk.log('log') as readonly Entry[];
   const log: Entry[] = [];
@@ -37,7 +43,7 @@ export function openLog<Entry extends Numbered>({ disk }: Pick<Ctx, 'disk'>): Du
   return { log, durableIndex: log.length, syncingIndex: 0, ...noWrites() };
 }
 
-/** Epoch of the entry at `index`: 0 before the first, -1 if there is no such entry. */
+/** Returns the epoch of the entry at `index`. The result is 0 for index 0, and -1 if there is no such entry. */
 export const epochAt = (log: readonly Numbered[], index: number): number =>
   index === 0 ? 0 : (log[index - 1]?.epoch ?? -1);
 

@@ -1,4 +1,4 @@
-/** The family `replication`: replicated stores without consensus: leader and followers, chains, several leaders, quorums. */
+/** The family `replication`, which contains leader-follower, chain, multi-leader and leaderless stores. */
 import { defineFamily } from '../../src/plugin.js';
 import { chain } from './chain.js';
 import { leaderFollower } from './leader-follower.js';

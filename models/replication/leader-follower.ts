@@ -10,7 +10,7 @@ import { entriesOf, OPERATIONS } from '../kit/key-value.js';
 import { leaderSelectors } from '../kit/leaders.js';
 import { logSynced, syncLog } from './durable-log.js';
 import { onRequest } from './leader-follower/client.js';
-import { watch } from './leader-follower/detector.js';
+import { armDetector } from './leader-follower/detector.js';
 import {
   onClaim,
   onClaiming,
@@ -52,13 +52,13 @@ export const leaderFollower: Model<LeaderFollower> = {
   },
   checkParams: ({ replication, heartbeat, syncTimeout }) => [
     replication === 'sync' &&
-      heartbeat >= syncTimeout && { param: 'heartbeat', problem: 'must be shorter than syncTimeout' },
+      heartbeat >= syncTimeout && { param: 'heartbeat', problem: 'an interval shorter than syncTimeout' },
   ],
   init(durable, ctx) {
     const state = createState(durable as Durable | undefined, ctx);
     ctx.track('role', 'follower');
     if (durable === undefined && ctx.self === ctx.members[0]) startLeading(state, ctx);
-    else watch(state, ctx);
+    else armDetector(state, ctx);
     syncLog(state, ctx);
     return state;
   },

@@ -48,13 +48,17 @@ export const leaderless: Model<Leaderless> = {
   rules: RULES,
   appliesWhen: { context: { conflicts: ['version-vector'] }, handoffEvery: { hintedHandoff: [true] } },
   checkParams: ({ replicas, r, w, replicaTimeout, timeout, sloppy, hintedHandoff }) => [
-    replicas > 0 && r > replicas && { param: 'r', problem: `must be at most replicas (${replicas})` },
-    replicas > 0 && w > replicas && { param: 'w', problem: `must be at most replicas (${replicas})` },
-    replicaTimeout >= timeout && { param: 'replicaTimeout', problem: 'must be shorter than the timeout' },
+    replicas > 0 && r > replicas && { param: 'r', problem: `at most the number of replicas (${replicas})` },
+    replicas > 0 && w > replicas && { param: 'w', problem: `at most the number of replicas (${replicas})` },
+    replicaTimeout >= timeout && {
+      param: 'replicaTimeout',
+      problem: 'a duration shorter than the parameter timeout',
+    },
     sloppy &&
       !hintedHandoff && {
         param: 'sloppy',
-        problem: 'needs hintedHandoff: true, so that writes stored on fallback nodes reach the replicas',
+        problem:
+          'false, unless hintedHandoff is true (writes on fallback nodes would otherwise never reach the replicas)',
       },
   ],
   init(durable, ctx) {
@@ -96,12 +100,12 @@ export const leaderless: Model<Leaderless> = {
   monitor,
 };
 
-/** Clears the notes after the monitor has read them. */
+/** Clears the events of the previous step, which the monitor has already read. */
 function forgetNotes(state: State): void {
   if (state.notes.length > 0) state.notes = [];
 }
 
-/** Approximate sizes: a header, 64 bytes for each version, 12 for each hash. */
+/** Estimates the size of a message: a 64-byte header, plus 64 bytes per version or 12 bytes per hash. */
 function bytes(message: LeaderlessMessage): number {
   if (message.kind === 'tree') return 64 + 12 * message.hashes.length;
   if (message.kind === 'leaves')

@@ -64,7 +64,7 @@ export const multiLeaderWith = (resolve: Resolve): Model<MultiLeader> => ({
       delivery === 'fifo' &&
       (object === 'set' || object === 'list-append') && {
         param: 'delivery',
-        problem: `must be causal for a CRDT ${object}`,
+        problem: `the value causal, because the ${object} CRDT requires causal delivery`,
       },
   ],
   init(_durable, ctx) {

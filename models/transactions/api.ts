@@ -15,8 +15,8 @@ export type SagaEvent =
   | { readonly kind: 'completed'; readonly saga: string; readonly key: Json; readonly amount: number }
   | { readonly kind: 'compensated'; readonly saga: string }
   /**
-   * Reports the saga's net effect at this group so far, in money or units. `limit` is the total amount available for a
-   * key. `once` is the effect of executing the step once.
+   * Reports the saga's net effect on this group so far, in money or units. `limit` is the total amount available for
+   * a key. `once` is the net effect that a single execution of the step would have.
    */
   | {
       readonly kind: 'took';
@@ -28,5 +28,8 @@ export type SagaEvent =
 
 export const sagaEvents = defineChannel<SagaEvent>('transactions/saga');
 
-/** A model's part in sagas. `every-saga-ends` applies to a coordinator, `money-conserved` to a ledger, `never-oversold` to a stock. */
+/**
+ * The role of a model in sagas. It determines which expectation applies: `every-saga-ends` to a coordinator,
+ * `money-conserved` to a ledger, and `never-oversold` to a stock.
+ */
 export const sagaRole = defineTrait<'coordinator' | 'ledger' | 'stock'>('transactions/saga-role');

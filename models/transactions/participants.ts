@@ -1,4 +1,7 @@
-/** The participants of sagas. A step takes something from the row of its key: money, a unit of stock, or a task. */
+/**
+ * The saga participants `ledger`, `stock` and `task`. Each saga step takes an amount from the row of its key: money,
+ * a unit of stock, or one execution of a task.
+ */
 
 import { duration, type Model, type Request, share } from '../../src/model/index.js';
 import { sync, synced, whenDurable } from '../kit/journal.js';
@@ -15,7 +18,9 @@ const participant = (own: Pick<Model<Participant>, 'name' | 'about' | 'traits'>)
     'Richardson, Microservices Patterns, 2018, §3.3.7 (outbox) and §4.3 (semantic locks, commutative updates)',
   leavesOut:
     'replication (several nodes divide the keys), deposits and restocking, a queue for semantic locks, row locks during a local transaction',
-  operations: { read: 'returns the amount taken from the key, including by unfinished sagas' },
+  operations: {
+    read: 'returns the total amount taken from the key, including the amounts of unfinished sagas',
+  },
   params,
   appliesWhen: { lateConfirm: { expiresAfter: 'limited' } },
   traits: [...(own.traits ?? []), takesEvents(true)],

@@ -5,7 +5,7 @@ import { emptyJournal, sync, synced, whenDurable } from '../kit/journal.js';
 import { sagaRole } from './api.js';
 import { drive, recover, save } from './saga/drive.js';
 import { EVENT, passOn, sagaIn, takesEvents } from './saga/events.js';
-import { answer, groupOf, order } from './saga/orders.js';
+import { groupOf, order, respond } from './saga/orders.js';
 import { CONDITIONS, type Coordinator, type Entry, params } from './saga/types.js';
 
 /** Whether the saga's first step has been acknowledged and its outcome is still open. */
@@ -38,18 +38,24 @@ export const saga: Model<Coordinator> = {
       param: 'steps',
       problem: 'at least one node group, as in steps: [stock, ledger]',
     },
-    new Set(steps).size < steps.length && { param: 'steps', problem: 'each node group once' },
-    !pivot.every((node) => steps.includes(node)) && { param: 'pivot', problem: 'one of the steps' },
+    new Set(steps).size < steps.length && {
+      param: 'steps',
+      problem: 'a list in which no node group appears twice',
+    },
+    !pivot.every((node) => steps.includes(node)) && {
+      param: 'pivot',
+      problem: 'one of the node groups listed in steps',
+    },
     ...groupsOf('steps').map(
       (group) =>
         !isParticipant(group, style) && {
           param: 'steps' as const,
-          problem: `participants such as transactions/task; ${group.name} has no operation ${style === 'orchestrated' ? 'do' : EVENT}`,
+          problem: `saga participants, such as transactions/task (${group.name} does not support the operation "${style === 'orchestrated' ? 'do' : EVENT}")`,
         },
     ),
     groupsOf('events').some(({ model, isQueue }) => model !== undefined && !isQueue) && {
       param: 'events',
-      problem: 'a queue, such as messaging/queue',
+      problem: 'a node group with a queue model, such as messaging/queue',
     },
   ],
   measures: {
@@ -81,7 +87,7 @@ export const saga: Model<Coordinator> = {
     synced: ({ journal }, { writes }, ctx) => synced(journal, writes, ctx),
     resync: ({ journal }, _, ctx) => sync(journal, ctx),
     saved: drive,
-    answer,
+    answer: respond,
     acknowledge: (_, { request }, ctx) => ctx.ok(request, null),
   },
 };

@@ -1,8 +1,9 @@
 /**
- * A transactional key-value store: on one node, replicated, sharded, or both.
+ * A transactional key-value store, which can be replicated, sharded, or both.
  *
- * The leader of the shard with a request's key coordinates the transaction. Each shard that it touches runs a branch of
- * it. Locks and uncommitted writes live in the leader's memory; only prepares and decisions go through the shard's log.
+ * A transaction is coordinated by the leader of the shard that owns the request's key. The part of a transaction that
+ * runs at one shard is called a branch. Locks and uncommitted writes are kept in the leader's memory. Only prepare
+ * records and decisions are written to the shard's log.
  */
 import {
   type Handler,
@@ -14,11 +15,17 @@ import {
   SECOND,
 } from '../../src/model/index.js';
 import { logHandlers } from '../kit/replicated-log.js';
-import { onAnnounce, onInquire, onPrepared, onRefused, watchTransaction } from './store/coordinator.js';
+import {
+  checkTransactionTimeout,
+  onAnnounce,
+  onInquire,
+  onPrepared,
+  onRefused,
+} from './store/coordinator.js';
 import { onDeadlock, onProbe, onSuspect } from './store/deadlocks.js';
 import { monitor } from './store/monitor.js';
 import { measures, params, sometimes } from './store/params.js';
-import { onDecision, onPrepare, onUndecided, watchBranch } from './store/participant.js';
+import { checkBranchTimeout, onDecision, onPrepare, onUndecided } from './store/participant.js';
 import { OPERATIONS, onExecuted, onProceed, onRequest, onWorked } from './store/requests.js';
 import { shardOfKey, shardOfNode, shardsOf } from './store/shards.js';
 import { start } from './store/start.js';
@@ -31,7 +38,7 @@ const ADVERTISE_EVERY = SECOND;
 export const store: Model<Store> = {
   name: 'transactions/store',
   about:
-    'A transactional key-value store with seven isolation levels, two-phase commit across shards, and Raft within each.',
+    'A transactional key-value store with seven isolation levels, two-phase commit across shards, and Raft replication within each shard.',
   source:
     'Berenson et al., A Critique of ANSI SQL Isolation Levels, 1995; Kung and Robinson 1981; Ports and Grittner, ' +
     'Serializable Snapshot Isolation in PostgreSQL, 2012; Mohan et al., Transaction Management in R*, 1986',
@@ -49,7 +56,8 @@ export const store: Model<Store> = {
     isolation === 'serializable-snapshot' &&
       conflicts === 'ignored' && {
         param: 'conflicts',
-        problem: 'first-updater-wins or first-committer-wins, which serializable-snapshot requires',
+        problem:
+          'first-updater-wins or first-committer-wins, because serializable-snapshot must detect write conflicts',
       },
     backoff === 0 && { param: 'backoff', problem: 'more than 0s' },
     heartbeat === 0 && { param: 'heartbeat', problem: 'more than 0s' },
@@ -130,8 +138,8 @@ function after(state: State, ctx: Ctx): void {
 
 function onTick(leader: Leader, _tick: Sent<'tick'>, ctx: Ctx): void {
   leader.isTicking = false;
-  for (const transaction of leader.transactions.values()) watchTransaction(leader, transaction, ctx);
-  for (const branch of leader.branches.values()) watchBranch(leader, branch, ctx);
+  for (const transaction of leader.transactions.values()) checkTransactionTimeout(leader, transaction, ctx);
+  for (const branch of leader.branches.values()) checkBranchTimeout(leader, branch, ctx);
   // Copy the maps to help the garbage collector. V8 links a map's discarded hash tables to their successors, so once
   // one table is in the old generation, every later entry survives until a full collection. A copy breaks that chain
   // (see `bench/store.ts`).
@@ -162,7 +170,7 @@ function first(matches: (leader: Leader) => boolean) {
   };
 }
 
-/** Selects a coordinator that has a transaction with another shard in this phase. */
+/** Selects a node that is coordinating a cross-shard transaction in the given phase. */
 function coordinating(phase: Transaction['phase']) {
   return first(({ transactions, shard }) =>
     [...transactions.values()].some(

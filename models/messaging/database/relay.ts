@@ -1,4 +1,7 @@
-/** The relay: publishes the outbox, and saves its position afterwards. A crash in between publishes messages again. */
+/**
+ * The outbox relay. It publishes the messages of the outbox and then saves its position. If the node crashes between
+ * these two steps, the messages are published again.
+ */
 
 import type { Json, Process } from '../../../src/model/index.js';
 import { keyInData } from '../../kit/key-value.js';
@@ -6,7 +9,7 @@ import { delivering } from '../api.js';
 import { commit } from './storage.js';
 import type { Ctx, Row, State } from './types.js';
 
-/** The resource `outbox`. Its utilisation is the share of the time in which the relay would have full batches. */
+/** The metered resource `outbox`. It is fully utilised when the relay continuously publishes full batches. */
 const OUTBOX = { name: 'outbox', capacity: 1 };
 
 /** Reports the length of the outbox to its meter. `added` is the number of new messages. */
@@ -65,7 +68,10 @@ function* publishBatch(state: State, ctx: Ctx): Process {
   meter.held(((ctx.monotonicClock() - began) * length) / maxBatch, 0);
 }
 
-/** Returns the rows up to the first repeated key, because two messages with the same key could overtake each other. */
+/**
+ * Returns the leading rows that have distinct keys. Two messages with the same key must not be sent concurrently,
+ * because they could be reordered.
+ */
 function withDistinctKeys(rows: readonly Row[]): readonly Row[] {
   const keys = new Set<Json>();
   const repeat = rows.findIndex(({ key }, i) => keys.add(keyInData(key)).size === i);

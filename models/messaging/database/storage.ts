@@ -1,4 +1,7 @@
-/** Transactions: one log record changes the data, the inbox and the outbox, so a crash keeps all three or none. */
+/**
+ * Durable storage of the database. A single log record changes the data, the inbox and the outbox, so the three
+ * changes are atomic.
+ */
 import { Fifo, type Json } from '../../../src/model/index.js';
 import { emptyJournal, whenDurable } from '../../kit/journal.js';
 import {

@@ -21,14 +21,23 @@ export const params = {
     'How the outbox is published: by polling (poll) or by change data capture (cdc). With an outbox, each write stores a message in the same transaction',
   ),
   upstream: shared.upstream('This is the broker or consumer that receives the messages of the outbox'),
-  pollEvery: duration('100ms', 'Pause between two batches, with outbox: poll'),
+  pollEvery: duration(
+    '100ms',
+    'The time that the relay waits between two polls of the outbox (with outbox: poll)',
+  ),
   maxBatch: shared.maxBatch(100, 'The relay reads this many messages from the outbox at a time'),
-  captureDelay: duration('5ms', 'Time until the relay detects a new commit, with outbox: cdc'),
-  checkpointEvery: duration('1s', 'Interval at which the relay saves its position, with outbox: cdc'),
+  captureDelay: duration(
+    '5ms',
+    'The delay between a commit and its detection by the relay (with outbox: cdc)',
+  ),
+  checkpointEvery: duration(
+    '1s',
+    'The interval at which the relay saves its position in the log (with outbox: cdc)',
+  ),
   backoff: shared.backoff('100ms', 'The relay waits this long after a publish that was not confirmed'),
   inbox: flag(
     false,
-    'Whether each write stores the ID of its message in the same transaction, so that duplicate messages are detected. A duplicate receives the negative response `no`',
+    'Whether the database detects duplicate messages by storing each message ID in the same transaction as the write. A duplicate is rejected with the error "already processed"',
   ),
   inboxSize: count(100_000, 'Maximum number of IDs in the inbox. When it is full, the oldest ID is removed', {
     min: 1,
@@ -43,7 +52,7 @@ export interface Write {
   readonly operation: Operation;
 }
 
-/** The value of a message from the outbox: the key's new value, and the number of the change, from 1. */
+/** The body of an outbox message. It holds the key's new value and a version, which counts changes from 1. */
 export type Change = { readonly version: number; readonly value: Json };
 
 export interface Row {

@@ -22,8 +22,11 @@ import type { FamilyChart, ReportData, Span, Spec } from '../../../src/plugin.js
 import { greatest } from '../../../src/plugin.js';
 import { type BacklogRow, backlogData } from './backlog-data.js';
 
-/** A backlog counts as drained at this share of its peak, because some messages are always in progress. */
-const GONE = 0.02;
+/**
+ * A backlog counts as drained once it falls to this fraction of its peak. It rarely reaches zero, because some
+ * messages are always in progress.
+ */
+const DRAINED_SHARE = 0.02;
 /** The smallest peak that counts as a backlog. A smaller peak is ordinary queueing. */
 const PEAK_MIN = 50;
 /** The chart shows a bound on the lag only if the bound is at most this multiple of the longest lag. */
@@ -40,7 +43,7 @@ export const backlog: FamilyChart = {
   question: 'How many messages waited, for how long, and when did the consumers catch up?',
   howToRead: () =>
     'The backlog is the number of confirmed messages that no consumer has acknowledged yet. The lag is the age of the oldest of them. Lost messages are not counted.',
-  needs: 'messages of a broker',
+  needs: 'messages published to a broker',
   dataset: backlogData,
   applies: (data) => (backlogData.in(data) ?? []).length > 0,
   spec,
@@ -89,23 +92,25 @@ function spec(data: ReportData): Spec {
   const { of } = greatest(rows, ({ messages }) => messages)!;
   const worst = rows.filter((row) => row.of === of);
   const theory = worst.flatMap((row) => (row.theory === undefined ? [] : { ...row, ...row.theory }));
-  const course = `The backlog of ${of} ${courseOf(worst)}`;
+  const course = `The backlog of ${of} ${describeBacklog(worst)}`;
   const failed = bounds.find(({ verdict }) => verdict === 'fail');
   const subtitle = [
     failed !== undefined && `${course}.`,
-    rows.some((row) => row.theory !== undefined) && 'Dashed: the fluid model.',
-    theory.length > 0 && `In the fluid model, the backlog ${courseOf(theory)}.`,
+    rows.some((row) => row.theory !== undefined) && 'Dashed lines show the prediction of the fluid model.',
+    theory.length > 0 && `In the fluid model, the backlog ${describeBacklog(theory)}.`,
     notDrawn(names.length - drawn.length, 'more subscription'),
   ];
   const title = failed === undefined ? course : `${failed.text} fails: ${failed.observed}`;
   return runFrame(data, { title, subtitle, span, oneRun: true }, stacked(panels, 'shared'));
 }
 
-function courseOf(rows: readonly BacklogRow[]): string {
+function describeBacklog(rows: readonly BacklogRow[]): string {
   const peak = greatest(rows, ({ messages }) => messages)!;
   const top = `peaks at ${counted(Math.round(peak.messages), 'message')}`;
   if (peak.messages < PEAK_MIN) return top;
-  const gone = rows.find(({ time_s, messages }) => time_s > peak.time_s && messages <= GONE * peak.messages);
+  const gone = rows.find(
+    ({ time_s, messages }) => time_s > peak.time_s && messages <= DRAINED_SHARE * peak.messages,
+  );
   if (gone === undefined) return `${top} and ends at ${counted(Math.round(rows.at(-1)!.messages))}`;
-  return `${top}; ${100 * (1 - GONE)} % are drained ${number(gone.time_s - peak.time_s)} s later`;
+  return `${top}, and is ${100 * (1 - DRAINED_SHARE)} % drained ${number(gone.time_s - peak.time_s)} s later`;
 }

@@ -36,7 +36,7 @@ export function evaluateDelivery(
   options: DeliveryCheckOptions,
   record: DeliveryRecord,
 ): Evaluation {
-  const flows = flowsAbout(options, record);
+  const flows = flowsOfGroup(options, record);
   if (flows.length === 0) return noFlow(options);
   const checker = DELIVERY_CHECKERS[name];
   const isLoss = name === 'at-least-once';
@@ -53,41 +53,44 @@ export function evaluateDelivery(
     if (summary === undefined) continue;
     const reason = `${flows.length > 1 ? `for ${flows[i]!.consumers.join(', ')}: ` : ''}${summary.reason}`;
     const { moment, suspects, messages } = summary.first;
-    const at = Math.max(moment.at, (suspects && culprit(record.faults, ...suspects))?.from ?? 0);
+    const at = Math.max(moment.at, (suspects && likelyCause(record.faults, ...suspects))?.from ?? 0);
     return evaluation('fail', summary.observed, checked, { reason, at, steps: stepsOf(messages, record) });
   }
   const open = isLoss ? (overdue(flows, options, record) ?? undecided(flows, checked)) : undefined;
   if (open !== undefined) return open;
   if (checked === 0) return nothingChecked(checker.nothing);
-  const asides = isLoss
-    ? ASIDES.map(([fate, description]) => [countOf(flows, fate), description] as const)
+  const unacknowledged = isLoss
+    ? UNACKNOWLEDGED_LABELS.map(([fate, description]) => [countOf(flows, fate), description] as const)
     : [];
-  const descriptions = asides.flatMap(([count, description]) =>
+  const descriptions = unacknowledged.flatMap(([count, description]) =>
     count === 0 ? [] : `${formatCount(count)} ${description}`,
   );
   const unconfirmed = isLoss ? sumOf(flows, neverConfirmed) : 0;
   if (unconfirmed > 0) descriptions.push(`${formatCount(unconfirmed)} more never confirmed`);
   const observed = [formatCount(checked, 'message'), ...descriptions].join(', ');
-  // `value` decides which of several runs is shown: the run with the most unacknowledged messages.
-  return evaluation('pass', observed, checked, { value: sumOf(asides, ([count]) => count) });
+  // Of several passing runs, the one with the highest `value` (the most unacknowledged messages) is shown.
+  return evaluation('pass', observed, checked, { value: sumOf(unacknowledged, ([count]) => count) });
 }
 
-const ASIDES = [
-  ['dead', 'of them dead letters'],
+const UNACKNOWLEDGED_LABELS = [
+  ['dead', 'of them dead-lettered'],
   ['rejected', 'of them rejected'],
   ['dropped', 'more dropped'],
-  ['held', 'more still held'],
+  ['held', 'more still queued'],
 ] as const;
 
 /** Returns the group's subscriptions if it is a broker, and otherwise the subscriptions that the group consumes. */
-export function flowsAbout({ group, source }: DeliveryCheckOptions, record: DeliveryRecord): readonly Flow[] {
+export function flowsOfGroup(
+  { group, source }: DeliveryCheckOptions,
+  record: DeliveryRecord,
+): readonly Flow[] {
   const all = resultOf(record, deliveries).filter((each) => each.source === source);
   const own = all.filter(({ broker }) => broker === group);
   return own.length > 0 ? own : all.filter(({ consumers }) => consumers.includes(group));
 }
 
 export const noFlow = ({ group }: DeliveryCheckOptions): Evaluation =>
-  nothingChecked(`${group} neither has consumers nor consumes from a broker`);
+  nothingChecked(`${group} is neither a broker with consumers nor a consumer of a broker`);
 
 /** The time at which the last fault ended, or the end of the run if a fault is still active. */
 export const calmSince = ({ faults }: DeliveryRecord): Instant =>
@@ -100,7 +103,8 @@ const countOf = (flows: readonly Flow[], fate: Fate): number =>
   );
 
 /**
- * Counts the publishes that failed or timed out and never appeared again. The broker does not guarantee their delivery.
+ * Counts the messages whose publish failed or timed out and that were never seen again. They are not lost, because
+ * the broker never confirmed them.
  */
 const neverConfirmed = ({ messages }: Flow): number =>
   messages.filter((each) => !firstOk(each.publishes) && fateOf(each) === 'missing').length;
@@ -113,7 +117,7 @@ function undecided(flows: readonly Flow[], checked: number): Evaluation | undefi
   const flow = flows.find((each) => each.down !== undefined && countOf([each], 'missing') > 0);
   if (flow === undefined) return undefined;
   const observed = `${formatCount(countOf([flow], 'missing'), 'message')} missing`;
-  const reason = `${observed}, but ${flow.down} is down at the end and may hold them; end its fault earlier`;
+  const reason = `${observed}, but ${flow.down} is down at the end of the run and may have them on disk; end the fault on that node earlier`;
   return evaluation('inconclusive', observed, checked, { reason, idle: 'too short' });
 }
 
@@ -146,22 +150,22 @@ export const settingOf = ({ faults }: DeliveryRecord): Setting => ({
   when: ({ at }) => `at ${formatInstant(at)}`,
   earliest: ({ answered }) => answered!.position,
   fault(from, to, nodes) {
-    const fault = culprit(faults, from, to, nodes);
+    const fault = likelyCause(faults, from, to, nodes);
     const hit = nodes.find((node) => fault?.nodes.includes(node));
     return (
       fault &&
-      (hit === undefined || fault.text.includes(hit) ? fault.text : `${fault.text}, which hit ${hit}`)
+      (hit === undefined || fault.text.includes(hit) ? fault.text : `${fault.text}, which affected ${hit}`)
     );
   },
 });
 
 /** Finds the earliest fault between `from` and `to`. It prefers faults on the given nodes, especially crashes. */
-function culprit(faults: readonly FaultRecord[], ...[from, to, nodes]: Parameters<Setting['fault']>) {
+function likelyCause(faults: readonly FaultRecord[], ...[from, to, nodes]: Parameters<Setting['fault']>) {
   const hits = (fault: FaultRecord) => nodes.some((node) => fault.nodes.includes(node));
   const during = faults
     .filter((each) => !each.incidental)
     .filter((each) => each.affected > 0 && overAt(each) >= from.at && each.from <= (to?.at ?? Infinity))
-    // A fault on other nodes counts only if it had already begun.
+    // A fault on other nodes is a candidate only if it began no later than `from`.
     .filter((each) => hits(each) || each.from <= from.at)
     .sort((a, b) => a.from - b.from);
   return greatest(during, (each) => (hits(each) ? 1 + Number(each.kind === 'crash') : 0));

@@ -1,6 +1,6 @@
 /**
- * Checks the lag of a simulated run. A message that is still waiting counts with its current age. A message that will
- * never be acknowledged counts as slower than any bound.
+ * Checks the lag of a simulated run. The lag of a message that is still waiting is its current age. The lag of a
+ * message that will never be acknowledged is infinite.
  */
 
 import type { Flow, Wait } from '../../../src/analysis/toolkit.js';
@@ -22,7 +22,7 @@ import {
   calmSince,
   type DeliveryCheckOptions,
   type DeliveryRecord,
-  flowsAbout,
+  flowsOfGroup,
   noFlow,
   settingOf,
   tooShort,
@@ -39,7 +39,7 @@ export interface LagCheckOptions extends DeliveryCheckOptions {
 export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, warmUp: Instant): Evaluation {
   const { limit, inclusive, within, outsideFaults } = options;
   const { faults, endedAt } = record;
-  const flows = flowsAbout(options, record);
+  const flows = flowsOfGroup(options, record);
   if (flows.length === 0) return noFlow(options);
   const since = within === undefined ? 0 : calmSince(record) + within;
   if (within !== undefined && since > endedAt) return tooShort(within, 0);
@@ -48,8 +48,10 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
     .flatMap((flow) => [...waitsOf(flow.messages), ...missingOf(flow, endedAt)])
     .filter((wait) => (wait.from >= warmUp || wait.to === Infinity) && !(outsideFaults && metFault(wait)));
   const lagOf = ({ from, to }: Wait) => (to < since ? 0 : Math.min(to, endedAt) - from);
-  const givenUp = waits.filter(({ message, to }) => to >= since && to < Infinity && isGivenUp(message));
-  const unfinished = givenUp.filter(({ message }) => !options.unlessDropped || fateOf(message) === 'missing');
+  const abandoned = waits.filter(({ message, to }) => to >= since && to < Infinity && isGivenUp(message));
+  const unfinished = abandoned.filter(
+    ({ message }) => !options.unlessDropped || fateOf(message) === 'missing',
+  );
   if (unfinished.length > 0) {
     const acknowledged = waits.filter(({ message, to }) => to >= since && fateOf(message) === 'acknowledged');
     return neverAcknowledged(
@@ -60,15 +62,16 @@ export function evaluateLag(options: LagCheckOptions, record: DeliveryRecord, wa
     );
   }
   const longest = greatest(waits, lagOf);
-  if (longest === undefined) return nothingChecked('no confirmed message waited in that time');
+  if (longest === undefined)
+    return nothingChecked('no confirmed message was in the queue during the checked period');
   const value = lagOf(longest);
   const excused =
-    givenUp.length === 0 ? '' : `; ${formatCount(givenUp.length, 'message')} never acknowledged`;
+    abandoned.length === 0 ? '' : `; ${formatCount(abandoned.length, 'message')} never acknowledged`;
   const observed = `longest lag ${formatBeside(value, limit, formatDuration)}${excused}`;
   if (value < limit || (inclusive && value === limit))
     return waits.some(({ to }) => to < Infinity)
       ? evaluation('pass', observed, waits.length, { value })
-      : nothingChecked('no message has left the queue');
+      : nothingChecked('every message was still in the queue at the end of the run');
   const reason = `${observed}: ${describeWait(longest, settingOf(record))}`;
   const at = Math.max(since, longest.from + limit);
   return evaluation('fail', observed, waits.length, {
@@ -91,24 +94,24 @@ const missingOf = ({ messages, down }: Flow, endedAt: Instant): readonly Wait[] 
   });
 
 /**
- * Reports the messages that will never be acknowledged. `successful` is the longest lag of an acknowledged message, if
+ * Reports the messages that will never be acknowledged. `longestLag` is the longest lag of an acknowledged message, if
  * there is one.
  */
 function neverAcknowledged(
   unfinished: readonly Wait[],
-  successful: Duration | undefined,
+  longestLag: Duration | undefined,
   checked: number,
   record: DeliveryRecord,
 ): Evaluation {
   const first = greatest(unfinished, ({ to }) => -to)!;
-  const beside =
-    successful === undefined
+  const lagNote =
+    longestLag === undefined
       ? ''
-      : `; longest lag of the acknowledged messages: ${formatDuration(successful)}`;
-  const observed = `${formatCount(unfinished.length)} of ${formatCount(checked, 'message')} never acknowledged${beside}`;
+      : `; longest lag of the acknowledged messages: ${formatDuration(longestLag)}`;
+  const observed = `${formatCount(unfinished.length)} of ${formatCount(checked, 'message')} never acknowledged${lagNote}`;
   return evaluation('fail', observed, checked, {
     value: Infinity,
-    reason: `${observed}. The first: ${describeWait(first, settingOf(record))}`,
+    reason: `${observed}. The first of them: ${describeWait(first, settingOf(record))}`,
     at: first.to,
     steps: stepsOf([first.message], record),
   });

@@ -22,7 +22,7 @@ export const deliveriesChart: FamilyChart = {
   question: 'Which consumer received which message, when, and how often?',
   howToRead: () =>
     'Messages are numbered in the order of publishing. A dot is a delivery, and a cross is a delivery flagged as redelivered. Each line ends when the consumer responds.',
-  needs: 'messages of a broker, and this chart listed under report',
+  needs: 'recorded deliveries (they need a broker, and "deliveries" in the report list of the scenario)',
   dataset: deliveriesData,
   applies: (data) => (deliveriesData.in(data)?.count ?? 0) > 0,
   spec,
@@ -61,7 +61,7 @@ function spec(data: ReportData): Spec {
   const flagged = rows.filter(({ redelivered }) => redelivered).length;
   const title = `Deliveries: ${counted(rows.length)}, of which ${counted(flagged)} flagged as redelivered`;
   const subtitle = [
-    flagged > 0 && 'Crosses: flagged as redelivered.',
+    flagged > 0 && 'A cross marks a delivery that was flagged as redelivered.',
     notDrawn(count - rows.length, 'later attempt'),
   ];
   return runFrame(

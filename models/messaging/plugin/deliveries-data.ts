@@ -1,4 +1,4 @@
-/** The deliveries of the run that a report shows: the data of the chart `deliveries`, a table, and files. */
+/** The dataset of the deliveries in the reported run. It feeds the chart `deliveries`, a table and exported files. */
 import { csvOf, writeJsonlHistory } from '../../../src/analysis/toolkit.js';
 import type { DatasetRun } from '../../../src/plugin.js';
 import { defineDataset, groupedBy, resultOf } from '../../../src/plugin.js';

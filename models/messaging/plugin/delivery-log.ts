@@ -1,4 +1,4 @@
-/** What happened to the messages of a run, event by event, and the order in which each consumer got them. */
+/** Builds a log of all message events in a run, and derives the order in which each consumer received messages. */
 
 import type { Flow, MessageHistory, Moment, Transfer } from '../../../src/analysis/toolkit.js';
 import { firstOk } from '../../../src/analysis/toolkit.js';
@@ -28,7 +28,7 @@ export interface DeliveryEvent {
 
 export interface DeliveryOrder {
   readonly queue: string;
-  /** A consumer, all consumers of a subscription, or a kind of event. */
+  /** The label of the row: either a kind of event (such as `delivered`) or a consumer (such as `to workers/1`). */
   readonly of: string;
   readonly count: number;
   /**

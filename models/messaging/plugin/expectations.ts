@@ -70,15 +70,19 @@ export const DELIVERY_EXPECTATIONS = [
   expectation(
     'at-least-once',
     ['from GROUP', 'unless dropped', 'within DURATION'],
-    'Every message that the broker confirmed is acknowledged, dead-lettered or still queued. The subject is a broker or a group of its consumers. With unless dropped, messages may expire or be dropped on overflow. With within 5s, no message waits longer than that after the faults have ended. With from db, every write to db must produce a message.',
+    'Every message that the broker confirmed is acknowledged, dead-lettered or still queued. The argument is a broker or a group of its consumers. The clause `unless dropped` allows messages to expire or to be dropped on overflow. The clause `within 5s` limits how long a message may wait after the last fault has ended. The clause `from db` requires every write to the group db to produce a message.',
   ),
   expectation('at-most-once', [], 'The consumers receive no message twice.'),
   expectation(
     'no-duplicates',
     [],
-    'The consumers process no message twice. Two deliveries of a message must not both write to another group or, if the consumer makes no such calls, both be acknowledged. Within one delivery, a retry without an idempotency key must not repeat a write.',
+    'No message is processed twice. A message counts as processed twice if two of its deliveries both write to another group. If the consumer makes no writes, two acknowledgements count instead. A write that is repeated within one delivery, by a retry without an idempotency key, also counts.',
   ),
-  expectation('duplicates-flagged', [], 'A message that the broker delivers again has the flag redelivered.'),
+  expectation(
+    'duplicates-flagged',
+    [],
+    'A message that the broker delivers again is flagged as redelivered.',
+  ),
   expectation(
     'in-order',
     ['from GROUP'],
@@ -90,7 +94,7 @@ export const lag: ExpectationKeyword<Lag> = {
   ...SHARED,
   name: 'lag',
   about:
-    'The longest time from a publish to its acknowledgement. A message that was dropped, lost or dead-lettered exceeds any bound; with unless dropped, only a lost message does. Further optional clauses are outside faults, within 1min (the bound applies from that long after the last fault), and from db (lag is measured from the write to db). Hunts ignore this expectation.',
+    'The longest time from a publish to its acknowledgement. A dropped, lost or dead-lettered message has infinite lag. With the clause `unless dropped`, only a lost message has infinite lag. The clause `outside faults` ignores messages that waited during a fault. The clause `within 1min` applies the bound only from one minute after the last fault. The clause `from db` measures lag from the write to the group db. Hunts ignore this expectation.',
   example: 'lag(billing) < 5s',
   read: (subject) =>
     wholeGroup(subject, SUBJECT) ??
@@ -157,6 +161,6 @@ function misuse({ source }: DeliveryCheckOptions, { name }: Group, groups: Group
   return {
     keyword: name,
     expected: SUBJECT,
-    hint: 'no group uses a broker model, such as messaging/queue',
+    hint: 'add a node group with a broker model, such as messaging/queue',
   };
 }

@@ -1,6 +1,7 @@
 /**
- * The fluid model of a backlog: it changes at the rate of publishes minus the capacity of the consumers that are up
- * (Newell, Applications of Queueing Theory, 1982, ch. 2). It ignores randomness, so it fits large backlogs.
+ * The fluid model of a backlog (Newell, Applications of Queueing Theory, 1982, ch. 2). The backlog grows at the
+ * publish rate and shrinks at the capacity of the running consumers. The model ignores randomness, so it is accurate
+ * only for large backlogs.
  */
 
 import type { Flow } from '../../../src/analysis/toolkit.js';
@@ -131,5 +132,5 @@ function stateAt(phases: readonly Phase[], at: Instant) {
   return { messages, lag_s: lag / SECOND };
 }
 
-/** Fewer messages than this are a rounding error. */
+/** A remainder below this number of messages is treated as a rounding error. */
 const ROUNDING = 1e-6;

@@ -32,11 +32,11 @@ function keyword<K extends string>(
 
 export const ifRedelivered = keyword(
   'if redelivered',
-  'Runs these steps for a message that its broker has flagged as redelivered.',
+  'Runs the nested steps only if the broker has flagged the message as redelivered.',
   true,
 );
 export const ifFirstDelivery = keyword(
   'if first delivery',
-  'Runs these steps for a message that is not flagged as redelivered.',
+  'Runs the nested steps only if the message is not flagged as redelivered.',
   false,
 );

@@ -57,8 +57,8 @@ function transfer(one: Transfer, name: string, sends: string, accepts: string): 
   const parts = [
     `${from} ${sends} ${name} to ${to}`,
     receipts > 1 && 'the network duplicates it',
-    effects.length > 0 && `it leads to ${effects.join(', ')}`,
-    answered === undefined && (receipts === 0 ? 'it never arrives' : 'it never receives a response'),
+    effects.length > 0 && `the consumer calls ${effects.join(', ')}`,
+    answered === undefined && (receipts === 0 ? 'it never arrives' : 'no response is sent'),
   ];
   const verb = { ok: accepts, no: 'rejects', redirect: 'redirects', fail: 'fails on', unknown: 'fails on' }[
     status ?? 'fail'

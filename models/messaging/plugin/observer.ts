@@ -2,7 +2,8 @@
  * Tracks messages through brokers by observing requests and replies, so that checks do not rely on a broker's own
  * reports.
  *
- * Exists only in runs whose expectations or charts need it. It schedules nothing, so the run stays the same.
+ * The observer is created only if an expectation or a chart needs it. It schedules no events, so it does not affect
+ * the run.
  */
 
 import type { Flow, Moment } from '../../../src/analysis/toolkit.js';
@@ -35,7 +36,7 @@ class Deliveries implements Observation<readonly Flow[]> {
    */
   private transitMax = SECOND;
 
-  /** The groups that expectations name after `from`. */
+  /** The groups that are named in the `from GROUP` clause of an expectation. */
   private readonly sources: readonly string[];
 
   constructor(private readonly run: ObservedRun) {
@@ -84,11 +85,11 @@ class Deliveries implements Observation<readonly Flow[]> {
     const parent = request.parent === undefined ? undefined : this.open.get(request.parent);
     // Use the id of the producer's operation. Without idempotency keys, each attempt has a different operation seed,
     // although the producer intends to send one message.
-    const meant = delivery?.id ?? this.run.operationSeedOf(sender.id, id) ?? operationSeed;
+    const messageId = delivery?.id ?? this.run.operationSeedOf(sender.id, id) ?? operationSeed;
     const isInternal = sender.group === receiver.group;
     const isDelivery =
       delivery !== undefined && !isInternal && brokerTrait.of(sender.group.model) !== undefined;
-    const delivered = isDelivery ? this.entry(sender.group, request, meant, meant) : undefined;
+    const delivered = isDelivery ? this.entry(sender.group, request, messageId, messageId) : undefined;
     const isEffect = parent?.isDelivery === true && !READS.includes(f);
     if (isEffect) parent.transfer.effects ??= [];
     const transfer: Seen['transfer'] = {
@@ -108,29 +109,29 @@ class Deliveries implements Observation<readonly Flow[]> {
       transfer,
       receiver,
       incarnation: -1,
-      origin: delivered?.origin ?? parent?.origin ?? meant,
+      origin: delivered?.origin ?? parent?.origin ?? messageId,
       isDelivery,
       effect: isEffect ? { name, of: parent.transfer.effects! } : undefined,
       cause: isDelivery ? { delivery: transfer } : parent?.cause,
       attempt: changes
         ? {
             name,
-            call: `${sender.group.name} ${name} ${meant}`,
+            call: `${sender.group.name} ${name} ${messageId}`,
             key: `${request.session} ${request.sequence}`,
           }
         : undefined,
     });
     delivered?.deliveries.push(seen.transfer);
     if (!isInternal && this.isPublish(receiver.group, f))
-      this.entry(receiver.group, request, meant, seen.origin).publishes.push(seen.transfer);
+      this.entry(receiver.group, request, messageId, seen.origin).publishes.push(seen.transfer);
   }
 
   private replied({ id, status, error, twice }: Reply): void {
     const seen = this.open.get(id);
     if (seen === undefined) return;
     const { transfer, effect } = seen;
-    // Keep the request open if more may follow: a reset can overtake the request, and a duplicated request receives two
-    // responses.
+    // Keep tracking the request if another response may follow. A connection reset can arrive before the real
+    // response, and a duplicated request receives two responses.
     if (twice !== true && status !== 'unknown') this.open.delete(id);
     if (transfer.status === 'ok') return;
     transfer.answered = this.now();

@@ -12,7 +12,7 @@ interface Publish {
 export const publish: StepKeyword<Publish> = {
   name: 'publish',
   about:
-    'Publishes a message with the key and value of the request to that broker, with the policy from calls. Consumers receive it as the operation publish. Waits for the broker’s confirmation, not for consumers. A repeated request publishes a message with the same id.',
+    'Publishes the key and value of the current request to a broker, and waits for the broker’s confirmation. It does not wait for consumers, which receive the message as the operation `publish`. Timeouts and retries are set by the parameter `calls`. If the request is repeated, the message has the same id.',
   example: 'publish orders',
   inside: false,
   read: ({ text, groups }) =>
@@ -20,11 +20,16 @@ export const publish: StepKeyword<Publish> = {
       andThen(readCallee(args, groups), ({ group, f }) => {
         const { model } = groups.get(group)!;
         if (f !== undefined)
-          return fail({ offset: group.length }, `a broker, as in publish ${group}`, args, `call ${args}`);
+          return fail(
+            { offset: group.length },
+            `a broker, as in publish ${group}`,
+            args,
+            `use "call ${args}" to call a specific operation`,
+          );
         const broker = brokerTrait.of(model);
         const operations = broker && (broker.publishes ?? ['publish']);
         if (model === undefined || operations?.includes('publish')) return ok({ kind: 'publish', group });
-        const hint = `${group} is a ${model.name}: use call ${group}`;
+        const hint = `${group} is a ${model.name}, which is not a broker; use "call ${group}" instead`;
         return fail({ offset: 0 }, 'a broker, such as a messaging/queue', group, hint);
       }),
     ),

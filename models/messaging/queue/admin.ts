@@ -18,7 +18,7 @@ export const COMMANDS = [
   'close-channel',
 ];
 
-/** Carries out a command. Throws if it names no consumer of this queue. */
+/** Executes an administrative command. Throws if the command names a node that is not a consumer of this queue. */
 export function administer(state: State, request: Request, ctx: Ctx): void {
   const commands = commandsOf(state, request, ctx);
   for (const command of commands)
@@ -38,7 +38,9 @@ function commandsOf({ consumers }: State, { f, value }: Request, ctx: Ctx): read
     });
   }
   if (!Array.isArray(value) || !value.every((node) => consumers.has(node)))
-    throw new Error(`${f} needs consumers of this queue, such as nodes: workers/1`);
+    throw new Error(
+      `${f} applies only to consumers of this queue; name them in the fault, as in nodes: workers/1`,
+    );
   if (f === 'close-channel') return [{ kind: 'leave', consumers: value }];
   return value.map((consumer) => ({
     kind: 'credit',

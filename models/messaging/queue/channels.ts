@@ -13,14 +13,14 @@ export function consumerStarted({ consumers, changed }: State, node: NodeId, inc
 }
 
 export function consumerCrashed(
-  { consumers, changed, unanswered }: State,
+  { consumers, changed, outstanding }: State,
   node: NodeId,
   crashes: number,
 ): void {
   consumers.get(node)!.incarnation = -1;
   changed.add(node);
-  for (const [tag, { consumer, channel }] of unanswered)
-    if (consumer === node && channel.incarnation < crashes) unanswered.delete(tag);
+  for (const [tag, { consumer, channel }] of outstanding)
+    if (consumer === node && channel.incarnation < crashes) outstanding.delete(tag);
 }
 
 /** On the leader, updates the queue's set of consumers to match the current connections. */
@@ -32,7 +32,7 @@ export function updateChannels(state: State, ctx: Ctx): void {
   changed.clear();
   const consumers = outdated.filter((node) => queue.consumers.has(node));
   if (consumers.length > 0) propose(state, { kind: 'leave', consumers }, ctx);
-  // Consumers that leave here rejoin once the command has been applied.
+  // A consumer that leaves here rejoins in a later call, after the `leave` command has been applied.
   for (const consumer of outdated) {
     const channel = channelOf(state, consumer, ctx);
     if (channel !== undefined && !queue.consumers.has(consumer))
@@ -40,7 +40,10 @@ export function updateChannels(state: State, ctx: Ctx): void {
   }
 }
 
-/** With `connectTo: any`, the n-th consumer uses the n-th node, or the leader while that node is considered dead. */
+/**
+ * Returns the channel that a consumer should use. With `connectTo: any`, the n-th consumer connects to the n-th
+ * broker node. If that node is considered dead, the consumer connects to the leader.
+ */
 function channelOf(state: State, node: NodeId, { params, members, self }: Ctx): Channel | undefined {
   const link = state.consumers.get(node)!;
   if (!isAlive(link)) return undefined;
@@ -51,7 +54,7 @@ function channelOf(state: State, node: NodeId, { params, members, self }: Ctx): 
   return { home: self, epoch: state.epoch, incarnation };
 }
 
-export function watchConsumers({ consumers, changed }: State, ctx: Ctx): void {
+export function checkConsumers({ consumers, changed }: State, ctx: Ctx): void {
   const { heartbeatTimeout } = ctx.params;
   if (heartbeatTimeout === Infinity || consumers.size === 0) return;
   for (const [node, link] of consumers) {
@@ -66,8 +69,8 @@ export function watchConsumers({ consumers, changed }: State, ctx: Ctx): void {
  * Handles the renewal timer of a delivery. It pings the consumer, because only a running and reachable consumer can
  * renew a delivery.
  */
-export function onRenew({ unanswered, epoch }: State, { id }: Of<'renew'>, ctx: Ctx): void {
-  const receipt = unanswered.get(id - epoch);
+export function onRenew({ outstanding, epoch }: State, { id }: Of<'renew'>, ctx: Ctx): void {
+  const receipt = outstanding.get(id - epoch);
   if (receipt === undefined) return;
   ctx.send(receipt.consumer, { kind: 'ping', id });
   ctx.after(ctx.params.renewEvery, { kind: 'renew', id });
@@ -77,18 +80,18 @@ export function onPong(state: State, { from, id }: Of<'pong'>, ctx: Ctx): void {
   const link = state.consumers.get(from)!;
   if (!isAlive(link)) state.changed.add(from);
   link.silent = 0;
-  const receipt = state.unanswered.get(id - state.epoch);
+  const receipt = state.outstanding.get(id - state.epoch);
   if (receipt !== undefined) submit(state, { kind: 'renew', receipt }, ctx);
 }
 
 export function onReply(state: State, reply: Of<'reply'>, ctx: Ctx): void {
   const { id, status } = reply;
-  const receipt = state.unanswered.get(id - state.epoch);
+  const receipt = state.outstanding.get(id - state.epoch);
   if (receipt === undefined) {
     onDeadLetterReply(state, reply, ctx);
     return;
   }
-  state.unanswered.delete(receipt.tag);
+  state.outstanding.delete(receipt.tag);
   const verdict = status === 'ok' ? 'ack' : status === 'no' ? 'reject' : ctx.params.onFailure;
   const command: Command = { kind: 'settle', receipt, verdict };
   if (state.log !== undefined) state.unsettled.set(receipt.tag, command);

@@ -16,8 +16,8 @@ export function onDeadLetterReply(state: State, { id, status, from, to }: Of<'re
 }
 
 /**
- * Handles the dead letters that have been unconfirmed since the previous call of this function. Later dead letters are
- * sent to the next node of the target queue.
+ * Resends or discards the dead letters that have been unconfirmed since the previous call. It also switches to the
+ * next node of the target queue, because the current node may be down.
  */
 export function resendDeadLetters(state: State, ctx: Ctx): void {
   const { deadLetters, retryDeadLetters } = ctx.params;

@@ -38,7 +38,7 @@ export function deliverAll(state: State, effects: readonly Effect[], ctx: Ctx): 
   }
 }
 
-/** Carries out all effects other than deliveries, if this node proposed the entry. */
+/** Executes all effects other than deliveries. Does nothing unless this node proposed the entry. */
 export function perform(state: State, entry: Entry, effects: readonly Effect[], ctx: Ctx): void {
   if (entry.epoch !== state.epoch) return;
   if (entry === state.storing.first) state.storing.shift();
@@ -72,7 +72,7 @@ function deliver(state: State, delivery: Deliver, ctx: Ctx): void {
   if (redelivered) ctx.sometimes('a message is redelivered');
   if (delivery.isFirst) measureAge(ctx, 'wait', state.queue, message, ctx.wallClock());
   if (ack === 'auto') return;
-  state.unanswered.set(tag, delivery);
+  state.outstanding.set(tag, delivery);
   if (renewEvery < Infinity) ctx.after(renewEvery, { kind: 'renew', id });
 }
 

@@ -1,6 +1,7 @@
 /**
- * The log of a single node, a primary or a mirror. An entry is applied immediately; its effects wait until it is safe, as
- * `confirm` defines it. Entries that arrive during a sync share the next one.
+ * The log of a broker that does not use Raft. An entry is applied immediately, but its effects are delayed until the
+ * entry is stored as the parameter `confirm` requires. Entries that arrive during a disk sync are written by the next
+ * sync.
  */
 import { finishSync, startSync } from '../../kit/group-commit.js';
 import { applyEntry, deliverAll, perform } from './effects.js';
@@ -8,8 +9,8 @@ import { restore, type Snapshot, save } from './machine/snapshot.js';
 import type { Ctx, Entry, State } from './types.js';
 
 /**
- * The record on disk. A snapshot and its later entries are kept in one of two alternating logs, so that a single write
- * replaces both the snapshot and the entries.
+ * The snapshot record on disk. `log` names which of two alternating logs holds the entries after the snapshot. A
+ * single write can therefore replace the snapshot and discard the old entries atomically.
  */
 interface Stored {
   readonly term: number;
@@ -65,7 +66,7 @@ export function takeSnapshot({ journal, queue, term }: State, ctx: Ctx): void {
   journal.writes += 1;
 }
 
-/** Carries out the effects of safe entries, and starts a sync if one is needed. */
+/** Executes the effects of the entries that are stored as `confirm` requires, and starts a disk sync if needed. */
 export function flushJournal(state: State, ctx: Ctx): void {
   const { journal } = state;
   const { confirm, deliverEarly, partitions } = ctx.params;

@@ -1,6 +1,6 @@
 /**
- * Accounts for every message. Counts within one replica serve the conservation audit, and tracking across crashes and
- * replicas finds lost messages.
+ * Message accounting. Per-replica counts let the conservation audit check that every accepted message is accounted
+ * for. The `Ledger` tracks messages across crashes and replicas to find lost messages.
  */
 import type { Balance } from '../../../src/model/index.js';
 import type { Effect, StoredMessage } from './machine/commands.js';
@@ -33,8 +33,8 @@ interface Progress {
 }
 
 /**
- * Tracks the messages that a replica has stored and that no replica has removed on purpose. Replicas and disks share
- * the message objects.
+ * Tracks each message from when a replica stores it until a replica removes it on purpose. Messages are identified by
+ * object identity, because replicas and disks share the message objects.
  */
 export class Ledger {
   /** The tracked messages of each subscription. */

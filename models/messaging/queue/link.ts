@@ -2,8 +2,8 @@
 import type { Link } from './types.js';
 
 /**
- * Number of heartbeats per timeout. Counting heartbeats instead of time keeps a paused node from suspecting its
- * peers.
+ * The number of heartbeats per timeout period. Timeouts count missed heartbeats instead of elapsed time, so that a
+ * node does not suspect its peers after it was paused itself.
  */
 export const BEATS = 4;
 

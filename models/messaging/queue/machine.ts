@@ -15,7 +15,7 @@ import type { Queue } from './machine/state.js';
 export function apply(queue: Queue, command: Command, at: Instant): readonly Effect[] {
   queue.effects = [];
   queue.now = Math.max(queue.now, at);
-  // Timers must not give messages to consumers that are known to be gone.
+  // Remove departed consumers first, so that the timers below do not deliver messages to them.
   if (command.kind === 'leave') leave(queue, command.consumers);
   while (dueAt(queue) <= queue.now) {
     const timer = queue.timers[0]!;
@@ -51,5 +51,5 @@ export function apply(queue: Queue, command: Command, at: Instant): readonly Eff
   return queue.effects;
 }
 
-/** When the queue needs its next `tick`. */
+/** Returns the time at which the next timer of the queue is due. */
 export const dueAt = ({ timers }: Queue): Instant => (timers.length === 0 ? Infinity : timers[0]!.major);

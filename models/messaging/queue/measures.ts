@@ -36,7 +36,9 @@ export function measureAge(
     to.measure(name, Math.max(0, now - message.publishedAt));
 }
 
-/** Records a message that will never be acknowledged. Queues without consumers are exempt, as they never deliver. */
+/**
+ * Records an infinite time for a message that will never be acknowledged. A queue without consumers records nothing.
+ */
 export function measureUnfinished(
   to: Recorder,
   queue: Queue,

@@ -1,4 +1,4 @@
-/** Reports the resources `queue` and `prefetch slots`. Only the leader does, so replicas do not count twice. */
+/** Meters the resources `queue` and `prefetch slots`. Only the leader reports, so that nothing is counted twice. */
 import type { Meter, MeterSpec } from '../../../src/model/index.js';
 import { DEATHS, type Effect } from './machine/commands.js';
 import type { Queue, Setup } from './machine/state.js';
@@ -12,7 +12,9 @@ export interface QueueMeters {
 interface Slots {
   readonly meter: Meter;
   readonly bySubscription: readonly number[];
-  /** The slot count of the first limited subscription. The other subscriptions are scaled to it. */
+  /**
+   * The number of slots of the first subscription that has a limit. The usage of other subscriptions is scaled to it.
+   */
   readonly capacity: number;
 }
 
@@ -55,7 +57,7 @@ export function reportLengths({ queue, slots }: QueueMeters, state: Queue | unde
     waiting += ready.length + blocked;
     if (slots === undefined) continue;
     let taken = 0;
-    for (const { unanswered } of consumers) taken += unanswered.size;
+    for (const { outstanding } of consumers) taken += outstanding.size;
     fullest = Math.max(fullest, taken / slots.bySubscription[index]!);
   }
   queue.queued(waiting);

@@ -16,8 +16,8 @@ export function reviewPrimary(state: State, ctx: Ctx): void {
   const live = [...state.peers]
     .filter(([, link]) => isAlive(link))
     .map(([node, { status }]) => ({ node, status }));
-  // With pause-minority, only a majority can begin a term. A primary of an earlier term therefore lacks confirmed
-  // messages.
+  // With pause-minority, only a majority can begin a new term. A primary of an earlier term may lack confirmed
+  // messages, so it is not eligible.
   const termMin =
     ctx.params.partitions === 'pause-minority'
       ? Math.max(term, ...live.map(({ status }) => status?.term ?? 0))
@@ -53,7 +53,7 @@ function follow(state: State, primary: NodeId | undefined, ctx: Ctx): void {
   journal.mirrors.clear();
   journal.unsafe.clear();
   journal.durable = -1;
-  // Nothing waits for the earlier writes any more.
+  // Stop tracking the earlier writes, because no confirmation depends on them any more.
   journal.durableWrites = journal.writes;
   journal.syncingWrites = 0;
   newEpoch(state, ctx);
@@ -64,7 +64,7 @@ function promote(state: State, ctx: Ctx): void {
   state.leader = ctx.self;
   lead(state, state.term + 1, ctx);
   takeSnapshot(state, ctx);
-  // Confirms wait for the peers that are about to follow.
+  // Register live peers as mirrors now, so that publishes are not confirmed before those peers have a copy.
   for (const [node, link] of state.peers)
     if (isAlive(link)) state.journal.mirrors.set(node, { epoch: 0, durable: -1 });
   propose(state, { kind: 'leave', consumers: [...state.queue.consumers.keys()] }, ctx);

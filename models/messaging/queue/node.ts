@@ -2,13 +2,13 @@
 
 import { Fifo, type NodeId, type NodeView, SECOND } from '../../../src/model/index.js';
 import { noWrites } from '../../kit/group-commit.js';
-import { updateChannels, watchConsumers } from './channels.js';
+import { checkConsumers, updateChannels } from './channels.js';
 import { resendDeadLetters } from './dead-letters.js';
 import { flushJournal, recover } from './journal.js';
 import { emptyQueue } from './machine/state.js';
 import { dueAt } from './machine.js';
 import { openMeters, reportLengths } from './meters.js';
-import { watchPeers } from './peers.js';
+import { checkPeers } from './peers.js';
 import { propose, submit } from './propose.js';
 import { flushLog, openLog } from './quorum.js';
 import { admit, canAdmit } from './requests.js';
@@ -42,14 +42,15 @@ export function start(ctx: Ctx): State {
       mirrors: new Map(),
       unsafe: new Fifo(),
     },
-    // Peers count as alive at first, so that a restarted mirror waits for one with newer messages.
+    // Assume at first that all peers are alive, so that a restarted mirror waits for a peer that may have newer
+    // messages.
     peers: links(
       members.filter((node) => node !== self),
       0,
     ),
     consumers: links([...setup.seats.keys()], -1),
     inMinority: false,
-    unanswered: new Map(),
+    outstanding: new Map(),
     unsettled: new Map(),
     changed: new Set(),
     delivering: new Set(),
@@ -74,8 +75,8 @@ export function start(ctx: Ctx): State {
     else if (state.log.term === 0) state.log.replaceLeader(params.electionTimeout());
   } else recover(state, ctx);
   newEpoch(state, ctx);
-  watchPeers(state, ctx);
-  watchConsumers(state, ctx);
+  checkPeers(state, ctx);
+  checkConsumers(state, ctx);
   ctx.setTimer({ kind: 'resend' }, RESEND_EVERY);
   proceed(state, ctx);
   return state;

@@ -27,34 +27,41 @@ export const params = {
   like: shared.like(
     ['none', 'rabbitmq@3.10', 'rabbitmq-quorum@3.10', 'nats-jetstream@2.9', 'bullmq@6'],
     'none',
-    'rabbitmq means a classic queue',
+    'The preset rabbitmq models a classic queue',
   ),
 
-  consumers: nodes('Node groups whose nodes all compete for a single copy of each message'),
+  consumers: nodes('The node groups that consume the queue. Each message is delivered to one of their nodes'),
   subscribers: nodes(
-    'Node groups that each receive their own copy of each message. The nodes of a group compete for it',
+    'The node groups that subscribe to the topic. Each group receives every message, and delivers it to one of its nodes',
   ),
   copyPer: choice(
     ['group', 'node'],
     'group',
-    'Whether each subscriber group or each subscriber node receives a copy',
+    'Whether each message is delivered once per subscriber group (group) or to every subscriber node (node)',
   ),
   dispatch: choice(
     ['round-robin', 'rotation', 'random', 'single-active'],
     'round-robin',
-    'How a consumer with free capacity is selected for a message. rotation: consumers take turns, and a consumer at its prefetch limit keeps its position until its turn comes. single-active: only the longest-connected consumer receives messages',
+    'How the broker selects a consumer for a message. With round-robin, it selects the consumer that has had free capacity for longest. With rotation, consumers take turns, and a consumer at its prefetch limit keeps its position until its turn. With random, it selects any consumer with free capacity. With single-active, only the longest-connected consumer receives messages',
   ),
   prefetch: count(1, 'Maximum number of unacknowledged deliveries per consumer', fromOne),
   prefetchByGroup: counts(
-    'Prefetch limit for each group, listed in the order of consumers and then subscribers. It overrides prefetch, and 0 means unlimited',
+    'A separate prefetch limit for each group, which overrides prefetch. List the limits for the groups in consumers first, then for those in subscribers. A limit of 0 means unlimited',
   ),
-  unlimitedPrefetch: count('unlimited', 'Limit that the broker applies when prefetch is unlimited', fromOne),
+  unlimitedPrefetch: count(
+    'unlimited',
+    'The prefetch limit that the broker enforces for consumers that set no limit themselves',
+    fromOne,
+  ),
   maxUnacked: count(
     'unlimited',
     'Maximum number of delivered but unacknowledged messages per subscription. At the limit, only redeliveries are sent',
     fromOne,
   ),
-  pull: flag(false, 'Whether consumers receive only the messages requested with the command fetch-messages'),
+  pull: flag(
+    false,
+    'Whether consumers must pull messages. If true, a consumer receives only as many messages as the command fetch-messages has requested for it',
+  ),
   measuredOperations: operationNames(
     'Operations that are included in the measures `wait` and `done`. The default is all operations',
   ),
@@ -72,7 +79,7 @@ export const params = {
   requeue: choice(
     ['in-place', 'front', 'back', 'back-unless-limited'],
     'in-place',
-    'Position at which a failed message is requeued. front: at the head, behind other requeued messages. back-unless-limited: at the back, or at the front if maxDeliveries is set',
+    'The position at which a failed message is requeued. With in-place, it keeps its original position. With front, it goes to the head of the queue, behind other requeued messages. With back, it goes to the tail. The value back-unless-limited means front if maxDeliveries is set, and back otherwise',
   ),
   backoff: shared.backoff('0s', 'A failed message is requeued after this time'),
   backoffFactor: count(1, 'Factor by which backoff grows with each delivery', { min: 1 }),
@@ -85,7 +92,7 @@ export const params = {
 
   visibilityTimeout: duration('30s', 'Maximum time that a delivery may stay unacknowledged', unlimited),
   visibilityTimeouts: durations(
-    'Timeouts for the first, second and later deliveries, which override visibilityTimeout. The last timeout repeats',
+    'A list of timeouts for the first, second and later deliveries of a message. It overrides visibilityTimeout. The last timeout applies to all further deliveries',
   ),
   renewEvery: orNone(
     duration('none', 'Interval at which a running consumer renews the timeout of a delivery'),
@@ -94,11 +101,11 @@ export const params = {
   onTimeout: choice(
     ['redeliver', 'disconnect', 'stall'],
     'redeliver',
-    'What happens when a delivery times out. redeliver: it is redelivered immediately. disconnect: the next timeout check disconnects the consumer. stall: it is redelivered after two consecutive checks without a renewal',
+    'What happens when a delivery times out. With redeliver, the message is redelivered immediately. With disconnect, the next timeout check disconnects the consumer. With stall, the message is redelivered after two consecutive checks without a renewal',
   ),
   checkEvery: duration(
     '30s',
-    'Interval between timeout checks, counted for each consumer from when it connects',
+    'The interval between checks for timed-out deliveries. Each consumer has its own timer, which starts when it connects',
   ),
   maxStalls: count(
     'unlimited',
@@ -124,7 +131,7 @@ export const params = {
   ordering: choice(
     ['none', 'key'],
     'none',
-    'Ordering guarantee. With key (FIFO groups), a message waits until all earlier messages with its key are done',
+    'The ordering guarantee. With key (FIFO groups), a message is delivered only after all earlier messages with the same key have left the queue',
   ),
   priorities: {
     ...shared.priorities('If the list is empty, the priority of the client applies'),
@@ -152,7 +159,7 @@ export const params = {
   deduplicateBy: choice(
     ['id', 'key', 'content'],
     'id',
-    'What identifies a duplicate publish. id: the message ID, which stays the same across retries. key: the message key. content: the key and the value',
+    'What identifies a duplicate publish. With id, it is the message ID, which stays the same across retries. With key, it is the message key. With content, it is the key together with the value',
   ),
 
   queueLimit: shared.queueLimit('unlimited', 'It applies to each subscription'),
@@ -164,7 +171,7 @@ export const params = {
   overflow: choice(
     ['drop-head', 'drop-new', 'reject-publish', 'reject-publish-dlx', 'block'],
     'reject-publish',
-    'What happens when a message is published to a full queue. drop-head: the message at the head becomes a dead letter. drop-new: the new message becomes a dead letter. reject-publish: the publish fails. reject-publish-dlx: it fails and the message becomes a dead letter. block: it waits',
+    'What happens when a message is published to a full queue. With drop-head, the message at the head is dead-lettered. With drop-new, the new message is dead-lettered. With reject-publish, the publish fails. With reject-publish-dlx, the publish fails and the message is dead-lettered. With block, the publish waits until there is room',
   ),
   softLimit: flag(
     false,
@@ -172,11 +179,11 @@ export const params = {
   ),
   publishWindow: count(
     'unlimited',
-    'Maximum number of publishes that are stored concurrently. Further publishes wait',
+    'The maximum number of publishes that the broker writes to storage concurrently. Further publishes wait',
     fromOne,
   ),
   deadLetters: nodes(
-    'Node group that receives dead letters, usually another queue. Without it, they are dropped',
+    'The node group that receives dead letters, usually another queue. If it is not set, dead letters are dropped',
   ),
   retryDeadLetters: flag(
     true,
@@ -197,7 +204,7 @@ export const params = {
   partitions: choice(
     ['ignore', 'pause-minority', 'autoheal'],
     'pause-minority',
-    'How mirrors handle a network partition. ignore: they stay split. pause-minority: nodes in a minority stop. autoheal: the smaller side drops its messages when the partition heals',
+    'How the broker handles a network partition. With ignore, both sides keep running, and mirrors stay split after the partition heals. With pause-minority, the nodes in a minority stop serving. With autoheal, the smaller side discards its messages when the partition heals',
   ),
   ...logParams,
   preVote: raftParams.preVote,
@@ -216,15 +223,15 @@ export const params = {
   defect: choice(
     ['none', 'keeps-uncommitted', 'deaf-publishers'],
     'none',
-    'Defect of a partitioned Raft leader, as measured in a real broker. keeps-uncommitted: the old leader keeps its uncommitted messages in place of confirmed messages. deaf-publishers: the old leader ignores the publishers connected to it',
+    'A bug of a real broker to reproduce when a Raft leader is partitioned. With keeps-uncommitted, the old leader keeps its uncommitted messages in place of confirmed messages. With deaf-publishers, the old leader permanently stops responding to the publishers that are connected to it',
   ),
 };
 
 export type Params = ParamsOf<typeof params>;
 
-const NEEDS_ACK = 'ack: manual as well, because this parameter has no effect otherwise';
+const NEEDS_ACK = 'the default value, because this parameter has an effect only with ack: manual';
 
-/** Checks combinations of parameters. Here, lists of nodes have one entry for each group. */
+/** Checks combinations of parameters. At this stage, a list of nodes holds one entry per group, not one per node. */
 export function checkParams(
   p: Params,
   groupsOf: (param: string) => readonly { name: string; isOwn: boolean }[],
@@ -246,17 +253,17 @@ export function checkParams(
     rule(
       others.size < groups,
       p.subscribers.length > 0 ? 'subscribers' : 'consumers',
-      'groups other than the queue, each named once in consumers and subscribers',
+      'node groups other than the queue itself, with no group listed twice across consumers and subscribers',
     ),
     rule(
       ![0, groups].includes(p.prefetchByGroup.length),
       'prefetchByGroup',
-      `one number for each group of consumers and subscribers: ${groups}`,
+      `one number for each group in consumers and subscribers (${groups} in total)`,
     ),
     rule(
       p.copyPer === 'node' && p.subscribers.length === 0,
       'copyPer',
-      'group, because there are no subscribers',
+      'the value group, because the queue has no subscribers',
       'subscribers',
     ),
     rule(
@@ -265,21 +272,26 @@ export function checkParams(
       'less than visibilityTimeout, or none for consumers that never renew',
     ),
     rule(p.deadLetters.length > 1, 'deadLetters', 'one node group'),
-    rule(p.backoffFactor > 1 && p.backoff === 0, 'backoffFactor', '1, or a backoff above 0s', 'backoff'),
+    rule(
+      p.backoffFactor > 1 && p.backoff === 0,
+      'backoffFactor',
+      '1, unless backoff is set to more than 0s',
+      'backoff',
+    ),
     rule(
       p.onDisconnect === 'wait' && (neverTimesOut || p.onTimeout === 'disconnect'),
       'onDisconnect',
-      'requeue, because no timeout would return the messages of a disconnected consumer',
+      'the value requeue, because with these timeout settings the messages of a disconnected consumer would never be redelivered',
     ),
     rule(
       p.like === 'rabbitmq@3.10' && p.replication === 'raft',
       'like',
-      'rabbitmq-quorum@3.10, because classic queues have mirrors',
+      'rabbitmq-quorum@3.10, because RabbitMQ classic queues do not support replication: raft',
     ),
     rule(
       p.connectTo === 'any' && p.replication !== 'raft',
       'connectTo',
-      'leader, because mirrors do not deliver',
+      'the value leader, because connectTo: any requires replication: raft',
       'replication',
     ),
     rule(p.ack === 'auto' && p.prefetch !== 1, 'prefetch', NEEDS_ACK, 'ack'),

@@ -6,7 +6,7 @@ import { deafen } from './quorum.js';
 import { announce, newEpoch, reviewChannels } from './role.js';
 import type { Ctx, Of, State } from './types.js';
 
-export function watchPeers(state: State, ctx: Ctx): void {
+export function checkPeers(state: State, ctx: Ctx): void {
   for (const link of state.peers.values()) link.silent++;
   review(state, ctx);
   announce(state, ctx);

@@ -1,6 +1,6 @@
 /**
- * The queue on a Raft log: every replica applies an entry when it is committed. Also implements the values of
- * `defect`.
+ * Replicates the queue with Raft. Every replica applies an entry once it is committed. This file also implements the
+ * broker bugs that the parameter `defect` selects.
  */
 import { ReplicatedLog } from '../../kit/replicated-log.js';
 import { applyEntry, deliverAll, perform } from './effects.js';
@@ -60,7 +60,10 @@ export function flushLog(state: State, log: Log, ctx: Ctx): void {
   log.flush();
 }
 
-/** With `keeps-uncommitted`, the former leader has stored a different message under the number of this publish. */
+/**
+ * Implements the defect `keeps-uncommitted`: the former leader replaces the body of a committed publish by one of its
+ * own uncommitted messages.
+ */
 function replaced(state: State, entry: Entry, ctx: Ctx): Entry {
   if (entry.command.kind !== 'publish') return entry;
   const { command } = state.orphans.shift()!;

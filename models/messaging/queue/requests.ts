@@ -2,14 +2,14 @@
 import { administer, COMMANDS } from './admin.js';
 import { FULL } from './effects.js';
 import type { StoredMessage } from './machine/commands.js';
-import { fullOne } from './machine/publish.js';
+import { findFull } from './machine/publish.js';
 import { countEffects } from './meters.js';
 import { propose } from './propose.js';
 import type { Ctx, Publish, State } from './types.js';
 
 export function onRequest(state: State, request: Publish, ctx: Ctx): void {
   if (state.role !== 'leader') {
-    // The administrator retries until this node leads.
+    // The sender of `take-lead` retries the command until this node has become the leader.
     if (request.f === 'take-lead') state.log?.takeLead();
     else if (!state.deaf.has(request.from)) ctx.redirect(request, state.leader);
   } else if (COMMANDS.includes(request.f)) administer(state, request, ctx);
@@ -19,7 +19,7 @@ export function onRequest(state: State, request: Publish, ctx: Ctx): void {
 /** Whether a waiting publish can proceed. */
 export function canAdmit({ waiting, storing, queue, log }: State, { params }: Ctx): boolean {
   if (waiting.length === 0 || storing.length >= params.publishWindow) return false;
-  return params.overflow !== 'block' || fullOne(queue, log === undefined ? 0 : storing.length) === undefined;
+  return params.overflow !== 'block' || findFull(queue, log === undefined ? 0 : storing.length) === undefined;
 }
 
 export function admit(state: State, ctx: Ctx): void {

@@ -1,4 +1,4 @@
-/** Epochs of a node, and what changes when it gains or loses leadership. */
+/** Changes of leadership and of a node's epoch. An epoch identifies the node's current set of connections. */
 import type { Ctx, State } from './types.js';
 
 /**
@@ -7,7 +7,7 @@ import type { Ctx, State } from './types.js';
  */
 export function newEpoch(state: State, ctx: Ctx): void {
   state.epoch = 2 ** 51 + Math.floor(ctx.random() * 2 ** 50);
-  state.unanswered.clear();
+  state.outstanding.clear();
   state.storing.clear();
   reviewChannels(state);
   announce(state, ctx);

@@ -1,4 +1,4 @@
-/** Which consumer belongs to which subscription, and with what prefetch. */
+/** Assigns each consumer to a subscription and determines its prefetch limit. */
 import type { NodeId } from '../../../src/model/index.js';
 import type { Setup } from './machine/state.js';
 import type { Params } from './params.js';

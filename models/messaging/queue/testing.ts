@@ -1,4 +1,4 @@
-/** What a queue assumes, and what hunts should reach. */
+/** The fault assumptions of the queue, and the coverage conditions that a hunt should reach. */
 import type { Assumptions, SettingsOf } from '../../../src/model/index.js';
 import type { params } from './params.js';
 

@@ -69,7 +69,7 @@ export interface Journal extends GroupCommit {
   syncingIndex: number;
   /** For each mirror of this primary, the mirror's epoch and its number of durable entries. */
   readonly mirrors: Map<NodeId, { readonly epoch: number; durable: number }>;
-  /** Effects that wait until their entry is safe. */
+  /** The effects that are delayed until their entry is stored as `confirm` requires. */
   readonly unsafe: Fifo<{
     readonly index: number;
     readonly entry: Entry;
@@ -92,8 +92,11 @@ export interface State {
   readonly consumers: Map<NodeId, Link>;
   inMinority: boolean;
 
-  /** This node's deliveries that have no response, and responses that it has not yet seen in the log. Keyed by tag. */
-  readonly unanswered: Map<number, Deliver>;
+  /**
+   * `outstanding` holds this node's deliveries that await a response. `unsettled` holds the responses that this node
+   * has not yet seen in the log. Both are keyed by delivery tag.
+   */
+  readonly outstanding: Map<number, Deliver>;
   readonly unsettled: Map<number, Command>;
 
   // Used only by the leader.
@@ -101,10 +104,12 @@ export interface State {
   readonly changed: Set<NodeId>;
   /** Followers that have a delivery to make. */
   readonly delivering: Set<NodeId>;
-  /** Publishes that wait for room, and those that are being stored. */
+  /** `waiting` holds the publishes that are not admitted yet. `storing` holds the publishes that are being stored. */
   readonly waiting: Fifo<Publish>;
   readonly storing: Fifo<Entry>;
-  /** When the timer `tick` fires; -Infinity while its command is in flight. */
+  /**
+   * The time at which the `tick` timer fires. It is -Infinity while a `tick` command is proposed but not yet applied.
+   */
   tickAt: Instant;
   /**
    * The node that receives dead letters. `deadOverdue` is the highest number of a dead letter that is overdue at the
@@ -130,7 +135,7 @@ export type QueueMessage =
   | ConnectionEvent
   | LogMessage
   | Status
-  /** From a follower to the leader. */
+  /** A command that a follower forwards to the leader. */
   | { readonly kind: 'submit'; readonly command: Command }
   /** Messages between a primary and a mirror. `epoch` is the mirror's epoch. */
   | {

@@ -7,21 +7,21 @@
  * falls below the lower threshold.
  */
 import { countMin, hashOf, spaceSaving } from '../../kit/partitioners/index.js';
-import type { Ctx, Heat, State } from './state.js';
+import type { Ctx, HotKey, State } from './state.js';
 
 /** Counts a request, and marks its key as hot if it exceeds the threshold. */
-export function notice(state: State, key: string, ctx: Ctx): void {
+export function countRequest(state: State, key: string, ctx: Ctx): void {
   const { sketch, frequent, hot } = state;
   const estimate = countMin.add(sketch, hashOf(key));
   const now = ctx.monotonicClock();
   spaceSaving.add(frequent, key, 1, now);
   state.requests += 1;
-  const heat = hot.get(key);
-  ctx.measure('hot', heat !== undefined);
+  const hotKey = hot.get(key);
+  ctx.measure('hot', hotKey !== undefined);
   const { count, error, since } = frequent.counters.get(key)!;
   if (tooFew(state, ctx) || Math.min(estimate, count - error) <= ctx.params.hotAbove * sketch.total) return;
-  if (heat !== undefined) {
-    heat.hotAt = now;
+  if (hotKey !== undefined) {
+    hotKey.hotAt = now;
     return;
   }
   state.periods += 1;
@@ -33,7 +33,7 @@ export function notice(state: State, key: string, ctx: Ctx): void {
 }
 
 /** Hot keys whose share has fallen below the lower threshold. */
-export function cooled(state: State, ctx: Ctx): readonly (readonly [string, Heat])[] {
+export function cooled(state: State, ctx: Ctx): readonly (readonly [string, HotKey])[] {
   const { sketch, frequent, hot } = state;
   if (tooFew(state, ctx)) return [];
   return [...hot].filter(([key]) => {

@@ -1,9 +1,9 @@
-/** The parameters of a router of hot keys. */
+/** The parameters of the hot-key router. */
 import { choice, count, flag, orNone, ratio } from '../../../src/model/index.js';
 import { shared } from '../../kit/params.js';
 
 export const params = {
-  upstream: shared.upstream('They must use the model partitioning/shard'),
+  upstream: shared.upstream('The nodes must use the model partitioning/shard'),
   partitioner: shared.partitioner(['ring', 'rendezvous', 'jump', 'maglev', 'modulo'], 'ring'),
   virtualNodes: shared.virtualNodes(100),
   mitigation: choice(
@@ -13,7 +13,7 @@ export const params = {
       '`copy` replicates it: a write goes to all copies and a read to one. `coalesce` lets concurrent reads share one ' +
       'response. `near-cache` caches responses in each router process',
   ),
-  copies: count(4, 'Number of parts or copies of a hot key', { min: 1, max: 1000 }),
+  copies: count(4, 'The number of shards over which a hot key is split or copied', { min: 1, max: 1000 }),
   waitForCopies: flag(true, 'Whether a write is acknowledged only after all copies have stored it'),
   cleanReads: flag(
     false,
@@ -36,7 +36,7 @@ export const params = {
   window: shared.window('1s', 'All counts are halved after each window, so that old requests weigh less'),
   requestsMin: count(
     200,
-    'Minimum total request count before any key is considered hot. The count is halved after each window',
+    'The number of requests that the router must have counted before it considers any key hot. The router halves its count after each window',
     {
       min: 1,
     },

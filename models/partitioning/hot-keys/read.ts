@@ -1,11 +1,11 @@
-/** Serves a read from the key's owner, from all its parts, from one copy, from a concurrent read, or from a cache. */
+/** Serves reads. A read of a hot key uses the configured mitigation, and any other read goes to the key's owner. */
 import type { Process, Request } from '../../../src/model/index.js';
 import { dropOthers } from './cool.js';
-import { ask, copyTo, type Found, store, versionOf } from './request.js';
+import { copyTo, type Found, readShards, store, versionOf } from './request.js';
 import { firstMissed } from './staleness.js';
 import {
   type Ctx,
-  type Heat,
+  type HotKey,
   isClean,
   ownerOf,
   type Place,
@@ -18,47 +18,48 @@ import {
 export function* read(state: State, request: Request, key: string, ctx: Ctx): Process {
   const since = ctx.monotonicClock();
   const { waitForCopies } = ctx.params;
-  const heat = state.hot.get(key);
-  const mitigation = heat === undefined ? 'none' : ctx.params.mitigation;
+  const hotKey = state.hot.get(key);
+  const mitigation = hotKey === undefined ? 'none' : ctx.params.mitigation;
   const slot = slotOf(processOf(request, ctx), key);
-  const answer = (found: Found, mayMiss: boolean) =>
+  const respond = (found: Found, mayMiss: boolean) =>
     respondToRead(state, request, key, since, found, mayMiss, ctx);
   switch (mitigation) {
     case 'none':
-      return answer(yield* fromOwner(state, key, ctx), false);
+      return respond(yield* fromOwner(state, key, ctx), false);
     case 'split':
-      return answer(yield* fromParts(state, key, heat!, ctx), false);
+      return respond(yield* fromParts(state, key, hotKey!, ctx), false);
     case 'copy':
-      return answer(yield* fromCopy(state, key, heat!, ctx), !waitForCopies);
+      return respond(yield* fromCopy(state, key, hotKey!, ctx), !waitForCopies);
     case 'coalesce':
       // Concurrent reads of the key in this process share one response, which may be stale for the later reads.
-      return answer(yield* ctx.share(slot, () => fromOwner(state, key, ctx)), true);
+      return respond(yield* ctx.share(slot, () => fromOwner(state, key, ctx)), true);
     case 'near-cache':
-      return answer(yield* throughCache(state, key, slot, ctx), true);
+      return respond(yield* throughCache(state, key, slot, ctx), true);
   }
 }
 
 function* fromOwner(state: State, key: string, ctx: Ctx): Process<Found> {
-  return (yield* ask(state, [ownerOf(state, key)], ctx)).newest;
+  return (yield* readShards(state, [ownerOf(state, key)], ctx)).newest;
 }
 
 function* throughCache(state: State, key: string, slot: string, ctx: Ctx): Process<Found> {
   const now = ctx.monotonicClock();
-  const kept = state.cache.get(slot);
-  if (kept !== undefined && kept.until > now) return kept;
+  const cached = state.cache.get(slot);
+  if (cached !== undefined && cached.until > now) return cached;
   const found = yield* fromOwner(state, key, ctx);
   if ('cell' in found) state.cache.set(slot, { cell: found.cell, until: now + ctx.params.ttl });
   return found;
 }
 
 /**
- * Returns the newest cell of all parts. During a merge, a newer cell found in a part is first written to the owner,
- * because later reads may query only the owner, and a write that timed out may reach a part at any time.
+ * Reads all parts of a split key and returns the newest version. During a merge, that version is first written to the
+ * owner, because later reads may query only the owner. This is needed because a write that timed out can still reach
+ * a part at any time.
  */
-function* fromParts(state: State, key: string, heat: Heat, ctx: Ctx): Process<Found> {
-  const places = placesOf(state, key, heat, ctx);
-  const { newest, each } = yield* askHot(state, key, heat, places, ctx);
-  if (!heat.cooling || !('cell' in newest) || versionOf(newest) === versionOf(each[0]!)) return newest;
+function* fromParts(state: State, key: string, hotKey: HotKey, ctx: Ctx): Process<Found> {
+  const places = placesOf(state, key, hotKey, ctx);
+  const { newest, each } = yield* readHotKey(state, key, hotKey, places, ctx);
+  if (!hotKey.cooling || !('cell' in newest) || versionOf(newest) === versionOf(each[0]!)) return newest;
   return (yield* store(state, [places[0]!], newest.cell!, ctx)) ?? newest;
 }
 
@@ -66,36 +67,36 @@ function* fromParts(state: State, key: string, heat: Heat, ctx: Ctx): Process<Fo
  * Reads parts or copies of a hot key. They are not dropped while such a read is in progress, because a write that timed
  * out could arrive after the drop and be mistaken for the newest version.
  */
-function* askHot(
+function* readHotKey(
   state: State,
   key: string,
-  heat: Heat,
+  hotKey: HotKey,
   places: readonly Place[],
   ctx: Ctx,
-): ReturnType<typeof ask> {
-  heat.reads += 1;
-  const found = yield* ask(state, places, ctx);
-  heat.reads -= 1;
-  if (state.hot.get(key) !== heat) dropOthers(state, key, heat, ctx);
+): ReturnType<typeof readShards> {
+  hotKey.reads += 1;
+  const found = yield* readShards(state, places, ctx);
+  hotKey.reads -= 1;
+  if (state.hot.get(key) !== hotKey) dropOthers(state, key, hotKey, ctx);
   return found;
 }
 
 /**
- * Reads one copy of a hot key. If so configured, it does so only while all copies are equal. An empty copy is filled
- * from the owner.
+ * Reads a random copy of a hot key. With `cleanReads`, it reads from the owner instead whenever the copies may
+ * differ. An empty copy is filled from the owner.
  */
-function* fromCopy(state: State, key: string, heat: Heat, ctx: Ctx): Process<Found> {
+function* fromCopy(state: State, key: string, hotKey: HotKey, ctx: Ctx): Process<Found> {
   if (ctx.params.cleanReads && !isClean(state, key)) return yield* fromOwner(state, key, ctx);
-  const places = placesOf(state, key, heat, ctx);
+  const places = placesOf(state, key, hotKey, ctx);
   const chosen = places[Math.floor(ctx.random() * places.length)]!;
-  const { newest } = yield* askHot(state, key, heat, [chosen], ctx);
+  const { newest } = yield* readHotKey(state, key, hotKey, [chosen], ctx);
   if (chosen === places[0] || !('cell' in newest) || newest.cell !== undefined) return newest;
   return yield* fill(state, key, chosen, ctx);
 }
 
 /**
- * Fills a copy with the owner's cell, unless a write was in progress when the owner was read. A write that began before
- * the key was hot goes only to the owner, and may complete after that read. Later writes also reach the copy.
+ * Reads a key from its owner and stores the result in an empty copy. The result is not stored if a write was in
+ * progress. That write may have begun before the key became hot, in which case it would never reach the copy.
  */
 function* fill(state: State, key: string, place: Place, ctx: Ctx): Process<Found> {
   const clean = isClean(state, key);

@@ -10,7 +10,7 @@ type Failure = Extract<CallResult, { readonly ok: false }>;
 /** The result of a read: the stored version and value (`undefined` if there is none), or an error. */
 export type Found = { readonly cell: Cell | undefined } | Failure;
 
-export function* ask(
+export function* readShards(
   state: State,
   places: readonly Place[],
   ctx: Ctx,
@@ -26,7 +26,7 @@ export function* ask(
 const found = (result: CallResult): Found =>
   result.ok ? { cell: (result.value as unknown as Cell | null) ?? undefined } : result;
 
-/** The newest cell, or the first error. */
+/** Returns the result with the highest version, or the first error if any read failed. */
 function newest(each: readonly Found[]): Found {
   let best: Cell | undefined;
   for (const one of each) {
@@ -39,7 +39,7 @@ function newest(each: readonly Found[]): Found {
 /** Returns the version that a read found, or 0 if it found no value. */
 export const versionOf = (found: Found): number => ('error' in found ? 0 : (found.cell?.[0] ?? 0));
 
-/** A process that returns an error, or `undefined`. */
+/** A write in progress. Its result is an error, or `undefined` on success. */
 export type Stored = Process<Failure | undefined>;
 
 export function* store(state: State, places: readonly Place[], cell: Cell, ctx: Ctx): Stored {
@@ -62,7 +62,6 @@ const writeOf = ({ key }: Place, [version, value]: Cell): RequestSpec => ({
   value: [version, value],
 });
 
-/** Counts a request to that shard. */
 function count({ sent }: State, { to }: Place): void {
   sent.set(to, sent.get(to)! + 1);
 }

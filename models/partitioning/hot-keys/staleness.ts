@@ -3,7 +3,10 @@
 /** Acknowledged writes of one key, by ascending version. */
 export type Acknowledged = { readonly version: number; readonly at: number }[];
 
-/** The maximum number of writes that are kept. A read that misses more writes counts as missing the oldest write kept. */
+/**
+ * The maximum number of acknowledged writes that are remembered per key. The staleness of a read that is even further
+ * behind is measured from the oldest remembered write.
+ */
 const ACKNOWLEDGED_MAX = 500;
 
 export function noteWrite(all: Map<string, Acknowledged>, key: string, version: number, at: number): void {

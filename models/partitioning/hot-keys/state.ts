@@ -34,13 +34,13 @@ interface Merge extends Message {
 }
 
 export const measures = {
-  busiest: count('load of the busiest shard / mean'),
+  busiest: count('load of the busiest shard relative to the mean'),
   work: count('shard requests per client request'),
   stale: share('reads that missed an acknowledged write'),
   staleness: duration('staleness of stale reads'),
   hot: share('requests for hot keys'),
   found: duration('time to detect a hot key'),
-  cooled: duration('time to cool down'),
+  cooled: duration('time until a key is no longer treated as hot'),
 };
 
 export const RULES = ['reads-see-what-was-acknowledged'] as const;
@@ -59,15 +59,15 @@ export type Ctx = Context<HotKeys>;
 export interface State {
   readonly sketch: countMin.CountMin;
   readonly frequent: spaceSaving.SpaceSaving;
-  readonly hot: Map<string, Heat>;
-  /** The shards of a key, its owner first. */
+  readonly hot: Map<string, HotKey>;
+  /** Returns `count` shards for a key. The first shard is the key's owner. */
   readonly shardsOf: (key: string, count: number) => readonly NodeId[];
   /** Cached responses, by process and key. */
-  readonly cache: Map<string, Kept>;
+  readonly cache: Map<string, CachedResponse>;
   /** Number of writes in progress, by key. */
   readonly writing: Map<string, number>;
   /** For each key, the version of its newest write with an unknown outcome, unless a newer write has succeeded. */
-  readonly doubtful: Map<string, number>;
+  readonly unknownWrite: Map<string, number>;
   /** The last version assigned. */
   version: number;
   /** The number of times so far that any key has become hot. */
@@ -83,19 +83,19 @@ export interface State {
 }
 
 /** State of a hot key. */
-export interface Heat {
+export interface HotKey {
   /**
-   * The number of this hot period. It is part of the names under which parts and copies are stored, so that data from
-   * earlier periods is never used.
+   * A number that identifies this period of being hot. It is included in the storage keys of parts and copies, so
+   * that data left over from an earlier period is never read.
    */
   readonly period: number;
   /** The last time at which the key's share of requests exceeded `hotAbove`. */
   hotAt: number;
   /** Whether the key is no longer hot and its parts are being merged. During the merge, writes go only to the owner. */
   cooling: boolean;
-  /** Number of writes to its parts in progress. */
+  /** The number of writes to the key's parts that are in progress. */
   writes: number;
-  /** Number of reads of its parts or copies in progress. */
+  /** The number of reads of the key's parts or copies that are in progress. */
   reads: number;
   merging: boolean;
 }
@@ -109,7 +109,7 @@ export interface Place {
   readonly key: Json;
 }
 
-export interface Kept {
+export interface CachedResponse {
   readonly cell: Cell | undefined;
   readonly until: number;
 }
@@ -133,7 +133,7 @@ export function start(ctx: Ctx): State {
       replicasOf(lookup, keyOf(key, layout.settings.hash), count).map((place) => upstream[place]!),
     cache: new Map(),
     writing: new Map(),
-    doubtful: new Map(),
+    unknownWrite: new Map(),
     version: 0,
     periods: 0,
     requests: 0,
@@ -150,13 +150,13 @@ export function start(ctx: Ctx): State {
 export const ownerOf = ({ shardsOf }: State, key: string): Place => ({ to: shardsOf(key, 1)[0]!, key });
 
 /** The places of a hot key's parts or copies, the owner first. */
-export const placesOf = ({ shardsOf }: State, key: string, { period }: Heat, ctx: Ctx): readonly Place[] =>
+export const placesOf = ({ shardsOf }: State, key: string, { period }: HotKey, ctx: Ctx): readonly Place[] =>
   shardsOf(key, ctx.params.copies).map((to, i) => ({ to, key: i === 0 ? key : [key, period] }));
 
 /** Whether no write of the key is in progress or has an unknown outcome, so that all copies are equal. */
-export const isClean = ({ writing, doubtful }: State, key: string): boolean =>
-  !writing.has(key) && !doubtful.has(key);
+export const isClean = ({ writing, unknownWrite }: State, key: string): boolean =>
+  !writing.has(key) && !unknownWrite.has(key);
 
-/** Cache key of a process and a key. */
+/** Returns the key under which a router process caches a response. */
 export const slotOf = (process: number, key: string): string => `${process} ${key}`;
 export const processOf = ({ session }: Request, ctx: Ctx): number => session % ctx.params.processes;

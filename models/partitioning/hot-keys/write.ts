@@ -1,10 +1,10 @@
-/** Writes: to the owner, to one of a hot key's parts, or to all its copies. */
+/** Serves writes. A write goes to the key's owner, to one part of a split key, or to all copies of a copied key. */
 import type { Process, Request } from '../../../src/model/index.js';
 import type { Cell } from '../shard.js';
 import { mergeSoon } from './cool.js';
 import { copyTo, type Stored, store } from './request.js';
 import { noteWrite } from './staleness.js';
-import { type Ctx, type Heat, ownerOf, placesOf, processOf, type State, slotOf } from './state.js';
+import { type Ctx, type HotKey, ownerOf, placesOf, processOf, type State, slotOf } from './state.js';
 
 export function* write(state: State, request: Request, key: string, ctx: Ctx): Process {
   const version = Math.max(state.version + 1, ctx.wallClock());
@@ -15,14 +15,14 @@ export function* write(state: State, request: Request, key: string, ctx: Ctx): P
   const left = state.writing.get(key)! - 1;
   if (left === 0) state.writing.delete(key);
   else state.writing.set(key, left);
-  const doubtful = state.doubtful.get(key) ?? 0;
+  const unknownWrite = state.unknownWrite.get(key) ?? 0;
   if (failure !== undefined) {
-    state.doubtful.set(key, Math.max(doubtful, version));
-    // Some shards may have stored it anyway.
+    state.unknownWrite.set(key, Math.max(unknownWrite, version));
+    // Report an unknown outcome, because some shards may have stored the write despite the failure.
     ctx.unknown(request, failure.error);
     return;
   }
-  if (version > doubtful) state.doubtful.delete(key);
+  if (version > unknownWrite) state.unknownWrite.delete(key);
   // Only the cache of the writing process is invalidated.
   state.cache.delete(slotOf(processOf(request, ctx), key));
   noteWrite(state.acknowledged, key, version, ctx.monotonicClock());
@@ -31,26 +31,26 @@ export function* write(state: State, request: Request, key: string, ctx: Ctx): P
 
 /** Writes to the owner, a part or all copies, depending on the key's state; returns an error, if any. */
 function* put(state: State, key: string, cell: Cell, ctx: Ctx): Stored {
-  const heat = state.hot.get(key);
+  const hotKey = state.hot.get(key);
   const { mitigation } = ctx.params;
-  if (heat !== undefined && mitigation === 'copy') return yield* toCopies(state, key, heat, cell, ctx);
-  if (heat !== undefined && mitigation === 'split' && !heat.cooling)
-    return yield* toPart(state, key, heat, cell, ctx);
+  if (hotKey !== undefined && mitigation === 'copy') return yield* toCopies(state, key, hotKey, cell, ctx);
+  if (hotKey !== undefined && mitigation === 'split' && !hotKey.cooling)
+    return yield* toPart(state, key, hotKey, cell, ctx);
   return yield* store(state, [ownerOf(state, key)], cell, ctx);
 }
 
-function* toPart(state: State, key: string, heat: Heat, cell: Cell, ctx: Ctx): Stored {
-  const parts = placesOf(state, key, heat, ctx);
-  heat.writes += 1;
+function* toPart(state: State, key: string, hotKey: HotKey, cell: Cell, ctx: Ctx): Stored {
+  const parts = placesOf(state, key, hotKey, ctx);
+  hotKey.writes += 1;
   const failure = yield* store(state, [parts[Math.floor(ctx.random() * parts.length)]!], cell, ctx);
-  heat.writes -= 1;
-  if (heat.cooling) mergeSoon(key, ctx);
+  hotKey.writes -= 1;
+  if (hotKey.cooling) mergeSoon(key, ctx);
   return failure;
 }
 
-function* toCopies(state: State, key: string, heat: Heat, cell: Cell, ctx: Ctx): Stored {
+function* toCopies(state: State, key: string, hotKey: HotKey, cell: Cell, ctx: Ctx): Stored {
   const { waitForCopies, cleanReads } = ctx.params;
-  const places = placesOf(state, key, heat, ctx);
+  const places = placesOf(state, key, hotKey, ctx);
   const others = places.slice(1);
   if (!waitForCopies) for (const place of others) copyTo(state, place, cell, ctx);
   if (waitForCopies && !cleanReads) return yield* store(state, places, cell, ctx);

@@ -1,4 +1,4 @@
-/** Measures of a layout: balance, keys moved by a change of members, cost of lookups. */
+/** Measures how evenly a layout spreads keys, how many keys a membership change moves, and what a lookup costs. */
 import {
   algorithmOf,
   balanceOf,
@@ -18,7 +18,7 @@ import {
 export const METRICS = ['all', 'balance', 'movement', 'cost', 'cache'] as const;
 type MetricChoice = (typeof METRICS)[number];
 
-/** A member leaves, a new one joins, or one doubles its weight. */
+/** The kinds of membership change: a member leaves, a new member joins, or a member doubles its weight. */
 export const CHANGES = ['leave', 'join', 'double'] as const;
 export type ChangeKind = (typeof CHANGES)[number];
 
@@ -31,20 +31,20 @@ export interface PlacementMetrics {
   readonly moves?: Readonly<Partial<Record<ChangeKind, Moves>>>;
   /** Load of the busiest member relative to the mean, with all keys equally popular. */
   readonly busiest?: number;
-  /** Mean cost of a lookup; absent if not counted. */
+  /** The mean number of probes per lookup. It is absent if lookup cost was not measured. */
   readonly probes?: number;
 }
 
 /** Key movement caused by one change, as shares of all keys. */
 export interface Moves {
   readonly moved: number;
-  /** Keys that moved unnecessarily: neither from the leaving member nor to the new one. */
+  /** The share of keys that moved between two members that the change did not involve. */
   readonly strayed: number;
-  /** The minimum that must move to keep loads fair. */
+  /** The minimum share of keys that must move to keep the load balanced. */
   readonly least: number;
 }
 
-/** Number of lookups whose cost is counted. */
+/** The maximum number of lookups that are sampled to measure lookup cost. */
 const COUNTED_MAX = 500;
 /** Name of the member that joins, different from all others. */
 const NEWCOMER = 'newcomer';

@@ -1,4 +1,4 @@
-/** Invariants of a layout: each key belongs to a current member, and moves only if it must. */
+/** Checks that each key belongs to a current member, and that membership changes move no keys unnecessarily. */
 import type { Monitor, NodeId, Watched } from '../../../src/model/index.js';
 import { algorithmOf } from '../../kit/partitioners/index.js';
 import { CHANGES } from './measure.js';

@@ -11,9 +11,9 @@ const UNIFORM: readonly string[] = ['modulo', 'jump', 'rendezvous', 'anchor', 'c
 const OF_POINTS: readonly string[] = ['ring', 'ketama'];
 
 /**
- * Standard deviation of the members' loads over their mean. The arcs of N V points are exchangeable spacings, so a
- * member's share is Beta(V, V (N - 1)), whose variance over the squared mean is (N - 1) / (N V + 1), about 1/V.
- * Distributing K keys adds a multinomial's (N - 1) / K.
+ * Returns the expected standard deviation of the members' loads, divided by their mean. On a ring with N members and
+ * V virtual nodes each, a member's share follows Beta(V, V (N - 1)). Its squared coefficient of variation is (N - 1)
+ * / (N V + 1), or about 1/V. Placing K keys at random adds the multinomial term (N - 1) / K.
  */
 export function standardErrorExpected(
   { algorithm, members, settings }: Layout,
@@ -32,9 +32,10 @@ const CONSISTENT: readonly string[] = [...UNIFORM, ...OF_POINTS, 'multi-probe'].
 );
 
 /**
- * Share of keys that move: 1/N when a member leaves, 1/(N + 1) when one joins, and 2/(N + 1) - 1/N when one doubles its
- * weight. With modulo, a key stays only if its hash has the same remainder for the old and the new member count. These
- * are coprime, so the probability is one over the larger count.
+ * Returns the expected share of keys that a membership change moves. With consistent hashing, it is 1/N when a member
+ * leaves, 1/(N + 1) when a member joins, and 2/(N + 1) - 1/N when a member doubles its weight. With modulo, a key
+ * stays only if its hash has the same remainder for the old and the new member count. The two counts are coprime, so
+ * that probability is one over the larger count.
  */
 export function movedExpected(
   { algorithm, members }: Layout,

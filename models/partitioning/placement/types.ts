@@ -25,16 +25,19 @@ export const params = {
     'What is measured. `balance`: how evenly keys are spread. `movement`: how many keys a membership change moves. ' +
       '`cost`: probes per lookup. `cache`: the load of the busiest member behind a cache, with equally popular keys',
   ),
-  maxImbalance: ratio('25%', 'How far the load of a member may exceed the mean, with bounded loads'),
+  maxImbalance: ratio(
+    '25%',
+    'The maximum amount by which a member’s load may exceed the mean load (with partitioner: bounded)',
+  ),
 };
 
 export const measures = {
   error: share('standard error of the loads'),
-  fullest: count('keys of the fullest member / mean'),
-  busiest: count('load of the busiest member / even share'),
-  leave: count('keys moved when a member leaves / minimum'),
-  join: count('keys moved when a member joins / minimum'),
-  double: count('keys moved when a weight doubles / minimum'),
+  fullest: count('keys on the fullest member relative to the mean'),
+  busiest: count('load of the busiest member relative to an even share'),
+  leave: count('keys moved when a member leaves, relative to the minimum'),
+  join: count('keys moved when a member joins, relative to the minimum'),
+  double: count('keys moved when a weight doubles, relative to the minimum'),
   probes: count('probes per lookup'),
 };
 

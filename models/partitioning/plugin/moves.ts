@@ -1,4 +1,7 @@
-/** Costs of a membership change by variant: data moved, duration, and effect on requests. */
+/**
+ * A chart that compares the variants of a sweep by the data that a membership change moves, its duration, and its
+ * effect on requests.
+ */
 
 import {
   axisOf,
@@ -31,7 +34,7 @@ export const moves: Chart<SweepResult> = {
   question: 'How much data does a membership change move, and how long does it take?',
   howToRead: () =>
     'Each row is one design. Further left is better: fewer keys move, the change finishes sooner, and fewer requests must be forwarded by a key’s previous owner. Bars show 95 % confidence intervals if there are enough runs.',
-  needs: 'membership changes in named variants',
+  needs: 'named variants in which the membership changes',
   applies: (result) => movedOf(result).length > 1,
   finding,
   spec,

@@ -22,13 +22,13 @@ export const params = {
   ),
   rows: count(
     0,
-    'Number of rows that a query fetches after reading a global index. Use 0 for a covering index',
+    'The number of rows that a query fetches after reading a global index. Use 0 for a covering index, which needs no row fetches',
     { min: 0, max: 10_000 },
   ),
   slowAfter: duration('10ms', 'Latency above which a response counts as slow'),
 };
 
-/** A message from the router to itself, which sends one part of a request to a shard. */
+/** A message from the router to itself. Its handler sends one subrequest to a shard. */
 interface Part extends Message {
   readonly kind: 'part';
   /** Number of the request. */
@@ -44,18 +44,18 @@ export interface Open {
   readonly since: number;
   /** The time at which the current subrequests were sent. */
   readonly from: number;
-  /** Number of parts that have no response yet. */
+  /** The number of subrequests that have no response yet. */
   left: number;
   /** Number of rows to fetch afterwards. */
   readonly rows: number;
-  /** For each completed part, including row fetches: whether it was slow. */
+  /** Whether each completed subrequest was slow. Row fetches are included. */
   readonly slow: boolean[];
 }
 
 export interface State {
   next: number;
   readonly open: Map<number, Open>;
-  /** Number of parts of completed queries, and how many of them were slow. */
+  /** `parts` counts the subrequests of completed queries, and `slowParts` counts those that were slow. */
   parts: number;
   slowParts: number;
 }

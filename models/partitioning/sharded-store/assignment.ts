@@ -1,8 +1,8 @@
 /**
- * Maps keys to slots, and slots to nodes with the partitioner.
+ * Maps keys to slots, and slots to nodes.
  *
- * A fixed number of slots, as in Redis Cluster (16,384 slots) and Dynamo's third strategy (SOSP 2007, §6.2). The
- * partitioner's preference list, spread over zones, determines the holders of a slot.
+ * The number of slots is fixed, as in Redis Cluster (16,384 slots) and Dynamo's third strategy (SOSP 2007, §6.2). The
+ * replicas of a slot are taken from the partitioner's preference list and spread over zones.
  */
 import type { Json, NodeId } from '../../../src/model/index.js';
 import {
@@ -22,8 +22,8 @@ import type { Group, Params } from './types.js';
 
 const HASH = 'murmur3-128';
 /**
- * Size of Maglev's table: a prime much larger than the number of members and slots. The default would dominate the run
- * time.
+ * The size of the Maglev table, which must be a prime much larger than the number of members and slots. Building a
+ * table of the default size would dominate the run time.
  */
 const TABLE_SIZE = 2039;
 
@@ -41,14 +41,14 @@ export function firstConfig(group: Group): Durable {
   return { config, layout, wanted: layout.members.map(({ id }) => id) };
 }
 
-/** The coordinator holds slots only if it is the only node; spare nodes hold none initially. */
+/** Returns the initial layout. It excludes spare nodes, and excludes the coordinator unless that is the only node. */
 function firstLayout(group: Group): Layout {
   const { params, members } = group;
   const { partitioner, virtualNodes } = params;
   const last = params.initialMembers === 0 ? members.length : 1 + params.initialMembers;
   const nodes = members.length === 1 ? members : members.slice(1, last);
   const holders = nodes.map((node) => memberNamed(group.name(node), group));
-  // Adds members before removing others, because AnchorHash needs a bucket for each.
+  // AnchorHash needs spare capacity, because a membership change adds members before it removes others.
   return layoutOf(partitioner, holders, {
     points: virtualNodes,
     tableSize: TABLE_SIZE,
@@ -84,7 +84,7 @@ export function slotTargets(layout: Layout, group: Group): readonly (readonly No
     at: (slot: number) => keyOf(`slot ${slot}`, layout.settings.hash),
   };
   return [...ownersOf(partitioner, keys)].map((owner, slot) => {
-    // With bounded loads, the first node in the order may be full.
+    // Put the owner first explicitly. With bounded loads, it may not be the first node of the preference list.
     const order = (key: ReturnType<typeof keyOf>) => new Set([owner, ...partitioner.order(key)]);
     return replicasOf({ ...partitioner, order }, keys.at(slot), params.replicas).map(
       (place) => nodes.get(partitioner.members[place]!.id)!,

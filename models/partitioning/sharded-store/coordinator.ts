@@ -1,12 +1,13 @@
 /**
- * The coordinator: decides the current holders and the target nodes of each slot.
+ * The coordinator, which decides the current holders (replicas) and the target nodes of each slot.
  *
- * Only the coordinator changes views, and it persists each decision before sending it. Owners propose views with the
- * holders that they have copied a slot to; the coordinator itself removes nodes that it has not heard from for a while
- * (PacificA; Vertical Paxos' auxiliary master). Removing a node by mistake costs only a copy, because each view
- * invalidates the one before. It sends its whole configuration, so messages may be late, lost or duplicated. It is a
- * single node with a disk, where Slicer and Spanner have a replicated one; while it is down, owners continue to serve,
- * but views do not change.
+ * Only the coordinator changes views, and it persists each decision before sending it. An owner proposes a new view
+ * after it has copied its slot to a new holder. The coordinator itself removes nodes whose heartbeats have stopped
+ * (as in PacificA and Vertical Paxos). Removing a healthy node by mistake is safe, because each view invalidates the
+ * previous view. Every message carries the whole configuration, so messages may be late, lost or duplicated.
+ *
+ * The coordinator is a single node with a disk, whereas Slicer and Spanner replicate theirs. While it is down, owners
+ * continue to serve, but views do not change.
  */
 import type { Json, NodeId, Request } from '../../../src/model/index.js';
 import { isAt, layoutWith, slotTargets } from './assignment.js';
@@ -15,7 +16,10 @@ import type { Lead, State } from './state.js';
 import { sendWhenDurable } from './storage.js';
 import type { Ctx } from './types.js';
 
-/** An administrator sets the members: node numbers, or names such as `store/4`. The coordinator is not a member. */
+/**
+ * Handles an administrator's request to set the members. The request lists node numbers or names such as `store/4`.
+ * The coordinator is never a member.
+ */
 export function onChangeMembership(state: State, request: Request, ctx: Ctx): void {
   const { lead } = state;
   if (lead === undefined) {
@@ -30,13 +34,13 @@ export function onChangeMembership(state: State, request: Request, ctx: Ctx): vo
     return;
   }
   const { config, wanted: before } = lead.durable;
-  const isAskedAgain = isSameSet(wanted, before);
-  if (!isAskedAgain && !config.complete)
+  const isRetry = isSameSet(wanted, before);
+  if (!isRetry && !config.complete)
     ctx.sometimes('a membership change begins before the previous one is complete');
-  if (!isAskedAgain && lead.request !== undefined)
+  if (!isRetry && lead.request !== undefined)
     ctx.unknown(lead.request, 'superseded by a later membership change');
   lead.request = request;
-  if (isAskedAgain) respondToAdmin(lead, ctx);
+  if (isRetry) respondToAdmin(lead, ctx);
   else decide(state, lead, retargeted(lead.durable, wanted, config.gone, ctx), ctx);
 }
 
@@ -114,13 +118,14 @@ export function detectFailures(state: State, lead: Lead, ctx: Ctx): void {
   const { config, wanted } = lead.durable;
   const now = ctx.monotonicClock();
   const others = ctx.members.filter((id) => id !== state.id);
-  // If the coordinator itself was paused, missing heartbeats prove nothing (see CASSANDRA-9183).
-  const wasAway = now - lead.lookedAt > 2 * ctx.params.heartbeat;
-  lead.lookedAt = now;
+  // If the coordinator itself was paused, restart all timeouts, because it could not have received heartbeats (see
+  // CASSANDRA-9183).
+  const wasPaused = now - lead.checkedAt > 2 * ctx.params.heartbeat;
+  lead.checkedAt = now;
   for (const id of others)
-    if ((wasAway || !lead.heardAt.has(id)) && !config.gone.includes(id)) lead.heardAt.set(id, now);
+    if ((wasPaused || !lead.heardAt.has(id)) && !config.gone.includes(id)) lead.heardAt.set(id, now);
   const gone = others.filter((id) => now - (lead.heardAt.get(id) ?? -Infinity) > ctx.params.nodeTimeout);
-  // If all nodes seem to have failed, the coordinator itself is probably partitioned.
+  // Change nothing if all nodes seem to have failed, because the coordinator itself is then probably partitioned.
   if (gone.length === others.length || isSameSet(gone, config.gone)) return;
   if (config.gone.some((id) => !gone.includes(id))) ctx.sometimes('a node that was considered dead returns');
   decide(state, lead, retargeted(lead.durable, wanted, gone, ctx), ctx);

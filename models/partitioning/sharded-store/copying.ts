@@ -1,11 +1,10 @@
 /**
- * Copies a slot to a new holder while it is in use, in chunks and at a limited rate; keys written meanwhile are sent
- * again.
+ * Copies a slot to a new holder (replica) while the slot is in use. The copy is sent in rate-limited chunks, and keys
+ * that are written in the meantime are sent again. A node copies one slot at a time, with one chunk in flight.
  *
- * Pre-copy as in Clark et al., "Live Migration of Virtual Machines", NSDI 2005, §3, and Das et al., "Albatross", VLDB
- * 2011. From the last chunk on, operations need the new holder's acknowledgement (PacificA: a candidate replica must
- * have the committed list before it is added), so that it can safely become a holder at any time. Copies one slot at a
- * time with one chunk in flight.
+ * This is pre-copy, as in Clark et al., "Live Migration of Virtual Machines", NSDI 2005, §3, and Das et al.,
+ * "Albatross", VLDB 2011. Once the last chunk is sent, every operation also needs the new holder's acknowledgement.
+ * The coordinator can therefore add the new holder to the view at any time (as in PacificA).
  */
 import { type Json, SECOND } from '../../../src/model/index.js';
 import { keyInData, type Operation } from '../../kit/key-value.js';
@@ -16,7 +15,8 @@ import { sendWhenDurable } from './storage.js';
 import type { Ctx } from './types.js';
 
 /**
- * Once this multiple of the slot's size has been sent, the rest goes in one chunk. Otherwise the copy might never finish
+ * Once this multiple of the slot's size has been sent, all remaining keys are sent in one chunk. Otherwise the copy
+ * of a frequently written slot might never finish.
  */
 const ROUNDS_MAX = 8;
 
@@ -24,12 +24,12 @@ const ROUNDS_MAX = 8;
 const SESSION_BYTES = 64;
 
 /** Continues the current copy, or starts the next one. */
-export function goOn(state: State, ctx: Ctx): void {
+export function continueCopy(state: State, ctx: Ctx): void {
   if (state.copy !== undefined && !isWanted(state, state.copy)) state.copy = undefined;
   state.copy ??= begin(state, ctx);
   const { copy } = state;
   if (copy === undefined || copy.isPacking || copy.inFlight !== undefined) return;
-  const wait = state.mayAt - ctx.monotonicClock();
+  const wait = state.nextChunkAt - ctx.monotonicClock();
   const work = wait > 0 ? 0 : ctx.params.moveService();
   if (wait > 0) ctx.setTimer({ kind: 'pace' }, wait);
   else if (work === 0) sendNext(state, copy, ctx);
@@ -83,7 +83,7 @@ export function onPacked(state: State, attempt: number, ctx: Ctx): void {
   if (copy?.attempt !== attempt) return;
   copy.isPacking = false;
   if (isWanted(state, copy)) sendNext(state, copy, ctx);
-  else goOn(state, ctx);
+  else continueCopy(state, ctx);
 }
 
 function sendNext(state: State, copy: Copy, ctx: Ctx): void {
@@ -97,7 +97,7 @@ function sendNext(state: State, copy: Copy, ctx: Ctx): void {
   if (isLast) held.tenure!.peers.set(to, { acked: held.applied, round: 0, whole: false });
   copy.inFlight = { slot, view, attempt, number: copy.number, items, position };
   const wait = Math.ceil((bytesOf(copy.inFlight, ctx) * SECOND) / ctx.params.moveRate);
-  state.mayAt = ctx.monotonicClock() + wait;
+  state.nextChunkAt = ctx.monotonicClock() + wait;
   send(state, copy.inFlight, ctx);
 }
 
@@ -136,7 +136,7 @@ function send(state: State, chunk: Chunk, ctx: Ctx): void {
 }
 
 export function sendCopyAgain(state: State, ctx: Ctx): void {
-  goOn(state, ctx);
+  continueCopy(state, ctx);
   const chunk = state.copy?.inFlight;
   if (chunk !== undefined) send(state, chunk, ctx);
 }
@@ -161,7 +161,7 @@ export function onTook(
     state.copy = undefined;
     sendLog(state, slot, held, from, ctx);
   }
-  goOn(state, ctx);
+  continueCopy(state, ctx);
   return isWhole;
 }
 

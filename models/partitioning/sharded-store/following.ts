@@ -28,18 +28,21 @@ export function onAppend(state: State, message: Arrived<'append'>, ctx: Ctx): vo
   sendWhenDurable(state, from, { kind: 'appended', slot: number, view, length, round }, slot.lastRecord, ctx);
 }
 
-/** Appends new operations. In a new view, they replace conflicting entries, which cannot have been committed. */
+/**
+ * Appends the operations that this node does not have yet. In a new view, they replace conflicting entries, which
+ * cannot have been committed.
+ */
 function take(state: State, slot: Slot, message: Arrived<'append'>, ctx: Ctx): void {
   const { slot: number, view, after, operations } = message;
   const { applied: committed, pending } = slot;
   let kept = Math.max(after, committed);
   while (isSame(pending[kept - committed]?.operation, operations[kept - after])) kept += 1;
-  const news = operations.slice(kept - after);
+  const added = operations.slice(kept - after);
   const isNew = view > slot.view;
-  if (!isNew && news.length === 0) return;
+  if (!isNew && added.length === 0) return;
   if (isNew && kept < lengthOf(slot)) ctx.sometimes('uncommitted operations are discarded');
   if (slot.tenure !== undefined) leave(state, number, slot, ctx);
-  write(state, { kind: 'entries', slot: number, view, after: kept, operations: news, committed }, ctx);
+  write(state, { kind: 'entries', slot: number, view, after: kept, operations: added, committed }, ctx);
 }
 
 const isSame = (mine: Operation | undefined, theirs: Operation | undefined): boolean =>

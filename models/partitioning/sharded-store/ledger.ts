@@ -1,4 +1,4 @@
-/** All committed operations of each slot, for the monitor. */
+/** Records all committed operations of each slot, so that the monitor can compare the replicas with them. */
 import type { NodeId } from '../../../src/model/index.js';
 import { applyOperation, emptyMachine, type Machine, type Operation } from '../../kit/key-value.js';
 import { durableLength, isWhole, type State } from './state.js';

@@ -1,4 +1,4 @@
-/** Costs of changes: data moved, their duration, and how long slots had no owner. */
+/** Measures the cost of membership changes: the data moved, the duration, and how long slots had no owner. */
 import type { Instant, NodeId, Watched } from '../../../src/model/index.js';
 import type { Config } from './messages.js';
 import type { State } from './state.js';
@@ -70,13 +70,13 @@ export function measureChanges(measure: Watched<ShardedStore>['measure']) {
     crashed(node: NodeId, now: Instant): void {
       for (const [slot, owner] of owners) if (owner === node) idle(slot, now);
     },
-    /** After each step: reads a node's counters since its last start. */
-    step(node: NodeId, { movedBytes, handedOn }: State): void {
+    /** Adds the growth of a node's counters to the totals. It is called after each step. */
+    step(node: NodeId, { movedBytes, forwarded }: State): void {
       const before = counted.get(node) ?? { bytes: 0, requests: 0 };
-      // The counters are reset by a restart.
+      // A counter that has decreased was reset by a restart, so its whole value is new.
       bytes += Math.max(0, movedBytes - (movedBytes < before.bytes ? 0 : before.bytes));
-      requests += Math.max(0, handedOn - (handedOn < before.requests ? 0 : before.requests));
-      counted.set(node, { bytes: movedBytes, requests: handedOn });
+      requests += Math.max(0, forwarded - (forwarded < before.requests ? 0 : before.requests));
+      counted.set(node, { bytes: movedBytes, requests: forwarded });
     },
   };
 }

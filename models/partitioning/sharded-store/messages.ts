@@ -4,7 +4,10 @@ import type { Synced } from '../../kit/group-commit.js';
 import type { Operation, Session } from '../../kit/key-value.js';
 import type { Layout } from '../../kit/partitioners/index.js';
 
-/** The holders of a slot, and the owner, which serves clients. The views of a slot are numbered without gaps. */
+/**
+ * The replicas (holders) of a slot, and the primary (owner) that serves clients. The views of a slot are numbered
+ * consecutively.
+ */
 export interface View {
   readonly number: number;
   readonly owner: NodeId;
@@ -12,9 +15,9 @@ export interface View {
   readonly holders: readonly NodeId[];
 }
 
-/** The coordinator's decisions. */
+/** The cluster configuration, which only the coordinator changes. */
 export interface Config {
-  /** Number of the decision; larger is newer. */
+  /** The version of this configuration. It increases with every change. */
   readonly version: number;
   /** Counts the changes to `targets`, from 1. */
   readonly change: number;
@@ -50,7 +53,7 @@ export interface Chunk {
   /** Number of the chunk within the attempt, from 1. */
   readonly number: number;
   readonly items: readonly Item[];
-  /** In the last chunk: the number of operations that the copy contains. */
+  /** The number of operations that the completed copy contains. It is set only in the last chunk. */
   readonly position: number | undefined;
 }
 

@@ -26,7 +26,7 @@ export const params = {
   }),
   initialMembers: shared.initialMembers(
     0,
-    'The first node is the coordinator and is not counted. Nodes that are not members are spares. 0 means all nodes',
+    'The first node is the coordinator and is not counted. The remaining nodes are spares. With 0, all other nodes are members',
     { max: 10_000 },
   ),
   replicas: shared.replicas(1, 'If there are fewer members than this, every member stores every key'),
@@ -36,7 +36,11 @@ export const params = {
     { min: 1, max: 1000 },
   ),
   moveRate: bandwidth('1MiB/s', 'Bandwidth at which a node copies its slots to new replicas'),
-  chunk: count(16, 'Number of keys and sessions per message when a slot is copied', { min: 1 }),
+  chunk: count(
+    16,
+    'The number of entries (keys and client sessions) that are sent in one message when a slot is copied',
+    { min: 1 },
+  ),
   valueSize: shared.valueSize('1KiB', 'It includes the key'),
   service: shared.service('exponential(100us)', 'The owner of a slot serves one request at a time'),
   moveService: delay(
@@ -52,7 +56,11 @@ export const params = {
     '50ms',
     'At the same interval, the coordinator broadcasts the configuration and nodes resend unacknowledged messages',
   ),
-  nodeTimeout: shared.nodeTimeout('2s', 'The coordinator then assigns its slots to other nodes', {
-    unlimited: true,
-  }),
+  nodeTimeout: shared.nodeTimeout(
+    '2s',
+    'The coordinator then assigns the slots of that node to other nodes',
+    {
+      unlimited: true,
+    },
+  ),
 } as const;

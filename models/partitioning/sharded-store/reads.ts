@@ -1,10 +1,11 @@
 /**
- * Reads without clocks: the owner serves committed data, after all other holders have confirmed that there is no
- * later view.
+ * Linearizable reads without clocks. The owner serves a read after all other holders (replicas) have confirmed that
+ * they know of no later view.
  *
- * A confirmation round that began after the read arrived proves that no operation was committed elsewhere before. Reads
- * share rounds. A new owner also waits until the operations of its predecessor are committed, because they may have
- * been acknowledged (as in Raft, §8: Ongaro and Ousterhout, USENIX ATC 2014). PacificA uses leases instead.
+ * The confirmation round must begin after the read arrived, which proves that no other owner has committed anything.
+ * Concurrent reads share a round. A new owner also waits until its predecessor's operations are committed, because
+ * clients may already have seen them (as in Raft, §8: Ongaro and Ousterhout, USENIX ATC 2014). PacificA uses leases
+ * instead.
  */
 import type { Request } from '../../../src/model/index.js';
 import { lookUp } from '../../kit/key-value.js';

@@ -31,12 +31,12 @@ export function applyRecord(state: State, record: Record): void {
   const number = record.kind === 'taken' ? record.chunk.slot : record.slot;
   if (record.kind === 'taken') take(state, record.chunk);
   const slot = state.slots.get(number);
-  invariant(slot !== undefined, 'a record is of a slot that is here');
+  invariant(slot !== undefined, 'a record refers to a slot that this node stores');
   slot.lastRecord = state.writes;
   if (record.kind === 'entries') {
     const { view, after, operations, committed } = record;
     while (slot.applied < committed && slot.pending.length > 0) applyNext(state, number, slot);
-    invariant(after >= slot.applied, 'what is committed stays');
+    invariant(after >= slot.applied, 'committed entries are never truncated');
     slot.view = view;
     slot.pending.length = Math.min(slot.pending.length, after - slot.applied);
     for (const operation of operations) slot.pending.push({ operation, record: state.writes });
@@ -64,7 +64,7 @@ function take(state: State, { slot, view, attempt, number, items, position }: Ch
     state.slots.set(slot, { ...emptySlot(view), arriving: { attempt, received: 0 } });
   }
   const taken = state.slots.get(slot);
-  invariant(taken?.arriving?.received === number - 1, 'chunks are taken one after the other');
+  invariant(taken?.arriving?.received === number - 1, 'chunks are applied in order');
   for (const item of items) put(taken, item);
   taken.arriving.received = number;
   if (position === undefined) return;

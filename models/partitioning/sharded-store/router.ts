@@ -23,8 +23,8 @@ export const router = (group: Group): Router =>
 
 const routerOf = (known: Owners, group: Group): Router => ({
   nodeFor: ({ key = null }) => known.owners[slotOfKey(key, group.params)]!,
-  learn(news) {
-    const received = news as unknown as Owners;
+  learn(added) {
+    const received = added as unknown as Owners;
     return received.version > known.version ? routerOf(received, group) : routerOf(known, group);
   },
 });

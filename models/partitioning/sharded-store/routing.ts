@@ -10,73 +10,82 @@ import { slotOfKey } from './assignment.js';
 import { onChangeMembership } from './coordinator.js';
 import type { Forward } from './messages.js';
 import { ownersKnown } from './router.js';
-import { carryOut } from './serving.js';
+import { execute } from './serving.js';
 import type { Slot, State } from './state.js';
 import type { Ctx } from './types.js';
 
-/** After this many hops a request goes back to the client, because the nodes' configurations are outdated. */
+/**
+ * A request that has been forwarded this many times is returned to the client, because the nodes evidently have
+ * outdated slot maps.
+ */
 const HOPS_MAX = 4;
-/** Maximum number of requests waiting for a slot; beyond it clients must retry. */
+/**
+ * The maximum number of requests that may wait for one slot. Further requests are returned to their clients for a
+ * retry.
+ */
 const WAITING_MAX = 10_000;
 
 /** A request that is being routed. `view` has the same meaning as in `Forward`. */
-type Underway = Omit<Forward, 'kind'>;
+type RoutedRequest = Omit<Forward, 'kind'>;
 
 export function onRequest(state: State, request: Request, ctx: Ctx): void {
   if (request.f === 'change-membership') onChangeMembership(state, request, ctx);
   else route(state, { request, slot: slotOfKey(request.key ?? null, ctx.params), hops: 0, view: 0 }, ctx);
 }
 
-export function route(state: State, underway: Underway, ctx: Ctx): void {
-  const { request, slot, hops, view } = underway;
+export function route(state: State, routed: RoutedRequest, ctx: Ctx): void {
+  const { request, slot, hops, view } = routed;
   if (state.left.has(slot)) noteLate(state, ctx);
   const { owner, number } = state.config.views[slot]!;
-  if (state.slots.get(slot)?.tenure !== undefined) begin(state, underway, ctx);
-  else if (owner === state.id || view > number) hold(state, underway, ctx);
-  else if (hops >= HOPS_MAX) sendAway(state, request, undefined, ctx);
-  else if (ctx.params.routing === 'redirect') sendAway(state, request, owner, ctx);
+  if (state.slots.get(slot)?.tenure !== undefined) begin(state, routed, ctx);
+  else if (owner === state.id || view > number) hold(state, routed, ctx);
+  else if (hops >= HOPS_MAX) redirectClient(state, request, undefined, ctx);
+  else if (ctx.params.routing === 'redirect') redirectClient(state, request, owner, ctx);
   else ctx.send(owner, { kind: 'forward', request, slot, hops: hops + 1, view: number });
 }
 
 /** Redirects a client, with this node's map of owners. */
-function sendAway({ config }: State, request: Request, to: NodeId | undefined, ctx: Ctx): void {
+function redirectClient({ config }: State, request: Request, to: NodeId | undefined, ctx: Ctx): void {
   ctx.redirect(request, to, ownersKnown(config));
 }
 
 function noteLate(state: State, ctx: Ctx): void {
-  state.handedOn += 1;
+  state.forwarded += 1;
   ctx.sometimes('the previous owner forwards a request');
 }
 
 /** Queues the request for its service time, if any. The slot may move in the meantime. */
-function begin(state: State, underway: Underway, ctx: Ctx): void {
-  const { request, slot, hops } = underway;
+function begin(state: State, routed: RoutedRequest, ctx: Ctx): void {
+  const { request, slot, hops } = routed;
   const work = ctx.params.service();
-  if (work === 0) onServed(state, underway, ctx);
+  if (work === 0) onServed(state, routed, ctx);
   else ctx.serve('server', work, { kind: 'served', request, slot, hops });
 }
 
 export function onServed(
   state: State,
-  { request, slot: number, hops }: Omit<Underway, 'view'>,
+  { request, slot: number, hops }: Omit<RoutedRequest, 'view'>,
   ctx: Ctx,
 ): void {
   const slot = state.slots.get(number);
   if (slot?.tenure !== undefined) {
-    carryOut(state, number, slot, request, ctx);
+    execute(state, number, slot, request, ctx);
     return;
   }
   ctx.sometimes('a slot moves while a request for it is queued');
-  handOn(state, { request, slot: number, hops }, ctx);
+  forwardToOwner(state, { request, slot: number, hops }, ctx);
 }
 
-/** Forwards a request whose slot has moved. This is safe: if it was already executed, the next owner has its outcome. */
-function handOn(state: State, { request, slot, hops }: Omit<Underway, 'view'>, ctx: Ctx): void {
+/**
+ * Forwards a request whose slot has moved. The request cannot be executed twice, because the next owner has the
+ * outcome of any earlier execution.
+ */
+function forwardToOwner(state: State, { request, slot, hops }: Omit<RoutedRequest, 'view'>, ctx: Ctx): void {
   noteLate(state, ctx);
   const { owner, number } = state.config.views[slot]!;
-  const underway = { request, slot, hops: hops + 1, view: number };
-  if (owner === state.id) hold(state, underway, ctx);
-  else ctx.send(owner, { kind: 'forward', ...underway });
+  const routed = { request, slot, hops: hops + 1, view: number };
+  if (owner === state.id) hold(state, routed, ctx);
+  else ctx.send(owner, { kind: 'forward', ...routed });
 }
 
 /** Gives up ownership of a slot and forwards waiting requests to the next owner. */
@@ -86,14 +95,14 @@ export function leave(state: State, number: number, slot: Slot, ctx: Ctx): void 
   state.left.add(number);
   state.events.push({ kind: 'leaves', slot: number });
   for (const request of [...requests.values(), ...reads.map((each) => each.request)])
-    handOn(state, { request, slot: number, hops: 0 }, ctx);
+    forwardToOwner(state, { request, slot: number, hops: 0 }, ctx);
 }
 
 /** Holds a request for a slot that will belong to this node soon. */
-function hold(state: State, { request, slot, hops, view }: Underway, ctx: Ctx): void {
+function hold(state: State, { request, slot, hops, view }: RoutedRequest, ctx: Ctx): void {
   const waiting = state.waiting.get(slot) ?? [];
   if (waiting.length >= WAITING_MAX) {
-    sendAway(state, request, undefined, ctx);
+    redirectClient(state, request, undefined, ctx);
     return;
   }
   ctx.sometimes('a request waits for a slot that is moving');

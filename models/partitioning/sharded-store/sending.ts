@@ -1,5 +1,5 @@
 /**
- * Messages of an owner to other holders: the end of its log, the commit position, and the latest round.
+ * Sends the owner's new log entries, commit position and latest confirmation round to the other holders (replicas).
  *
  * Each message contains everything that the receiver has not acknowledged, so lost and reordered messages do no harm.
  */
@@ -19,7 +19,8 @@ export function sendLog(state: State, number: number, slot: Slot, to: NodeId, ct
   const operations = pending.slice(after - applied).map(({ operation }) => operation);
   const bytes = 64 + operations.length * ctx.params.valueSize;
   const message = { slot: number, view, after, operations, committed: applied, round, bytes };
-  // Sends nothing before the view is durable: a crash would forget it.
+  // Wait until the record of this view is durable. Otherwise a crash could make this node forget a view that it has
+  // used.
   sendWhenDurable(state, to, { kind: 'append', ...message }, since, ctx);
 }
 

@@ -1,8 +1,8 @@
 /**
- * The owner executes each request once, and responds when the result is committed.
+ * Executes requests at the owner of a slot, and responds when the result is committed.
  *
- * A retried request is recognised by its session. Sessions are stored per slot, because a retry has the same key and so
- * the same slot (as RIFL's completion records migrate with the objects: Lee et al., SOSP 2015).
+ * A retried request is recognised by its client session and is not executed again. Sessions are stored per slot and
+ * move with it, because a retry has the same key and therefore the same slot (as in RIFL: Lee et al., SOSP 2015).
  */
 import type { Request } from '../../../src/model/index.js';
 import { answer, answered, operationOf } from '../../kit/key-value.js';
@@ -11,7 +11,7 @@ import { propose } from './replication.js';
 import type { Slot, State } from './state.js';
 import type { Ctx } from './types.js';
 
-export function carryOut(state: State, number: number, slot: Slot, request: Request, ctx: Ctx): void {
+export function execute(state: State, number: number, slot: Slot, request: Request, ctx: Ctx): void {
   state.served += 1;
   if (request.f === 'read') {
     read(state, number, slot, request, ctx);

@@ -23,17 +23,17 @@ export function createState(durable: Durable | undefined, ctx: Ctx): State {
     copy: undefined,
     attempts: 0,
     unpacking: new Set(),
-    mayAt: 0,
+    nextChunkAt: 0,
     lead: undefined,
     events: [],
     served: 0,
-    handedOn: 0,
+    forwarded: 0,
     movedBytes: 0,
     reportedAt: 0,
     reportedServed: 0,
   };
   if (ctx.self === coordinator)
-    state.lead = { durable: durable ?? first, heardAt: new Map(), lookedAt: 0, request: undefined };
+    state.lead = { durable: durable ?? first, heardAt: new Map(), checkedAt: 0, request: undefined };
   for (const [slot, { number, holders }] of first.config.views.entries())
     if (holders.includes(ctx.self)) state.slots.set(slot, emptySlot(number));
   replay(state, ctx.disk.log('log') as readonly Record[]);
@@ -41,7 +41,7 @@ export function createState(durable: Durable | undefined, ctx: Ctx): State {
   return state;
 }
 
-/** Records `sometimes` conditions about the state in which a node restarts. */
+/** Reports the coverage conditions that describe the state in which a node restarts. */
 function noteStart({ slots, lead }: State, ctx: Ctx): void {
   if ([...slots.values()].some(({ arriving }) => arriving !== undefined))
     ctx.sometimes('a node crashes while it receives a copy');

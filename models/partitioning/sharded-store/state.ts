@@ -15,16 +15,19 @@ export interface Entry {
 export interface Slot {
   /** The latest view that this node has taken part in; it ignores earlier ones. */
   view: number;
-  /** The state after the committed operations, and their number. */
+  /** `machine` is the state after the committed operations, and `applied` is the number of these operations. */
   readonly machine: Machine;
   applied: number;
   /** The uncommitted operations, which follow the committed operations in the log. */
   pending: Entry[];
-  /** For an incomplete copy: its attempt, and the number of chunks received. */
+  /** The progress of a copy that is still being received. It is `undefined` once the copy is complete. */
   arriving: { readonly attempt: number; received: number } | undefined;
   /** Client sessions that were copied from another node and have had no operation since. */
   readonly copiedSessions: Set<number>;
-  /** Number of the last record that changed the slot; messages about it wait until that is durable. */
+  /**
+   * The number of the last disk record that changed the slot. Messages about the slot wait until that record is
+   * durable.
+   */
   lastRecord: number;
   /** Present if this node is the owner. Lost in a crash. */
   tenure: Tenure | undefined;
@@ -33,7 +36,7 @@ export interface Slot {
 /** The owner's state for one view. */
 export interface Tenure {
   readonly view: View;
-  /** Number of the record that began the view; nothing is sent in the view before it is durable. */
+  /** The number of the disk record that began the view. The owner sends nothing until that record is durable. */
   readonly since: number;
   /** Length of the log when the view began. */
   readonly inherited: number;
@@ -69,7 +72,7 @@ export interface Copy {
   /** Keys whose latest value was not sent yet. */
   readonly keys: Set<Json>;
   readonly sessions: Set<number>;
-  /** Number of items after which the rest is sent in one chunk, because keys are written faster than copied. */
+  /** After this many items have been sent, the rest is sent in one chunk, in case writes outpace the copy. */
   readonly enough: number;
   sent: number;
   number: number;
@@ -84,7 +87,7 @@ export interface Lead {
   /** The part of the coordinator's state that is stored on disk. */
   durable: Durable;
   readonly heardAt: Map<NodeId, Duration>;
-  lookedAt: Duration;
+  checkedAt: Duration;
   /** The administrator's request, which gets its response when the change is complete. */
   request: Request | undefined;
 }
@@ -100,7 +103,7 @@ export type Event =
     }
   | { readonly kind: 'owns' | 'leaves' | 'deleted'; readonly slot: number };
 
-/** Each disk record is one write of the group commit. */
+/** The state of a node. The `GroupCommit` fields count each disk record as one write. */
 export interface State extends GroupCommit {
   readonly id: NodeId;
   readonly coordinator: NodeId;
@@ -119,12 +122,12 @@ export interface State extends GroupCommit {
   /** The received chunks that are waiting to be processed. */
   readonly unpacking: Set<string>;
   /** The earliest time for the next chunk, to limit the rate. */
-  mayAt: Duration;
+  nextChunkAt: Duration;
   lead: Lead | undefined;
   events: Event[];
   // Counters for charts.
   served: number;
-  handedOn: number;
+  forwarded: number;
   movedBytes: number;
   reportedAt: Duration;
   reportedServed: number;

@@ -26,7 +26,7 @@ function deliver(state: State, outgoing: Outgoing, ctx: Ctx): void {
   else ctx.send(to, message);
 }
 
-/** A sync is complete: sends the messages that waited for it. */
+/** Handles a completed disk sync by sending the messages that waited for it. */
 export function logSynced(state: State, writes: number, ctx: Ctx): void {
   if (!finishSync(state, writes)) return;
   const { outbox } = state;

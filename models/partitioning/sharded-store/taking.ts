@@ -1,8 +1,8 @@
 /**
- * Receives a copy of a slot: chunks in order, each durable before it is acknowledged.
+ * Receives a copy of a slot. Chunks are applied in order, and each chunk is durable before it is acknowledged.
  *
- * Each chunk names its view and attempt, because messages may be late or duplicated (as the generations of Slicer's
- * assignments: Adya et al., OSDI 2016).
+ * Each chunk carries its view and attempt number, so that late and duplicate chunks can be recognised (like the
+ * generation numbers in Slicer: Adya et al., OSDI 2016).
  */
 import type { NodeId } from '../../../src/model/index.js';
 import type { Arrived, Chunk } from './messages.js';
@@ -15,7 +15,7 @@ export function onChunk(state: State, { from, chunk }: Arrived<'chunk'>, ctx: Ct
   const work = isNext(state.slots.get(slot), chunk) ? ctx.params.moveService() : 0;
   const name = `${slot} ${view} ${attempt} ${number}`;
   if (work === 0) takeChunk(state, chunk, from, ctx);
-  // Ignores a chunk that was resent while it waits for the server.
+  // Ignore a resent chunk if the first copy is still waiting in the server's queue.
   else if (!state.unpacking.has(name)) {
     state.unpacking.add(name);
     ctx.serve('server', work, { kind: 'unpacked', name, chunk, sender: from });

@@ -2,9 +2,9 @@
 import type { AdminRequest, Assumptions } from '../../../src/model/index.js';
 
 /**
- * The store's assumptions. Failed nodes must return, because the coordinator is a single node and each slot needs one
- * holder from its last view. This is true even with replication: partitioned holders are removed too, so a view may
- * have a single holder. The protocol does not depend on clocks.
+ * The store's fault assumptions. Every failed node must eventually return, because the coordinator is not replicated
+ * and each slot needs a replica from its last view. Replication does not lift this requirement, since a partition can
+ * shrink a view to a single replica. The protocol does not depend on clocks.
  */
 export const assumes = (): Assumptions => ({ never: ['message-altered', 'record-lost'], goneMax: 0 });
 

@@ -1,4 +1,4 @@
-/** Records a node's load for charts: keys, requests, and redirected requests. */
+/** Records a node's request rate, number of keys and bytes copied, for charts. */
 import { type Duration, SECOND } from '../../../src/model/index.js';
 import type { State } from './state.js';
 import type { Ctx } from './types.js';

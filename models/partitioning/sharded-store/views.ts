@@ -1,14 +1,14 @@
 /**
- * Applies a new configuration at a node: begins the views that it owns, ends those that are over, deletes copies that
- * it no longer holds, and proposes the next views.
+ * Applies a new configuration at a node. The node takes or gives up ownership of slots, deletes the slots that it no
+ * longer replicates, and proposes new views.
  *
- * Only the coordinator decides. A proposed holder must already acknowledge every operation, so that nothing is lost
- * whenever the coordinator accepts it (Vertical Paxos: the new configuration has everything that the old one
- * committed). An owner that crashed has forgotten what it proposed, and requests a new view.
+ * Only the coordinator decides on views. A node is proposed as a holder (replica) only after it has begun to
+ * acknowledge every operation, so no commit is lost whenever the coordinator accepts the proposal (as in Vertical
+ * Paxos). An owner that restarts has forgotten its proposals, so it requests a new view.
  */
 import type { NodeId } from '../../../src/model/index.js';
 import { isAt } from './assignment.js';
-import { goOn } from './copying.js';
+import { continueCopy } from './copying.js';
 import type { Config, Proposal, View } from './messages.js';
 import { respondToReads } from './reads.js';
 import { leave, release } from './routing.js';
@@ -25,7 +25,7 @@ export function onConfig(state: State, config: Config, ctx: Ctx): void {
     follow(state, number, view, ctx);
     if (state.waiting.has(number)) release(state, number, ctx);
   }
-  goOn(state, ctx);
+  continueCopy(state, ctx);
   if (proposalsOf(state, ctx).length > 0) report(state, ctx);
 }
 
@@ -34,12 +34,12 @@ function follow(state: State, number: number, view: View, ctx: Ctx): void {
   if (slot === undefined || view.number <= slot.view) return;
   const isHolder = view.holders.includes(state.id);
   if (!isHolder) write(state, { kind: 'dropped', slot: number }, ctx);
-  if (isHolder && view.owner === state.id && isWhole(slot)) takeUp(state, number, slot, view, ctx);
+  if (isHolder && view.owner === state.id && isWhole(slot)) becomeOwner(state, number, slot, view, ctx);
   else if (slot.tenure !== undefined) leave(state, number, slot, ctx);
 }
 
 /** Takes ownership of a slot in a new view. As in PacificA, a new primary first commits all its prepared operations. */
-function takeUp(state: State, number: number, slot: Slot, view: View, ctx: Ctx): void {
+function becomeOwner(state: State, number: number, slot: Slot, view: View, ctx: Ctx): void {
   const after = lengthOf(slot);
   const entries = { slot: number, view: view.number, after, operations: [], committed: slot.applied };
   write(state, { kind: 'entries', ...entries }, ctx);

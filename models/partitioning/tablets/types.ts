@@ -21,7 +21,7 @@ export const params = {
   ),
   prefixes: count(16, 'Number of distinct key prefixes', { min: 1, max: 36 }),
   splitAbove: orNone(
-    count('none', 'A tablet is split when it receives more than this number of requests in a window', {
+    count('none', 'The number of requests per window above which a tablet is split', {
       min: 1,
     }),
     Infinity,
@@ -29,7 +29,7 @@ export const params = {
   mergeBelow: orNone(
     count(
       'none',
-      'Two adjacent tablets are merged when together they receive fewer than this number of requests in a window',
+      'The number of requests per window below which two adjacent tablets are merged. Their requests are added together',
       { min: 0 },
     ),
     0,
@@ -59,7 +59,7 @@ export interface State {
 }
 
 export const measures = {
-  busiest: count('load of the busiest server / mean'),
+  busiest: count('load of the busiest server relative to the mean'),
   tablets: count('number of tablets'),
 };
 

@@ -8,9 +8,9 @@ import { share } from '../../../src/model/index.js';
 import { overlaps } from '../../kit/partitioners/index.js';
 
 /** Outcomes of a tenant's requests. */
-export interface Harm {
+export interface TenantStats {
   requests: number;
-  /** Number of workers that did not respond in time. */
+  /** The number of calls to workers that failed or timed out. */
   retried: number;
   failed: number;
   /** Index of the worker to try next. */
@@ -20,7 +20,10 @@ export interface Harm {
 }
 
 export interface Odds {
-  /** Probabilities that a tenant has no working worker, and that it has lost at least one. */
+  /**
+   * `cutOff` is the probability that all of a tenant's workers have failed. `affected` is the probability that at
+   * least one has failed.
+   */
   readonly cutOff: number | undefined;
   readonly affected: number | undefined;
 }
@@ -36,7 +39,7 @@ export function oddsOf(isolation: 'none' | 'cells' | 'shuffle', workers: number,
 }
 
 export const measures = {
-  'cut-off': share('tenants cut off'),
+  'cut-off': share('tenants for which most requests failed'),
   affected: share('tenants that lost at least one worker'),
 };
 
@@ -44,8 +47,8 @@ export const measures = {
  * Records the shares of affected tenants. A tenant is cut off if most of its requests failed, and affected if any
  * request had to be retried.
  */
-export function measureHarm(
-  tenants: Iterable<Harm>,
+export function measureAffected(
+  tenants: Iterable<TenantStats>,
   { cutOff, affected }: Odds,
   measure: (
     measure: keyof typeof measures,

@@ -1,7 +1,9 @@
 /**
- * Messages between neighbours: entries go down the chain, acknowledgements go up (van Renesse and Schneider, §2).
+ * Messages between neighbours in the chain. Entries travel towards the tail, and acknowledgements towards the head
+ * (van Renesse and Schneider, §2).
  *
- * Update Propagation Invariant: each node's log contains its successor's. Messages of other configurations are ignored.
+ * Each node's log contains its successor's log (the paper's Update Propagation Invariant). Messages from another
+ * epoch of the chain are ignored.
  */
 import type { Received } from '../../../src/model/index.js';
 import { answer, applyAndReport } from '../../kit/key-value.js';
@@ -12,7 +14,7 @@ import type { Ctx, Entry, Forward, Have, State } from './types.js';
 export function onForward(state: State, message: Received<Forward>, ctx: Ctx): void {
   const { from, epoch, prevIndex, prevEpoch, entries, committed, complete } = message;
   if (epoch !== state.config?.epoch || from !== predecessorOf(state)) return;
-  if (epochAt(state.log, prevIndex) !== prevEpoch) return; // a gap: the missing entries will be resent
+  if (epochAt(state.log, prevIndex) !== prevEpoch) return; // earlier entries are missing, and will be resent
   for (const entry of entries) {
     const held = epochAt(state.log, entry.index);
     if (held === entry.epoch) continue;
@@ -26,8 +28,8 @@ export function onForward(state: State, message: Received<Forward>, ctx: Ctx): v
 }
 
 /**
- * Updates a joining node. It drops the entries that the chain does not have, and has caught up once all entries of the
- * chain are on its disk.
+ * Updates a joining node by dropping the entries that the chain does not have. The node has caught up once all
+ * entries of the chain are on its disk.
  */
 function catchUp(state: State, ctx: Ctx): void {
   const { matched, durableIndex, durableWrites, writes, complete, log } = state;
@@ -40,7 +42,7 @@ export function onHave(state: State, have: Received<Have>, ctx: Ctx): void {
   const { from, epoch, index, entryEpoch, committed, tick } = have;
   if (epoch !== state.config?.epoch || from !== successorOf(state)) return;
   if (epochAt(state.log, index) !== entryEpoch) {
-    if (tick) forward(state, 0, ctx); // its log differs: resend from the start
+    if (tick) forward(state, 0, ctx); // the successor's log differs, so resend from the start
     return;
   }
   const isStuck = tick && index === state.had;
@@ -50,7 +52,9 @@ export function onHave(state: State, have: Received<Have>, ctx: Ctx): void {
   if (tick) forward(state, state.sent, ctx);
 }
 
-/** Called after a sync or a new configuration: forwards and applies entries. */
+/**
+ * Forwards and applies the entries that have become durable. It is called after a disk sync or a change of the chain.
+ */
 export function settle(state: State, ctx: Ctx): void {
   if (isHead(state)) state.matched = state.log.length;
   const index = Math.min(state.matched, state.durableIndex);
@@ -88,14 +92,14 @@ export function acknowledge(state: State, tick: boolean, ctx: Ctx): void {
 }
 
 /** Commits the entries up to `index`, which the tail has stored. The tail also responds to their clients. */
-export function advance(state: State, index: number, answering: boolean, ctx: Ctx): void {
+export function advance(state: State, index: number, responds: boolean, ctx: Ctx): void {
   const before = state.committed;
   while (state.committed < index) {
     const { operation, request, index: at } = state.log[state.committed]!;
     state.committed += 1;
     const { outcome, left } = applyAndReport(state.machine, operation);
     if (left !== undefined) ctx.version(operation.key, left, [at]);
-    if (answering) answer(request, outcome, ctx);
+    if (responds) answer(request, outcome, ctx);
   }
-  if (state.committed > before && !answering) acknowledge(state, false, ctx);
+  if (state.committed > before && !responds) acknowledge(state, false, ctx);
 }

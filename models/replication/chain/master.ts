@@ -1,9 +1,10 @@
 /**
- * The master decides which nodes are in the chain. It removes a node that was silent for longer than its lease, and
- * adds a returning one at the end (van Renesse and Schneider, §3).
+ * The master, which decides which nodes are in the chain. It removes a node that has been silent for longer than its
+ * lease, and appends a returning node after the tail (van Renesse and Schneider, §3).
  *
- * The paper's master is replicated and never fails. This one is a single node with a disk; while it is down, the chain
- * does not change. If it hears from no node at all, it assumes that it is partitioned itself and removes none.
+ * The paper's master is replicated and never fails. Here it is a single node with a disk, and the chain does not
+ * change while it is down. If all nodes are silent, the master assumes that it is partitioned itself and removes no
+ * node.
  */
 import type { Duration, Received } from '../../../src/model/index.js';
 import type { Config, Ctx, Params, Renew, State } from './types.js';

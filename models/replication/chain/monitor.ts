@@ -51,9 +51,9 @@ export function monitor({ members, name, check }: Watched<Chain>): Monitor<Chain
         );
 
   const checkNeighbours = (node: NodeId, was: Seen, state: State): Found => {
-    const isNews = state.durableIndex !== was.durableIndex || state.config?.epoch !== was.epoch;
+    const hasChanged = state.durableIndex !== was.durableIndex || state.config?.epoch !== was.epoch;
     const before = predecessorOf(state);
-    if (!isNews || before === undefined || !isMember(state)) return undefined;
+    if (!hasChanged || before === undefined || !isMember(state)) return undefined;
     const above = seen.get(before)!.state;
     if (above?.config?.epoch !== state.config?.epoch || above === undefined) return undefined;
     const index = state.durableIndex;

@@ -42,20 +42,20 @@ function onWrite(state: State, request: Request, ctx: Ctx): void {
 function onRead(state: State, request: Request, from: NodeId, ctx: Ctx): void {
   const tail = tailOf(state.config);
   const mayRespond = hasLease(state, ctx) && isMember(state);
-  if (mayRespond && isTail(state)) answer(state, request, ctx);
+  if (mayRespond && isTail(state)) respondToRead(state, request, ctx);
   else if (!mayRespond || ctx.params.reads === 'tail' || tail === undefined)
     passOn(state, request, from, tail, ctx);
   else if (isClean(state, request)) {
     ctx.sometimes('a node other than the tail serves a read of a clean key');
-    answer(state, request, ctx);
+    respondToRead(state, request, ctx);
   } else if (state.tailQueries.size < WAITING_MAX) {
-    state.asked += 1;
-    state.tailQueries.set(state.asked, request);
-    ctx.send(tail, { kind: 'ask', epoch: state.config!.epoch, life: state.life, id: state.asked });
+    state.lastQueryId += 1;
+    state.tailQueries.set(state.lastQueryId, request);
+    ctx.send(tail, { kind: 'ask', epoch: state.config!.epoch, life: state.life, id: state.lastQueryId });
   } else ctx.redirect(request, tail);
 }
 
-const answer = (state: State, request: Request, ctx: Ctx): void =>
+const respondToRead = (state: State, request: Request, ctx: Ctx): void =>
   ctx.ok(request, lookUp(state.machine, request.key ?? null));
 
 /** Whether the node has no uncommitted write of the key. If so, the node has the same value as the tail. */
@@ -66,8 +66,12 @@ function isClean({ log, committed }: State, { key = null }: Request): boolean {
   return true;
 }
 
-/** CRAQ: the tail reports its last committed entry. */
-export function onAsk(state: State, { from, epoch, life, id }: Received<VersionQuery>, ctx: Ctx): void {
+/** Handles a CRAQ version query, to which the tail responds with the index of its last committed entry. */
+export function onVersionQuery(
+  state: State,
+  { from, epoch, life, id }: Received<VersionQuery>,
+  ctx: Ctx,
+): void {
   if (epoch !== state.config?.epoch || !isTail(state) || !hasLease(state, ctx)) return;
   ctx.send(from, { kind: 'version', epoch, life, id, committed: state.committed });
 }
@@ -78,7 +82,7 @@ export function onVersion(state: State, { epoch, life, id, committed }: Version,
   state.tailQueries.delete(id);
   ctx.sometimes('a read of a dirty key waits for the tail');
   advance(state, Math.min(committed, state.durableIndex), false, ctx);
-  answer(state, request, ctx);
+  respondToRead(state, request, ctx);
 }
 
 const hasLease = (state: State, ctx: Ctx): boolean => ctx.monotonicClock() < state.leaseUntil;
@@ -93,7 +97,7 @@ export function onRenewed(state: State, { life, sentAt, config }: Renewed, ctx: 
   if (life !== state.life || config.epoch < (state.config?.epoch ?? 0)) return;
   const isNew = config.epoch > (state.config?.epoch ?? 0);
   const hasJoined = !isNew && state.config?.joining !== undefined && config.joining === undefined;
-  if (!isNew && config.joining !== undefined && state.config?.joining === undefined) return; // it arrived after the lease had expired
+  if (!isNew && config.joining !== undefined && state.config?.joining === undefined) return; // this response predates the end of the join
   state.leaseUntil = Math.max(state.leaseUntil, sentAt + ctx.params.lease);
   if (!isNew && !hasJoined) return;
   state.config = config;
@@ -101,7 +105,7 @@ export function onRenewed(state: State, { life, sentAt, config }: Renewed, ctx: 
   settle(state, ctx);
 }
 
-/** Applies a new configuration and resets the state of the neighbours. */
+/** Resets the replication progress after the chain has changed, because the node may have new neighbours. */
 function enter(state: State, ctx: Ctx): void {
   for (const request of state.tailQueries.values()) ctx.redirect(request, tailOf(state.config));
   state.tailQueries.clear();

@@ -5,7 +5,7 @@ export const params = {
   reads: shared.reads(
     ['tail', 'any'],
     'tail',
-    '`tail`: only the tail serves them. `any`: every node serves reads, but first queries the tail if the key has a pending write (CRAQ, §2.3)',
+    'With `tail`, only the tail serves reads. With `any`, every node serves reads, but first queries the tail if the key has a pending write (CRAQ, §2.3)',
   ),
   heartbeat: shared.heartbeat(
     '50ms',
@@ -13,7 +13,7 @@ export const params = {
   ),
   lease: shared.lease(
     '200ms',
-    'It starts when the node requests it. A node serves reads only under a lease, and the master removes a node only after its lease expires',
+    'A lease starts when the node requests it. A node serves reads only under a lease, and the master removes a node only after its lease expires',
   ),
   driftBound: shared.driftBound('1%', 'The master waits correspondingly longer for a lease to expire'),
 } as const;

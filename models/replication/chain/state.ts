@@ -23,7 +23,7 @@ export function createState(durable: Config | undefined, ctx: Ctx): State {
     complete: 0,
     joined: 0,
     tailQueries: new Map(),
-    asked: 0,
+    lastQueryId: 0,
     heardAt: new Map(),
   };
 }

@@ -69,7 +69,7 @@ export type Renewed = {
   readonly config: Config;
 };
 
-/** CRAQ: queries the tail for its last committed entry. */
+/** A CRAQ query to the tail for the index of its last committed entry. */
 export type VersionQuery = {
   readonly kind: 'ask';
   readonly epoch: number;
@@ -132,11 +132,11 @@ export interface State extends DurableLog<Entry> {
    * that is unknown.
    */
   complete: number;
-  /** For a joining node: the epoch in which it has caught up. */
+  /** The epoch in which this node caught up after joining, or 0. */
   joined: number;
-  /** CRAQ: reads that wait for the tail's response. */
+  /** The CRAQ reads that wait for the tail's response, by query id. */
   readonly tailQueries: Map<number, Request>;
-  asked: number;
+  lastQueryId: number;
   // The following fields are used only by the master.
   readonly heardAt: Map<NodeId, Duration>;
 }

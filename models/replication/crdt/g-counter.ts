@@ -1,8 +1,8 @@
 /**
- * G-counter: a counter that only grows (Shapiro et al., INRIA RR-7506, 2011, specification 6).
+ * A G-counter, which can only grow (Shapiro et al., INRIA RR-7506, 2011, specification 6).
  *
- * The counter has one total per replica, which only that replica increases. So the larger of two totals is the newer one, and merging
- * takes the maximum. Pure functions over plain data.
+ * The counter has one total per replica, which only that replica increases. The larger of two totals is therefore the
+ * newer one, and merging takes the maximum.
  */
 
 /** The total that each replica has added, by replica index. A missing entry counts as 0. */

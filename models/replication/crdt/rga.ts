@@ -56,7 +56,9 @@ export function applyToRga(list: Rga, operation: RgaOperation): Rga {
 export const elementsOfRga = (list: Rga): readonly Json[] =>
   list.filter(({ deleted }) => !deleted).map(({ element }) => element);
 
-/** Searches backwards, because most operations are near the end. */
+/**
+ * Returns the index of the cell with the given id. It searches backwards, because most operations are near the end.
+ */
 function placeOf(list: Rga, { time, origin, number }: Stamp): number {
   const at = list.findLastIndex(({ id }) => id.time === time && id.origin === origin && id.number === number);
   if (at === -1) throw new RangeError(`no cell ${time}/${origin}/${number}: operations out of causal order`);

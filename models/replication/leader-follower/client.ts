@@ -1,9 +1,9 @@
 /**
- * Client requests: writes and reads at the leader, reads at followers if allowed, and tokens.
+ * Handles client reads and writes, including session tokens.
  *
- * A token names the last entry whose effect the session has seen (Terry et al., PDIS 1994, use a vector). A node that
- * has applied that entry can serve the session's reads. If the leader of that epoch or a later one does not have the
- * entry, it is lost; the session gets an error, and a new one begins.
+ * A token identifies the last log entry that the session has seen (Terry et al., PDIS 1994, use a vector instead).
+ * Any node that has applied that entry can serve the session's reads. If a leader of the same or a later epoch lacks
+ * the entry, the entry was lost. The client then receives an error and begins a new session.
  */
 import type { Json, Request } from '../../../src/model/index.js';
 import { answer, answered, lookUp, operationOf } from '../../kit/key-value.js';
@@ -18,22 +18,22 @@ const PENDING_MAX = 10_000;
 
 export function onRequest(state: State, request: Request, ctx: Ctx): void {
   const isLeader = state.role === 'leader';
-  const knows = knowledge(state, ctx.token(request));
-  if (isLeader && knows === 'lost') {
+  const status = tokenStatus(state, ctx.token(request));
+  if (isLeader && status === 'lost') {
     ctx.sometimes('a session learns that a write it had seen is lost');
     ctx.unknown(request, 'a write that this session had seen was lost in a failover');
-  } else if (request.f === 'read') read(state, request, knows, ctx);
-  else if (!isLeader || knows === 'later') ctx.redirect(request, isLeader ? undefined : state.leader);
+  } else if (request.f === 'read') read(state, request, status, ctx);
+  else if (!isLeader || status === 'later') ctx.redirect(request, isLeader ? undefined : state.leader);
   else write(state, request, ctx);
 }
 
-type Knowledge = 'applied' | 'not yet' | 'later' | 'lost';
+type TokenStatus = 'applied' | 'not yet' | 'later' | 'lost';
 
 /**
  * Whether this node has the entry that a session token names. The result is `later` if the node does not know the
  * token's epoch yet.
  */
-function knowledge(state: State, token: Json | undefined): Knowledge {
+function tokenStatus(state: State, token: Json | undefined): TokenStatus {
   if (!Array.isArray(token)) return 'applied';
   const [epoch, index] = token as readonly number[] as readonly [number, number];
   const held = epochAt(state.log, index);
@@ -41,14 +41,14 @@ function knowledge(state: State, token: Json | undefined): Knowledge {
   return epoch > state.epoch ? 'later' : 'lost';
 }
 
-function read(state: State, request: Request, knows: Knowledge, ctx: Ctx): void {
+function read(state: State, request: Request, status: TokenStatus, ctx: Ctx): void {
   const { reads } = ctx.params;
   const isLeader = state.role === 'leader';
-  // A node that has just started has applied nothing until it hears from a leader.
+  // Do not serve reads until a leader is known, because a node that has just started has applied no entries yet.
   const mayRespond = reads !== 'leader' && state.leader !== undefined;
-  if (mayRespond && (reads === 'any' || knows === 'applied'))
+  if (mayRespond && (reads === 'any' || status === 'applied'))
     ctx.ok(request, lookUp(state.machine, request.key ?? null), tokenOf(state, ctx));
-  else if (isLeader && knows !== 'later') waitForRead(state, request, ctx);
+  else if (isLeader && status !== 'later') waitForRead(state, request, ctx);
   else {
     if (mayRespond) ctx.sometimes('a node is behind the session token');
     ctx.redirect(request, isLeader ? undefined : state.leader);

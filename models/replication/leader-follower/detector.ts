@@ -8,7 +8,10 @@
 import type { Duration } from '../../../src/model/index.js';
 import type { Ctx, State } from './types.js';
 
-/** Number of recent intervals kept. The paper's experiments use 1000; fewer adapt sooner. */
+/**
+ * The number of recent heartbeat intervals that the detector keeps. The paper uses 1000, but a smaller window adapts
+ * faster.
+ */
 const WINDOW = 100;
 /**
  * Quantiles of the normal distribution, in standard deviations. The quantile for phi = 1, 2, …, 16 is exceeded with
@@ -18,7 +21,10 @@ const DEVIATIONS = [
   1.2816, 2.3263, 3.0902, 3.719, 4.2649, 4.7534, 5.1993, 5.612, 5.9978, 6.3613, 6.706, 7.0345, 7.3488, 7.6506,
   7.9413, 8.2221,
 ] as const;
-/** Minimum standard deviation as a share of the mean, because a few regular heartbeats prove little. */
+/**
+ * The minimum standard deviation, as a fraction of the mean. Without it, a few very regular heartbeats would make the
+ * detector too sensitive.
+ */
 const LEAST_DEVIATION = 0.1;
 /**
  * With fewer samples than this, the detector assumes the configured heartbeat interval, with a standard deviation of a
@@ -35,11 +41,11 @@ export function heardLeader(state: State, beat: boolean, ctx: Ctx): void {
     state.beatAt = now;
   }
   ctx.cancelTimer('claiming');
-  watch(state, ctx);
+  armDetector(state, ctx);
 }
 
 /** Starts the timer of the failure detector. */
-export function watch(state: State, ctx: Ctx): void {
+export function armDetector(state: State, ctx: Ctx): void {
   const { detector, electionTimeout, phiThreshold, heartbeat } = ctx.params;
   const after = detector === 'phi' ? silenceAt(phiThreshold, state.intervals, heartbeat) : electionTimeout();
   ctx.setTimer({ kind: 'suspect' }, after);

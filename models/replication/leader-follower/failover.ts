@@ -1,13 +1,13 @@
 /**
- * Failover: a node that suspects the leader requests a new epoch from the others, and promotes one of the granting nodes.
+ * Failover. A node that suspects the leader requests a new epoch from the other nodes, and then promotes one of
+ * the nodes that granted it. Each epoch number can be claimed by only one node.
  *
- * With fencing, an epoch needs grants of a majority, and a node that granted it never follows a lower one again, even
- * after a crash (fencing tokens: M. Kleppmann, "How to do distributed locking", 2016; Gray and Cheriton, SOSP 1989, for
- * leases before them). Without fencing, the grants that arrive in time are enough, even none, which allows a split
- * brain. Each epoch number belongs to one node.
+ * With fencing, a majority must grant the epoch. A node that has granted an epoch never follows a lower epoch again,
+ * even after a crash (fencing tokens: M. Kleppmann, "How to do distributed locking", 2016). Without fencing, the node
+ * proceeds however few grants it has received, which allows a split brain.
  */
 import type { NodeId, Received } from '../../../src/model/index.js';
-import { watch } from './detector.js';
+import { armDetector } from './detector.js';
 import { enterEpoch } from './follower.js';
 import { lead, stepDown } from './leader.js';
 import { isBehind, majorityOf, positionOf, storeEpochs } from './state.js';
@@ -20,7 +20,7 @@ import type { Claim, Ctx, Granted, Position, State } from './types.js';
 export function onSuspect(state: State, ctx: Ctx): void {
   if (state.role === 'leader') return;
   ctx.setTimer({ kind: 'claiming' }, Math.round(ctx.random() * ctx.params.electionWait));
-  watch(state, ctx);
+  armDetector(state, ctx);
 }
 
 export function onClaiming(state: State, ctx: Ctx): void {
@@ -34,7 +34,7 @@ export function onClaiming(state: State, ctx: Ctx): void {
   state.grants.set(state.id, positionOf(state));
   ctx.broadcast({ kind: 'claim', epoch });
   ctx.setTimer({ kind: 'decide' }, ctx.params.electionWait);
-  watch(state, ctx);
+  armDetector(state, ctx);
 }
 
 /** The next epoch number that belongs to this node. */
@@ -57,7 +57,7 @@ export function onClaim(state: State, { epoch, from }: Received<Claim>, ctx: Ctx
   }
   if (state.fencing) {
     enterEpoch(state, epoch, ctx);
-    watch(state, ctx);
+    armDetector(state, ctx);
   }
   ctx.cancelTimer('claiming');
   ctx.send(from, { kind: 'granted', epoch, position: positionOf(state) });
@@ -69,7 +69,10 @@ export function onGranted(state: State, { epoch, position, from }: Received<Gran
   if (state.grants.size === ctx.members.length) onDecide(state, ctx);
 }
 
-/** Promotes one of the granting nodes, if there are enough. */
+/**
+ * Ends an election by promoting one of the nodes that granted the epoch. With fencing, it gives up unless a majority
+ * did.
+ */
 export function onDecide(state: State, ctx: Ctx): void {
   if (state.role !== 'claimant') return;
   ctx.cancelTimer('decide');
@@ -89,9 +92,9 @@ export function onDecide(state: State, ctx: Ctx): void {
 }
 
 function choose(grants: ReadonlyMap<NodeId, Position>, ctx: Ctx): NodeId {
-  const answered = ctx.members.filter((id) => grants.has(id));
-  if (ctx.params.promote === 'in-order') return answered[0]!;
-  return answered.reduce((best, id) => (isBehind(grants.get(best)!, grants.get(id)!) ? id : best));
+  const granters = ctx.members.filter((id) => grants.has(id));
+  if (ctx.params.promote === 'in-order') return granters[0]!;
+  return granters.reduce((best, id) => (isBehind(grants.get(best)!, grants.get(id)!) ? id : best));
 }
 
 /**
@@ -120,5 +123,5 @@ export function onFenced(state: State, epoch: number, ctx: Ctx): void {
     if (epoch <= state.epoch) return;
     enterEpoch(state, epoch, ctx);
   } else if (state.role === 'claimant') stepDown(state, undefined, ctx);
-  watch(state, ctx);
+  armDetector(state, ctx);
 }

@@ -48,7 +48,6 @@ function follow(state: State, epoch: number, leader: NodeId, ctx: Ctx): void {
   if (state.role !== 'follower' || state.leader !== leader) stepDown(state, leader, ctx);
 }
 
-/** Enters another epoch. */
 export function enterEpoch(state: State, epoch: number, ctx: Ctx): void {
   if (epoch === state.epoch) return;
   if (state.role !== 'follower') stepDown(state, undefined, ctx);
@@ -64,8 +63,8 @@ export function enterEpoch(state: State, epoch: number, ctx: Ctx): void {
 }
 
 /**
- * Returns the index from which the leader should resend. It follows this node's last entry, or is the start of the
- * epoch in which the logs differ.
+ * Returns the index from which the leader should resend after a mismatch. If this log is too short, that is the index
+ * after its end. Otherwise it is the first index of the conflicting epoch.
  */
 function nextWanted({ log }: State, prevIndex: number): number {
   if (prevIndex > log.length) return log.length + 1;

@@ -57,7 +57,7 @@ export function onBeat(state: State, ctx: Ctx): void {
   );
   beginRound(state, true, ctx);
   ctx.setTimer({ kind: 'beat' }, ctx.params.heartbeat);
-  countCopies(state, ctx); // a follower may have exceeded `syncTimeout`
+  countCopies(state, ctx); // writes may no longer have to wait for a follower that exceeded `syncTimeout`
 }
 
 export function onAppended(state: State, appended: Received<Appended>, ctx: Ctx): void {
@@ -102,7 +102,7 @@ function onAcknowledged(
 /** Finds the last write with enough durable copies, and responds to the waiting clients. */
 export function countCopies(state: State, ctx: Ctx): void {
   if (state.role !== 'leader') return;
-  const index = Math.min(reached(state, state.copies), keptUp(state, ctx));
+  const index = Math.min(reached(state, state.copies), syncedIndex(state, ctx));
   // Raft §5.4.2: entries of earlier leaders may be replaced until an entry of this leader has enough copies.
   if (index > state.commitIndex && index >= state.startIndex) {
     state.commitIndex = index;
@@ -118,8 +118,10 @@ function reached(state: State, copies: number): number {
   return Math.min(state.durableIndex, matches[copies - 2] ?? 0);
 }
 
-/** For `sync`: the last entry that all responsive nodes have on disk. */
-function keptUp(state: State, ctx: Ctx): number {
+/**
+ * Returns the last index that all responsive followers have on disk. It limits commits only with `replication: sync`.
+ */
+function syncedIndex(state: State, ctx: Ctx): number {
   if (ctx.params.replication !== 'sync') return Number.POSITIVE_INFINITY;
   const since = ctx.monotonicClock() - ctx.params.syncTimeout;
   let index = Number.POSITIVE_INFINITY;
@@ -136,7 +138,10 @@ function countRounds(state: State, ctx: Ctx): void {
   respondToReads(state, ctx);
 }
 
-/** Stops leading: waiting reads are redirected to the next leader, which may still acknowledge the writes. */
+/**
+ * Becomes a follower. Waiting reads are redirected to the next leader. Pending writes are kept, because the next
+ * leader may still commit them.
+ */
 export function stepDown(state: State, leader: NodeId | undefined, ctx: Ctx): void {
   if (state.role === 'leader') {
     ctx.sometimes('a leader steps down');

@@ -101,9 +101,11 @@ export function monitor({ members, name, check, measure }: Watched<LeaderFollowe
       other.durableIndex >= index &&
       epochAt(other.log, index) === epochAt(state.log, index);
     const holders = members.filter((id) => holds(seen.get(id)!.state));
-    const news = state.log.slice(was.commitIndex, index).filter(({ command }) => command.kind !== 'begin');
-    if (news.length > 0) failovers.acknowledged(state.epoch, now);
-    const missing = ledger.acknowledged(news);
+    const newlyCommitted = state.log
+      .slice(was.commitIndex, index)
+      .filter(({ command }) => command.kind !== 'begin');
+    if (newlyCommitted.length > 0) failovers.acknowledged(state.epoch, now);
+    const missing = ledger.acknowledged(newlyCommitted);
     return (
       check(
         'enough-copies',
@@ -119,7 +121,7 @@ export function monitor({ members, name, check, measure }: Watched<LeaderFollowe
     crashed(node, now) {
       const was = seen.get(node)!;
       failovers.crashed(node, now);
-      // The durable part of the node's log still counts as a copy.
+      // Keep `was.state`, because the durable part of a crashed node's log still counts as a copy.
       was.commitIndex = 0;
       was.last = undefined;
     },

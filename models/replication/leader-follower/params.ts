@@ -16,7 +16,7 @@ export const params = {
   reads: shared.reads(
     ['leader', 'any', 'token'],
     'leader',
-    '`leader`: only the leader serves them. `any`: every node does, possibly with stale data. `token`: any node that has caught up with the session token, which the client received with its last response',
+    'With `leader`, only the leader serves reads. With `any`, every node serves reads, possibly with stale data. With `token`, a node serves a read only if it has applied everything that the client’s session has already seen',
   ),
   fencing: flag(
     true,

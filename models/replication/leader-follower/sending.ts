@@ -16,7 +16,7 @@ export function beginRound(state: State, beat: boolean, ctx: Ctx): void {
 export function send(state: State, peer: Peer, beat: boolean, ctx: Ctx): void {
   const prevIndex = peer.next - 1;
   const entries = state.log.slice(prevIndex, prevIndex + BATCH_MAX);
-  if (!peer.probing) peer.next += entries.length; // Assumes that it arrives; a lost one is reported as a mismatch.
+  if (!peer.probing) peer.next += entries.length; // If this message is lost, the next one causes a mismatch.
   ctx.send(peer.id, {
     kind: 'append',
     epoch: state.epoch,

@@ -47,7 +47,10 @@ function copiesOf({ replication, acks }: Params, count: number): number {
   return replication === 'sync' ? majorityOf(count) : 1 + Math.min(acks, count - 1);
 }
 
-/** Whether acknowledged writes survive failovers: every majority has a copy, and its most up-to-date node is promoted. */
+/**
+ * Whether acknowledged writes survive failovers. They do if every majority contains a copy of each write, and the
+ * most up-to-date node of a majority is promoted.
+ */
 const keeps = (params: Params, count: number): boolean =>
   params.fencing &&
   params.promote === 'most-up-to-date' &&
@@ -56,7 +59,7 @@ const keeps = (params: Params, count: number): boolean =>
 /** Persists the epochs immediately. */
 export const storeEpochs = ({ highest, led }: State, ctx: Ctx): void => ctx.persist({ highest, led });
 
-/** The durable part of the log. */
+/** Returns the epoch and index of the last durable log entry. */
 export const positionOf = ({ log, durableIndex }: State): Position => ({
   epoch: epochAt(log, durableIndex),
   index: durableIndex,

@@ -75,7 +75,7 @@ export type Message =
   | Append
   | Appended
   | Mismatch
-  /** Refusal: this epoch or a later one exists already. */
+  /** Rejects a claim or an append. `epoch` is the current epoch of the rejecting node. */
   | { readonly kind: 'fenced'; readonly epoch: number }
   | Claim
   | Granted
@@ -129,7 +129,10 @@ export interface State extends DurableLog<Entry> {
   highest: number;
   led: number;
   leader: NodeId | undefined;
-  /** For a follower: the last entry known to match its leader's log, and the last round it received. */
+  /**
+   * On a follower, `matched` is the last entry known to match the leader's log, and `round` is the last heartbeat
+   * round received.
+   */
   matched: number;
   round: number;
   commitIndex: number;

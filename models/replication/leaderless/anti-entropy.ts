@@ -7,7 +7,7 @@
 import type { NodeId } from '../../../src/model/index.js';
 import { childrenOf, isLeaf, leafOf, merkleTree, ROOT } from './merkle.js';
 import { preference } from './ring.js';
-import { keep, remembered } from './store.js';
+import { keep, withoutExpired } from './store.js';
 import type { Arrived, Ctx, Share, State } from './types.js';
 
 export function armExchange(ctx: Ctx): void {
@@ -26,7 +26,7 @@ export function onExchange(state: State, ctx: Ctx): void {
 function shared(state: State, peer: NodeId, ctx: Ctx): Share {
   const { replicas } = ctx.params;
   return [...state.entries]
-    .map(([slot, versions]) => [slot, remembered(versions, ctx)] as const)
+    .map(([slot, versions]) => [slot, withoutExpired(versions, ctx)] as const)
     .filter(
       ([slot, versions]) =>
         versions.length > 0 && preference(slot, ctx.members, replicas).owners.includes(peer),
@@ -45,13 +45,23 @@ export function onTree(state: State, { from, hashes }: Arrived<'tree'>, ctx: Ctx
   }
 }
 
-function sendLeaves(to: NodeId, share: Share, leaves: readonly number[], answer: boolean, ctx: Ctx): void {
+function sendLeaves(
+  to: NodeId,
+  share: Share,
+  leaves: readonly number[],
+  wantsReply: boolean,
+  ctx: Ctx,
+): void {
   const inLeaves = share.filter(([slot]) => leaves.includes(leafOf(slot)));
-  ctx.send(to, { kind: 'leaves', leaves, share: inLeaves, answer });
+  ctx.send(to, { kind: 'leaves', leaves, share: inLeaves, wantsReply });
 }
 
-export function onLeaves(state: State, { from, leaves, share, answer }: Arrived<'leaves'>, ctx: Ctx): void {
-  if (answer) sendLeaves(from, shared(state, from, ctx), leaves, false, ctx);
+export function onLeaves(
+  state: State,
+  { from, leaves, share, wantsReply }: Arrived<'leaves'>,
+  ctx: Ctx,
+): void {
+  if (wantsReply) sendLeaves(from, shared(state, from, ctx), leaves, false, ctx);
   ctx.sometimes('anti-entropy finds a difference');
   for (const [slot, versions] of share)
     keep(state, { slot, owner: ctx.self }, versions, ctx.self, { kind: 'reconciled' }, ctx);

@@ -1,7 +1,7 @@
 /**
- * The readable data of a replica: keys with their current values, in the same order on every node.
+ * Lists the keys of a replica with their current values, so that replicas can be compared.
  *
- * It is defined only if every node stores every key; otherwise contents differ by design.
+ * The result is `undefined` unless every node stores every key, because contents otherwise differ by design.
  */
 import type { Json } from '../../../src/model/index.js';
 import type { State } from './types.js';

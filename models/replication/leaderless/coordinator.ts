@@ -7,8 +7,8 @@
  */
 import type { NodeId, Request } from '../../../src/model/index.js';
 import { successor } from '../../clocks/version-vector.js';
-import { answer, enter, putNodes, sendToNodes } from './operation.js';
-import { repairAnswered, spread } from './repair.js';
+import { enter, putNodes, respond, sendToNodes } from './operation.js';
+import { repairBeforeResponding, repairStaleReplicas } from './repair.js';
 import { preference, replicasOf } from './ring.js';
 import { lookUp, nextNumber } from './store.js';
 import type { Arrived, Ctx, Operation, Slot, State, Versions } from './types.js';
@@ -21,8 +21,8 @@ export function onRequest(state: State, request: Request, ctx: Ctx): void {
   else if (f === 'read') beginRead(state, JSON.stringify(key), { request, probedAfter: undefined }, ctx);
   else {
     const operation = begin(state, JSON.stringify(key), { request, probedAfter: undefined }, ctx);
-    const asksFirst = ctx.params.conflicts === 'version-vector' && ctx.params.context === 'quorum';
-    if (asksFirst) ask(operation, 'context', ctx);
+    const readsFirst = ctx.params.conflicts === 'version-vector' && ctx.params.context === 'quorum';
+    if (readsFirst) queryReplicas(operation, 'context', ctx);
     else write(state, operation, lookUp(state, operation.slot), ctx);
   }
 }
@@ -45,7 +45,7 @@ type Requester = Pick<Operation, 'request' | 'probedAfter'>;
 export function beginRead(state: State, slot: Slot, caller: Requester, ctx: Ctx): void {
   const operation = begin(state, slot, caller, ctx);
   state.notes.push({ kind: 'began', id: operation.id, slot });
-  ask(operation, 'read', ctx);
+  queryReplicas(operation, 'read', ctx);
 }
 
 function begin(state: State, slot: Slot, caller: Requester, ctx: Ctx): Operation {
@@ -57,11 +57,11 @@ function begin(state: State, slot: Slot, caller: Requester, ctx: Ctx): Operation
     owners: ownFirst(owners, ctx.self),
     others,
     phase: 'read',
-    asked: [],
+    contacted: [],
     found: [],
     stored: [],
     versions: [],
-    answered: false,
+    hasResponded: false,
   };
   state.operations.set(operation.id, operation);
   ctx.after(ctx.params.timeout, { kind: 'timeout', id: operation.id });
@@ -82,7 +82,7 @@ function chosen({ owners }: Operation, needed: number, ctx: Ctx): readonly NodeI
 }
 
 /** Queries the replicas for their versions. */
-function ask(operation: Operation, phase: 'context' | 'read', ctx: Ctx): void {
+function queryReplicas(operation: Operation, phase: 'context' | 'read', ctx: Ctx): void {
   enter(operation, phase, ctx);
   sendToNodes(operation, chosen(operation, ctx.params.r, ctx), ctx);
 }
@@ -113,7 +113,8 @@ export function onFound(state: State, { from, id, versions }: Arrived<'found'>, 
   if (operation === undefined || operation.found.some(({ node }) => node === from)) return;
   operation.found.push({ node: from, versions });
   const { phase, found } = operation;
-  if (phase === 'settle' && found.length === operation.asked.length) repairAnswered(state, operation, ctx);
+  if (phase === 'settle' && found.length === operation.contacted.length)
+    repairStaleReplicas(state, operation, ctx);
   if (found.length !== ctx.params.r) return;
   const seen = mergeAll(
     state.rule,
@@ -133,12 +134,12 @@ function haveRead(state: State, operation: Operation, seen: Versions, ctx: Ctx):
   state.notes.push({ kind: 'compared', differed });
   const { readRepair } = ctx.params;
   if (readRepair === 'blocking') {
-    spread(state, operation, ctx);
+    repairBeforeResponding(state, operation, ctx);
     return;
   }
-  answer(state, operation, ctx);
+  respond(state, operation, ctx);
   if (readRepair === 'none') state.operations.delete(operation.id);
-  else if (found.length === operation.asked.length) repairAnswered(state, operation, ctx);
+  else if (found.length === operation.contacted.length) repairStaleReplicas(state, operation, ctx);
   else operation.phase = 'settle';
 }
 
@@ -148,8 +149,8 @@ export function onStored(state: State, { from, id }: Arrived<'stored'>, ctx: Ctx
   if (operation.phase !== 'write' && operation.phase !== 'repair') return;
   operation.stored.push(from);
   const { stored, owners } = operation;
-  if (stored.length >= ctx.params.w && !operation.answered) answer(state, operation, ctx);
-  if (operation.answered && owners.every((owner) => stored.includes(owner))) state.operations.delete(id);
+  if (stored.length >= ctx.params.w && !operation.hasResponded) respond(state, operation, ctx);
+  if (operation.hasResponded && owners.every((owner) => stored.includes(owner))) state.operations.delete(id);
 }
 
 /** Ends an operation that timed out. If a write was already sent to replicas, its outcome is unknown. */
@@ -157,8 +158,8 @@ export function onTimeout(state: State, id: number, ctx: Ctx): void {
   const operation = state.operations.get(id);
   if (operation === undefined) return;
   state.operations.delete(id);
-  const { request, phase, answered } = operation;
-  if (answered) return;
+  const { request, phase, hasResponded } = operation;
+  if (hasResponded) return;
   state.notes.push({ kind: 'gave up', id });
   ctx.sometimes('a quorum does not respond in time');
   if (request === undefined) return;

@@ -16,7 +16,10 @@ export const ROOT = 1;
 export const isLeaf = (index: number): boolean => index >= LEAVES;
 export const childrenOf = (index: number): readonly number[] => [2 * index, 2 * index + 1];
 
-/** The leaf of a key. Uses other bits of the hash than the ring does. */
+/**
+ * Returns the leaf that covers a key. The hash is remixed, so that the leaf is independent of the key's ring
+ * position.
+ */
 export const leafOf = (slot: string): number => LEAVES + (mix32(hashOf(slot) ^ 0x5bd1e995) % LEAVES);
 
 /** The hashes of all tree nodes, by number. */

@@ -1,7 +1,8 @@
 /**
- * Invariants of a leaderless store with any quorums, and measures of its staleness and repairs.
+ * Checks the invariants of a leaderless store, and measures staleness and repairs. The invariants hold for all quorum
+ * sizes.
  *
- * For speed, it reads notes that the handlers leave instead of scanning states. Copies are on disk and survive crashes.
+ * For speed, the monitor reads the events that handlers record in `state.notes` instead of scanning the whole state.
  */
 import type { Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
 import { measureAgreement } from './monitor/agreement.js';

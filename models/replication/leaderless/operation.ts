@@ -6,13 +6,13 @@ import { liveValues, winningValue } from './versions.js';
 /** Starts a phase: clears the list of contacted nodes and restarts the replica timeout. */
 export function enter(operation: Operation, phase: Phase, ctx: Ctx): void {
   operation.phase = phase;
-  operation.asked = [];
+  operation.contacted = [];
   ctx.after(ctx.params.replicaTimeout, { kind: 'replica-timeout', id: operation.id, phase });
 }
 
 export function sendToNodes(operation: Operation, nodes: readonly NodeId[], ctx: Ctx): void {
   const { id, slot } = operation;
-  operation.asked.push(...nodes);
+  operation.contacted.push(...nodes);
   for (const node of nodes) ctx.send(node, { kind: 'get', id, slot });
 }
 
@@ -27,14 +27,14 @@ export function putNodes(
   ownerOf: (node: NodeId) => NodeId = (node) => node,
 ): void {
   const { id, slot, versions } = operation;
-  operation.asked.push(...nodes);
+  operation.contacted.push(...nodes);
   for (const node of nodes) ctx.send(node, { kind: 'put', id, slot, versions, owner: ownerOf(node) });
 }
 
 /** Responds to the client; the operation may continue to repair replicas. */
-export function answer(state: State, operation: Operation, ctx: Ctx): void {
+export function respond(state: State, operation: Operation, ctx: Ctx): void {
   const { request, probedAfter, slot, versions, id } = operation;
-  operation.answered = true;
+  operation.hasResponded = true;
   if (operation.phase === 'write') {
     const { w } = ctx.params;
     state.notes.push({ kind: 'acknowledged', slot, version: versions[0]!, need: w });

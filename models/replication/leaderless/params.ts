@@ -3,9 +3,13 @@ import { choice, count, delay, duration, durations, flag, orNone } from '../../.
 import { shared } from '../../kit/params.js';
 
 export const params = {
-  replicas: shared.replicas(3, 'These N nodes follow the key’s position on the ring. 0 means all nodes', {
-    min: 0,
-  }),
+  replicas: shared.replicas(
+    3,
+    'The replicas are the next N nodes after the key’s position on the ring. With 0, every node stores every key',
+    {
+      min: 0,
+    },
+  ),
   r: count(2, 'Number of replicas that must respond to a read (R)', { min: 1 }),
   w: count(2, 'Number of replicas that must store a write before it is acknowledged (W)', { min: 1 }),
   sendTo: choice(
@@ -26,7 +30,7 @@ export const params = {
   readResult: choice(
     ['one', 'siblings'],
     'one',
-    'What a read returns when versions conflict. `one`: the highest-numbered version, so that a key behaves as a register. `siblings`: a list of all versions, in which case the history cannot be checked as a register',
+    'What a read returns when versions conflict. With `one`, it returns the newest version, so that a key behaves as a register. With `siblings`, it returns a list of all versions, and the history cannot be checked as a register',
   ),
   readRepair: choice(
     ['background', 'blocking', 'none'],

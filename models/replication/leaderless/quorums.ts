@@ -1,7 +1,8 @@
 /**
- * Declares which settings match the WARS model, so that reports can compare the simulation with theory.
+ * Declares the settings under which the store matches the WARS model of quorum staleness, so that reports can compare
+ * the simulation with theory.
  *
- * Bailis et al., VLDB 2012, §5: no repairs, no timeouts, and one message per write and replica.
+ * The model (Bailis et al., VLDB 2012, §5) assumes no repairs, no timeouts, and one message per write and replica.
  */
 import type { Quorums } from '../api.js';
 import type { params } from './params.js';

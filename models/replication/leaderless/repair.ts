@@ -6,12 +6,12 @@
  * an older version.
  */
 import type { NodeId } from '../../../src/model/index.js';
-import { answer, enter, putNodes } from './operation.js';
+import { enter, putNodes, respond } from './operation.js';
 import type { Ctx, Operation, State } from './types.js';
 import { mergeAll, sameVersions } from './versions.js';
 
 /** Repairs stale replicas, once all queried replicas have responded or timed out. */
-export function repairAnswered(state: State, operation: Operation, ctx: Ctx): void {
+export function repairStaleReplicas(state: State, operation: Operation, ctx: Ctx): void {
   state.operations.delete(operation.id);
   const { found, owners } = operation;
   operation.versions = mergeAll(
@@ -26,12 +26,12 @@ export function repairAnswered(state: State, operation: Operation, ctx: Ctx): vo
 }
 
 /** Blocking read repair: responds once w replicas have stored the version that was read. */
-export function spread(state: State, operation: Operation, ctx: Ctx): void {
+export function repairBeforeResponding(state: State, operation: Operation, ctx: Ctx): void {
   const { found, versions, owners } = operation;
   const holders = found.filter((each) => sameVersions(each.versions, versions)).map(({ node }) => node);
   operation.stored = holders;
   if (versions.length === 0 || holders.length >= ctx.params.w) {
-    answer(state, operation, ctx);
+    respond(state, operation, ctx);
     state.operations.delete(operation.id);
     return;
   }

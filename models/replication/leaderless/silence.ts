@@ -7,35 +7,35 @@
  */
 import type { NodeId } from '../../../src/model/index.js';
 import { putNodes, sendToNodes } from './operation.js';
-import { repairAnswered } from './repair.js';
+import { repairStaleReplicas } from './repair.js';
 import { keep } from './store.js';
 import type { Ctx, Operation, Phase, State } from './types.js';
 
 export function onTimeoutExpired(state: State, id: number, phase: Phase, ctx: Ctx): void {
   const operation = state.operations.get(id);
   if (operation === undefined) return;
-  if (phase === 'read' && operation.phase === 'settle') repairAnswered(state, operation, ctx);
+  if (phase === 'read' && operation.phase === 'settle') repairStaleReplicas(state, operation, ctx);
   if (operation.phase !== phase) return;
   if (phase === 'read' || phase === 'context') sendToOthers(operation, ctx);
   else if (phase === 'write' || phase === 'repair') storeElsewhere(state, operation, ctx);
 }
 
 function sendToOthers(operation: Operation, ctx: Ctx): void {
-  const { asked, owners, found } = operation;
-  const silent = asked.filter((node) => !found.some((each) => each.node === node)).length;
-  const uncontacted = owners.filter((node) => !asked.includes(node)).slice(0, silent);
+  const { contacted, owners, found } = operation;
+  const silent = contacted.filter((node) => !found.some((each) => each.node === node)).length;
+  const uncontacted = owners.filter((node) => !contacted.includes(node)).slice(0, silent);
   if (uncontacted.length > 0) sendToNodes(operation, uncontacted, ctx);
-  if (ctx.params.sloppy) sendToNodes(operation, standIns(operation, silent - uncontacted.length), ctx);
+  if (ctx.params.sloppy) sendToNodes(operation, fallbackNodes(operation, silent - uncontacted.length), ctx);
 }
 
 function storeElsewhere(state: State, operation: Operation, ctx: Ctx): void {
-  const { owners, stored, asked, slot, versions, answered, id } = operation;
-  const uncontacted = owners.filter((node) => !asked.includes(node) && !stored.includes(node));
-  const silent = owners.filter((node) => asked.includes(node) && !stored.includes(node));
-  if (uncontacted.length > 0 && !answered) putNodes(operation, uncontacted.slice(0, silent.length), ctx);
+  const { owners, stored, contacted, slot, versions, hasResponded, id } = operation;
+  const uncontacted = owners.filter((node) => !contacted.includes(node) && !stored.includes(node));
+  const silent = owners.filter((node) => contacted.includes(node) && !stored.includes(node));
+  if (uncontacted.length > 0 && !hasResponded) putNodes(operation, uncontacted.slice(0, silent.length), ctx);
   const { sloppy, hintedHandoff } = ctx.params;
   if (sloppy) {
-    const substitutes = standIns(operation, silent.length);
+    const substitutes = fallbackNodes(operation, silent.length);
     const ownerOf = new Map<NodeId, NodeId>(substitutes.map((node, i) => [node, silent[i]!]));
     if (substitutes.length > 0) ctx.sometimes('a fallback node replaces a replica');
     putNodes(operation, substitutes, ctx, (node) => ownerOf.get(node)!);
@@ -44,9 +44,9 @@ function storeElsewhere(state: State, operation: Operation, ctx: Ctx): void {
     for (const owner of silent)
       if (owner !== ctx.self) keep(state, { slot, owner }, versions, ctx.self, undefined, ctx);
   }
-  if (answered) state.operations.delete(id);
+  if (hasResponded) state.operations.delete(id);
 }
 
 /** The next nodes on the ring that were not contacted yet. */
-const standIns = ({ others, asked }: Operation, count: number): readonly NodeId[] =>
-  others.filter((node) => !asked.includes(node)).slice(0, Math.max(0, count));
+const fallbackNodes = ({ others, contacted }: Operation, count: number): readonly NodeId[] =>
+  others.filter((node) => !contacted.includes(node)).slice(0, Math.max(0, count));

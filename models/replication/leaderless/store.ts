@@ -70,7 +70,10 @@ export function lookUp(state: State, slot: Slot): Versions {
   return mergeAll(state.rule, [own, ...kept.map(({ versions }) => versions)]);
 }
 
-/** Merges versions into the stored ones. When they are durable, they become readable and the receipt is sent. */
+/**
+ * Merges versions into the record on disk. Once the record is durable, the versions become readable and `receipt` is
+ * sent as the acknowledgement.
+ */
 export function keep(
   state: State,
   place: Place,
@@ -82,7 +85,7 @@ export function keep(
   const name = nameOf(place);
   const filed = ctx.disk.read(name) as Filed | undefined;
   const before = filed?.versions ?? NOTHING;
-  const after = remembered(merge(state.rule, before, versions), ctx);
+  const after = withoutExpired(merge(state.rule, before, versions), ctx);
   if (!state.filed.has(name)) {
     state.filed.add(name);
     ctx.disk.append(NAMES, name);
@@ -101,14 +104,14 @@ export function takeSynced(state: State, writes: number): readonly Filing[] {
   return finishSync(state, writes) ? state.filings.splice(0, count) : [];
 }
 
-/** Makes versions readable that {@link keep} stored and that are now durable. */
+/** Makes the versions that {@link keep} stored visible to reads. It is called once they are durable. */
 export function showKept(state: State, { place, versions, receipt }: Filing, ctx: Ctx): void {
   const name = nameOf(place);
   const filed = ctx.disk.read(name) as Filed | undefined;
   const since = filed?.since ?? ctx.wallClock();
   const before =
     (place.owner === state.id ? state.entries.get(place.slot) : state.hints.get(name)?.versions) ?? NOTHING;
-  const after = remembered(merge(state.rule, before, versions), ctx);
+  const after = withoutExpired(merge(state.rule, before, versions), ctx);
   if (!sameVersions(before, after)) show(state, name, { place, versions: after, since }, after, ctx);
   state.notes.push({ kind: 'kept', place, versions, reconciles: receipt?.kind === 'reconciled' });
 }
@@ -150,15 +153,15 @@ export function onPurge(state: State, ctx: Ctx): void {
     const place = { slot, owner: state.id };
     const name = nameOf(place);
     const filed = ctx.disk.read(name) as Filed;
-    const left = remembered(filed.versions, ctx);
+    const left = withoutExpired(filed.versions, ctx);
     if (!sameVersions(left, filed.versions)) ctx.disk.write(name, { ...filed, versions: left });
-    const shown = remembered(versions, ctx);
+    const shown = withoutExpired(versions, ctx);
     if (shown.length !== versions.length) show(state, name, filed, shown, ctx);
   }
 }
 
 /** Returns the versions without expired tombstones. */
-export function remembered(versions: Versions, ctx: Ctx): Versions {
+export function withoutExpired(versions: Versions, ctx: Ctx): Versions {
   const { tombstoneTtl } = ctx.params;
   if (tombstoneTtl === Infinity || !versions.some(({ deleted }) => deleted)) return versions;
   const now = ctx.wallClock();

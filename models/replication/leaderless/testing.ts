@@ -5,8 +5,9 @@ import type { params } from './params.js';
 type Settings = SettingsOf<typeof params>;
 
 /**
- * Requests are not deduplicated, so a duplicated one is executed twice. Clocks matter for last-write-wins and for
- * the expiry of tombstones. The drift within a run is negligible compared with `tombstoneTtl`.
+ * The store's fault assumptions. Messages must not be duplicated, because a duplicated request is executed twice.
+ * Clocks must not jump if last-write-wins or tombstone expiry depends on them. Clock drift is allowed, because it is
+ * negligible compared with `tombstoneTtl`.
  */
 export const assumes = ({ conflicts, tombstoneTtl }: Settings): Assumptions => ({
   never: [

@@ -1,4 +1,4 @@
-/** Messages, stored versions, and notes for the monitor. */
+/** The types of the leaderless store: its messages, its state, and the events that it records for the monitor. */
 
 import {
   type Context,
@@ -22,7 +22,9 @@ export type Versions = readonly Version[];
 /** The versions of several keys at a node. */
 export type Share = readonly (readonly [slot: Slot, versions: Versions])[];
 
-/** The acknowledgement to send when a write is durable. Anti-entropy and hints need no acknowledgement. */
+/**
+ * The acknowledgement to send once a write is durable. `reconciled` marks a write by anti-entropy, and is never sent.
+ */
 export type Receipt =
   | { readonly kind: 'stored'; readonly id: number }
   | { readonly kind: 'handed'; readonly name: string; readonly serial: number }
@@ -37,7 +39,7 @@ export interface Place {
 
 export type LeaderlessMessage =
   | Request
-  /** Coordinator to replica: requests its versions. */
+  /** The coordinator requests a replica's versions of a key. */
   | { readonly kind: 'get'; readonly id: number; readonly slot: Slot }
   | { readonly kind: 'found'; readonly id: number; readonly versions: Versions }
   /** The coordinator sends versions to a node, which stores them as its own copy or as a hint for `owner`. */
@@ -64,14 +66,14 @@ export type LeaderlessMessage =
       readonly kind: 'leaves';
       readonly leaves: readonly number[];
       readonly share: Share;
-      readonly answer: boolean;
+      readonly wantsReply: boolean;
     }
   /** Messages from a node to itself that implement the WARS delays. */
   | { readonly kind: 'look'; readonly get: Arrived<'get'> }
   | { readonly kind: 'keep'; readonly put: Arrived<'put'> }
   | { readonly kind: 'depart'; readonly to: NodeId; readonly message: LeaderlessMessage }
   | Synced
-  /** To the node itself: timers. */
+  /** Timers. */
   | { readonly kind: 'replica-timeout'; readonly id: number; readonly phase: Phase }
   | { readonly kind: 'timeout'; readonly id: number }
   | { readonly kind: 'handoff' }
@@ -103,14 +105,14 @@ export interface Operation {
   readonly others: readonly NodeId[];
   phase: Phase;
   /** Nodes contacted in this phase. */
-  asked: NodeId[];
+  contacted: NodeId[];
   /** Versions returned by each node, once per node. */
   found: { readonly node: NodeId; readonly versions: Versions }[];
   /** Nodes that have stored `versions`. */
   stored: NodeId[];
   /** The versions to store, or the result of the read. */
   versions: Versions;
-  answered: boolean;
+  hasResponded: boolean;
 }
 
 /** A copy stored for another node. */
@@ -123,7 +125,7 @@ export interface Hint {
   readonly since: Instant;
 }
 
-/** What a handler did, for the monitor. */
+/** An event that a handler records for the monitor. */
 export type Note =
   | { readonly kind: 'issued'; readonly slot: Slot; readonly version: Version }
   | {
@@ -163,7 +165,7 @@ export interface State extends GroupCommit {
   readonly replicas: number;
   /** A Lamport clock that numbers operations and versions. */
   time: number;
-  /** Numbers up to this one are not reused after a crash. */
+  /** The highest number that is reserved on disk. After a crash, numbering continues above it. */
   reserved: number;
   /** Durable versions, by key. */
   readonly entries: Map<Slot, Versions>;

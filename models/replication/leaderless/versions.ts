@@ -18,7 +18,10 @@ export interface Version {
   /** The coordinator, and the Lamport time of the write there. */
   readonly node: NodeId;
   readonly time: number;
-  /** The writes that this version includes, including its own write. Empty with last-write-wins. */
+  /**
+   * The version vector of the writes that this version supersedes, including itself. It is empty with
+   * last-write-wins.
+   */
   readonly past: Vector;
 }
 
@@ -34,7 +37,7 @@ export const idOf = ({ node, time }: Version): string => `${time}/${node}`;
 export const compareRank = (rule: Rule, a: Version, b: Version): number =>
   (rule === 'lww' ? a.at - b.at : 0) || compareStamps(a, b);
 
-/** The rank as numbers, for `ctx.version`. */
+/** Returns the sort key that `compareRank` uses, in the form that `ctx.version` expects. */
 export const rankOf = (rule: Rule, { at, time, node }: Version): readonly number[] =>
   rule === 'lww' ? [at, time, node] : [time, node];
 

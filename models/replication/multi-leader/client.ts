@@ -19,27 +19,27 @@ export function onRequest(
   resolution: Resolution<unknown, unknown>,
   ctx: Ctx,
 ): void {
-  const ask = { ...request, value: within(ctx.params.elements, request, state) };
+  const normalised = { ...request, value: within(ctx.params.elements, request, state) };
   const { key = null } = request;
   const { content } = entryOf(state, key, resolution);
   if (request.f === 'read' || (request.f === 'contains' && state.object === 'set')) {
     const held = resolution.read(content);
-    respondDurably(state, request, request.f === 'read' ? held : contained(held, ask.value), ctx);
+    respondDurably(state, request, request.f === 'read' ? held : contained(held, normalised.value), ctx);
     return;
   }
   const { f, session: client, sequence } = request;
   const last = state.sessions.get(client);
   if (last !== undefined && sequence <= last.sequence) {
-    if (sequence === last.sequence && !isRetry(ask, last)) {
+    if (sequence === last.sequence && !isRetry(normalised, last)) {
       ctx.fail(request, REUSED);
       return;
     }
     ctx.sometimes('a duplicate request is applied only once');
-    respondDurably(state, request, ask.value, ctx);
+    respondDurably(state, request, normalised.value, ctx);
     return;
   }
   const ticket = ticketOf(state, ctx);
-  const prepared = resolution.prepare(content, ask, ticket);
+  const prepared = resolution.prepare(content, normalised, ticket);
   if ('refused' in prepared) {
     ctx.fail(request, prepared.refused);
     return;
@@ -53,20 +53,20 @@ export function onRequest(
     client,
     sequence,
     f,
-    value: ask.value,
+    value: normalised.value,
   };
   // Versions are ordered only with last-write-wins; merged values have no order.
   if (state.conflicts === 'lww' && state.object === 'register')
     ctx.version(key, prepared.effect as Json, [time, origin, number]);
   takeEffect(state, op, resolution, ctx);
   store([op], ctx);
-  respondDurably(state, request, ask.value, ctx);
+  respondDurably(state, request, normalised.value, ctx);
 }
 
 function ticketOf(state: State, ctx: Ctx): Ticket {
   const isWall = state.conflicts === 'lww' && ctx.params.timestamps === 'wall';
   return {
-    time: isWall ? ctx.wallClock() : afterAll(state, ctx.wallClock()),
+    time: isWall ? ctx.wallClock() : hybridTimestamp(state, ctx.wallClock()),
     origin: state.self,
     number: seenOf(state.seen, state.self) + 1,
     random: () => ctx.random(),
@@ -77,9 +77,9 @@ function ticketOf(state: State, ctx: Ctx): Ticket {
  * Returns a timestamp later than all timestamps seen so far: the wall clock, or else the latest timestamp plus one.
  * This is a hybrid logical clock in a single number (Kulkarni et al., "Logical physical clocks", OPODIS 2014).
  */
-const afterAll = ({ latest }: State, wall: Instant): Instant => Math.max(wall, latest + 1);
+const hybridTimestamp = ({ latest }: State, wall: Instant): Instant => Math.max(wall, latest + 1);
 
-/** The value for a set or list: the distinct values of the workload are mapped to a few elements. */
+/** Returns the value of a request. For sets and lists, it is reduced modulo `elements`, so that elements recur. */
 function within(elements: number, { value = null }: RequestSpec, { object }: State): Json {
   const isOfElements = object === 'set' || object === 'list-append';
   return isOfElements && typeof value === 'number' && elements !== Number.POSITIVE_INFINITY

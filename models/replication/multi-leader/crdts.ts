@@ -1,8 +1,8 @@
 /**
- * Conflict resolution with CRDTs: maps clients' operations to CRDT operations.
+ * Resolves conflicts with CRDTs, by mapping clients' operations to CRDT operations.
  *
- * Counters and registers send state that is merged; sets and lists send operations, which need causal delivery. Only
- * registers lose data in a conflict: the older value.
+ * Counters and registers replicate state that is merged. Sets and lists replicate operations, which need causal
+ * delivery. Only a register loses data in a conflict, because it keeps just the newer value.
  */
 import type { Json, RequestSpec } from '../../../src/model/index.js';
 import { type LwwRegister, mergeLww } from '../crdt/lww-register.js';

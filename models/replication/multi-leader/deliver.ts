@@ -36,7 +36,7 @@ export function takeEffect(state: State, op: Op, resolution: Resolution<unknown,
   }
   if (loss === undefined) return;
   ctx.sometimes('a write is lost in a conflict');
-  if (loss.isKnowing && ctx.params.timestamps === 'wall')
+  if (loss.hadSeenWinner && ctx.params.timestamps === 'wall')
     ctx.sometimes('a write is lost to a causally earlier write');
 }
 

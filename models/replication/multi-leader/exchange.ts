@@ -88,7 +88,7 @@ export function onAck(state: State, { from, seen, again }: Arrived<'ack'>, ctx: 
   if (peer === undefined) return;
   const isFurther = !covers(peer.acked, seen);
   peer.acked = join(peer.acked, seen);
-  if (again && isFurther) fillUp(state, from, peer, ctx);
+  if (again && isFurther) sendMissing(state, from, peer, ctx);
 }
 
 /** Sends this member's version vector to one of its neighbours. */
@@ -96,7 +96,7 @@ export function compareWithOne(state: State, ctx: Ctx): void {
   const { neighbours } = linksOf(ctx.params.topology, state.self, ctx.members.length);
   const index = neighbours[Math.floor(ctx.random() * neighbours.length)];
   if (index === undefined) return;
-  ctx.send(ctx.members[index]!, { kind: 'compare', seen: state.durableSeen, answer: false });
+  ctx.send(ctx.members[index]!, { kind: 'compare', seen: state.durableSeen, isReply: false });
   armAntiEntropy(ctx);
 }
 
@@ -105,18 +105,18 @@ export function armAntiEntropy(ctx: Ctx): void {
   if (antiEntropy !== Number.POSITIVE_INFINITY) ctx.setTimer({ kind: 'antiEntropy' }, antiEntropy);
 }
 
-export function onCompare(state: State, { from, seen, answer }: Arrived<'compare'>, ctx: Ctx): void {
+export function onCompare(state: State, { from, seen, isReply }: Arrived<'compare'>, ctx: Ctx): void {
   const peer = peerOf(state, from, ctx);
   if (peer === undefined) return;
   peer.acked = join(peer.acked, seen);
-  fillUp(state, from, peer, ctx);
-  if (answer || covers(state.seen, seen)) return;
+  sendMissing(state, from, peer, ctx);
+  if (isReply || covers(state.seen, seen)) return;
   ctx.sometimes('anti-entropy finds missing operations');
-  ctx.send(from, { kind: 'compare', seen: state.durableSeen, answer: true });
+  ctx.send(from, { kind: 'compare', seen: state.durableSeen, isReply: true });
 }
 
 /** Sends one batch of operations that the peer lacks; its acknowledgement requests the next batch. */
-function fillUp(state: State, to: NodeId, peer: Peer, ctx: Ctx): void {
+function sendMissing(state: State, to: NodeId, peer: Peer, ctx: Ctx): void {
   const ops = missing(state, all(state), undefined, peer.acked).slice(0, ctx.params.maxBatch);
   if (ops.length === 0) return;
   ctx.sometimes('anti-entropy finds missing operations');
@@ -125,8 +125,8 @@ function fillUp(state: State, to: NodeId, peer: Peer, ctx: Ctx): void {
 }
 
 /**
- * Returns the durable operations that the version vector `from` does not include, in the order in which this member
- * applied them. Only operations of the given origins other than `but` are considered.
+ * Returns the durable operations that the version vector `from` does not include, in causal order. Only operations
+ * from `origins` are considered, except for the origin `but`.
  */
 function missing(
   state: State,
@@ -143,7 +143,7 @@ function missing(
 
 /** Merges lists so that each operation comes after those that it depends on. */
 function inCausalOrder(lists: readonly (readonly Op[])[]): readonly Op[] {
-  // The sum of the vector's counts grows along every causal chain.
+  // Sort by the sum of each version vector, which is larger for an operation than for any of its dependencies.
   const weight = ({ deps }: Op) => deps.reduce((sum, number) => sum + number, 0);
   return lists.flat().sort((a, b) => weight(a) - weight(b) || a.stamp.origin - b.stamp.origin);
 }

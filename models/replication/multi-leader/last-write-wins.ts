@@ -1,9 +1,9 @@
 /**
- * Last write wins: a write carries the whole value, and the one with the later timestamp remains (Johnson and Thomas,
- * "The maintenance of duplicate databases", RFC 677, 1975).
+ * Last-write-wins conflict resolution (Johnson and Thomas, "The maintenance of duplicate databases", RFC 677, 1975).
+ * A write carries the whole value, and the write with the later timestamp is kept.
  *
- * The losing write is lost, although it was acknowledged. Wall clock timestamps may violate
- * causality: then even a write that had seen another one can lose to it.
+ * The other write is lost, although it was acknowledged. With skewed wall clocks, a write can even lose to an earlier
+ * write that it had read.
  */
 import type { Json, RequestSpec } from '../../../src/model/index.js';
 import { isLater, mergeLww } from '../crdt/lww-register.js';
@@ -31,5 +31,5 @@ export function lastWriteWins(object: Params['object']): Resolution<Winner, Json
 function lossOf(winner: Winner, op: Op): Loss | undefined {
   if (winner === undefined) return undefined;
   const [won, lost] = isLater(op.stamp, winner.stamp) ? [op, winner] : [winner, op];
-  return includes(won.deps, lost.stamp) ? undefined : { lost, isKnowing: includes(lost.deps, won.stamp) };
+  return includes(won.deps, lost.stamp) ? undefined : { lost, hadSeenWinner: includes(lost.deps, won.stamp) };
 }

@@ -14,7 +14,7 @@ interface Fate {
   readonly key: string;
   readonly since: Instant;
   readonly reached: Set<number>;
-  /** The write that was the key's winner at the time of this write. */
+  /** The write whose value this write replaced at the member that accepted it. */
   readonly found: Fate | undefined;
   isConflict: boolean;
 }

@@ -54,7 +54,7 @@ export const monitor =
         if (state.log.length === seen.length) return undefined;
         const byStamp =
           state.conflicts === 'lww' || (state.conflicts === 'crdt' && state.object === 'register');
-        const broken = watchNew(view, seen, state, (op) => measures.applied(op, state.self, now, byStamp));
+        const broken = checkNew(view, seen, state, (op) => measures.applied(op, state.self, now, byStamp));
         for (const op of state.met.slice(seen.met)) measures.met(op);
         seen.met = state.met.length;
         return broken ?? compareAll(view, seen, all);
@@ -69,7 +69,7 @@ interface ReplicaView extends Watched<MultiLeader> {
 
 const fresh = { state: undefined, length: 0, met: 0, durable: 0, isUp: true } as const;
 
-/** A member has started: its log is checked from the beginning. */
+/** Checks that a restarted member has kept its durable operations, and restarts the check of its log. */
 function started({ check, name }: ReplicaView, seen: Seen, state: State): Found {
   const before = seen.durable;
   Object.assign(seen, { ...fresh, state, applied: [] });
@@ -80,7 +80,7 @@ function started({ check, name }: ReplicaView, seen: Seen, state: State): Found 
 }
 
 /** Checks the operations that were applied since the last check. */
-function watchNew({ check, name }: ReplicaView, seen: Seen, state: State, note: (op: Op) => void): Found {
+function checkNew({ check, name }: ReplicaView, seen: Seen, state: State, note: (op: Op) => void): Found {
   for (; seen.length < state.log.length; seen.length++) {
     const op = state.log[seen.length]!;
     const { origin, number } = op.stamp;
@@ -88,7 +88,7 @@ function watchNew({ check, name }: ReplicaView, seen: Seen, state: State, note: 
     const last = seenOf(seen.applied, origin);
     const isTooSoon = number > last + 1 || (state.delivery === 'causal' && !covers(seen.applied, op.deps));
     let found: Found = check('applied-once', number > last, () => `${explain()} a second time`);
-    // A member's first operation without dependencies can always be applied.
+    // Skip the check for a member's first operation if it has no dependencies, because it would pass trivially.
     if (isTooSoon || last > 0 || op.deps.some((each) => each > 0))
       found ??= check(
         'causal-order',

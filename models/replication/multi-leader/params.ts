@@ -6,7 +6,7 @@ export const params = {
   topology: choice(
     ['all-to-all', 'ring', 'star'],
     'all-to-all',
-    'Replication topology. `all-to-all`: each member sends to all others. `ring`: each member forwards to the next. `star`: the first member forwards between all others',
+    'The replication topology. With `all-to-all`, each member sends its writes to all others. With `ring`, each member forwards writes to the next member. With `star`, all writes pass through the first member',
   ),
   object: choice(
     ['register', 'counter', 'set', 'list-append'],

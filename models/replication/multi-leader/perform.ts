@@ -41,8 +41,9 @@ export const entryOf = (state: State, key: Json, { empty }: Resolution<unknown, 
 const nameOf = (key: Json): string => JSON.stringify(key);
 
 /**
- * Returns a key's heads (its operations that no other operation has seen) after a new operation. The new operation
- * replaces the heads that it has seen, and is dropped if a head has already seen it.
+ * Returns the heads of a key after a new operation. A head is an operation that no other operation on the key depends
+ * on. The new operation replaces the heads that it depends on. It is not added if an existing head already depends on
+ * it.
  */
 function headsWith(heads: readonly Op[], op: Op): readonly Op[] {
   const left = heads.filter((head) => !includes(op.deps, head.stamp));

@@ -1,7 +1,6 @@
 /**
- * Objects as plain values: applies a client's operation to a value, and merges concurrent values.
- *
- * For conflict resolutions that replicate whole values.
+ * Applies operations to plain JSON values, and merges concurrent values. It is used by the conflict resolution
+ * methods that replicate whole values.
  */
 import type { Json, RequestSpec } from '../../../src/model/index.js';
 import type { Prepared } from './resolution.js';

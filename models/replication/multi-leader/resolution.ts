@@ -1,8 +1,8 @@
-/** The interface of conflict resolution: how operations change a key, in any allowed order. */
+/** The interface that each method of conflict resolution implements. */
 import type { Instant, Json, RequestSpec } from '../../../src/model/index.js';
 import type { Op, Params } from './types.js';
 
-/** Data for a new operation: its timestamp, and random numbers. */
+/** The timestamp, identity and source of random numbers for a new operation. */
 export interface Ticket {
   readonly time: Instant;
   readonly origin: number;
@@ -30,7 +30,7 @@ export interface Resolution<S, E> {
 export interface Loss {
   readonly lost: Op;
   /** Whether the lost write had seen the winning write. This is possible if timestamps violate causality. */
-  readonly isKnowing: boolean;
+  readonly hadSeenWinner: boolean;
 }
 
 export type Choice = Pick<Params, 'conflicts' | 'object'>;

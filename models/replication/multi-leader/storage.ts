@@ -27,7 +27,7 @@ export function syncLog(state: State, ctx: Ctx): void {
   startSync(state, ctx);
 }
 
-/** A sync is complete: sends the responses that waited for it. */
+/** Handles a completed disk sync by sending the responses that waited for it. */
 export function logSynced(state: State, length: number, ctx: Ctx): void {
   const before = state.durableWrites;
   if (!finishSync(state, length)) return;
@@ -38,6 +38,6 @@ export function logSynced(state: State, length: number, ctx: Ctx): void {
   }
   state.durableSeen = seen;
   const due = state.held.findIndex((each) => each.length > length);
-  const answered = state.held.splice(0, due === -1 ? state.held.length : due);
-  for (const { request, value } of answered) ctx.ok(request, value);
+  const ready = state.held.splice(0, due === -1 ? state.held.length : due);
+  for (const { request, value } of ready) ctx.ok(request, value);
 }

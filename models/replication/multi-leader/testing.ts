@@ -5,9 +5,9 @@ import type { params } from './params.js';
 type Settings = SettingsOf<typeof params>;
 
 /**
- * If a record were lost, its operation number would be used twice. Clocks are not needed for correctness. When members
- * fail permanently, the others converge only while the topology connects them: a star depends on its hub, and a ring
- * becomes a line.
+ * The store's fault assumptions. Disk records must not be lost, because an operation number would then be reused.
+ * Permanent failures must leave the topology connected, so a ring tolerates one and a star tolerates none.
+ * Correctness does not depend on clocks.
  */
 export const assumes = ({ topology, antiEntropy }: Settings): Assumptions => ({
   never: ['message-altered', 'record-lost'],

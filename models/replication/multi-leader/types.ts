@@ -62,7 +62,7 @@ export interface Held {
 export interface State extends GroupCommit {
   /** The member's index. */
   readonly self: number;
-  /** `params.conflicts`, `params.object` and `params.delivery`, for the monitor, which sees only states. */
+  /** Copies of the parameters with the same names. The monitor needs them, and can read only the state. */
   readonly conflicts: Params['conflicts'];
   readonly object: Params['object'];
   readonly delivery: Params['delivery'];
@@ -105,9 +105,9 @@ export type Message =
   | { readonly kind: 'ack'; readonly seen: VersionVector; readonly again: boolean }
   /**
    * An anti-entropy message, which lists the sender's durable operations and requests the operations that it lacks.
-   * `answer` is true for a reply, which gets no further reply.
+   * `isReply` is true for a reply, which gets no further reply.
    */
-  | { readonly kind: 'compare'; readonly seen: VersionVector; readonly answer: boolean }
+  | { readonly kind: 'compare'; readonly seen: VersionVector; readonly isReply: boolean }
   /** Timers. */
   | { readonly kind: 'resend' }
   | { readonly kind: 'antiEntropy' }

@@ -5,7 +5,7 @@ export const products: readonly Product[] = [
   {
     names: ['postgres', 'postgresql', 'mysql', 'mariadb', 'redis', 'valkey'],
     model: 'replication/leader-follower',
-    about: 'A primary with asynchronous replicas, for questions about failover, lost writes and stale reads.',
+    about: 'A primary with asynchronous replicas, for studying failover, lost writes and stale reads.',
     approximation:
       'The model is a key-value store with a generic failover protocol, not that of a specific failover manager.',
     snippet: `db:

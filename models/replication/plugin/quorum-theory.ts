@@ -1,8 +1,9 @@
 /**
- * Theory of quorums: the WARS model if requests go to all replicas, and k-staleness if they go to random replicas.
+ * Predicts staleness and latency of quorum systems. It uses the WARS model if requests go to all replicas, and
+ * k-staleness if they go to random replicas.
  *
- * It applies only if nothing but the model's four delays takes time, and all nodes of the group are replicas. It uses
- * Monte Carlo trials with fixed random numbers.
+ * The prediction requires zero network and disk latency, and that every node of the group is a replica. It is
+ * computed by Monte Carlo trials with a fixed seed.
  */
 
 import type { Quorum, WarsResult } from '../../../src/analysis/toolkit.js';
@@ -47,7 +48,7 @@ export const quorumTheory: Predictor = (scenario, models, quantiles) => {
   });
 };
 
-/** The delay of a parameter; a constant 0 if it takes no time. */
+/** Returns the distribution of a delay parameter, or an infinite delay if the parameter is not a distribution. */
 const delayOf = (setting: ParamSetting | undefined): Distribution =>
   typeof setting === 'object' && 'distribution' in setting
     ? setting.distribution

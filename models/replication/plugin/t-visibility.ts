@@ -1,8 +1,9 @@
 /**
- * t-visibility: how soon after its acknowledgement a write is visible to reads, and the latency of each setting.
+ * The t-visibility chart, which shows for each setting of a sweep how soon an acknowledged write is visible to reads,
+ * and at what latency.
  *
- * P. Bailis et al., "Probabilistically bounded staleness for practical partial quorums", PVLDB 5(8), 2012, combines
- * figure 6 and table 4. Settings that never miss a write share one line.
+ * It combines figure 6 and table 4 of P. Bailis et al., "Probabilistically bounded staleness for practical partial
+ * quorums", PVLDB 5(8), 2012.
  */
 
 import {
@@ -29,7 +30,7 @@ import {
   WIDTH,
 } from '../../../reports/charts/toolkit.js';
 import type { Chart, Spec, SweepResult } from '../../../src/plugin.js';
-import { quantileOf, reportedOf, type Setting, settingsOf, soonest } from './visibility.js';
+import { describeVisibility, quantileOf, type Setting, settingsOf, soonest } from './visibility.js';
 
 const CURVES_MAX = 6;
 const ROWS_MAX = 24;
@@ -46,7 +47,7 @@ export const tVisibility: Chart<SweepResult> = {
       hasTheory(settingsOf(result)) &&
         'Dashed lines and vertical ticks show the prediction of the WARS model, which is computed independently of the simulation.',
     ),
-  needs: 'at least two settings of a model that has at least two times in probeAfter',
+  needs: 'settings to compare (at least two are needed, each with two or more delays in probeAfter)',
   applies: (result) => settingsOf(result).length > 1,
   finding,
   spec,
@@ -108,7 +109,7 @@ function spec(result: SweepResult): Spec {
       title: finding(result),
       subtitle: [
         drawn.length > 0 && `Sorted by the sum of the ${level} latencies of ${operations.join(' and ')}.`,
-        hasTheory(settings) && 'Dashed lines and vertical ticks show theory.',
+        hasTheory(settings) && 'Dashed lines and vertical ticks show the theoretical prediction.',
         drawn.some(hasNoResponse) && ARROWS_LEGEND,
         notDrawn(settings.filter(({ always }) => !always).length - CURVES_MAX, 'more curve'),
         notDrawn(rows.length - ROWS_MAX, 'more setting'),
@@ -166,7 +167,10 @@ function seenPanel(drawn: readonly Curve[]): Spec {
 const OPERATION_COLORS = [OKABE_ITO.sky, OKABE_ITO.vermillion, OKABE_ITO.purple, OKABE_ITO.orange];
 const OPERATION_SHAPES = ['circle', 'square', 'diamond', 'triangle-up'];
 
-/** One line per setting, with the colour of its curve on the left and its visibility as text on the right. */
+/**
+ * Draws the latency panel. Each row shows one setting, with the colour of its curve on the left and a summary of its
+ * visibility on the right.
+ */
 function costPanel(
   settings: readonly Setting[],
   drawn: readonly Curve[],
@@ -178,13 +182,13 @@ function costPanel(
   );
   const reported = settings.map((setting) => ({
     series: setting.name,
-    told: reportedOf(setting),
+    summary: describeVisibility(setting),
     // Settings that never miss a write share one curve.
     color: setting.always
       ? ALWAYS_COLOR
       : (drawn.find(({ name }) => name === setting.name)?.color ?? INK.line),
   }));
-  const width = WIDTH - Math.ceil(Math.max(...reported.map((each) => textWidth(each.told, 11))));
+  const width = WIDTH - Math.ceil(Math.max(...reported.map((each) => textWidth(each.summary, 11))));
   const panel = dotPanel({
     rows,
     names: settings.map(({ name }) => name),
@@ -204,7 +208,7 @@ function costPanel(
     },
     {
       mark: { type: 'text', align: 'left' },
-      encoding: { x: { value: width + 10 }, text: { field: 'told' } },
+      encoding: { x: { value: width + 10 }, text: { field: 'summary' } },
     },
   ]);
   return { ...panel, layer: [...(panel.layer as Spec[]), ...beside] };

@@ -1,4 +1,7 @@
-/** Data of t-visibility: how soon writes are visible with each setting of a sweep, and its latency. */
+/**
+ * Extracts the data of the t-visibility chart from a sweep: how soon writes are visible with each setting, and at
+ * what latency.
+ */
 import type { Row as Drawn, Latency } from '../../../reports/charts/toolkit.js';
 import { latencyOf, percent, quantity, valueText } from '../../../reports/charts/toolkit.js';
 import type { Row, SweepPoint, SweepResult } from '../../../src/plugin.js';
@@ -71,7 +74,7 @@ export const soonest = ({ seen: [first] }: Setting): string =>
   first!.after_ms === 0 ? 'immediately' : `after ${quantity(first!.after_ms, 'ms')}`;
 
 /** Describes the visibility of writes, as in `44 % immediately, 99 % by 50 ms`. */
-export function reportedOf(setting: Setting): string {
+export function describeVisibility(setting: Setting): string {
   const { seen, always } = setting;
   if (always) return 'always visible immediately';
   const soon = `${percent(seen[0]!.share)} ${soonest(setting)}`;

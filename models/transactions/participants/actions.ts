@@ -30,7 +30,7 @@ export function decide(state: State, ctx: Ctx, saga: Saga, amount: number): Deci
     case 'confirm':
       return confirm(known, ctx);
     case 'undo':
-      // Record the unknown step, because its `do` may still be in transit and must then be refused.
+      // The compensation arrived before its step. Store a void step, so that the step is refused if it still arrives.
       if (known === undefined) return { result: DONE, change: { step: fresh } };
       return known.status === 'void' ? { result: DONE } : { result: DONE, change: undo(state, ctx, known) };
     default:
@@ -57,7 +57,11 @@ function take(state: State, ctx: Ctx, saga: Saga, fresh: Step): Decision {
 }
 
 const resultOf = ({ status }: Step): Result =>
-  status === 'void' ? refused('refused or undone before') : status === 'final' ? DONE : { kind: status };
+  status === 'void'
+    ? refused('the step was already refused or compensated')
+    : status === 'final'
+      ? DONE
+      : { kind: status };
 
 function confirm(known: Step | undefined, ctx: Ctx): Decision {
   if (known === undefined || known.status === 'void')

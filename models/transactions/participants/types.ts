@@ -38,7 +38,7 @@ export const params = {
   ),
   expiresAfter: duration(
     'unlimited',
-    'Time after which an unconfirmed reservation is undone. If this is set, a step before the pivot is a reservation',
+    'The time after which a step is undone unless the saga has confirmed it. It applies only to steps before the pivot, which then act as reservations',
     unlimited,
   ),
   lateConfirm: choice(
@@ -109,7 +109,7 @@ export interface State {
   readonly unit: number | undefined;
   readonly rows: Map<Json, Row>;
   readonly steps: Map<string, Step>;
-  /** By saga: the sum of its changes to rows. Only expectations use it. */
+  /** The sum of each saga's changes to rows. It is used only to check expectations. */
   readonly nets: Map<string, number>;
   /**
    * For each saga, the version of the last event that this node produced. `outbox` holds that event until it is

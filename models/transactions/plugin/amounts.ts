@@ -15,7 +15,10 @@ export interface AmountExpectation extends ExpectationData {
   readonly group: string;
 }
 
-/** `needed` is the kind of transaction that is checked. `writer` is the only kind that may write. */
+/**
+ * Creates an expectation. `needed` is the kind of transaction that clients must send for the check. `writer` is the
+ * only kind of transaction that may write.
+ */
 const expectation = (
   name: AmountExpectation['kind'],
   about: string,
@@ -32,18 +35,18 @@ const expectation = (
   groupOf: ({ group }) => group,
   misuse({ group: keyword }, group, groups) {
     if (group.model === undefined || sagaRole.of(group.model) === role) return undefined;
-    // Errors in these clients have already been reported.
+    // Skip the check if a client group has no operations, because its errors have already been reported.
     if ([...groups.values()].some((each) => each.target === keyword && !each.operations)) return undefined;
     const sent = transactionsAt(keyword, groups);
     const other = sent.find(({ kind, data }) => data !== undefined && kind !== writer);
     if (other !== undefined)
       return {
         keyword,
-        expected: `nodes that only ${writer} writes to`,
-        hint: `${other.name} writes too`,
+        expected: `a node group whose only writing transaction is ${writer}`,
+        hint: `the transaction ${other.name} also writes; remove it, or remove this expectation`,
       };
     if (sent.some(({ kind }) => kind === needed)) return unseenWrites({ ...group, target: keyword }, groups);
-    const expected = `the target of clients with ${needed} among their transactions, or a transactions/${role}`;
+    const expected = `a node group to which clients send the transaction ${needed}, or a group with the model transactions/${role}`;
     const front = [...groups.values()].find((each) =>
       each.transactions?.some(({ kind }) => kind === needed),
     )?.target;

@@ -5,7 +5,7 @@ import { bank, evaluateSent, formatCount, refOf, stepsOf } from '../../../src/an
 import type { Evaluation } from '../../../src/plugin.js';
 import { evaluation, groupedBy, nothingChecked } from '../../../src/plugin.js';
 
-/** Every audit must find the total with which the accounts started, 0. */
+/** Checks that every audit finds the initial total of all accounts, which is 0. */
 export const evaluateMoney = (group: string, evidence: TransactionEvidence): Evaluation =>
   evaluateSent(group, evidence, (sent) => {
     const operations = sent.flatMap(asBankOperation);

@@ -25,10 +25,10 @@ export function evaluateEnds(
   const own = sagas.filter(({ coordinator }) => coordinator === group);
   if (own.length === 0) return nothingChecked(`${group} began no saga`);
   const reporting = new Set(sagas.flatMap(({ effects }) => effects.map((each) => each.group)));
-  const struck = faults.filter(({ nodes }) => nodes.length > 0);
-  const healedAt = Math.max(0, ...struck.map(calmAt));
+  const injected = faults.filter(({ nodes }) => nodes.length > 0);
+  const healedAt = Math.max(0, ...injected.map(calmAt));
   const dueAt = ({ beganAt }: SagaRecord) => Math.max(beganAt, healedAt) + within;
-  const late = `had not ended ${formatDuration(within)} after ${healedAt > 0 ? 'its start and the last fault' : 'its start'}`;
+  const late = `had not ended ${formatDuration(within)} after ${healedAt > 0 ? 'both its start and the end of the last fault' : 'its start'}`;
   const evaluated = evaluateEach(own, (saga) =>
     (saga.endedAt ?? endedAt) > dueAt(saga) ? late : partial(saga, reporting),
   );
@@ -57,7 +57,7 @@ function partial(saga: SagaRecord, reporting: ReadonlySet<string>): string | und
 /** Checks that each completed saga has paid exactly its amount, and that each compensated saga has paid nothing. */
 export function evaluatePayments(ledger: string, sagas: readonly SagaRecord[]): Evaluation {
   const ended = sagas.filter(({ groups, endedAt }) => groups.includes(ledger) && endedAt !== undefined);
-  if (ended.length === 0) return nothingChecked(`no saga with ${ledger} ended`);
+  if (ended.length === 0) return nothingChecked(`no saga that involves ${ledger} ended during the run`);
   return evaluateEach(ended, (saga) => {
     const net = netOf(saga, ledger);
     const moved = `${ledger} ${net < 0 ? `paid out ${-net}` : `charged ${net}`}`;
@@ -70,9 +70,11 @@ export function evaluatePayments(ledger: string, sagas: readonly SagaRecord[]): 
 /** No item has more completed sagas than its stock. */
 export function evaluateSales(stock: string, sagas: readonly SagaRecord[]): Evaluation {
   const sold = sagas.filter(({ groups, completed }) => groups.includes(stock) && completed.length > 0);
-  if (sold.length === 0) return nothingChecked(`no saga with ${stock} was completed`);
+  if (sold.length === 0) return nothingChecked(`no saga that involves ${stock} completed during the run`);
   if (sold.every((saga) => effectAt(saga, stock)?.limit === Infinity))
-    return nothingChecked(`${stock} has an unlimited stock; set its parameter available`);
+    return nothingChecked(
+      `${stock} has unlimited stock and cannot oversell; set its parameter "available" to a number`,
+    );
   const seen = formatCount(sold.length, 'sale');
   for (const sales of groupedBy(sold, ({ completed }) => jsonKey(completed[0]!.key)).values()) {
     const limit = sales.flatMap(({ effects }) => effects).find(({ group }) => group === stock)?.limit ?? 0;

@@ -34,14 +34,14 @@ export const everySagaEnds: ExpectationKeyword<EverySagaEnds> = {
       ? undefined
       : {
           keyword: name,
-          expected: 'nodes that begin sagas, such as transactions/saga',
-          hint: `${name} is ${model.name}`,
+          expected: 'a node group that coordinates sagas, such as one with the model transactions/saga',
+          hint: `${name} uses the model ${model.name}`,
         },
   evaluate: ({ group, within }, { record }) => evaluateEnds(group, within, sagasOf(record), record),
   summary: 'checks',
   needs: [sagaEvents],
   waitsFor: ({ within }) => within,
-  // Add a margin, because delayed messages arrive after their fault has ended. If the run is too short, no fault-free
-  // period is reserved.
+  // Reserve a fault-free period at the end of the run, unless the run is too short. It is 20 % longer than `within`,
+  // because delayed messages arrive after their fault has ended.
   calmAtEnd: ({ within }, duration) => (duration >= 1.4 * within ? 1.2 * within : undefined),
 };

@@ -6,7 +6,7 @@ export const products: readonly Product[] = [
     names: ['postgres', 'postgresql'],
     model: 'transactions/store',
     about:
-      'PostgreSQL for questions about isolation and contention. Its REPEATABLE READ is snapshot-isolation here, and its SERIALIZABLE is serializable-snapshot.',
+      'PostgreSQL, for studying isolation and contention. Use isolation: snapshot-isolation for REPEATABLE READ, and serializable-snapshot for SERIALIZABLE.',
     approximation: 'The model implements the textbook algorithms on keys, without SQL, indexes or vacuum.',
     snippet: `db:
   model: transactions/store
@@ -16,7 +16,8 @@ export const products: readonly Product[] = [
   {
     names: ['mysql', 'mariadb'],
     model: 'transactions/store',
-    about: 'InnoDB for questions about isolation and contention. Its SERIALIZABLE is two-phase-locking here.',
+    about:
+      'InnoDB, for studying isolation and contention. Use isolation: two-phase-locking for SERIALIZABLE.',
     approximation:
       'The model has no SQL, indexes or gap locks. No level matches the REPEATABLE READ of InnoDB exactly.',
     snippet: `db:

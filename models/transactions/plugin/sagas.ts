@@ -1,4 +1,4 @@
-/** The sagas of a run, from the events that its models reported. */
+/** Reconstructs the sagas of a run from the events that the models reported. */
 import type { Instant, Json } from '../../../src/model/index.js';
 import type { Emitted, RunRecord } from '../../../src/plugin.js';
 import { eventsOf } from '../../../src/plugin.js';
@@ -67,7 +67,7 @@ function note(sagas: Map<string, SagaRecord>, { event, group, at }: Emitted<Saga
       saga.isCompensated = true;
       break;
     default:
-      throw new Error('the kind of a saga event is began, took, completed or compensated');
+      throw new Error('the kind of a saga event must be began, took, completed or compensated');
   }
   saga.endedAt ??= at;
 }

@@ -8,7 +8,7 @@ import { actorOf, DONE, isUndoable, mayBeRefused, next, type Result, type Saga }
 import type { Ctx, Entry, State } from './types.js';
 
 const LOG = 'sagas';
-/** The session numbers of clients are below this number. */
+/** Sagas use session numbers from this value upwards, so that they never collide with those of clients. */
 const SESSIONS_FROM = 2 ** 52;
 
 export function save(state: State, ctx: Ctx, saga: Saga): void {
@@ -49,7 +49,8 @@ function* perform(state: State, saga: Saga, ctx: Ctx): Process<Result> {
       return result.value === 'held' || result.value === 'reserved' ? { kind: result.value } : DONE;
     if (!result.ok && result.status === 'no' && mayBeRefused(saga))
       return { kind: 'refused', why: result.error };
-    if (ctx.monotonicClock() >= giveUpAt) return { kind: 'silent', why: `gave up on ${ctx.name(to)}` };
+    if (ctx.monotonicClock() >= giveUpAt)
+      return { kind: 'silent', why: `the step at ${ctx.name(to)} did not succeed within stepDeadline` };
     yield* pause(ctx);
   }
 }

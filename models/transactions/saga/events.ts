@@ -1,4 +1,7 @@
-/** The events of a choreography: each carries the state of its saga, and is sent until it is acknowledged. */
+/**
+ * The events of a choreographed saga. Each event carries the state of its saga, and is resent until it is
+ * acknowledged.
+ */
 import {
   type Context,
   defineTrait,

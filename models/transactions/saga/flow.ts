@@ -1,9 +1,10 @@
 /**
- * The course of a saga, as a function from its state and the result of a step to its next state. An orchestrator keeps
- * the state; in a choreography it travels with the events.
+ * The state machine of a saga. `next` maps the current state and the result of a step to the next state. An
+ * orchestrator stores the state, whereas in a choreography it travels with the events.
  *
- * Steps that can be undone come first, then their reservations are confirmed, then come the pivot and the steps that
- * must succeed (Richardson, Microservices Patterns, §4.3). Compensations run in reverse (Garcia-Molina and Salem, §1).
+ * The steps that can be undone run first, and then their reservations are confirmed. The pivot (the first step that
+ * cannot be undone) follows, and all later steps must succeed (Richardson, Microservices Patterns, §4.3).
+ * Compensations run in reverse order (Garcia-Molina and Salem, §1).
  */
 import type { Json, NodeId } from '../../../src/model/index.js';
 
@@ -12,7 +13,7 @@ export type Saga = {
   readonly id: string;
   readonly key: Json;
   readonly amount: number;
-  /** Taken from the request that began the saga. */
+  /** The operation seed of the request that began the saga. */
   readonly operationSeed: number;
   readonly coordinator: NodeId;
   readonly steps: readonly NodeId[];
@@ -20,15 +21,17 @@ export type Saga = {
   readonly pivot: number;
   /** The nodes of the queue that carries the saga's events. Empty if events are sent directly. */
   readonly queue: readonly NodeId[];
-  /** Number of this state, from 0. */
+  /** The number of state transitions so far. */
   readonly version: number;
   /**
-   * The next action, followed by the step that it applies to. With `end`, the coordinator records the outcome. With
-   * `release`, a step becomes final.
+   * The next action, which applies to the step with the index `step`. With `end`, the coordinator records the
+   * outcome. With `release`, the step becomes final.
    */
   readonly action: 'do' | 'confirm' | 'undo' | 'end' | 'release' | 'none';
   readonly step: number;
-  /** Steps that wait for `confirm`, and for `release`. */
+  /**
+   * `reserved` lists the steps that still need a `confirm`, and `held` lists the steps that still need a `release`.
+   */
   readonly reserved: readonly number[];
   readonly held: readonly number[];
   /** The reason why the saga is being compensated. */
@@ -65,7 +68,7 @@ export const actorOf = ({ action, coordinator, steps, step }: Saga): NodeId =>
 export const mayBeRefused = ({ action, step, pivot }: Saga): boolean =>
   action === 'confirm' || (action === 'do' && step <= pivot);
 
-/** Whether the step can be undone, so that its response need not be awaited. */
+/** Whether the current step can be undone. Only then may the orchestrator stop retrying it and compensate. */
 export const isUndoable = ({ action, step, pivot }: Saga): boolean => action === 'do' && step < pivot;
 
 function changeOf(saga: Saga, result: Result): Partial<Saga> {

@@ -1,4 +1,7 @@
-/** The requests of clients: one saga per idempotency key (IETF draft "The Idempotency-Key HTTP Header Field", §2). */
+/**
+ * Handles client requests, and starts one saga per idempotency key (IETF draft "The Idempotency-Key HTTP Header
+ * Field", §2).
+ */
 
 import type { NodeId, Request } from '../../../src/model/index.js';
 import { whenDurable } from '../../kit/journal.js';
@@ -63,7 +66,7 @@ function begin(
   };
 }
 
-export function answer({ sagas, waiting }: State, { id }: { readonly id: string }, ctx: Ctx): void {
+export function respond({ sagas, waiting }: State, { id }: { readonly id: string }, ctx: Ctx): void {
   const { failure } = sagas.get(id)!.saga;
   for (const request of waiting.get(id) ?? []) {
     if (failure === null) {

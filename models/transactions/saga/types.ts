@@ -14,15 +14,17 @@ import { retryParams } from './events.js';
 import type { Saga } from './flow.js';
 
 export const params = {
-  steps: nodes('Participants of the saga, in order'),
-  pivot: nodes('First step that cannot be compensated. Later steps are retried until they succeed'),
+  steps: nodes('The node groups that take part in the saga, in the order of their steps'),
+  pivot: nodes(
+    'The node group whose step is the first that cannot be compensated. Later steps are retried until they succeed',
+  ),
   style: choice(
     ['orchestrated', 'choreographed'],
     'orchestrated',
     'Whether this node calls each step (orchestrated) or each participant reacts to the event of the previous one (choreographed)',
   ),
   events: nodes(
-    'Queue that this group and all participants of a choreographed saga subscribe to. Without it, events are sent directly',
+    'The queue that carries the events of a choreographed saga. This group and all participants must subscribe to it. If it is not set, events are sent directly',
   ),
   stepDeadline: duration(
     '2s',

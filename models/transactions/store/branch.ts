@@ -39,11 +39,11 @@ export function refuse(leader: Leader, id: number, why: string, ctx: Ctx, isDead
   send(leader, coordinatorOf(leader, id), { kind: 'refused', id, why, clock: leader.clock, isDeadlock }, ctx);
 }
 
-export const LOST = 'a shard has lost the transaction';
+export const LOST = 'a shard lost the state of the transaction in a crash or after a timeout';
 
 /**
- * Returns the branch that the coordinator continues. If a crash or a timeout has ended it, the transaction is
- * refused.
+ * Returns the branch that a message from the coordinator refers to. If a crash or a timeout has ended that branch,
+ * the transaction is aborted and the result is `undefined`.
  */
 export function continued(leader: Leader, id: number, number: number, ctx: Ctx): Branch | undefined {
   const branch = leader.branches.get(id);

@@ -1,8 +1,8 @@
 /**
  * The coordinator of two-phase commit with presumed abort (Mohan, Lindsay and Obermarck 1986, §3).
  *
- * Its own shard votes last, and one record holds that shard's writes and the decision. So a transaction within one shard
- * commits in one phase.
+ * The coordinator's own shard votes last, and a single log record holds both that shard's writes and the decision. A
+ * transaction within one shard therefore commits in one phase.
  */
 import type { Json, Received, Request } from '../../../src/model/index.js';
 import { close, LOST } from './branch.js';
@@ -19,8 +19,8 @@ export function prepare(leader: Leader, transaction: Transaction, ctx: Ctx): voi
   transaction.phase = 'preparing';
   for (const participant of participants) {
     if (participant.shard === leader.shard) continue;
-    participant.unanswered = { kind: 'prepare', id, branch: participant.branch!, readOnly, from: ctx.self };
-    send(leader, participant.shard, participant.unanswered, ctx);
+    participant.outstanding = { kind: 'prepare', id, branch: participant.branch!, readOnly, from: ctx.self };
+    send(leader, participant.shard, participant.outstanding, ctx);
   }
   decide(leader, transaction, ctx);
 }
@@ -30,7 +30,7 @@ export function onPrepared(leader: Leader, vote: Received<Sent<'prepared'>>, ctx
   if (transaction?.phase !== 'preparing') return;
   const shard = shardOfNode(vote.from, leader.shards);
   const participant = transaction.participants.find((each) => each.shard === shard)!;
-  participant.unanswered = undefined;
+  participant.outstanding = undefined;
   participant.finished = vote.finished;
   transaction.conflicts = joined(transaction.conflicts, vote.conflicts);
   witness(leader, vote.at);
@@ -47,7 +47,7 @@ export function onRefused(leader: Leader, { id, why, clock, isDeadlock }: Sent<'
 /** Commits if all participants have voted and the coordinator's own shard agrees. */
 function decide(leader: Leader, transaction: Transaction, ctx: Ctx): void {
   const { id, participants, readOnly, snapshot } = transaction;
-  if (participants.some(({ unanswered }) => unanswered !== undefined)) return;
+  if (participants.some(({ outstanding }) => outstanding !== undefined)) return;
   const others = participants.filter(({ shard }) => shard !== leader.shard);
   const why = others.length < participants.length ? ownVeto(leader, transaction, ctx) : undefined;
   if (why !== undefined || isPivot(transaction.conflicts, ctx)) {
@@ -63,18 +63,18 @@ function decide(leader: Leader, transaction: Transaction, ctx: Ctx): void {
     own.conflicts = transaction.conflicts;
     if (leader.level.isSsi) markReads(leader, readKeys(own), readOnly ? snapshot : commit.at);
   }
-  const answer = answerOf(transaction, 'ok', resultOf(transaction));
+  const response = responseOf(transaction, 'ok', resultOf(transaction));
   const record: LogRecord = {
     kind: 'commit',
     id,
     commit,
     writes: own?.writes ?? [],
     others: others.map(({ shard, finished }) => ({ shard, finished })),
-    answer,
+    response,
   };
   if (!readOnly || others.length > 0 || logsReads(leader)) leader.log.propose(record);
   else {
-    remember(leader.data, answer);
+    remember(leader.data, response);
     decided(leader, record, ctx);
   }
 }
@@ -108,13 +108,13 @@ export function abort(
   for (const { shard } of participants) send(leader, shard, { kind: 'decision', id, commit: undefined }, ctx);
   transaction.phase = 'deciding';
   if (phase === 'idle') forget(leader, transaction);
-  else leader.log.propose({ kind: 'abort', id, answer: answerOf(transaction, status, why) });
+  else leader.log.propose({ kind: 'abort', id, response: responseOf(transaction, status, why) });
 }
 
 /** Called when the decision is durable. */
 export function decided(
   leader: Leader,
-  record: Extract<LogRecord, { answer: SessionResponse }>,
+  record: Extract<LogRecord, { response: SessionResponse }>,
   ctx: Ctx,
 ): void {
   const { id } = record;
@@ -127,7 +127,7 @@ export function decided(
     ctx.serve('cores', ctx.params.service(), { kind: 'announce', id, commit: record.commit, from: ctx.self });
     return;
   }
-  reply(leader, transaction.request, record.answer, ctx);
+  reply(leader, transaction.request, record.response, ctx);
   forget(leader, transaction);
 }
 
@@ -136,7 +136,7 @@ export function onAnnounce(leader: Leader, { id, commit }: Sent<'announce'>, ctx
   if (transaction === undefined) return;
   for (const { shard } of transaction.participants)
     if (shard !== leader.shard) send(leader, shard, { kind: 'decision', id, commit, from: ctx.self }, ctx);
-  reply(leader, transaction.request, answerOf(transaction, 'ok', resultOf(transaction)), ctx);
+  reply(leader, transaction.request, responseOf(transaction, 'ok', resultOf(transaction)), ctx);
   forget(leader, transaction);
 }
 
@@ -153,15 +153,15 @@ export function onInquire(leader: Leader, { id, from }: Received<Sent<'inquire'>
   }
 }
 
-/** Resends unacknowledged messages until the timeout. */
-export function watchTransaction(leader: Leader, transaction: Transaction, ctx: Ctx): void {
+/** Resends a transaction's unacknowledged messages, and aborts the transaction after `waitTimeout`. */
+export function checkTransactionTimeout(leader: Leader, transaction: Transaction, ctx: Ctx): void {
   const waited = ctx.monotonicClock() - transaction.since;
   if (isDecided(transaction)) return;
   if (waited >= ctx.params.waitTimeout)
     abort(leader, transaction, 'fail', 'waited too long for a lock or a shard', ctx);
   else if (waited >= ctx.params.backoff)
-    for (const { shard, unanswered } of transaction.participants)
-      if (unanswered !== undefined) resend(leader, shard, unanswered, ctx);
+    for (const { shard, outstanding } of transaction.participants)
+      if (outstanding !== undefined) resend(leader, shard, outstanding, ctx);
 }
 
 /**
@@ -170,7 +170,7 @@ export function watchTransaction(leader: Leader, transaction: Transaction, ctx: 
  */
 export function pause(leader: Leader, transaction: Transaction, result: Json, ctx: Ctx): void {
   transaction.phase = 'idle';
-  remember(leader.data, answerOf(transaction, 'ok', result));
+  remember(leader.data, responseOf(transaction, 'ok', result));
   leader.bySession.delete(transaction.request.session);
   ctx.ok(transaction.request, result);
 }
@@ -181,11 +181,15 @@ function forget({ transactions, bySession }: Leader, transaction: Transaction): 
     bySession.delete(transaction.request.session);
 }
 
-function answerOf({ request }: Transaction, status: SessionResponse['status'], value: Json): SessionResponse {
+function responseOf(
+  { request }: Transaction,
+  status: SessionResponse['status'],
+  value: Json,
+): SessionResponse {
   return {
     session: request.session,
     sequence: request.sequence,
-    asked: request.value ?? null,
+    requestValue: request.value ?? null,
     status,
     value,
   };

@@ -19,7 +19,7 @@ export interface Version extends Commit {
 export interface SessionResponse {
   readonly session: number;
   readonly sequence: number;
-  readonly asked: Json;
+  readonly requestValue: Json;
   readonly status: 'ok' | 'no' | 'abort' | 'deadlock' | 'fail';
   /** The result of the request, or the reason why it did not commit. */
   readonly value: Json;
@@ -33,7 +33,7 @@ export interface Prepared {
   readonly at: number;
   readonly writes: Writes;
   readonly locks: readonly { readonly key: Json; readonly isExclusive: boolean }[];
-  /** Keys with a read mark; see `ssi.ts`. */
+  /** The keys that the transaction has read, which serializable snapshot isolation tracks (see `ssi.ts`). */
   readonly marked: readonly Json[];
 }
 
@@ -47,10 +47,12 @@ export type LogRecord =
       readonly commit: Commit;
       readonly writes: Writes;
       readonly others: readonly { readonly shard: number; readonly finished: readonly number[] }[];
-      readonly answer: SessionResponse;
+      readonly response: SessionResponse;
     }
-  /** Logged so that a late copy of the request cannot commit after the client was notified of the abort. */
-  | { readonly kind: 'abort'; readonly id: number; readonly answer: SessionResponse };
+  /**
+   * An abort. It is logged so that a late duplicate of the request cannot commit after the client has seen the abort.
+   */
+  | { readonly kind: 'abort'; readonly id: number; readonly response: SessionResponse };
 
 export interface Data {
   /** The latest version of each key. */
@@ -59,12 +61,15 @@ export interface Data {
   prepared: Map<number, Prepared>;
   /** For each participant shard, the commits that it may still inquire about. */
   commits: readonly Map<number, Commit>[];
-  readonly answers: Map<number, SessionResponse>;
+  readonly responses: Map<number, SessionResponse>;
   /** The latest timestamp in the log. */
   clock: number;
 }
 
-/** For snapshots, a key keeps at least this many versions. A transaction that needs an older one aborts. */
+/**
+ * The minimum number of versions that are kept per key for snapshot reads. A transaction that needs an older version
+ * aborts.
+ */
 const VERSIONS_KEPT = 1000;
 const ABSENT: Version = { at: 0, overwrittenAt: Infinity, value: null, number: 0, older: undefined };
 
@@ -73,19 +78,19 @@ export const emptyData = (shards: number, keepsVersions: boolean): Data => ({
   rows: new Map(),
   prepared: new Map(),
   commits: Array.from({ length: shards }, () => new Map()),
-  answers: new Map(),
+  responses: new Map(),
   clock: 0,
 });
 
 /** Copies the data, keeping only the latest version of each key. */
-export const copyOf = ({ keepsVersions, rows, prepared, commits, answers, clock }: Data): Data => ({
+export const copyOf = ({ keepsVersions, rows, prepared, commits, responses, clock }: Data): Data => ({
   keepsVersions,
   rows: new Map(
     keepsVersions ? Array.from(rows, ([key, version]) => [key, { ...version, older: undefined }]) : rows,
   ),
   prepared: new Map(prepared),
   commits: commits.map((each) => new Map(each)),
-  answers: new Map(answers),
+  responses: new Map(responses),
   clock,
 });
 
@@ -112,7 +117,7 @@ export function apply(data: Data, record: LogRecord): void {
   } else if (record.kind === 'resolve') {
     if (record.commit !== undefined) install(data, data.prepared.get(record.id)!.writes, record.commit);
     data.prepared.delete(record.id);
-  } else remember(data, record.answer);
+  } else remember(data, record.response);
   if (record.kind !== 'commit') return;
   install(data, record.writes, record.commit);
   for (const { shard, finished } of record.others) {
@@ -134,13 +139,17 @@ function install(data: Data, writes: Writes, { at, overwrittenAt }: Commit): voi
 function prune(newest: Version): void {
   let last = newest;
   while (last.older !== undefined && newest.number - last.number < VERSIONS_KEPT) last = last.older;
-  if (last.older !== undefined) last.older = undefined; // else it may be shared
+  if (last.older !== undefined) last.older = undefined; // the check avoids writing to the shared `ABSENT`
 }
 
-/** Keeps the response for repeated requests. Beyond the maximum, the least recently used session is dropped. */
-export function remember({ answers }: Data, answer: SessionResponse): void {
-  if (answer.sequence < (answers.get(answer.session)?.sequence ?? 0)) return;
-  if (answers.size > SESSIONS_MAX / 2) answers.delete(answer.session); // until then the order is not worth its cost
-  answers.set(answer.session, answer);
-  if (answers.size > SESSIONS_MAX) answers.delete(answers.keys().next().value!);
+/**
+ * Stores a response so that a retry of the request can receive it. Beyond `SESSIONS_MAX` sessions, the least recently
+ * used session is dropped.
+ */
+export function remember({ responses }: Data, response: SessionResponse): void {
+  if (response.sequence < (responses.get(response.session)?.sequence ?? 0)) return;
+  // Maintain the LRU order only once the table is half full, because reinserting is slow.
+  if (responses.size > SESSIONS_MAX / 2) responses.delete(response.session);
+  responses.set(response.session, response);
+  if (responses.size > SESSIONS_MAX) responses.delete(responses.keys().next().value!);
 }

@@ -1,8 +1,8 @@
 /**
  * Deadlock detection by edge chasing (Chandy, Misra and Haas, "Distributed Deadlock Detection", 1983).
  *
- * A probe follows the holders of locks. It reaches a holder that waits at another shard through its coordinator. The
- * transaction whose probe comes back aborts.
+ * A probe travels from a waiting transaction to the holders of the lock. If a holder waits at another shard, its
+ * coordinator forwards the probe there. A transaction aborts if its own probe returns to it.
  */
 import { refuse } from './branch.js';
 import { coordinatorOf, newNumber, send } from './shards.js';
@@ -11,7 +11,7 @@ import type { Branch, Ctx, Leader, Probe, Sent } from './types.js';
 export function onSuspect(leader: Leader, { id, step }: Sent<'suspect' | 'execute'>, ctx: Ctx): void {
   const branch = waitingAt(leader, id, step);
   if (branch === undefined || step === 0) return; // in its first step, a transaction holds no lock
-  if (!comesBack(leader, branch, { number: newNumber(leader), id, step, shard: leader.shard }, ctx)) return;
+  if (!findsCycle(leader, branch, { number: newNumber(leader), id, step, shard: leader.shard }, ctx)) return;
   ctx.sometimes('a deadlock is found within a shard');
   refuse(leader, id, 'deadlock', ctx, true);
 }
@@ -21,10 +21,10 @@ export function onProbe(leader: Leader, { id, probe }: Sent<'probe'>, ctx: Ctx):
   if (branch?.wait === undefined) {
     const busy = leader.transactions
       .get(id)
-      ?.participants.find(({ unanswered }) => unanswered?.kind === 'execute');
+      ?.participants.find(({ outstanding }) => outstanding?.kind === 'execute');
     if (busy !== undefined && busy.shard !== leader.shard)
       send(leader, busy.shard, { kind: 'probe', id, probe }, ctx);
-  } else if (comesBack(leader, branch, probe, ctx))
+  } else if (findsCycle(leader, branch, probe, ctx))
     send(leader, probe.shard, { kind: 'deadlock', id: probe.id, step: probe.step }, ctx);
 }
 
@@ -40,10 +40,10 @@ function waitingAt({ branches }: Leader, id: number, step: number): Branch | und
 }
 
 /**
- * Whether `first` waits, within this shard, for the transaction that started the probe. Forwards the probe to all other
- * lock holders.
+ * Whether `first` waits, directly or indirectly within this shard, for the transaction that started the probe. If
+ * not, the probe is forwarded to the lock holders that may be waiting at other shards.
  */
-function comesBack(leader: Leader, first: Branch, probe: Probe, ctx: Ctx): boolean {
+function findsCycle(leader: Leader, first: Branch, probe: Probe, ctx: Ctx): boolean {
   const reached = new Set([first]);
   for (const branch of reached) {
     const { wait } = branch;

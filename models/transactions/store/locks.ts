@@ -51,7 +51,13 @@ function grant(lock: Lock, branch: Branch, isExclusive: boolean, { now }: Leader
 export function beginWait(leader: Leader, branch: Branch, key: Json, wants: Wait['wants'], ctx: Ctx): void {
   const lock = leader.locks.get(key)!;
   const since = ctx.monotonicClock();
-  branch.wait = { lock, wants, since, probes: new Set(), blockedSince: blame(lock) ? since : undefined };
+  branch.wait = {
+    lock,
+    wants,
+    since,
+    probes: new Set(),
+    blockedSince: countBlocked(lock) ? since : undefined,
+  };
   ctx.waiting(branch.statement!.requestId, 'a lock');
   leader.lockUse.meter.offered();
   leader.lockUse.meter.queued(++leader.lockUse.waiting);
@@ -60,13 +66,16 @@ export function beginWait(leader: Leader, branch: Branch, key: Json, wants: Wait
   else lock.queue.push(branch);
 }
 
-/** Counts a blocked transaction for each lock holder that is in doubt. Returns whether there is such a holder. */
-export function blame({ holders }: Lock): boolean {
+/**
+ * Increments the count of blocked transactions (`victims`) on each lock holder that is in doubt. Returns whether any
+ * holder is in doubt.
+ */
+export function countBlocked({ holders }: Lock): boolean {
   for (const holder of holders) if (isInDoubt(holder)) holder.victims++;
   return holders.some(isInDoubt);
 }
 
-/** Marks the branch as in doubt. All transactions that wait for its locks count as its victims. */
+/** Records that the transactions waiting for this branch's locks are now blocked by a participant in doubt. */
 export function blockWaiters(branch: Branch, ctx: Ctx): void {
   for (const { queue } of branch.locks) {
     branch.victims += queue.length;
@@ -91,8 +100,8 @@ function endWait({ lockUse }: Leader, branch: Branch, ctx: Ctx): void {
 export function unlock(leader: Leader, branch: Branch, ctx: Ctx): void {
   if (branch.wait !== undefined) {
     const { lock, wants } = branch.wait;
-    const line = wants === 'outcome' ? lock.readers : lock.queue;
-    line.splice(line.indexOf(branch), 1);
+    const waiters = wants === 'outcome' ? lock.readers : lock.queue;
+    waiters.splice(waiters.indexOf(branch), 1);
     endWait(leader, branch, ctx);
     leader.lockUse.meter.rejected();
     admit(leader, lock, ctx);

@@ -53,7 +53,7 @@ export function monitor(group: Watched<Store>): Monitor<Store> {
     return group.check(
       'timestamps-ascend',
       seen.timestamp > before,
-      () => `the timestamp ${seen.timestamp} follows ${before} in the log.`,
+      () => `timestamps in the log must increase, but ${seen.timestamp} follows ${before}.`,
     );
   }
 
@@ -70,7 +70,7 @@ export function monitor(group: Watched<Store>): Monitor<Store> {
       }
       return found;
     },
-    // A participant whose coordinator never comes back counts until the end of the run.
+    // Count a participant that is still in doubt at the end of the run with its time so far.
     ended() {
       for (const { inDoubt, leader } of shards)
         for (const [id, { since }] of inDoubt) {

@@ -16,12 +16,12 @@ export const params = {
       'optimistic',
     ],
     'two-phase-locking',
-    'Concurrency control for all transactions. serializable-snapshot, two-phase-locking and optimistic are serializable. repeatable-read locks the rows that it reads; PostgreSQL’s level of that name corresponds to snapshot-isolation',
+    'The isolation level of all transactions. The levels serializable-snapshot, two-phase-locking and optimistic are serializable. The level repeatable-read locks the rows that it reads. For PostgreSQL’s REPEATABLE READ, use snapshot-isolation instead',
   ),
   conflicts: shared.conflicts(
     ['first-updater-wins', 'first-committer-wins', 'ignored'],
     'first-updater-wins',
-    'It applies to the snapshot levels. first-updater-wins: the second writer waits and aborts, as in PostgreSQL. first-committer-wins: it aborts at commit. ignored: it waits and overwrites, as in MySQL’s repeatable read',
+    'It applies to snapshot-isolation and serializable-snapshot. With first-updater-wins, the second writer waits and then aborts, as in PostgreSQL. With first-committer-wins, the second transaction to commit aborts. With ignored, the second writer waits and then overwrites, as in MySQL’s REPEATABLE READ',
   ),
   replicas: shared.replicas(1, 'The replicas of a shard use Raft. The number of shards is count / replicas'),
   service: shared.service(
@@ -43,14 +43,14 @@ export const params = {
   ),
   backoff: shared.backoff(
     '100ms',
-    'After one to two times this pause, a coordinator resends its message and a participant requests the commit decision',
+    'A coordinator then resends its unacknowledged message, and a participant requests the commit decision. The actual wait is between one and two times this value',
   ),
   ...logParams,
 } as const;
 
 type Settings = SettingsOf<typeof params>;
 
-/** How a level treats reads and writes. */
+/** Describes how an isolation level treats reads and writes. */
 export interface Level {
   /**
    * What a read sees. `dirty` sees the latest write, `snapshot` sees the state as of the first statement, and the other

@@ -1,4 +1,4 @@
-/** The participant of two-phase commit. From its vote to the decision it is in doubt, and keeps its locks. */
+/** The participant of two-phase commit. Between its vote and the decision, it is in doubt and keeps its locks. */
 import { close, continued, open, refuse } from './branch.js';
 import type { Commit, Prepared } from './data.js';
 import { blockWaiters, tryLock } from './locks.js';
@@ -82,7 +82,7 @@ export function recover(leader: Leader, { id, at, writes, locks, marked }: Prepa
 }
 
 /** Requests the decision from a silent coordinator. Only a branch that has not voted may abort on its own. */
-export function watchBranch(leader: Leader, { id, phase, heardAt }: Branch, ctx: Ctx): void {
+export function checkBranchTimeout(leader: Leader, { id, phase, heardAt }: Branch, ctx: Ctx): void {
   const silence = ctx.monotonicClock() - heardAt;
   if (silence < ctx.params.backoff || leader.transactions.has(id)) return;
   if (phase === 'active' && silence >= ctx.params.waitTimeout) close(leader, id, ctx);

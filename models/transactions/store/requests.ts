@@ -1,4 +1,6 @@
-/** Requests of clients: the coordinator recognises repeated ones, and sends each operation to the shard of its key. */
+/**
+ * Handles client requests at the coordinator, which detects retries and sends each operation to the shard of its key.
+ */
 import {
   type Access,
   completed,
@@ -18,22 +20,26 @@ import { onExecute, writes } from './statements.js';
 import type { Ctx, Leader, Sent, Transaction } from './types.js';
 
 export const OPERATIONS = {
-  txn: 'a whole transaction: a list of [f, key, value]',
-  read: 'a transaction that reads one key',
-  write: 'a transaction that sets one key',
+  txn: 'runs a whole transaction, given as a list of [f, key, value] operations',
+  read: 'runs a transaction that reads one key',
+  write: 'runs a transaction that sets one key',
   begin: 'opens a transaction and returns its id; all its requests must have the same key',
-  execute: 'runs operations in an open transaction: { id, ops }',
-  commit: 'commits an open transaction: { id }',
-  rollback: 'rolls back an open transaction: { id }',
+  execute: 'runs operations in an open transaction; the value is { id, ops }',
+  commit: 'commits an open transaction; the value is { id }',
+  rollback: 'rolls back an open transaction; the value is { id }',
 } as const;
 
 export function onRequest(leader: Leader, request: Request, ctx: Ctx): void {
   const { f, value, session } = request;
   const ops = opsOf(request);
   if (!Array.isArray(ops) || !ops.every(Array.isArray)) {
-    ctx.fail(request, `${f} needs a list of [f, key, value]; set transactions for the clients`, {
-      kind: 'permanent',
-    });
+    ctx.fail(
+      request,
+      `${f} needs a list of [f, key, value] operations; set "transactions" on the clients to generate them`,
+      {
+        kind: 'permanent',
+      },
+    );
     return;
   }
   if (isRepeated(leader, request, ctx)) return;
@@ -64,15 +70,16 @@ function opsOf({ f, key = null, value = null }: Request): Json | undefined {
 /** Handles the request if its session has already sent the same request or a later one. */
 function isRepeated(leader: Leader, request: Request, ctx: Ctx): boolean {
   const running = leader.bySession.get(request.session);
-  const answer = leader.data.answers.get(request.session);
-  const last = Math.max(running?.request.sequence ?? -1, answer?.sequence ?? -1);
+  const response = leader.data.responses.get(request.session);
+  const last = Math.max(running?.request.sequence ?? -1, response?.sequence ?? -1);
   if (request.sequence > last) return false;
-  const asked = answer?.sequence === last ? answer.asked : running!.request.value;
+  const requestValue = response?.sequence === last ? response.requestValue : running!.request.value;
   if (request.sequence < last) ctx.unknown(request, 'superseded by a later operation of its session');
-  else if (JSON.stringify(asked ?? null) !== JSON.stringify(request.value ?? null)) ctx.fail(request, REUSED);
-  else if (answer?.sequence === last) {
+  else if (JSON.stringify(requestValue ?? null) !== JSON.stringify(request.value ?? null))
+    ctx.fail(request, REUSED);
+  else if (response?.sequence === last) {
     ctx.sometimes('a repeated request receives its original response');
-    reply(leader, request, answer, ctx);
+    reply(leader, request, response, ctx);
   } else running!.request = request;
   return true;
 }
@@ -112,19 +119,19 @@ function proceed(leader: Leader, transaction: Transaction, ctx: Ctx): void {
   else prepare(leader, transaction, ctx);
 }
 
-function dispatch(leader: Leader, transaction: Transaction, asked: Access, ctx: Ctx): void {
+function dispatch(leader: Leader, transaction: Transaction, access: Access, ctx: Ctx): void {
   const { id, step, participants, done } = transaction;
   if (step === 0 && leader.level.reads === 'snapshot')
     transaction.snapshot = newSnapshot(leader, transaction, ctx);
-  if (writes(leader, asked)) transaction.readOnly = false;
-  const op: Access = asked[0] === 'w+' ? ['w', asked[1], valueAfter(asked, null, done)] : asked;
+  if (writes(leader, access)) transaction.readOnly = false;
+  const op: Access = access[0] === 'w+' ? ['w', access[1], valueAfter(access, null, done)] : access;
   const shard = shardOfKey(op[1], leader.shards);
   let participant = participants.find((each) => each.shard === shard);
   if (participant === undefined) {
-    participant = { shard, branch: undefined, unanswered: undefined, finished: [] };
+    participant = { shard, branch: undefined, outstanding: undefined, finished: [] };
     participants.push(participant);
   }
-  participant.unanswered = {
+  participant.outstanding = {
     kind: 'execute',
     id,
     step,
@@ -134,8 +141,8 @@ function dispatch(leader: Leader, transaction: Transaction, asked: Access, ctx: 
     requestId: transaction.request.id,
     from: ctx.self,
   };
-  if (shard === leader.shard) onExecute(leader, participant.unanswered, ctx);
-  else send(leader, shard, participant.unanswered, ctx);
+  if (shard === leader.shard) onExecute(leader, participant.outstanding, ctx);
+  else send(leader, shard, participant.outstanding, ctx);
 }
 
 /**
@@ -148,7 +155,7 @@ function newSnapshot(leader: Leader, { request }: Transaction, ctx: Ctx): number
   return newTimestamp(leader, ctx);
 }
 
-/** Called when a shard reports to the coordinator that it has executed an operation. */
+/** Called when this shard has spent the service time of an operation. Sends the result to the coordinator. */
 export function onWorked(leader: Leader, { result }: Sent<'worked'>, ctx: Ctx): void {
   const branch = leader.branches.get(result.id);
   if (branch?.number !== result.branch) return;
@@ -162,8 +169,8 @@ export function onExecuted(leader: Leader, { id, step, branch, value }: Sent<'ex
   const transaction = leader.transactions.get(id);
   if (transaction?.phase !== 'executing' || transaction.step !== step) return;
   const { participants, ops, done, request } = transaction;
-  const participant = participants.find(({ unanswered }) => unanswered !== undefined)!;
-  participant.unanswered = undefined;
+  const participant = participants.find(({ outstanding }) => outstanding !== undefined)!;
+  participant.outstanding = undefined;
   participant.branch = branch;
   transaction.step++;
   done.push(completed(ops[done.length] as Access, value));

@@ -1,10 +1,11 @@
 /**
  * Serializable snapshot isolation (Cahill, Röhm and Fekete 2008; Ports and Grittner 2012, §3.3 and §4.1).
  *
- * Every cycle under snapshot isolation has a pivot: a reader misses the pivot's write, and the pivot misses the write of
- * a third transaction. The third commits first (before the reader's snapshot, if the reader writes nothing). Whichever of
- * reader and pivot commits later aborts. An in-doubt transaction has an unknown timestamp, so one conflict with it is
- * enough for an abort.
+ * Under snapshot isolation, every dependency cycle contains three transactions: a reader that misses a write of a
+ * pivot, and a third transaction whose write the pivot misses. The third transaction commits first. If the reader is
+ * read-only, that commit also precedes the reader's snapshot. To break the cycle, the reader or the pivot aborts,
+ * whichever commits later. The timestamp of a transaction in doubt is unknown, so a single conflict with it causes an
+ * abort.
  */
 import type { Json } from '../../../src/model/index.js';
 import { type Commit, latest, versionAfter } from './data.js';

@@ -1,9 +1,12 @@
-/** Reads and writes at a shard under each level (Berenson et al. 1995, §2.3 and §4.2), and their check at the commit. */
+/**
+ * Executes reads and writes at a shard under each isolation level (Berenson et al. 1995, §2.3 and §4.2), and
+ * validates them at commit.
+ */
 import { type Access, isWrite, type Json, type ScanPurpose, valueAfter } from '../../../src/model/index.js';
 import { continued, open, refuse } from './branch.js';
 import { latest, versionAt } from './data.js';
 import { onSuspect } from './deadlocks.js';
-import { beginWait, blame, isInDoubt, tryLock, writerOf, written } from './locks.js';
+import { beginWait, countBlocked, isInDoubt, tryLock, writerOf, written } from './locks.js';
 import { coordinatorOf, send, witness } from './shards.js';
 import { DEPENDENCIES, findConflicts, isDoomed, TOO_OLD } from './ssi.js';
 import type { Branch, Ctx, Leader, Sent, Wait } from './types.js';
@@ -18,13 +21,13 @@ export function onExecute(leader: Leader, statement: Sent<'execute'>, ctx: Ctx):
       : continued(leader, id, statement.branch, ctx);
   if (branch?.phase !== 'active') return;
   branch.heardAt = ctx.monotonicClock();
-  witness(leader, snapshot); // later commits here stay out of the snapshot
+  witness(leader, snapshot); // gives later commits on this shard a timestamp above the snapshot
   if (step > (branch.statement?.step ?? -1)) {
     branch.statement = statement;
     execute(leader, branch, ctx);
   } else if (branch.result?.step === step) send(leader, coordinatorOf(leader, id), branch.result, ctx);
   else if (branch.wait !== undefined && branch.heardAt - branch.wait.since >= ctx.params.deadlockTimeout)
-    onSuspect(leader, statement, ctx); // the first probe may be lost
+    onSuspect(leader, statement, ctx); // probe again, in case the first deadlock probe was lost
 }
 
 /** Carries out the branch's statement, or makes it wait, or aborts. Called again after a wait. */
@@ -87,8 +90,9 @@ function lockFor(leader: Leader, op: Access): Wait['wants'] {
 const purposeOf = (op: Access) => (op[0] === 'scan' ? (op[2] as ScanPurpose | null) : null);
 
 /**
- * Whether a read must wait for the outcome of the key's writer. It must if the writer may commit into the snapshot (Du
- * et al., "Clock-SI", 2013), or may have committed at another shard.
+ * Whether a read must wait until the key's writer has committed or aborted. It must wait if the writer's commit could
+ * fall within the snapshot (Du et al., "Clock-SI", 2013), or if the writer may already have committed at another
+ * shard.
  */
 function needsOutcome(leader: Leader, { snapshot }: Branch, key: Json): boolean {
   const writer = writerOf(leader, key);
@@ -145,6 +149,6 @@ export function validate(leader: Leader, branch: Branch, readOnly: boolean, ctx:
 
 function lockNow(leader: Leader, branch: Branch, key: Json, isExclusive: boolean): boolean {
   if (tryLock(leader, branch, key, isExclusive)) return true;
-  blame(leader.locks.get(key)!);
+  countBlocked(leader.locks.get(key)!);
   return false;
 }

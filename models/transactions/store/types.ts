@@ -19,7 +19,7 @@ import type { Level, measures, params, sometimes } from './params.js';
  * `branch`, see {@link Branch.number}.
  */
 type Protocol =
-  /** `requestId` is only for traces. */
+  /** An operation for a shard to execute. `requestId` is used only in traces. */
   | {
       kind: 'execute';
       id: number;
@@ -100,7 +100,7 @@ export interface Transaction {
 export interface Participant {
   readonly shard: number;
   branch: number | undefined;
-  unanswered: Sent<'execute' | 'prepare'> | undefined;
+  outstanding: Sent<'execute' | 'prepare'> | undefined;
   finished: readonly number[];
 }
 
@@ -172,11 +172,14 @@ export interface Leader {
   bySession: Map<number, Transaction>;
   branches: Map<number, Branch>;
   locks: Map<Json, Lock>;
-  /** For the resource `row locks`: its meter, the node's monotonic clock, and the number of branches that wait. */
+  /** The state for metering the resource `row locks`. `waiting` is the number of branches that wait for a lock. */
   readonly lockUse: { readonly meter: Meter; readonly now: () => Duration; waiting: number };
   /** Branches whose wait is over. */
   readonly ready: Fifo<Branch>;
-  /** By key: the latest timestamp of a reader, and the number of readers in doubt. */
+  /**
+   * The read marks for serializable snapshot isolation. For each key, they hold the latest timestamp of a reader and
+   * the number of readers in doubt.
+   */
   readonly marks: Map<Json, { readAt: number; inDoubt: number }>;
   /** For each coordinator shard, the commits to acknowledge with the next vote. */
   readonly finished: number[][];

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { backlogData } from '../../../models/messaging/plugin/backlog-data.js';
-import { flowsAbout } from '../../../models/messaging/plugin/check-delivery.js';
+import { flowsOfGroup } from '../../../models/messaging/plugin/check-delivery.js';
 import type { DeliveryExpectation, Lag } from '../../../models/messaging/plugin/expectations.js';
 import { flowEvents } from '../../../models/messaging/plugin/flow-history.js';
 import { deliveries } from '../../../models/messaging/plugin/observer.js';
@@ -60,7 +60,7 @@ function told(file: string, expectation: string, settings: Settings): string {
   const asked = (keywordAndDataOf(scenario.expect[0]!)?.[1] ?? {}) as DeliveryExpectation | Lag;
   if ('group' in asked && /^[\w-]+\(\w+\)( < \S+)?$/.test(expectation) && checkedCount > 0) {
     const { record } = simulate(scenario, models, { seed: '1' });
-    const verdicts = flowsAbout(asked, record).map((flow) => {
+    const verdicts = flowsOfGroup(asked, record).map((flow) => {
       const history = readJsonlHistory(writeJsonlHistory(flowEvents(flow, record)));
       const checked = checkCountingHistory(
         history,
@@ -76,7 +76,7 @@ function told(file: string, expectation: string, settings: Settings): string {
 }
 
 test.each<[string, RegExp, Settings]>([
-  ['at-least-once(orders)', /^pass: \d+ messages, 28\d more still held/, FOR_GOOD],
+  ['at-least-once(orders)', /^pass: \d+ messages, 28\d more still queued/, FOR_GOOD],
   ['at-least-once(orders)', /^pass/, AUTO],
   ['at-least-once(orders)', /^fail.* lost.*never responded.*crash billing at 1s/, { ...AUTO, ...OUTAGE }],
   ['at-least-once(orders)', /^fail.*orders\/1 dropped it/, EXPIRING],
@@ -101,7 +101,7 @@ test.each<[string, RegExp, Settings]>([
   ['at-least-once(orders)', /^pass/, { ...parking(), faults: '[ { at: 7s, crash: parked } ]' }],
   ['at-least-once(orders)', /^fail.*parked\/1 dropped it/, parking('ttl: 1s')],
   ['at-least-once(orders) unless dropped', /^pass.*more dropped/, parking('ttl: 1s')],
-  ['at-least-once(orders)', /^pass.*still held/, CYCLE],
+  ['at-least-once(orders)', /^pass.*still queued/, CYCLE],
   [
     'at-least-once(orders)',
     /^fail.*went to parked\/1 as a dead letter.*crash orders/,
@@ -140,8 +140,8 @@ test.each<[string, Settings, string]>([
   [FILE, { expect: '[ at-least-once(orders) unles dropped ]' }, 'did you mean unless'],
   [FILE, { expect: '[ lag(billing) > 5s ]' }, '< or <='],
   [FILE, { [`${QUEUE}.consumers`]: 'orders' }, 'other than the queue'],
-  ['services/charged-hunt.yaml', { expect: '[ in-order(shop) ]' }, 'no group uses a broker model'],
-  ['messaging/outbox.yaml', { 'nodes.shop.params.operations': '[ publish db ]' }, 'use call db'],
+  ['services/charged-hunt.yaml', { expect: '[ in-order(shop) ]' }, 'add a node group with a broker model'],
+  ['messaging/outbox.yaml', { 'nodes.shop.params.operations': '[ publish db ]' }, 'is not a broker'],
   ['messaging/outbox.yaml', { 'nodes.db.count': '3' }, 'at most 1'],
 ])('%s with %j is refused: %s', (file, settings, problem) => {
   expect(JSON.stringify(load(file, settings))).toContain(problem);
@@ -210,7 +210,7 @@ test.each<[string, string, RegExp, Settings]>([
   [
     'outbox',
     STORED,
-    /^pass.* \d{3} more still held/,
+    /^pass.* \d{3} more still queued/,
     { ...FEW, 'nodes.db.params.outbox': 'poll', 'nodes.db.params.maxBatch': '2' },
   ],
   [

@@ -63,7 +63,7 @@ describe('cooling down', () => {
       runHotKeys({
         ...cooling,
         params: `mitigation: copy, coldBelow: 60%, window: ${window}, requestsMin: 60`,
-      }).statistic('time to cool down');
+      }).statistic('time until a key is no longer treated as hot');
     expect(time('100ms')).toBeGreaterThan(0);
     expect(time('400ms')).toBeGreaterThan(1.5 * time('100ms'));
   });

@@ -89,8 +89,8 @@ describe('what it costs', () => {
     expect(none.statistic('shard requests per client request')).toBeCloseTo(1, 10);
     for (const mitigation of ['split', 'copy']) {
       const { statistic: metric } = cost(mitigation);
-      expect(metric('load of the busiest shard / mean')).toBeLessThan(
-        none.statistic('load of the busiest shard / mean') - 0.5,
+      expect(metric('load of the busiest shard relative to the mean')).toBeLessThan(
+        none.statistic('load of the busiest shard relative to the mean') - 0.5,
       );
       expect(metric('shard requests per client request')).toBeGreaterThan(1.4);
     }

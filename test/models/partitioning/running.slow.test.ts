@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { anySlow } from '../../../models/partitioning/secondary-index.js';
 import { fresh, tabletOf } from '../../../models/partitioning/tablets/types.js';
 import { tablets } from '../../../models/partitioning/tablets.js';
-import { type Harm, measureHarm, oddsOf } from '../../../models/partitioning/tenants/harm.js';
+import { measureAffected, oddsOf, type TenantStats } from '../../../models/partitioning/tenants/harm.js';
 import { simulate } from '../../../src/experiment/simulate.js';
 import { models, type Settings, scenarioOf } from '../../support/small-scenario.js';
 import { watched } from '../../support/watched.js';
@@ -46,7 +46,7 @@ describe('tenants', () => {
     'a poisonous tenant cuts off the tenants with the same workers: %s',
     { timeout: 30_000 },
     (isolation, odds) => {
-      const { values, theory } = hurt(isolation, 'tenants cut off');
+      const { values, theory } = hurt(isolation, 'tenants for which most requests failed');
       expect(theory).toBeCloseTo(odds, 12);
       expect(apart(values, odds)).toBeLessThan(4);
       // Control: neither result matches the other's theory.
@@ -61,16 +61,20 @@ describe('tenants', () => {
   });
 
   test('without isolation every tenant is cut off', { timeout: 30_000 }, () => {
-    expect(Math.min(...hurt('none', 'tenants cut off').values)).toBeGreaterThan(0.8);
+    expect(Math.min(...hurt('none', 'tenants for which most requests failed').values)).toBeGreaterThan(0.8);
   });
 
   test('a rack that fails is a cell, or one pair of 66', { timeout: 30_000 }, () => {
-    expect(apart(hurt('cells', 'tenants cut off', 'cell-failure').values, 1 / 6)).toBeLessThan(4);
-    expect(apart(hurt('shuffle', 'tenants cut off', 'cell-failure').values, 1 / 66)).toBeLessThan(4);
+    expect(
+      apart(hurt('cells', 'tenants for which most requests failed', 'cell-failure').values, 1 / 6),
+    ).toBeLessThan(4);
+    expect(
+      apart(hurt('shuffle', 'tenants for which most requests failed', 'cell-failure').values, 1 / 66),
+    ).toBeLessThan(4);
   });
 
   test('the poisonous tenant and tenants without requests do not count as affected', () => {
-    const harm = (parts: Partial<Harm>): Harm => ({
+    const harm = (parts: Partial<TenantStats>): Harm => ({
       requests: 9,
       retried: 0,
       failed: 0,
@@ -85,7 +89,7 @@ describe('tenants', () => {
       harm({ requests: 0 }),
     ];
     const cutOff: boolean[] = [];
-    measureHarm(all, oddsOf('shuffle', 8, 2), (measure, value) => {
+    measureAffected(all, oddsOf('shuffle', 8, 2), (measure, value) => {
       if (measure === 'cut-off') cutOff.push(value);
     });
     expect(cutOff).toEqual([false, true]);
@@ -121,7 +125,7 @@ describe('a secondary index', () => {
 });
 
 describe('tablets', () => {
-  const BUSIEST = 'load of the busiest server / mean';
+  const BUSIEST = 'load of the busiest server relative to the mean';
   const uneven = (settings: Settings) => metrics('timestamp-keys', BUSIEST, settings, 1);
   const keyed = (by: string, splitAbove: string) =>
     uneven({ 'nodes.router.params.keyedBy': by, 'nodes.router.params.splitAbove': splitAbove }).values[0]!;

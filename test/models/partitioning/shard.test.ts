@@ -56,8 +56,8 @@ describe('in a run', () => {
     expect(with20.statistic('utilisation', 'shard')).toBeLessThan(
       0.8 * without.statistic('utilisation', 'shard'),
     );
-    expect(with20.statistic('load of the busiest shard / mean')).toBeCloseTo(
-      without.statistic('load of the busiest shard / mean'),
+    expect(with20.statistic('load of the busiest shard relative to the mean')).toBeCloseTo(
+      without.statistic('load of the busiest shard relative to the mean'),
       1,
     );
   });

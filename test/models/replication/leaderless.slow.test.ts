@@ -98,10 +98,10 @@ describe('responses', () => {
 
 describe('mistakes in parameters', () => {
   test.each([
-    ['r: 4', 'r', 'at most replicas'],
-    ['w: 4', 'w', 'at most replicas'],
-    ['sloppy: true, hintedHandoff: false', 'sloppy', 'needs hintedHandoff'],
-    ['replicaTimeout: 1s', 'replicaTimeout', 'shorter than the timeout'],
+    ['r: 4', 'r', 'at most the number of replicas'],
+    ['w: 4', 'w', 'at most the number of replicas'],
+    ['sloppy: true, hintedHandoff: false', 'sloppy', 'unless hintedHandoff is true'],
+    ['replicaTimeout: 1s', 'replicaTimeout', 'shorter than the parameter timeout'],
   ])('%s', (params, _param, words) => {
     const parsed = parse({ params });
     expect(parsed.ok).toBe(false);

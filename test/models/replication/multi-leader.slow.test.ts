@@ -171,7 +171,7 @@ describe('a request', () => {
 
   test('a CRDT that needs causal delivery is not given another', () => {
     const set = params({ object: 'set', conflicts: 'crdt', delivery: 'fifo' });
-    expect(() => loadScenario(HUNTED, { set })).toThrow('must be causal for a CRDT set');
+    expect(() => loadScenario(HUNTED, { set })).toThrow('the set CRDT requires causal delivery');
   });
 });
 

@@ -92,7 +92,10 @@ describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
 
 test('the orchestrator gives up on a silent step, unless it cannot be undone', () => {
   const faults = '[{ at: 50ms, for: 3s, crash: ship }]';
-  expect(shop({ faults })).toMatchObject({ verdicts: VALID, order: { error: 'gave up on ship/1' } });
+  expect(shop({ faults })).toMatchObject({
+    verdicts: VALID,
+    order: { error: 'the step at ship/1 did not succeed within stepDeadline' },
+  });
   expect(shop({ faults, 'nodes.orders.params.pivot': 'ship' }).order.outcome).toBe('ok');
 });
 
@@ -114,10 +117,10 @@ test('a store behind a service executes a step once, although the orchestrator c
 });
 
 test.each([
-  ['nodes.orders.params.pivot', 'orders', 'one of the steps'],
-  ['nodes.orders.params.steps', '[stock, stock]', 'each node group once'],
-  ['expect', '[every-saga-ends(stock)]', 'nodes that begin sagas'],
-  ['expect', '[never-oversold(ledger)]', 'or a transactions/stock'],
+  ['nodes.orders.params.pivot', 'orders', 'listed in steps'],
+  ['nodes.orders.params.steps', '[stock, stock]', 'no node group appears twice'],
+  ['expect', '[every-saga-ends(stock)]', 'that coordinates sagas'],
+  ['expect', '[never-oversold(ledger)]', 'the model transactions/stock'],
 ])('%s=%s is refused', (path, value, message) => {
   expect(JSON.stringify(parsed(SHOP, { [path]: value }))).toContain(message);
 });

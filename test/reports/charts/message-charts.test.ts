@@ -27,6 +27,6 @@ test.each(['backlog', 'deliveries'])('%s is Vega-Lite and JSON, and names scenar
 
 test('the backlog states the theory: 40/s for 2 s, worked off at 10/s', () => {
   expect(texts(specOf('backlog').title!).join(' ')).toMatch(
-    /In the fluid model, the backlog peaks at 80 messages; 98 % are drained 7\.8\d s later/,
+    /In the fluid model, the backlog peaks at 80 messages, and is 98 % drained 7\.8\d s later/,
   );
 });

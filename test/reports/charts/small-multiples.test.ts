@@ -51,8 +51,8 @@ test('among many variants, those that are constant along the axis are marks belo
   expect(panels.map(headingOf)).toEqual([
     'Standard error of the loads',
     'Standard error of the loads, independent of points',
-    'Keys of the fullest member / mean',
-    'Keys of the fullest member / mean, independent of points',
+    'Keys on the fullest member relative to the mean',
+    'Keys on the fullest member relative to the mean, independent of points',
   ]);
   const named = (panel: Panel) => MANY.filter((name) => JSON.stringify(panel).includes(`"${name}"`));
   expect(named(panels[0]!)).toEqual(['ring']);
@@ -67,7 +67,7 @@ test('a metric that varies by less than its intervals is not drawn, unless it is
       points: result.points.map((each, i) => ({
         ...each,
         rows: each.rows.map((row) =>
-          row.metric === 'keys of the fullest member / mean'
+          row.metric === 'keys on the fullest member relative to the mean'
             ? { ...row, value: 1 + i / 100, ciLow: 1 + i / 100 - width, ciHigh: 1 + i / 100 + width }
             : row,
         ),
@@ -85,7 +85,7 @@ test('a variant without values for a metric has no line in its panel', () => {
     points: result.points.map((each) => ({
       ...each,
       rows: each.rows.filter(
-        ({ metric }) => metric !== 'keys of the fullest member / mean' || each.at[0] !== 1,
+        ({ metric }) => metric !== 'keys on the fullest member relative to the mean' || each.at[0] !== 1,
       ),
     })),
   };

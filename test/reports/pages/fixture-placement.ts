@@ -32,7 +32,12 @@ export function placement({
           theory: error,
         },
         row(
-          { metric: 'keys of the fullest member / mean', of: 'keys', unit: 'count', measured: 'fullest' },
+          {
+            metric: 'keys on the fullest member relative to the mean',
+            of: 'keys',
+            unit: 'count',
+            measured: 'fullest',
+          },
           1 + error,
           0.05,
           runs,

@@ -166,8 +166,8 @@ test.each([
   ['t: exactly(read(1))', '', 'as in r(1)'],
   ['t: list-append, u: transfer', '', 'both use the keys of db'],
   ['t: transfer', 'serializable(app)', 't is on numbers'],
-  ['t: transfer', 'money-conserved(db)', 'with audit among'],
-  ['t: increment, a: audit', 'money-conserved(db)', 't writes too'],
+  ['t: transfer', 'money-conserved(db)', 'send the transaction audit'],
+  ['t: increment, a: audit', 'money-conserved(db)', 't also writes'],
   ['t: registers', 'linearizable(app)', 'write strict-serializable(app)'],
   ['t: registers', 'shows(app.lost-updates)', 'did you mean lost-update?'],
 ])('%s %s is refused: %s', (transactions, expectation, message) => {

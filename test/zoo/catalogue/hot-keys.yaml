@@ -3,8 +3,8 @@ mutants:
   - name: "a split key is merged while a write to one of its parts is under way"
     source: 'Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6: a read has to ask all parts'
     file: models/partitioning/hot-keys/cool.ts
-    find: 'heat.merging || heat.writes > 0'
-    replace: heat.merging
+    find: 'hotKey.merging || hotKey.writes > 0'
+    replace: hotKey.merging
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     seeds: 8000
     foundBy: [linearizable(app), 'invariant(router): reads-see-what-was-acknowledged']
@@ -18,7 +18,7 @@ mutants:
   - name: "a part is emptied while a read is under way that saw its owner before the merge"
     source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: an old version stays until nobody may ask for it'
     file: models/partitioning/hot-keys/cool.ts
-    find: if (heat.reads > 0) return;
+    find: if (hotKey.reads > 0) return;
     replace: ''
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     foundBy: [linearizable(app), 'invariant(router): reads-see-what-was-acknowledged']
@@ -40,7 +40,7 @@ mutants:
   - name: "copies count as clean after a write that may have reached some of them"
     source: 'Herlihy and Wing, "Linearizability", TOPLAS 12(3), 1990: what was not answered may have happened'
     file: models/partitioning/hot-keys/state.ts
-    find: "!writing.has(key) && !doubtful.has(key)"
+    find: "!writing.has(key) && !unknownWrite.has(key)"
     replace: "!writing.has(key)"
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     foundBy: [linearizable(app)]

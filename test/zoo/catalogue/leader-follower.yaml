@@ -88,6 +88,6 @@ mutants:
     source: 'Terry et al., PDIS 1994'
     file: models/replication/leader-follower/client.ts
     scenario: scenarios/replication/leader-tokens-hunt.yaml
-    find: (reads === 'any' || knows === 'applied')
-    replace: (reads !== 'leader' || knows === 'applied')
+    find: (reads === 'any' || status === 'applied')
+    replace: (reads !== 'leader' || status === 'applied')
     foundBy: [read-your-writes(app), monotonic-reads(app)]

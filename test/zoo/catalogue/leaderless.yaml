@@ -3,8 +3,8 @@ mutants:
   - name: R + W = N, as a write is acknowledged one replica early
     source: DeCandia et al., SOSP 2007, §4.5
     file: models/replication/leaderless/coordinator.ts
-    find: if (stored.length >= ctx.params.w && !operation.answered)
-    replace: if (stored.length >= ctx.params.w - 1 && !operation.answered)
+    find: if (stored.length >= ctx.params.w && !operation.hasResponded)
+    replace: if (stored.length >= ctx.params.w - 1 && !operation.hasResponded)
     scenario: scenarios/replication/leaderless-hunt.yaml
     foundBy: [acknowledged-is-stored, linearizable(app)]
   - name: a read that leaves replicas behind before it answers
@@ -17,8 +17,8 @@ mutants:
   - name: a write that does not ask what is there
     source: DeCandia et al., SOSP 2007, §4.3
     file: models/replication/leaderless/coordinator.ts
-    find: if (asksFirst) ask(operation, 'context', ctx);
-    replace: if (asksFirst && ctx.params.r === 0) ask(operation, 'context', ctx);
+    find: if (readsFirst) queryReplicas(operation, 'context', ctx);
+    replace: if (readsFirst && ctx.params.r === 0) queryReplicas(operation, 'context', ctx);
     scenario: scenarios/replication/leaderless-hunt.yaml
     foundBy: [linearizable(app)]
   - name: a replica acknowledges what is not durable

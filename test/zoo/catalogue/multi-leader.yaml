@@ -15,7 +15,7 @@ mutants:
     source: DeCandia et al., SOSP 2007, §4.4; Kleppmann, Designing Data-Intensive Applications, 2017, ch. 8
     seen: 'Jepsen: Cassandra, 2013'
     file: models/replication/multi-leader/client.ts
-    find: 'time: isWall ? ctx.wallClock() : afterAll(state, ctx.wallClock()),'
+    find: 'time: isWall ? ctx.wallClock() : hybridTimestamp(state, ctx.wallClock()),'
     replace: 'time: ctx.wallClock(),'
     foundBy: [read-your-writes(app), monotonic-reads(app), monotonic-writes(app), writes-follow-reads(app)]
     scenario: scenarios/replication/multi-leader-hunt.yaml

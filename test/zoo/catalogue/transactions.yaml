@@ -25,8 +25,8 @@ mutants:
     source: 'Mohan, Lindsay and Obermarck 1986'
     file: models/transactions/store/coordinator.ts
     scenario: scenarios/transactions/hunt-two-phase-locking.yaml
-    find: "if (participants.some(({ unanswered }) => unanswered !== undefined)) return;"
-    replace: "if (participants.filter(({ unanswered }) => unanswered !== undefined).length > 1) return;"
+    find: "if (participants.some(({ outstanding }) => outstanding !== undefined)) return;"
+    replace: "if (participants.filter(({ outstanding }) => outstanding !== undefined).length > 1) return;"
     foundBy: [strict-serializable(app), atomic-commit]
   - name: the coordinator forgets a commit before it is acknowledged
     source: 'Mohan, Lindsay and Obermarck 1986'
@@ -74,8 +74,8 @@ mutants:
     source: 'Lee et al., "RIFL", SOSP 2015'
     file: models/transactions/store/data.ts
     scenario: scenarios/transactions/hunt-two-phase-locking.yaml
-    find: "else remember(data, record.answer);"
-    replace: "else if (record.kind === 'abort') remember(data, record.answer);"
+    find: "else remember(data, record.response);"
+    replace: "else if (record.kind === 'abort') remember(data, record.response);"
     foundBy: [strict-serializable(app)]
   - name: read uncommitted writes at once and without locks
     source: 'Berenson et al. 1995'

@@ -6,7 +6,7 @@ import type { Flow, MessageHistory, Onward } from '../../../../src/analysis/tool
 import { fateOf } from '../../../../src/analysis/toolkit.js';
 import { greatest, groupedBy } from '../../../../src/plugin.js';
 
-/** Sets the field `onward` of each dead letter that a later queue has neither kept nor processed. */
+/** Sets `onward` on each dead letter that a later queue lost, dropped or sent round a cycle. */
 export function followDeadLetters<F extends Flow>(flows: readonly F[]): readonly F[] {
   const moves = new Set(flows.flatMap(({ messages }) => messages.flatMap(({ moves = [] }) => moves)));
   if (moves.size === 0) return flows;
@@ -25,7 +25,7 @@ export function followDeadLetters<F extends Flow>(flows: readonly F[]): readonly
     for (const { moves = [] } of copies)
       for (const move of moves) {
         const next = arrivals.get(move);
-        // The target is not a broker, or it is down and may have the message on disk.
+        // Stop following the message if the target is not a broker, or is down and may have the message on disk.
         if (next === undefined || next.some(({ down }) => down !== undefined)) return undefined;
         for (const { message } of next) copies.add(message);
         hasReturned ||= next.some(({ message }) => message === start);

@@ -1,4 +1,6 @@
-/** Builds the history of each subscription at the end of a run, with what the brokers still hold. */
+/**
+ * Builds the message history of each subscription at the end of a run, including the messages that are still queued.
+ */
 
 import type { Flow, MessageHistory, Transfer } from '../../../../src/analysis/toolkit.js';
 import { firstOk } from '../../../../src/analysis/toolkit.js';
@@ -13,8 +15,8 @@ interface Traced extends Flow {
 }
 
 /**
- * Returns one message history (`Flow`) per subscription, and one more for each group that an expectation names after
- * `from`.
+ * Returns one message history (`Flow`) per subscription. For each group named in a `from GROUP` clause, it adds
+ * histories that start at the writes to that group.
  */
 export function flowsOf(
   run: ObservedRun,
@@ -55,9 +57,10 @@ function ofBroker(
       const last = (deliveries.at(-1) ?? publishes.at(-1) ?? entry.deliveries.at(-1))!;
       const dropped = drops.findLast(({ subscription = index }) => subscription === index);
       const moved = firstOk(moves);
-      // A message that the broker has discarded does not count as held by a consumer that never responds.
-      const givenUp = Math.max(dropped?.position ?? -1, moved?.sent.position ?? -1);
-      const isUnderWay = (each: Transfer) => open.has(each) && each.sent.position > givenUp;
+      // Ignore open deliveries that were sent before the broker discarded the message. Otherwise a consumer that
+      // never responds would make the message count as still held.
+      const discardedAt = Math.max(dropped?.position ?? -1, moved?.sent.position ?? -1);
+      const isUnderWay = (each: Transfer) => open.has(each) && each.sent.position > discardedAt;
       return {
         key,
         value,

@@ -1,8 +1,8 @@
-/** What the observer of deliveries keeps during a run. */
+/** The types of the state that the delivery observer keeps during a run. */
 import type { Drop, MessageHistory, Transfer } from '../../../../src/analysis/toolkit.js';
 import type { ObservedNode as Node } from '../../../../src/plugin.js';
 
-/** A message at one broker, or a write at one source. */
+/** A message at one broker, or a write to a group that is named in a `from GROUP` clause. */
 export interface Entry extends Pick<MessageHistory, 'key' | 'value'> {
   /** Identifies the client operation that caused this message or write, through any number of services and brokers. */
   readonly origin: number;
@@ -22,11 +22,17 @@ export interface Seen {
   incarnation: number;
   readonly origin: number;
   readonly isDelivery: boolean;
-  /** Set if this is a write by a consumer: the name of the write, and the effects of the delivery that caused it. */
+  /**
+   * Set if this request is a write by a consumer. When the write succeeds, `name` is added to `of`, which lists the
+   * effects of the delivery.
+   */
   readonly effect: { readonly name: string; readonly of: string[] } | undefined;
   /** The delivery that caused this request, through any number of services. A delivery is its own cause. */
   readonly cause: Cause | undefined;
-  /** Set if this is a write caused by a delivery: the call that this attempt belongs to, and its idempotency key. */
+  /**
+   * Set if this request is a write caused by a delivery. `call` is the same for all retries of the write, and `key`
+   * is the idempotency key of this attempt.
+   */
   readonly attempt: { readonly name: string; readonly call: string; readonly key: string } | undefined;
 }
 

@@ -12,13 +12,16 @@ export interface StoredMessage {
   readonly ttl: Duration;
   readonly publishedAt: Instant;
   /**
-   * For a dead letter: the queues (identified by their first node) that dead-lettered it since a consumer last
-   * rejected it.
+   * For a dead letter, the queues that have dead-lettered it since a consumer last rejected it. Each queue is
+   * identified by its first node. The list is used to detect cycles.
    */
   readonly diedIn: readonly NodeId[] | undefined;
 }
 
-/** The connection of one incarnation of a consumer to one epoch of a broker node. */
+/**
+ * A connection between a consumer and the broker node `home`. It becomes invalid when the consumer restarts
+ * (`incarnation`) or the broker node resets its connections (`epoch`).
+ */
 export interface Channel {
   readonly home: NodeId;
   readonly epoch: number;
@@ -44,9 +47,12 @@ export type Command =
   | { readonly kind: 'leave'; readonly consumers: readonly NodeId[] }
   /** Sets how many more deliveries the consumer requests. */
   | { readonly kind: 'credit'; readonly consumer: NodeId; readonly credit: number }
-  /** The dead letter with that number need not be kept any longer. */
+  /** Removes a dead letter that no longer has to be forwarded. */
   | { readonly kind: 'forwarded'; readonly number: number }
-  /** `recover` signals that the queue may have forgotten some deliveries. `tick` only advances the time. */
+  /**
+   * `purge` drops the ready messages. `recover` flags all messages as redelivered, because records of deliveries may
+   * have been lost. `tick` only advances the time.
+   */
   | { readonly kind: 'purge' | 'recover' | 'tick' };
 
 export interface Deliver extends Receipt {

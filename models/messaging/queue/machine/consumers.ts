@@ -25,7 +25,7 @@ export function join(queue: Queue, node: NodeId, channel: Channel): void {
     subscription,
     prefetch,
     channel,
-    unanswered: new Map(),
+    outstanding: new Map(),
     credit: 0,
     inTurn: false,
     respondedAt: queue.now,
@@ -81,7 +81,7 @@ export function settle(queue: Queue, receipt: Receipt, verdict: Verdict): void {
       queue.effects.push({ kind: 'acked', message: item.message, subscription: item.subscription });
     }
   }
-  if (consumer?.unanswered.delete(receipt.tag)) {
+  if (consumer?.outstanding.delete(receipt.tag)) {
     consumer.respondedAt = queue.now;
     updateTurn(queue, consumer);
   }
@@ -103,7 +103,7 @@ export function check(queue: Queue, consumer: Consumer): void {
     if (heldBy(queue, consumer).some(({ deadline }) => deadline < now)) leave(queue, [consumer.node]);
     return;
   }
-  // BullMQ: any worker checks all active jobs, unless another has done so within the interval.
+  // In BullMQ, any worker checks all active jobs, unless another worker has done so within the interval.
   if (now < subscription.checkedAt + checkEvery) return;
   subscription.checkedAt = now;
   for (const item of subscription.items.values()) {
@@ -114,12 +114,15 @@ export function check(queue: Queue, consumer: Consumer): void {
   }
 }
 
-/** A BullMQ lock expires at its deadline, even if no check has noticed yet. */
+/**
+ * Whether `tag` identifies the item's current delivery. With `onTimeout: stall` (BullMQ), a delivery expires at its
+ * deadline even if no timeout check has run yet.
+ */
 const isCurrent = ({ setup, now }: Queue, item: Item, tag: number): boolean =>
   item.status === 'held' && item.tag === tag && (setup.params.onTimeout !== 'stall' || now < item.deadline);
 
-const heldBy = (queue: Queue, { subscription, unanswered }: Consumer): Item[] =>
-  [...unanswered].flatMap(([tag, position]) => {
+const heldBy = (queue: Queue, { subscription, outstanding }: Consumer): Item[] =>
+  [...outstanding].flatMap(([tag, position]) => {
     const item = queue.subscriptions[subscription]!.items.get(position);
     return item?.status === 'held' && item.tag === tag ? item : [];
   });

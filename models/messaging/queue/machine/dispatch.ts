@@ -32,7 +32,7 @@ export function dispatch(queue: Queue, subscription: Subscription): void {
 
 const expiryOf = ({ message }: Item): Instant => message.publishedAt + message.delay + message.ttl;
 
-/** Returns the head of the queue. At `maxUnacked`, only a message that was delivered before qualifies. */
+/** Returns the next message to deliver. Once `maxUnacked` is reached, only redeliveries are returned. */
 function nextItem({ setup }: Queue, { ready, unacked, returned }: Subscription): Item | undefined {
   if (unacked < setup.params.maxUnacked || ready[0]!.deliveries > 0) return ready[0];
   return returned > 0 ? ready.find(({ deliveries }) => deliveries > 0) : undefined;
@@ -44,20 +44,21 @@ function takeTurn(queue: Queue, { turn, consumers }: Subscription): Consumer | u
   const { dispatch } = queue.setup.params;
   if (dispatch === 'round-robin' || dispatch === 'rotation') return turn.shift();
   if (dispatch === 'random') {
-    // The linear congruential generator of Numerical Recipes, so that all replicas draw the same numbers.
+    // Use a linear congruential generator (from Numerical Recipes) whose state is replicated, so that all replicas
+    // choose the same consumer.
     queue.operationSeed = (Math.imul(queue.operationSeed, 1664525) + 1013904223) >>> 0;
     return turn.splice(Math.floor((queue.operationSeed / 2 ** 32) * turn.length), 1)[0];
   }
-  const active = consumers.find(({ credit, unanswered }) => credit > 0 || unanswered.size > 0)!;
+  const active = consumers.find(({ credit, outstanding }) => credit > 0 || outstanding.size > 0)!;
   return active.inTurn ? turn.splice(turn.indexOf(active), 1)[0] : undefined;
 }
 
-const hasRoom = ({ credit, unanswered, prefetch }: Consumer): boolean =>
-  credit > 0 && unanswered.size < prefetch;
+const hasRoom = ({ credit, outstanding, prefetch }: Consumer): boolean =>
+  credit > 0 && outstanding.size < prefetch;
 
 /**
- * A consumer that regains capacity joins the back of the waiting list. A full consumer leaves the list; with
- * `rotation`, it leaves only when its turn comes.
+ * Updates the list of consumers that wait for a message. A consumer that regains capacity is appended. A consumer at
+ * its prefetch limit is removed, except with `dispatch: rotation`, where it stays until it reaches the front.
  */
 export function updateTurn(queue: Queue, consumer: Consumer): void {
   const { turn } = queue.subscriptions[consumer.subscription]!;
@@ -71,7 +72,7 @@ export function updateTurn(queue: Queue, consumer: Consumer): void {
 function deliver(queue: Queue, subscription: Subscription, item: Item, consumer: Consumer): void {
   const { ack, onTimeout, checkEvery } = queue.setup.params;
   const { message, position, redelivered } = item;
-  const { node, channel, unanswered } = consumer;
+  const { node, channel, outstanding } = consumer;
   if (subscription.due.length > 0) promoteDue(queue, subscription);
   const tag = ++queue.counter;
   queue.effects.push({
@@ -87,14 +88,14 @@ function deliver(queue: Queue, subscription: Subscription, item: Item, consumer:
   });
   if (ack === 'auto') finish(queue, item);
   else {
-    if (onTimeout === 'disconnect' && unanswered.size === 0 && queue.now - consumer.respondedAt > IDLE)
+    if (onTimeout === 'disconnect' && outstanding.size === 0 && queue.now - consumer.respondedAt > IDLE)
       checkAt(queue, consumer, queue.now + checkEvery);
     detach(queue, item);
     if (item.deliveries++ === 0) subscription.unacked++;
     item.redelivered = true;
     item.tag = tag;
     hold(queue, item);
-    unanswered.set(tag, position);
+    outstanding.set(tag, position);
   }
   consumer.credit--;
   consumer.inTurn = false;

@@ -84,8 +84,8 @@ export function makeReady(queue: Queue, item: Item, where: 'in-place' | keyof ty
 }
 
 /**
- * With `delayEnds: on-fetch`, moves the messages whose delay has ended into the queue when a consumer takes a
- * message.
+ * Moves the messages whose delay has ended to the back of the queue. With `delayEnds: on-fetch`, this happens only
+ * when a consumer takes a message.
  */
 export function promoteDue(queue: Queue, { due, items }: Subscription): void {
   for (const position of due.splice(0)) {
@@ -122,7 +122,10 @@ export function kill(queue: Queue, item: Item, death: Death): void {
   deadLetter(queue, item.message, item.subscription, death);
 }
 
-/** As in RabbitMQ, a dead letter is dropped if it would close a cycle in which no consumer rejected it. */
+/**
+ * Turns a message into a dead letter. As in RabbitMQ, the message is dropped if it would return to a queue that has
+ * already dead-lettered it, unless a consumer has rejected it since.
+ */
 export function deadLetter(queue: Queue, message: StoredMessage, subscription: number, death: Death): void {
   const { setup, effects } = queue;
   const [target] = setup.params.deadLetters;

@@ -18,7 +18,7 @@ export function publish(queue: Queue, message: StoredMessage, body?: StoredMessa
     return;
   }
   const rejects = overflow === 'reject-publish-dlx' || (overflow === 'reject-publish' && !softLimit);
-  const full = rejects ? fullOne(queue, 0) : undefined;
+  const full = rejects ? findFull(queue, 0) : undefined;
   if (full !== undefined) {
     if (overflow === 'reject-publish-dlx') deadLetter(queue, message, full.index, 'overflowed');
     effects.push({ kind: 'refused' });
@@ -34,12 +34,12 @@ export function publish(queue: Queue, message: StoredMessage, body?: StoredMessa
   for (const subscription of subscriptions) store(queue, subscription, stored);
 }
 
-/** Finds a subscription that would be full after `coming` more messages. */
-export function fullOne(queue: Queue, coming: number): Subscription | undefined {
+/** Finds a subscription that would be full after `incoming` more messages. */
+export function findFull(queue: Queue, incoming: number): Subscription | undefined {
   const { queueLimit } = queue.setup.params;
   return queueLimit === Infinity
     ? undefined
-    : queue.subscriptions.find((each) => lengthOf(queue, each) + coming >= queueLimit);
+    : queue.subscriptions.find((each) => lengthOf(queue, each) + incoming >= queueLimit);
 }
 
 function idOf({ setup }: Queue, { id, key, value }: StoredMessage): Json {

@@ -24,7 +24,7 @@ export function retry(queue: Queue, item: Item): void {
   }
 }
 
-/** The timer of a held or delayed item is due. */
+/** Handles the timer of an item. Either its delivery has timed out or its delay has ended. */
 export function wake(queue: Queue, item: Item): void {
   if (item.status === 'held') takeBack(queue, item);
   else if (queue.setup.params.delayEnds === 'on-fetch') makeReady(queue, item, 'last');

@@ -1,4 +1,4 @@
-/** Copies of a queue for disks and other replicas. */
+/** Saves and restores snapshots of a queue, which are written to disk and sent to other replicas. */
 import { Fifo } from '../../../../src/model/index.js';
 import { keyInData } from '../../../kit/key-value.js';
 import type { Deliver } from './commands.js';
@@ -14,7 +14,7 @@ export const save = ({ now, counter, operationSeed, subscriptions, seen, dead }:
     numbers,
     due: [...due],
     items: Array.from(items.values(), (item) => ({ ...item })),
-    consumers: consumers.map((consumer) => ({ ...consumer, unanswered: [...consumer.unanswered] })),
+    consumers: consumers.map((consumer) => ({ ...consumer, outstanding: [...consumer.outstanding] })),
     turn: turn.map(({ node }) => node),
   })),
 });
@@ -38,7 +38,7 @@ export function restore(setup: Setup, snapshot: Snapshot): Queue {
       else if (setup.params.ordering === 'key') groups.set(key, new Fifo());
       if (item.place >= 0) (item.status === 'ready' ? ready : queue.timers)[item.place] = item;
     }
-    for (const each of saved.consumers) consumers.push({ ...each, unanswered: new Map(each.unanswered) });
+    for (const each of saved.consumers) consumers.push({ ...each, outstanding: new Map(each.outstanding) });
     for (const consumer of consumers) queue.consumers.set(consumer.node, consumer);
     for (const node of saved.turn) turn.push(queue.consumers.get(node)!);
     for (const timer of [subscription, ...consumers]) if (timer.place >= 0) queue.timers[timer.place] = timer;
@@ -47,8 +47,8 @@ export function restore(setup: Setup, snapshot: Snapshot): Queue {
 }
 
 /**
- * Returns the unacknowledged deliveries that were made after the given counter value on the channels of an epoch.
- * Returns `undefined` if one of these deliveries was revoked.
+ * Returns the unacknowledged deliveries with a tag above `counter`, on the channels of the given epoch. Returns
+ * `undefined` if one of these deliveries was revoked.
  */
 export function deliveriesSince(
   queue: Queue,
@@ -56,8 +56,8 @@ export function deliveriesSince(
   epoch: number,
 ): readonly Deliver[] | undefined {
   const deliveries: Deliver[] = [];
-  for (const { node: consumer, subscription, channel, unanswered } of queue.consumers.values())
-    for (const [tag, position] of unanswered) {
+  for (const { node: consumer, subscription, channel, outstanding } of queue.consumers.values())
+    for (const [tag, position] of outstanding) {
       if (channel.epoch !== epoch || tag <= counter) continue;
       const item = queue.subscriptions[subscription]!.items.get(position);
       if (item?.tag !== tag || item.status !== 'held') return undefined;

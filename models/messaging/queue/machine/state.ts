@@ -17,8 +17,8 @@ export interface Setup {
 }
 
 /**
- * A subscription's copy of a message. It is in the heap `ready` while ready, and in the timer heap while delayed or
- * held.
+ * A subscription's copy of a message. A ready item is in the heap `Subscription.ready`. A delayed or delivered item
+ * is in the heap `Queue.timers`.
  */
 export interface Item extends Ranked {
   readonly kind: 'item';
@@ -27,8 +27,8 @@ export interface Item extends Ranked {
   /** A number that increases in the order of publishing. */
   readonly position: number;
   /**
-   * A `blocked` item waits behind another item of its FIFO group. A `held` item is at a consumer. The status `moving`
-   * occurs only while a command is being applied.
+   * A `blocked` item waits behind another item of its FIFO group. A `held` item has been delivered and awaits its
+   * acknowledgement. The status `moving` is temporary and occurs only while a command is being applied.
    */
   status: 'moving' | 'blocked' | 'delayed' | 'ready' | 'held';
   /** Place in the queue, within its priority. */
@@ -37,8 +37,8 @@ export interface Item extends Ranked {
   stalls: number;
   redelivered: boolean;
   /**
-   * The next fields describe the last delivery: its number, its timeout, and whether a timeout check has seen it since
-   * it was last renewed.
+   * `tag` and `deadline` are the number and the timeout of the last delivery. `suspect` is set once a timeout check
+   * has seen that delivery, and is cleared by a renewal.
    */
   tag: number;
   deadline: Instant;
@@ -53,7 +53,7 @@ export interface Consumer extends Ranked {
   readonly prefetch: number;
   readonly channel: Channel;
   /** Maps the tag of each delivery that counts towards the prefetch limit to the position of its item. */
-  readonly unanswered: Map<number, number>;
+  readonly outstanding: Map<number, number>;
   credit: number;
   inTurn: boolean;
   respondedAt: Instant;
@@ -66,7 +66,7 @@ export interface Subscription extends Ranked {
   /** The items, keyed and ordered by their position. */
   readonly items: Map<number, Item>;
   readonly ready: Item[];
-  /** Positions of delayed items that are due and have no place in the queue yet. */
+  /** The positions of the items whose delay has ended but that `promoteDue` has not yet moved into the queue. */
   readonly due: number[];
   /** For each FIFO group that has a message, the messages that are blocked behind it. */
   readonly groups: Map<Json, Fifo<Item>>;
@@ -75,7 +75,9 @@ export interface Subscription extends Ranked {
   /** Consumers that wait for a message, the next one first. */
   readonly turn: Consumer[];
   blocked: number;
-  /** Number of items that were delivered at least once, and how many of them are ready again. */
+  /**
+   * `unacked` counts the items that were delivered at least once. `returned` counts those of them that were requeued.
+   */
   unacked: number;
   returned: number;
   checkedAt: Instant;
@@ -89,7 +91,7 @@ export interface Subscription extends Ranked {
 export interface Queue {
   readonly setup: Setup;
   now: Instant;
-  /** The last number used as a position, rank, tag or number of a dead letter. */
+  /** A shared counter that generates positions, ranks, delivery tags and dead-letter numbers. */
   counter: number;
   /** State of the generator for random dispatch. */
   operationSeed: number;
@@ -139,6 +141,6 @@ export const emptyQueue = (setup: Setup): Queue => ({
   effects: [],
 });
 
-/** The length that `queueLimit` limits. */
+/** Returns the length of a subscription, as it is compared with `queueLimit`. */
 export const lengthOf = ({ setup }: Queue, { items, ready, blocked }: Subscription): number =>
   setup.params.queueLimitCounts === 'all' ? items.size : ready.length + blocked;

@@ -1,8 +1,8 @@
 /**
- * All acknowledged writes, and which of them the leader of the latest epoch does not have.
+ * Records all acknowledged writes, and finds those that the newest leader lacks.
  *
  * A write that an old leader acknowledges after a failover is lost unless the new leader has it. Each lost write is
- * returned once.
+ * reported only once.
  */
 import { epochAt } from '../../durable-log.js';
 import type { Entry } from '../types.js';
@@ -10,7 +10,7 @@ import type { Entry } from '../types.js';
 export interface Ledger {
   /** Adds newly acknowledged writes; returns those that are already lost. */
   acknowledged(entries: readonly Entry[]): readonly Entry[];
-  /** A node begins to lead with this log; returns the acknowledged writes that it lacks. */
+  /** Records that a node became leader with the given log. Returns the acknowledged writes that this log lacks. */
   promoted(epoch: number, log: readonly Entry[]): readonly Entry[];
 }
 

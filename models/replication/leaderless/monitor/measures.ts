@@ -1,8 +1,8 @@
 /**
- * Measures of reads and writes: staleness in time and in versions, repairs, lost writes.
+ * Measures staleness (in time and in versions), repairs and lost writes.
  *
- * A read is stale if a write with a higher rank than its result was acknowledged before it began: the t-visibility and
- * k-staleness of Bailis et al., VLDB 2012, §2 and §3.
+ * A read is stale if a version newer than its result was acknowledged before the read began. The measures correspond
+ * to t-visibility and k-staleness in Bailis et al., VLDB 2012, §2 and §3.
  */
 import type { Duration, Instant, NodeId, Watched } from '../../../../src/model/index.js';
 import type { Leaderless, Note } from '../types.js';
@@ -31,7 +31,7 @@ export function measureNotes(measure: Watched<Leaderless>['measure']) {
   function missedBy(slot: string, read: Version | undefined, by: Instant, rule: Rule): readonly Commit[] {
     const missed: Commit[] = [];
     const known = commits.get(slot) ?? [];
-    // A deleted key whose tombstone was dropped reads like one that was never written.
+    // An empty result is not stale if the last write was a delete, whose tombstone may have expired.
     if (read === undefined && known.findLast(({ at }) => at <= by)?.version.deleted === true) return missed;
     for (let i = known.length - 1; i >= 0; i--) {
       const commit = known[i]!;
@@ -68,7 +68,7 @@ export function measureNotes(measure: Watched<Leaderless>['measure']) {
       measure('visible', missed.length === 0, { after: probedAfter });
       return;
     }
-    if (!commits.has(slot)) return; // no write yet that it could miss
+    if (!commits.has(slot)) return; // a read cannot be stale before the key's first write
     measure('behind', missed.length);
     for (const k of LAST) measure(`within-${k}`, missed.length < k);
     measure('stale', missed.length > 0);

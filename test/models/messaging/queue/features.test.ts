@@ -120,10 +120,10 @@ test('a dead letter waits for its queue, or is lost as in RabbitMQ', () => {
 
 test.each([
   [{ prefetchByGroup: [1, 2] }, 'one number for each group'],
-  [{ onDisconnect: 'wait', visibilityTimeout: 'unlimited' }, 'no timeout would return'],
+  [{ onDisconnect: 'wait', visibilityTimeout: 'unlimited' }, 'would never be redelivered'],
   [{ like: 'bullmq', visibilityTimeout: '1s' }, 'less than visibilityTimeout'],
   [{ like: 'rabbitmq', replication: 'raft' }, 'rabbitmq-quorum@3.10'],
-  [{ subscribers: 'x', prefetchByGroup: [] }, 'each named once'],
+  [{ subscribers: 'x', prefetchByGroup: [] }, 'no group listed twice'],
 ])('%j is refused', (params, problem) => {
   expect(() => experiment({ params, publish: burst(1), consumers: { x: {} } })).toThrow(problem);
 });
