@@ -7,28 +7,30 @@
  *   ones;
  * - writes-follow-reads: a server that has a write also has every write that the writing session had seen before.
  *
- * For registers (read, write, cas) and lists (append, read) whose written values are unique; other operations are
- * ignored. An operation with an unknown outcome may or may not have taken effect, a failed one did not. A session is a
- * process of the history.
+ * The check applies to registers (read, write, cas) and lists (append, read) whose written values are unique. It ignores
+ * other operations. Each process of the history is one session. An operation with an unknown outcome may or may not have
+ * taken effect. The check takes linear time.
  *
- * Sound: no store that provides the guarantee can produce a violation, and linearizable histories have none. `order.ts`
- * determines the order of writes. For reads, a session's own writes to one key count as ordered: a session that writes
- * 1, then 2, and reads 1 has not seen its own write.
- * Not complete: a stale read is not found if nothing shows that it is stale (two sessions that wrote without having
- * read each other's values); writes-follow-reads considers only one preceding read; and for registers, the order of
- * writes is visible only if one server shows two of them (`servers.ts`). Linear time.
+ * Every reported violation is real. `order.ts` determines the order of writes. A session's own writes to one key count
+ * as ordered, so a session that writes 1, writes 2 and then reads 1 has missed its own write.
+ *
+ * The check can miss violations in three ways:
+ *
+ * - Nothing in the history proves that a read is stale, because the writers never read each other's values.
+ * - Writes-follow-reads considers only one preceding read.
+ * - For registers, the order of two writes is visible only if one server returns both (see `servers.ts`).
  */
 import type { GuaranteeName } from '../history/guarantee-names.js';
 import type { Operation } from '../history/history.js';
-import { broken, type GuaranteeOptions, type SessionResult, undecided } from './guarantee.js';
-import { explainCircle, explainGap, explainMissing } from './sessions/explain.js';
+import { type GuaranteeOptions, type SessionResult, undecided, violated } from './guarantee.js';
+import { addConstraints, type ConstraintContext, versionsOf } from './sessions/constraints.js';
+import { explainCycle, explainGap, explainMissing } from './sessions/explain.js';
 import { createGraph } from './sessions/graph.js';
 import { overlapping, readHistory } from './sessions/history.js';
 import { readLists } from './sessions/lists.js';
 import { findMissing } from './sessions/missing.js';
 import { type KnownOrder, orderVersions } from './sessions/order.js';
 import { gapOfServer } from './sessions/servers.js';
-import { versionsOf, type Wanting, wantOrder } from './sessions/wanted.js';
 
 export interface SessionOptions extends GuaranteeOptions {
   /** The order in which the writes of a key took effect, if known. Otherwise the order is inferred from the history. */
@@ -55,18 +57,27 @@ export function checkSessionGuarantee(
   const graph = createGraph(versionsOf(history) + operations.length);
   const ownOrder = guarantee === 'read-your-writes' || guarantee === 'monotonic-reads';
   const order = orderVersions(history, graph, { lists, known: options.order, ownOrder });
-  const wanting: Wanting = { history, order, graph, odd: lists?.odd ?? [], of: evaluatedOf };
-  const checked = wantOrder(guarantee, wanting);
+  const constraints: ConstraintContext = {
+    history,
+    order,
+    graph,
+    divergent: lists?.divergent ?? [],
+    of: evaluatedOf,
+  };
+  const checked = addConstraints(guarantee, constraints);
   const explaining = { history, guarantee, object };
-  const circle = graph.contradiction((operation) => operations[operation]!.end);
-  if (circle !== undefined) return broken(checked, explainCircle(explaining, circle));
+  const cycle = graph.contradiction((operation) => operations[operation]!.end);
+  if (cycle !== undefined) return violated(checked, explainCycle(explaining, cycle));
   const missing = lists === undefined ? 'nothing' : findMissing(history, lists, guarantee, evaluatedOf);
-  if (missing === 'ran out') return undecided('too many reads are not prefixes of the longest read');
-  if (missing !== 'nothing') return broken(checked, explainMissing(explaining, missing));
+  if (missing === 'ran out')
+    return undecided(
+      'the check exceeded its budget, because too many reads diverge from the longest read of their list',
+    );
+  if (missing !== 'nothing') return violated(checked, explainMissing(explaining, missing));
   if (ownOrder) return { verdict: 'pass', checked };
   const gap = gapOfServer(history, order, guarantee, {
     server: (i) => server(operations[i]!),
     of: evaluatedOf,
   });
-  return gap === undefined ? { verdict: 'pass', checked } : broken(checked, explainGap(explaining, gap));
+  return gap === undefined ? { verdict: 'pass', checked } : violated(checked, explainGap(explaining, gap));
 }

@@ -1,4 +1,4 @@
-/** The history of messages: their publishes and deliveries, as producers and consumers saw them. Instants in ns. */
+/** Types that record how each message was published and delivered. Times are in nanoseconds. */
 import type { Json } from '../../kernel/json.js';
 import type { Instant } from '../../kernel/time.js';
 
@@ -17,7 +17,7 @@ export interface Transfer {
   /** How many copies of the message arrived: 0 if it was lost or refused, 2 if the network duplicated it. */
   readonly receipts: number;
   /** When the receiver responded. The response itself may have been lost. */
-  readonly answered: Moment | undefined;
+  readonly response: Moment | undefined;
   readonly status: 'ok' | 'no' | 'fail' | 'unknown' | 'redirect' | undefined;
   readonly error: string | undefined;
   readonly redelivered: boolean;
@@ -33,7 +33,7 @@ export interface Drop extends Moment {
   readonly why: string;
 }
 
-/** The fate of a dead letter: it was lost downstream, or it is `held` in a cycle that leads back to its consumers. */
+/** What happened to a dead letter later. It was lost, or it is `held` in a queue that leads back to its consumers. */
 export interface Onward {
   readonly fate: 'held' | 'dropped' | 'missing';
   /** The dead letter's last move between queues. */
@@ -49,7 +49,7 @@ export interface MessageHistory {
   readonly origin?: number;
   readonly publishes: readonly Transfer[];
   readonly deliveries: readonly Transfer[];
-  /** When the message became a dead letter that a queue holds or has confirmed. */
+  /** The moment at which a dead-letter queue accepted the message. */
   readonly dead: Moment | undefined;
   /** The confirmed publishes of the message as a dead letter, if there were any. */
   readonly moves?: readonly Transfer[] | undefined;
@@ -57,14 +57,14 @@ export interface MessageHistory {
   readonly dropped: Drop | undefined;
   /** Whether, at the end of the run, a broker still held the message or a request for it was in progress. */
   readonly held: boolean;
-  /** For a flow with a `source` group, the attempts to publish a write if no broker confirmed any of them. */
+  /** The attempts to publish a write of the flow's `source` group. Set only if no broker confirmed any attempt. */
   readonly unpublished?: readonly Transfer[];
 }
 
 /** The messages of one subscription. */
 export interface Flow {
   readonly broker: string;
-  /** Groups of the competing consumers. */
+  /** The node groups that compete for the messages of the subscription. */
   readonly consumers: readonly string[];
   /** The group whose writes count as the publishes, as in `at-least-once(billing) from db`. */
   readonly source: string | undefined;
@@ -77,7 +77,7 @@ export interface Flow {
 export function firstOk(transfers: readonly Transfer[]): Transfer | undefined {
   let first: Transfer | undefined;
   for (const each of transfers)
-    if (each.status === 'ok' && (first === undefined || each.answered!.position < first.answered!.position))
+    if (each.status === 'ok' && (first === undefined || each.response!.position < first.response!.position))
       first = each;
   return first;
 }
@@ -114,6 +114,6 @@ export const waitsOf = (messages: readonly MessageHistory[]): readonly Wait[] =>
   messages.flatMap((message) => {
     const { publishes, deliveries, dead, dropped } = message;
     const from = firstOk(publishes)?.sent.at;
-    const to = fateOf(message) === 'held' ? Infinity : (firstOk(deliveries)?.answered ?? dead ?? dropped)?.at;
+    const to = fateOf(message) === 'held' ? Infinity : (firstOk(deliveries)?.response ?? dead ?? dropped)?.at;
     return from === undefined || to === undefined ? [] : [{ message, from, to: Math.max(from, to) }];
   });
