@@ -97,7 +97,7 @@ test.each<[string, RegExp, Settings]>([
     /^pass.*\d\d more never confirmed/,
     { faults: '[ { at: 1s, for: 1s, crash: orders } ]' },
   ],
-  ['at-least-once(orders) within 1s', /^pass.*dead letters/, parking()],
+  ['at-least-once(orders) within 1s', /^pass.*dead-lettered/, parking()],
   ['at-least-once(orders)', /^pass/, { ...parking(), faults: '[ { at: 7s, crash: parked } ]' }],
   ['at-least-once(orders)', /^fail.*parked\/1 dropped it/, parking('ttl: 1s')],
   ['at-least-once(orders) unless dropped', /^pass.*more dropped/, parking('ttl: 1s')],

@@ -74,7 +74,7 @@ describe('tenants', () => {
   });
 
   test('the poisonous tenant and tenants without requests do not count as affected', () => {
-    const harm = (parts: Partial<TenantStats>): Harm => ({
+    const harm = (parts: Partial<TenantStats>): TenantStats => ({
       requests: 9,
       retried: 0,
       failed: 0,
