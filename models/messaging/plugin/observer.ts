@@ -126,13 +126,13 @@ class Deliveries implements Observation<readonly Flow[]> {
       this.entry(receiver.group, request, messageId, seen.origin).publishes.push(seen.transfer);
   }
 
-  private replied({ id, status, error, twice }: Reply): void {
+  private replied({ id, status, error, duplicated }: Reply): void {
     const seen = this.open.get(id);
     if (seen === undefined) return;
     const { transfer, effect } = seen;
     // Keep tracking the request if another response may follow. A connection reset can arrive before the real
     // response, and a duplicated request receives two responses.
-    if (twice !== true && status !== 'unknown') this.open.delete(id);
+    if (duplicated !== true && status !== 'unknown') this.open.delete(id);
     if (transfer.status === 'ok') return;
     transfer.response = this.now();
     transfer.status = status;

@@ -4,7 +4,7 @@
  *
  * For speed, the monitor reads the events that handlers record in `state.notes` instead of scanning the whole state.
  */
-import type { Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
+import type { Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
 import { measureAgreement } from './monitor/agreement.js';
 import { measureNotes } from './monitor/measures.js';
 import type { Leaderless, Note, Place, RULES, State, Versions } from './types.js';
@@ -12,7 +12,7 @@ import { covers, idOf, merge, type Version } from './versions.js';
 
 type Found = Violation<(typeof RULES)[number]> | undefined;
 
-export function monitor({ name, check, measure }: Watched<Leaderless>): Monitor<Leaderless> {
+export function monitor({ name, check, measure }: MonitoredGroup<Leaderless>): Monitor<Leaderless> {
   /** A description of each write, by version. */
   const issued = new Map<string, string>();
   /** Nodes that have stored a version that is not acknowledged yet. */
