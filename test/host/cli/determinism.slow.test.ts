@@ -51,7 +51,7 @@ test('identical runs exit with 0, as text and as JSON', () => {
     /^PASS {2}fair\n +All runs are identical: seed 7, \d+ events, digest\s+[0-9a-f]{16}\n/,
   );
   expect(told.stdout).toContain('Repeated run\n  No difference.\n');
-  expect(told.stdout).toContain('With the other event queue\n  No difference.\n');
+  expect(told.stdout).toContain('With the reference event queue\n  No difference.\n');
   const json = JSON.parse(determinism(file, '--json', '--against', 'freeze').stdout) as Determinism;
   expect(json).toMatchObject({
     kind: 'determinism',
