@@ -85,7 +85,7 @@ export function applyAndReport(
 ): { readonly outcome: Outcome | NoOutcome; readonly left: Json | undefined } {
   const { f, key, value } = operation;
   if (f === 'read') return { outcome: { ok: true, value: lookUp(machine, key) }, left: undefined };
-  const known = answered(machine, operation);
+  const known = recordedOutcome(machine, operation);
   if (known !== undefined) return { outcome: known, left: undefined };
   const outcome = change(machine, operation);
   remember(machine, operation, outcome);
@@ -94,7 +94,10 @@ export function applyAndReport(
 }
 
 /** Returns the outcome that was recorded when this operation was first applied, or `undefined` if it is new. */
-export function answered({ sessions }: Machine, operation: Operation): Outcome | NoOutcome | undefined {
+export function recordedOutcome(
+  { sessions }: Machine,
+  operation: Operation,
+): Outcome | NoOutcome | undefined {
   const session = sessions.get(operation.client);
   if (session === undefined || session.operation.sequence < operation.sequence) return undefined;
   if (session.operation.sequence > operation.sequence) return 'superseded';
@@ -111,7 +114,7 @@ export const isSameOperation = (a: Operation, b: Operation): boolean =>
     same(a.value, b.value));
 
 /** Sends a client the outcome of its operation. `token` is the session token to pass to `ctx.ok`. */
-export function answer(
+export function respondWithOutcome(
   request: Request,
   outcome: Outcome | NoOutcome | undefined,
   ctx: Pick<Context<ModelTypes>, 'ok' | 'no' | 'fail' | 'unknown'>,

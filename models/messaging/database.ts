@@ -1,7 +1,7 @@
 /** A database on one node, with a transactional outbox and an inbox. See docs/how-to/message-delivery.md. */
 import type { Model, ParamsOf } from '../../src/model/index.js';
 import { sync, synced } from '../kit/journal.js';
-import { answer, lookUp, OPERATIONS, operationOf } from '../kit/key-value.js';
+import { lookUp, OPERATIONS, operationOf, respondWithOutcome } from '../kit/key-value.js';
 import { broker } from './api.js';
 import { capture, poll, reportOutbox, savePosition, wakeCapture } from './database/relay.js';
 import { apply, commit, compact, recover } from './database/storage.js';
@@ -76,7 +76,7 @@ export const database: Model<Database> = {
       while (state.applied < upTo) {
         const { write, request } = state.pending.shift()!;
         const outcome = apply(state, write, ctx);
-        answer(request, outcome, ctx, state.version);
+        respondWithOutcome(request, outcome, ctx, state.version);
       }
       reportOutbox(state, state.outbox.length - before, ctx);
       compact(state, ctx);

@@ -1,5 +1,5 @@
 /** Applies committed entries in order (§5.3), responds to the waiting clients, and takes snapshots (§7). */
-import { answer, applyAndReport, type NoOutcome, type Outcome } from '../key-value.js';
+import { applyAndReport, type NoOutcome, type Outcome, respondWithOutcome } from '../key-value.js';
 import { entryAt, termAt } from './log.js';
 import type { Config, Snapshot } from './messages.js';
 import type { State } from './state.js';
@@ -24,7 +24,7 @@ export function applyCommitted(state: State, ctx: Ctx): void {
 }
 
 function respondToPending(state: State, index: number, outcome: Outcome | NoOutcome, ctx: Ctx): void {
-  if (state.pending.first!.index === index) answer(state.pending.shift()!.request, outcome, ctx);
+  if (state.pending.first!.index === index) respondWithOutcome(state.pending.shift()!.request, outcome, ctx);
 }
 
 /**

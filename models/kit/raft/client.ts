@@ -1,6 +1,6 @@
 /** Handles client requests (§8). The leader executes each request exactly once, in log order. */
 import type { Request } from '../../../src/model/index.js';
-import { answer, answered, operationOf } from '../key-value.js';
+import { operationOf, recordedOutcome, respondWithOutcome } from '../key-value.js';
 import { lastIndex } from './log.js';
 import { onChangeMembership } from './membership.js';
 import { readAsLeader, readStale } from './reads.js';
@@ -35,10 +35,10 @@ function propose(state: State, request: Request, ctx: Ctx): void {
     ctx.fail(request, operation);
     return;
   }
-  const known = operation.f === 'read' ? undefined : answered(state.machine, operation);
+  const known = operation.f === 'read' ? undefined : recordedOutcome(state.machine, operation);
   if (known !== undefined) {
     ctx.sometimes('a retried request gets the response stored in its session');
-    answer(request, known, ctx); // §8: repeats the earlier response
+    respondWithOutcome(request, known, ctx); // §8: repeats the earlier response
     return;
   }
   if (lastIndex(state.log) - state.commitIndex >= UNCOMMITTED_MAX) {

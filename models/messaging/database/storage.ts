@@ -5,11 +5,11 @@
 import { Fifo, type Json } from '../../../src/model/index.js';
 import { emptyJournal, whenDurable } from '../../kit/journal.js';
 import {
-  answered,
   applyOperation,
   lookUp,
   type NoOutcome,
   type Outcome,
+  recordedOutcome,
   type Session,
 } from '../../kit/key-value.js';
 import type { Ctx, Row, State, Write } from './types.js';
@@ -32,7 +32,7 @@ export function commit({ journal, applied, pending }: State, ctx: Ctx): void {
 export function apply(state: State, { position, id, operation }: Write, ctx: Ctx): Outcome | NoOutcome {
   const { machine, inbox, outbox } = state;
   state.applied = position;
-  const earlier = answered(machine, operation);
+  const earlier = recordedOutcome(machine, operation);
   if (earlier !== undefined) return earlier;
   if (inbox.has(id)) {
     ctx.sometimes('the inbox recognises a message');

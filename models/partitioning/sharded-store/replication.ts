@@ -6,7 +6,7 @@
  * decision.
  */
 import type { Request } from '../../../src/model/index.js';
-import { answer, answered, type Operation } from '../../kit/key-value.js';
+import { type Operation, recordedOutcome, respondWithOutcome } from '../../kit/key-value.js';
 import { noteCommitted } from './copying.js';
 import type { Arrived } from './messages.js';
 import { respondToReads } from './reads.js';
@@ -65,7 +65,7 @@ function advance(state: State, number: number, slot: Slot, tenure: Tenure, ctx: 
     noteCommitted(state, number, operation, ctx);
     const request = requests.get(slot.applied);
     requests.delete(slot.applied);
-    if (request !== undefined) answer(request, answered(slot.machine, operation), ctx);
+    if (request !== undefined) respondWithOutcome(request, recordedOutcome(slot.machine, operation), ctx);
   }
   if (slot.pending.length === 0) state.open.delete(number);
   respondToReads(state, number, slot, tenure, ctx);

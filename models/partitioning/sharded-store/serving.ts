@@ -5,7 +5,7 @@
  * move with it, because a retry has the same key and therefore the same slot (as in RIFL: Lee et al., SOSP 2015).
  */
 import type { Request } from '../../../src/model/index.js';
-import { answer, answered, operationOf } from '../../kit/key-value.js';
+import { operationOf, recordedOutcome, respondWithOutcome } from '../../kit/key-value.js';
 import { read } from './reads.js';
 import { propose } from './replication.js';
 import type { Slot, State } from './state.js';
@@ -22,12 +22,12 @@ export function execute(state: State, number: number, slot: Slot, request: Reque
     ctx.fail(request, operation);
     return;
   }
-  const outcome = answered(slot.machine, operation);
+  const outcome = recordedOutcome(slot.machine, operation);
   if (outcome === undefined) propose(state, number, slot, { operation, request }, ctx);
   else {
-    ctx.sometimes('a retried request is answered from its session');
+    ctx.sometimes('a retried request gets the response stored in its session');
     if (slot.copiedSessions.has(operation.client))
       ctx.sometimes('a retried request is deduplicated after its slot has moved');
-    answer(request, outcome, ctx);
+    respondWithOutcome(request, outcome, ctx);
   }
 }

@@ -19,7 +19,7 @@ export const sometimes = [
   'a request waits for a slot that is moving',
   'a read waits until the other replicas have confirmed the view',
   'a key that was copied is written again',
-  'a retried request is answered from its session',
+  'a retried request gets the response stored in its session',
   'a retried request is deduplicated after its slot has moved',
   'an owner restarts during its own view',
   'a node crashes while it receives a copy',

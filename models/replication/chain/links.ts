@@ -6,7 +6,7 @@
  * epoch of the chain are ignored.
  */
 import type { Received } from '../../../src/model/index.js';
-import { answer, applyAndReport } from '../../kit/key-value.js';
+import { applyAndReport, respondWithOutcome } from '../../kit/key-value.js';
 import { cut, epochAt, store } from '../durable-log.js';
 import { isHead, isTail, predecessorOf, successorOf } from './state.js';
 import type { Ctx, Entry, Forward, Have, State } from './types.js';
@@ -99,7 +99,7 @@ export function advance(state: State, index: number, responds: boolean, ctx: Ctx
     state.committed += 1;
     const { outcome, left } = applyAndReport(state.machine, operation);
     if (left !== undefined) ctx.version(operation.key, left, [at]);
-    if (responds) answer(request, outcome, ctx);
+    if (responds) respondWithOutcome(request, outcome, ctx);
   }
   if (state.committed > before && !responds) acknowledge(state, false, ctx);
 }

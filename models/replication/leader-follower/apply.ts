@@ -4,7 +4,7 @@
  * If a failover removes an applied entry, the state is rebuilt from the start of the log.
  */
 import type { Json } from '../../../src/model/index.js';
-import { answer, applyAndReport, emptyMachine } from '../../kit/key-value.js';
+import { applyAndReport, emptyMachine, respondWithOutcome } from '../../kit/key-value.js';
 import { epochAt } from '../durable-log.js';
 import type { Ctx, State } from './types.js';
 
@@ -18,7 +18,7 @@ export function applyCommitted(state: State, ctx: Ctx): void {
     const request = state.pending.get(index);
     if (request === undefined) continue;
     state.pending.delete(index);
-    answer(request, outcome, ctx, tokenOf(state, ctx));
+    respondWithOutcome(request, outcome, ctx, tokenOf(state, ctx));
   }
 }
 

@@ -6,7 +6,7 @@
  * the entry, the entry was lost. The client then receives an error and begins a new session.
  */
 import type { Json, Request } from '../../../src/model/index.js';
-import { answer, answered, lookUp, operationOf } from '../../kit/key-value.js';
+import { lookUp, operationOf, recordedOutcome, respondWithOutcome } from '../../kit/key-value.js';
 import { epochAt } from '../durable-log.js';
 import { tokenOf } from './apply.js';
 import { append } from './leader.js';
@@ -61,10 +61,10 @@ function write(state: State, request: Request, ctx: Ctx): void {
     ctx.fail(request, operation);
     return;
   }
-  const known = answered(state.machine, operation);
+  const known = recordedOutcome(state.machine, operation);
   if (known !== undefined) {
-    ctx.sometimes('a retried request is answered from its session');
-    answer(request, known, ctx, tokenOf(state, ctx));
+    ctx.sometimes('a retried request gets the response stored in its session');
+    respondWithOutcome(request, known, ctx, tokenOf(state, ctx));
   } else if (state.pending.size >= PENDING_MAX) ctx.redirect(request, state.id);
   else state.pending.set(append(state, operation, ctx).index, request);
 }

@@ -17,7 +17,7 @@ export const sometimes = ({ fencing, replication, reads }: Settings) =>
     'a leader steps down',
     'an old leader is refused',
     'entries are cut from a log',
-    'a retried request is answered from its session',
+    'a retried request gets the response stored in its session',
     'a node other than the candidate is promoted',
     fencing && 'a candidate gets no majority',
     replication === 'sync' && 'writes stop waiting for an unresponsive follower',
