@@ -8,7 +8,7 @@
  * - committed-is-kept: members of later configurations have all committed entries;
  * - applied-is-committed: nodes apply only entries that a tail has committed.
  */
-import type { Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
+import type { Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
 import { epochAt } from '../durable-log.js';
 import { checkSamePast } from '../same-past.js';
 import { isMember, isTail, predecessorOf } from './state.js';
@@ -25,7 +25,7 @@ interface Seen {
   committed: number;
 }
 
-export function monitor({ members, name, check }: Watched<Chain>): Monitor<Chain> {
+export function monitor({ members, name, check }: MonitoredGroup<Chain>): Monitor<Chain> {
   const seen = new Map<NodeId, Seen>(
     members.map((id) => [id, { state: undefined, epoch: 0, last: undefined, durableIndex: 0, committed: 0 }]),
   );
@@ -51,9 +51,9 @@ export function monitor({ members, name, check }: Watched<Chain>): Monitor<Chain
         );
 
   const checkNeighbours = (node: NodeId, was: Seen, state: State): Found => {
-    const isNews = state.durableIndex !== was.durableIndex || state.config?.epoch !== was.epoch;
+    const hasChanged = state.durableIndex !== was.durableIndex || state.config?.epoch !== was.epoch;
     const before = predecessorOf(state);
-    if (!isNews || before === undefined || !isMember(state)) return undefined;
+    if (!hasChanged || before === undefined || !isMember(state)) return undefined;
     const above = seen.get(before)!.state;
     if (above?.config?.epoch !== state.config?.epoch || above === undefined) return undefined;
     const index = state.durableIndex;

@@ -5,7 +5,7 @@
  * Each operation counts once. With last-write-wins, a write is lost if the final value of its key does not depend on
  * it, directly or through the writes that its writer had read.
  */
-import type { Instant, Watched } from '../../../src/model/index.js';
+import type { Instant, MonitoredGroup } from '../../../src/model/index.js';
 import { isLater } from '../crdt/lww-register.js';
 import type { MultiLeader, Op } from './types.js';
 
@@ -14,12 +14,12 @@ interface Fate {
   readonly key: string;
   readonly since: Instant;
   readonly reached: Set<number>;
-  /** The write that was the key's winner at the time of this write. */
+  /** The write whose value this write replaced at the member that accepted it. */
   readonly found: Fate | undefined;
   isConflict: boolean;
 }
 
-export function measureSpreading(members: number, measure: Watched<MultiLeader>['measure']) {
+export function measureSpreading(members: number, measure: MonitoredGroup<MultiLeader>['measure']) {
   const fates = new Map<string, Fate>();
   const most = Math.floor(members / 2) + 1;
   /** The winning write per key, for each member and for all operations together. */

@@ -52,7 +52,7 @@ describe('restarts', () => {
   const thirdCommits: Parameters<typeof scripted>[1] = (request, ctx, nth) =>
     nth < 3
       ? ctx.abort(request, 'conflict', nth === 1 ? 'deadlock' : 'aborted')
-      : ctx.ok(request, runBuffered(request, () => null)!.answer);
+      : ctx.ok(request, runBuffered(request, () => null)!.results);
 
   test.each([true, false])('count once, with all their time; history: %s', (history) => {
     const expectations = 'max(app.t) < 1s, aborted(app) < 50%, deadlocks(app) < 50%';
@@ -166,8 +166,8 @@ test.each([
   ['t: exactly(read(1))', '', 'as in r(1)'],
   ['t: list-append, u: transfer', '', 'both transactions use the keys of db'],
   ['t: transfer', 'serializable(app)', 't operates on numbers'],
-  ['t: transfer', 'money-conserved(db)', 'with audit among'],
-  ['t: increment, a: audit', 'money-conserved(db)', 't writes too'],
+  ['t: transfer', 'money-conserved(db)', 'send the transaction audit'],
+  ['t: increment, a: audit', 'money-conserved(db)', 't also writes'],
   ['t: registers', 'linearizable(app)', 'use strict-serializable(app)'],
   ['t: registers', 'shows(app.lost-updates)', 'did you mean lost-update?'],
 ])('%s %s is refused: %s', (transactions, expectation, message) => {
