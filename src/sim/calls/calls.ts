@@ -365,6 +365,8 @@ export class Calls implements Engine {
     this.port.spans?.callEnded(operation, response);
     operation.over = true;
     if (operation.last !== undefined) this.abandon(operation);
+    const { parent } = operation.outgoing;
+    if (response.tokens !== undefined && parent !== undefined) this.port.keepTokens(parent, response.tokens);
     operation.onResponse(response, operation);
   }
 

@@ -20,7 +20,7 @@ import { type Budget, createBudget } from './budget.js';
 import { POLICY_DEFAULTS, withTimeoutOfDeadline } from './defaults.js';
 import { withHealth } from './health.js';
 import { createHedge, type Hedge } from './hedge.js';
-import { hashOf, type Tokens } from './identity.js';
+import { hashOf, mix, type Tokens } from './identity.js';
 import { createPool, type Pool } from './limit.js';
 import type { OutgoingRequest, Response } from './outgoing.js';
 import { Pace } from './pace.js';
@@ -55,10 +55,6 @@ export class Edge {
   readonly callee: Callee;
   readonly group: string;
   readonly members: readonly NodeId[];
-  /**
-   * A hash of the callee's name. It is mixed into operation ids, so that calls to different callees get different ids.
-   */
-  readonly step: number;
   readonly balancer: Balancer;
   readonly breaker: Breaker | undefined;
   readonly budget: Budget | undefined;
@@ -73,6 +69,9 @@ export class Edge {
   private readonly base: Policy;
   private given: Partial<Policy> | undefined;
   private merged: Policy;
+  /** The last argument and result of {@link stepOf}. */
+  private lastOperation: string | undefined = undefined;
+  private lastStep = Number.NaN;
 
   /**
    * `stated` is the policy from the scenario file, and overrides `given`. `given` is the policy that the model passed
@@ -92,7 +91,6 @@ export class Edge {
     this.callee = port.callee;
     this.group = group;
     this.members = members;
-    this.step = hashOf(group);
     const balancing = { members, place, router, now: port.now, uniform: () => this.uniform() };
     this.balancer = withHealth(createBalancer(policy.balance, balancing), policy, balancing);
     const { pace } = policy;
@@ -112,6 +110,15 @@ export class Edge {
   uniform(): number {
     this.stream ??= this.port.stream();
     return this.stream();
+  }
+
+  /** Returns a number that identifies the callee and an operation. It is mixed into the identities of calls. */
+  stepOf(f: string): number {
+    if (f !== this.lastOperation) {
+      this.lastOperation = f;
+      this.lastStep = mix(hashOf(this.group), hashOf(f));
+    }
+    return this.lastStep;
   }
 
   /** Returns the policy for a call that overrides some of the edge's settings. */

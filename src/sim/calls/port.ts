@@ -2,6 +2,7 @@
 import type { Kernel } from '../../kernel/kernel.js';
 import type { Message, NodeId } from '../../model/message.js';
 import type { Edge } from './edge.js';
+import type { Tokens } from './identity.js';
 import type { CallObserver } from './observer.js';
 
 export interface CallsPort {
@@ -16,4 +17,6 @@ export interface CallsPort {
   readonly canRespond: (node: NodeId) => boolean;
   /** The node's state for calls to that group. */
   readonly edge: (node: NodeId, group: string) => Edge;
+  /** Stores the session tokens that a call returned, for the response to the incoming request with this id. */
+  readonly keepTokens: (request: number, tokens: Tokens) => void;
 }

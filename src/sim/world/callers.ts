@@ -8,6 +8,7 @@ import { invariant } from '../../kernel/invariant.js';
 import type { Json } from '../../kernel/json.js';
 import type { Failure, Message, Ping, Received, Reply, Request, RequestSpec } from '../../model/message.js';
 import type { Callee, Policy } from '../../model/policy.js';
+import type { Call } from '../../model/process.js';
 import { BEGUN, CANCEL, Calls } from '../calls/calls.js';
 import { Edge, type Operation } from '../calls/edge.js';
 import { REFUSED } from '../calls/engine.js';
@@ -46,6 +47,7 @@ export class Callers {
       canRespond: (node) =>
         nodes[node] !== undefined && handlerOf(nodes[node]!.group, 'request') !== undefined,
       edge: (node, group) => this.edge(nodes[node]!, world.groups.get(group)!.members, undefined),
+      keepTokens: (request, tokens) => this.seen.set(request, joinTokens(this.seen.get(request), tokens)!),
       spans: world.spans?.calls,
     });
   }
@@ -91,34 +93,17 @@ export class Callers {
 
   /** Starts a call, optionally on behalf of an incoming request. */
   call(
-    node: Node,
-    to: Callee,
-    spec: RequestSpec,
+    edge: Edge,
+    { request: spec, policy }: Call,
     identity: Identity,
     request: Request | undefined,
-    policy: Partial<Policy> | undefined,
     onResponse: (response: Response) => void,
   ): Operation {
-    const edge = this.edge(node, to, policy);
-    const outgoing = this.outgoingOf(node, edge, spec, identity, request);
-    return this.calls.call(
-      edge,
-      outgoing,
-      (response) => {
-        if (request !== undefined) this.keepTokens(request, response);
-        onResponse(response);
-      },
-      policy,
-    );
-  }
-
-  private keepTokens({ id }: Request, { tokens }: Response): void {
-    if (tokens !== undefined) this.seen.set(id, joinTokens(this.seen.get(id), tokens)!);
+    return this.calls.call(edge, this.outgoingOf(edge, spec, identity, request), onResponse, policy);
   }
 
   /** Builds an outgoing request. It inherits tokens, priority and deadline from the incoming request that caused it. */
   private outgoingOf(
-    node: Node,
     edge: Edge,
     spec: RequestSpec,
     identity: Identity,
@@ -139,8 +124,8 @@ export class Callers {
       // Requests forwarded within a group always keep their idempotency key, because the members can detect duplicates
       // without the client's help.
       cameWithKey:
-        identity === request && request.from !== node.id
-          ? !request.keyless || edge.group === node.group.name
+        identity === request && request.from !== edge.caller
+          ? !request.keyless || edge.group === this.world.nodes[edge.caller]!.group.name
           : undefined,
     };
   }
@@ -148,7 +133,7 @@ export class Callers {
   /** Forwards a request unchanged, and relays the callee's response. */
   forward(node: Node, request: Request, to: Callee, policy: Partial<Policy> | undefined): void {
     const edge = this.edge(node, to, policy);
-    const outgoing = this.outgoingOf(node, edge, request, request, request);
+    const outgoing = this.outgoingOf(edge, request, request, request);
     const operation = this.calls.call(edge, outgoing, this.forwarded, policy);
     if (request.revocable !== undefined)
       this.mayStop(node, request, this.calls.abandon.bind(this.calls, operation));
@@ -163,7 +148,6 @@ export class Callers {
     // Do not pass on connection errors: the caller's connection to this node is intact even if the onward connection
     // failed.
     const isPassed = failure !== undefined && failure.kind !== 'refused' && failure.kind !== 'reset';
-    this.keepTokens(request, response);
     const details = isPassed ? { failure, meta, code } : (meta ?? code) && { meta, code };
     this.respond(node, request, status, value, error, undefined, degraded, details);
   }

@@ -10,41 +10,16 @@ import type { Duration } from '../../kernel/time.js';
 import type { Ticket, WorkOptions } from '../../model/job.js';
 import { type CallResult, type Relayed, type Request, unknownOutcome } from '../../model/message.js';
 import type { Call, Process, Resumed, Wait } from '../../model/process.js';
-import type { Operation } from '../calls/edge.js';
-import { hashOf, type Identity, mix, stepOf } from '../calls/identity.js';
+import type { Edge, Operation } from '../calls/edge.js';
+import { type Identity, mix, stepOf } from '../calls/identity.js';
 import type { Response } from '../calls/outgoing.js';
+import type { Callers } from './callers.js';
+import type { WorldCore } from './core.js';
+import { type Node, ownSession } from './node.js';
+import type { NodeResource } from './resource/node-resource.js';
 
-export interface ProcessPort {
-  /** Reports to an observer which request the next job is for. */
-  readonly serves?: ((request: Request | undefined) => void) | undefined;
-  /** Calls `run` after a time on the node's clock, unless the node has crashed. */
-  readonly later: (after: Duration, run: () => void) => void;
-  /** Makes a call, optionally on behalf of an incoming request. */
-  readonly call: (
-    call: Call,
-    identity: Identity,
-    request: Request | undefined,
-    onResponse: (response: Response) => void,
-  ) => Operation;
-  readonly abandon: (operation: Operation) => void;
-  /** Queues a job at a resource; `started` runs when its service begins, `done` when it ends. Like `ctx.serve`. */
-  readonly serve: (
-    resource: string,
-    work: Duration,
-    done: (() => void) | undefined,
-    options: WorkOptions | undefined,
-    started?: () => void,
-  ) => Ticket | undefined;
-  readonly release: (resource: string, ticket: Ticket) => void;
-  /** Work on a request has begun. */
-  readonly begun: (request: Request) => void;
-  /** Registers how to stop the work if the request is cancelled. */
-  readonly mayStop: (request: Request, stop: () => void) => void;
-  /** Returns a number that identifies the callee's node group. It is used to derive the identities of calls. */
-  readonly step: (call: Call) => number;
-  /** Opens a new session. */
-  readonly nextSession: () => number;
-}
+/** What processes need from the world. */
+type ProcessPort = Pick<WorldCore, 'stations' | 'spans' | 'later'> & { readonly callers: Callers };
 
 const MAX_PROCESSES = 1_000_000;
 
@@ -60,22 +35,25 @@ interface Running {
   readonly ended: ((result: unknown) => void) | undefined;
   /** The things to release when the process is stopped, or `undefined` if it cannot be stopped. */
   readonly held: Held | undefined;
-  /**
-   * The callee of the process's first call. `steps` counts the calls to each callee, and is allocated only at the
-   * second call.
-   */
-  firstStep: number | undefined;
-  steps: Map<number, number> | undefined;
+  /** Its calls so far, counted by callee and operation. */
+  calls: CallCount | undefined;
   /** Number of concurrent processes that it has started. */
   branches: number;
   over: boolean;
+}
+
+/** An entry in a linked list. A process calls few different operations, so a list is faster than a map. */
+interface CallCount {
+  readonly step: number;
+  round: number;
+  readonly next: CallCount | undefined;
 }
 
 interface Held {
   /** The nested processes, which are stopped together with this process. */
   readonly inner: Running[];
   readonly operations: Operation[];
-  readonly tickets: { readonly resource: string; readonly ticket: Ticket }[];
+  readonly tickets: { readonly resource: NodeResource; readonly ticket: Ticket }[];
 }
 
 /**
@@ -92,13 +70,16 @@ export class Processes {
   /** Processes that wait for the result of shared work, by key. */
   private readonly shared = new Map<string, Running[]>();
 
-  constructor(private readonly port: ProcessPort) {}
+  constructor(
+    private readonly world: ProcessPort,
+    private readonly node: Node,
+  ) {}
 
   /** Runs a process until it waits for the first time. */
   start(process: Process, request: Request | undefined, operation: string | undefined): void {
     const canStop = request?.revocable !== undefined;
     const running = this.add({ process, request, operation, branch: 0, ended: undefined, canStop });
-    if (canStop) this.port.mayStop(request, () => this.stop(running));
+    if (canStop) this.world.callers.mayStop(this.node, request, () => this.stop(running));
     this.resume(running, undefined);
   }
 
@@ -122,8 +103,7 @@ export class Processes {
       branch,
       ended,
       held: canStop ? { inner: [], operations: [], tickets: [] } : undefined,
-      firstStep: undefined,
-      steps: undefined,
+      calls: undefined,
       branches: 0,
       over: false,
     };
@@ -131,7 +111,13 @@ export class Processes {
 
   private resume(running: Running, value: Resumed): void {
     if (running.over) return;
-    const step = running.process.next(value);
+    let step = running.process.next(value);
+    // A process that finds a free server continues within the same event.
+    while (step.done !== true && step.value.kind === 'acquire') {
+      const ticket = this.acquire(running, step.value.resource, step.value.options);
+      if (ticket === undefined) return;
+      step = running.process.next(ticket);
+    }
     if (step.done === true) {
       this.end(running);
       running.ended?.(step.value);
@@ -151,20 +137,17 @@ export class Processes {
     if (running.held === undefined) return;
     const { inner, operations, tickets } = running.held;
     for (const each of inner) this.stop(each);
-    for (const operation of operations) if (!operation.over) this.port.abandon(operation);
-    for (const { resource, ticket } of tickets) this.port.release(resource, ticket);
+    for (const operation of operations) if (!operation.over) this.world.callers.calls.abandon(operation);
+    for (const { resource, ticket } of tickets) resource.release(ticket, 'cancelled');
   }
 
   private wait(running: Running, wait: Wait): void {
     switch (wait.kind) {
       case 'sleep':
-        this.port.later(wait.duration, () => this.resume(running, undefined));
+        this.world.later(this.node, wait.duration, () => this.resume(running, undefined));
         return;
       case 'serve':
         this.serve(running, wait.resource, wait.duration, wait.options);
-        return;
-      case 'acquire':
-        this.acquire(running, wait.resource, wait.options);
         return;
       case 'call':
         this.call(running, wait);
@@ -183,36 +166,50 @@ export class Processes {
     }
   }
 
-  private serve(
-    running: Running,
-    resource: string,
-    duration: Duration,
-    options: WorkOptions | undefined,
-  ): void {
-    const all = this.optionsOf(running, options);
+  private serve(running: Running, name: string, duration: Duration, options: WorkOptions | undefined): void {
+    const resource = this.resourceFor(running, name);
     const done = (how?: 'shed') => this.resume(running, how !== 'shed');
-    this.port.serves?.(running.request);
-    const ticket = this.port.serve(resource, duration, done, all, this.onStart(running));
-    // Resume in a separate event, because a generator must not be resumed while another process is running.
-    if (ticket === undefined) this.port.later(0, () => this.resume(running, false));
+    const ticket = resource.serve(duration, done, this.optionsOf(running, options), this.onStart(running));
+    // Resume in a separate event, so that a process that retries a rejected job cannot block the simulation.
+    if (ticket === undefined) this.world.later(this.node, 0, () => this.resume(running, false));
     else running.held?.tickets.push({ resource, ticket });
   }
 
-  private acquire(running: Running, resource: string, options: WorkOptions | undefined): void {
-    const onStart = this.onStart(running);
-    const all = this.optionsOf(running, options);
-    this.port.serves?.(running.request);
-    const ticket = this.port.serve(resource, Number.POSITIVE_INFINITY, undefined, all, (how?: 'shed') => {
+  /** Requests a server. Returns the ticket if a server is free now; otherwise the process is resumed later. */
+  private acquire(running: Running, name: string, options: WorkOptions | undefined): Ticket | undefined {
+    const resource = this.resourceFor(running, name);
+    if (!resource.hasFreeServer()) {
+      this.queueFor(running, resource, options);
+      return undefined;
+    }
+    const ticket = resource.serve(Infinity, undefined, this.optionsOf(running, options))!;
+    running.held?.tickets.push({ resource, ticket });
+    this.onStart(running)?.();
+    return ticket;
+  }
+
+  private queueFor(running: Running, resource: NodeResource, options: WorkOptions | undefined): void {
+    const ticket = resource.serve(Infinity, undefined, this.optionsOf(running, options), (how?: 'shed') => {
       if (how === 'shed') return this.resume(running, undefined);
-      onStart?.();
+      this.onStart(running)?.();
       this.resume(running, ticket);
     });
-    if (ticket === undefined) this.port.later(0, () => this.resume(running, undefined));
+    if (ticket === undefined) this.world.later(this.node, 0, () => this.resume(running, undefined));
     else running.held?.tickets.push({ resource, ticket });
+  }
+
+  /** Finds the resource for the next job of a process, and reports to the observer which request the job is for. */
+  private resourceFor({ request }: Running, name: string): NodeResource {
+    this.world.spans?.requests.serves(this.node, request);
+    return this.world.stations.of(this.node, name);
   }
 
   private onStart({ request }: Running): (() => void) | undefined {
-    return request?.revocable === 'on-start' ? () => this.port.begun(request) : undefined;
+    return request?.revocable === 'on-start' ? this.begun.bind(this, request) : undefined;
+  }
+
+  private begun(request: Request): void {
+    this.world.callers.begun(this.node, request);
   }
 
   private optionsOf(
@@ -237,7 +234,9 @@ export class Processes {
   }
 
   private relay(running: Running, call: Call, request: Request): void {
-    const operation = this.port.call(call, request, request, (response) =>
+    const { callers } = this.world;
+    const edge = callers.edge(this.node, call.to, call.policy);
+    const operation = callers.call(edge, call, request, request, (response) =>
       this.resume(running, relayedOf(response)),
     );
     operation.relayed = true;
@@ -247,7 +246,7 @@ export class Processes {
   private makeCalls(running: Running, calls: readonly Call[], need: number | undefined): void {
     const operations: Operation[] = [];
     const onResult = this.gather(running, calls.length, need, () => {
-      for (const other of operations) if (!other.over) this.port.abandon(other);
+      for (const other of operations) if (!other.over) this.world.callers.calls.abandon(other);
     });
     for (const [i, call] of calls.entries())
       operations.push(this.makeCall(running, call, (response) => onResult(i, resultOf(response))));
@@ -264,7 +263,7 @@ export class Processes {
     const results = new Array<CallResult>(size).fill(IN_PROGRESS);
     let open = size;
     let missing = need ?? 0;
-    if (size === 0) this.port.later(0, () => this.resume(running, results));
+    if (size === 0) this.world.later(this.node, 0, () => this.resume(running, results));
     return (i, result) => {
       if (open === 0) return;
       results[i] = result;
@@ -278,30 +277,32 @@ export class Processes {
   }
 
   private makeCall(running: Running, call: Call, onResponse: (response: Response) => void): Operation {
+    const { callers } = this.world;
     const { request } = running;
-    if (request !== undefined)
-      return this.port.call(call, this.identityOf(running, request, call), request, onResponse);
-    const session = this.freeSessions.pop() ?? { number: this.port.nextSession(), sequence: 0 };
+    const edge = callers.edge(this.node, call.to, call.policy);
+    if (request === undefined) return this.callInSession(edge, call, onResponse);
+    return callers.call(
+      edge,
+      call,
+      identityOf(running, request, edge.stepOf(call.request.f)),
+      request,
+      onResponse,
+    );
+  }
+
+  /** Makes a call that no request caused, in one of the node's own sessions. */
+  private callInSession(edge: Edge, call: Call, onResponse: (response: Response) => void): Operation {
+    const { node } = this;
+    const session = this.freeSessions.pop() ?? {
+      number: ownSession(node.id, node.taken.sessions++),
+      sequence: 0,
+    };
     const sequence = ++session.sequence;
     const identity = { session: session.number, sequence, operationSeed: mix(session.number, sequence) };
-    return this.port.call(call, identity, undefined, (response) => {
+    return this.world.callers.call(edge, call, identity, undefined, (response) => {
       if (response.status !== 'unknown') this.freeSessions.push(session);
       onResponse(response);
     });
-  }
-
-  /** Derives a call's identity from the request, the callee and the number of earlier calls to that callee. */
-  private identityOf(running: Running, request: Request, call: Call): Identity {
-    const target = mix(this.port.step(call), hashOf(call.request.f));
-    const step = running.branch === 0 ? target : mix(running.branch, target);
-    if (running.firstStep === undefined) {
-      running.firstStep = step;
-      return stepOf(request, step, 1);
-    }
-    running.steps ??= new Map<number, number>().set(running.firstStep, 1);
-    const round = (running.steps.get(step) ?? 0) + 1;
-    running.steps.set(step, round);
-    return stepOf(request, step, round);
   }
 
   // ---- several processes
@@ -318,7 +319,7 @@ export class Processes {
       const ended = (result: unknown) => onResult(i, result as CallResult);
       const one = this.add({ process, request, operation, branch, ended, canStop });
       all.push(one);
-      this.port.later(0, () => this.resume(one, undefined));
+      this.world.later(this.node, 0, () => this.resume(one, undefined));
     }
     running.held?.inner.push(...all);
   }
@@ -341,6 +342,15 @@ export class Processes {
     })();
     this.start(process, undefined, running.operation);
   }
+}
+
+/** Derives a call's identity from the request, the call's target and the number of earlier calls with that target. */
+function identityOf(running: Running, request: Request, target: number): Identity {
+  const step = running.branch === 0 ? target : mix(running.branch, target);
+  let count = running.calls;
+  while (count !== undefined && count.step !== step) count = count.next;
+  if (count === undefined) running.calls = count = { step, round: 0, next: running.calls };
+  return stepOf(request, step, ++count.round);
 }
 
 /** The placeholder result for a call that had not finished when the process continued. */

@@ -35,7 +35,6 @@ import { networkOf } from './network-of.js';
 import { deepFreeze, type Group, type Node } from './node.js';
 import type { Observer } from './observer.js';
 import type { WorldOptions } from './options.js';
-import { processPort } from './process-port.js';
 import { Processes } from './processes.js';
 import type { Done } from './resource/job.js';
 import { noteSlowed } from './slowness.js';
@@ -367,7 +366,7 @@ export class World implements WorldCore {
   }
 
   private processesOf(node: Node): Processes {
-    node.processes ??= new Processes(processPort(this, node));
+    node.processes ??= new Processes(this, node);
     return node.processes;
   }
 

@@ -21,6 +21,8 @@ export interface NodeResource {
   release(ticket: Ticket, how: 'finished' | 'cancelled'): boolean;
   recordRejection(why: string): void;
   occupancy(): Occupancy;
+  /** Whether a new job would begin its service immediately. */
+  hasFreeServer(): boolean;
 
   // ---- events
 

@@ -133,6 +133,10 @@ export class Station implements NodeResource, JobOwner {
     return { waiting: this.present - this.inService, inService: this.inService };
   }
 
+  hasFreeServer(): boolean {
+    return this.inService < this.slots && this.present < this.room;
+  }
+
   // ---- events
 
   onEvent(job: Job): void {
