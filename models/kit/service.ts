@@ -80,7 +80,7 @@ const DONE = { done: true, value: undefined } as const;
 /** The process of `serve`. It is not a generator, because resuming one for every event of every request is slow. */
 class Serving implements Process {
   private hasQueued = false;
-  private thread: Ticket = 0;
+  private thread: Ticket | undefined = undefined;
   private steps: Process<CallResult> | undefined = undefined;
 
   constructor(
@@ -107,7 +107,7 @@ class Serving implements Process {
     }
     const step = this.steps.next(result);
     if (step.done !== true) return step;
-    ctx.release('threads', this.thread, 'finished');
+    ctx.release('threads', this.thread!, 'finished');
     ctx.respond(request, step.value);
     return DONE;
   }

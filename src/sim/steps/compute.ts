@@ -2,6 +2,7 @@
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
 import { durationIn } from './shared-syntax.js';
 import type { StepKeyword } from './step.js';
+import { workAt } from './work.js';
 
 interface Compute {
   readonly kind: 'compute';
@@ -19,9 +20,6 @@ export const compute: StepKeyword<Compute> = {
     return time && { kind: 'compute', time };
   },
   print: ({ time }) => ({ args: printDistribution(time) }),
-  compile({ time }, node) {
-    const draw = node.draw(time);
-    return () => ({ kind: 'serve', resource: 'cores', duration: draw(), options: undefined });
-  },
+  compile: ({ time }, node) => workAt('cores', node.draw(time)),
   withParts: (step, { time }) => ({ ...step, time: time(step.time) }),
 };

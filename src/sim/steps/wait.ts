@@ -2,6 +2,7 @@
 import { type Distribution, printDistribution } from '../../language/distributions/index.js';
 import { durationIn } from './shared-syntax.js';
 import type { StepKeyword } from './step.js';
+import { workAt } from './work.js';
 
 interface Wait {
   readonly kind: 'wait';
@@ -18,9 +19,6 @@ export const wait: StepKeyword<Wait> = {
     return time && { kind: 'wait', time };
   },
   print: ({ time }) => ({ args: printDistribution(time) }),
-  compile({ time }, node) {
-    const draw = node.draw(time);
-    return () => ({ kind: 'serve', resource: 'waits', duration: draw(), options: undefined });
-  },
+  compile: ({ time }, node) => workAt('waits', node.draw(time)),
   withParts: (step, { time }) => ({ ...step, time: time(step.time) }),
 };
