@@ -14,7 +14,7 @@ const CLIENTS = 20;
 
 type Kind = 'set' | 'queue' | 'counter' | 'totals' | 'ids' | 'keys' | 'log';
 
-interface Answer {
+interface Completion {
   readonly f: string;
   readonly input: Json;
   readonly output: Json;
@@ -32,7 +32,7 @@ function numbers(seed: number): (below: number) => number {
 }
 
 /** An object that responds immediately. The given number of results per thousand are wrong. */
-function objectOf(kind: Kind, wrongPerMille: number): (serial: number) => Answer {
+function objectOf(kind: Kind, wrongPerMille: number): (serial: number) => Completion {
   const random = numbers(3);
   const isWrong = () => random(1000) < wrongPerMille;
   const held: Json[] = [];
@@ -92,7 +92,7 @@ function objectOf(kind: Kind, wrongPerMille: number): (serial: number) => Answer
 /** Generates overlapping clients. Each operation takes effect when it completes. */
 function historyOf(kind: Kind, wrongPerMille: number): Operation[] {
   const random = numbers(5);
-  const answer = objectOf(kind, wrongPerMille);
+  const execute = objectOf(kind, wrongPerMille);
   const starts: (number | undefined)[] = Array.from({ length: CLIENTS }, () => undefined);
   const history: Operation[] = [];
   for (let position = 0; history.length < COUNT; position++) {
@@ -100,11 +100,11 @@ function historyOf(kind: Kind, wrongPerMille: number): Operation[] {
     const start = starts[process];
     starts[process] = start === undefined ? position : undefined;
     if (start === undefined) continue;
-    const { f, input, output } = answer(history.length);
+    const { f, input, output } = execute(history.length);
     const times = { start, end: position, invokedAt: start * 1000, completedAt: position * 1000 };
     const id = history.length;
-    const told = { input: input ?? output, output, outcome: 'ok', final: true } as const;
-    history.push({ id, process, f, key: undefined, ...told, ...times });
+    const result = { input: input ?? output, output, outcome: 'ok', final: true } as const;
+    history.push({ id, process, f, key: undefined, ...result, ...times });
   }
   return history.sort((a, b) => a.start - b.start);
 }

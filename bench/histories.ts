@@ -109,7 +109,7 @@ export interface Shape {
 interface Active {
   readonly operation: Operation;
   readonly lost: boolean;
-  answer: Json | undefined;
+  result: Json | undefined;
   executed: boolean;
 }
 
@@ -140,21 +140,21 @@ export function generate(shape: Shape, atom: () => Atom): Operation[] {
       active[client] = {
         operation,
         lost: random(100) < shape.infoPercent,
-        answer: undefined,
+        result: undefined,
         executed: false,
       };
       busy++;
     } else if (!one.executed) {
       one.executed = true;
       if (one.lost && random(2) === 0) continue;
-      one.answer = (atoms[one.operation.key as number] as Atom).execute(one.operation.f, one.operation.input);
+      one.result = (atoms[one.operation.key as number] as Atom).execute(one.operation.f, one.operation.input);
     } else {
       active[client] = undefined;
       busy--;
       const end = position++;
       if (one.lost) done.push(one.operation);
-      else if (one.answer !== undefined)
-        done.push({ ...one.operation, outcome: 'ok', output: one.answer, end });
+      else if (one.result !== undefined)
+        done.push({ ...one.operation, outcome: 'ok', output: one.result, end });
     }
   }
   done.sort((a, b) => a.start - b.start);

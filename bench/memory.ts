@@ -48,12 +48,12 @@ const endless = {
 console.log(
   ['million', 'heap, MiB', 'resident, MiB', 'thousand/s'].map((title) => title.padStart(14)).join(''),
 );
-let asked = 0;
+let started = 0;
 const began = performance.now();
 const watcher = {
   began() {
-    asked++;
-    if (marks[0] === asked) report(marks.shift()! / MILLION, (performance.now() - began) / 1000);
+    started++;
+    if (marks[0] === started) report(marks.shift()! / MILLION, (performance.now() - began) / 1000);
     return marks.length === 0;
   },
   ended() {},

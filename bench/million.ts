@@ -1,5 +1,5 @@
 /**
- * Peak memory of the sender of a sweep over a million points: at most 1 GiB, in any order of arrival.
+ * Measures the coordinator's peak memory in a sweep of a million points. The target is 1 GiB, in any result order.
  *
  *     npm run build && node dist/bench/million.js [points to run] [thousands of points in all]
  *

@@ -59,9 +59,9 @@ const heapJs: Contender = (customers, seed) => {
   const waiting: number[] = [];
   let [now, seq, busy, left, sum, head] = [0, 0, 0, customers, 0, 0];
   const schedule = (delay: number, run: () => void) => heap.push({ at: now + delay, seq: seq++, run });
-  const serve = (came: number) =>
+  const serve = (arrivedAt: number) =>
     schedule(service(), () => {
-      sum += now - came;
+      sum += now - arrivedAt;
       if (head < waiting.length) serve(waiting[head++]!);
       else busy = 0;
     });
@@ -149,14 +149,14 @@ function race(): void {
   }
 }
 
-/** Bytes in use after a garbage collection if Node runs with --expose-gc; otherwise the memory of the whole process. */
+/** The resident memory of the process, in MiB. */
 function memoryMiB(): number {
   return process.memoryUsage().rss / 2 ** 20;
 }
 
 console.log(`M/M/1 at 90 % load, ${CUSTOMERS.toLocaleString('en')} customers a round, median of ${ROUNDS}\n`);
 race();
-console.log('\nmemory of the whole process after so many customers in one run');
+console.log('\nmemory of the whole process by number of customers in one run');
 const most = Number(process.argv[2] ?? 10);
 for (const millions of [1, 10, 100].filter((each) => each <= most)) {
   const began = performance.now();

@@ -135,8 +135,8 @@ function printRow(name: string, pending: number, [fast, heap, heapJs]: readonly 
 }
 
 function main(): void {
-  const asked = process.argv.slice(2).map(Number);
-  const sizes = asked.length > 0 ? asked : SIZES;
+  const requested = process.argv.slice(2).map(Number);
+  const sizes = requested.length > 0 ? requested : SIZES;
   const heads = ['pending', 'fast', 'heap', 'heap-js'].map((head) => head.padStart(9)).join('');
   console.log('Millions of events per second; x: how many times as fast the default queue is.\n');
   console.log(`${'workload'.padEnd(24)}${heads}${'x heap'.padStart(10)}${'x heap-js'.padStart(10)}`);

@@ -1,5 +1,5 @@
 /**
- * How fast a 5-node Raft under faults is simulated: the README's scenario, history recorded, digest on.
+ * Measures the simulation speed of a 5-node Raft cluster under faults, with the history and the digest enabled.
  *
  *     npm run build && node dist/bench/raft.js [runs]
  *

@@ -133,7 +133,8 @@ function evaluating(
   const history = generate(shape, atom);
   return () => {
     const { verdict } = check(history, spec);
-    if (verdict !== 'pass') throw new Error(`the history is right, and yet: ${verdict}`);
+    if (verdict !== 'pass')
+      throw new Error(`expected a correct history to pass, but the verdict is ${verdict}`);
     return history.length;
   };
 }

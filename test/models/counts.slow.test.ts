@@ -1,4 +1,4 @@
-/** Every count of a built-in model has an upper bound, and extreme scenarios are no internal errors. */
+/** Every count parameter of a built-in model has an upper bound, and extreme values cause no internal errors. */
 import { expect, test } from 'vitest';
 import { runOne } from '../../src/experiment/run-one.js';
 import { theoryOf } from '../../src/experiment/theory.js';
@@ -42,7 +42,7 @@ const CLIENTS = '\nclients: { users: { target: it, arrivals: poisson(10/s) } }';
 test.each([
   [1000, 1],
   [1_000_001, 0],
-])('a station with %i servers runs, with %i theories', (servers, theories) => {
+])('a station with %i servers runs, and has %i analytical predictions', (servers, theories) => {
   const { scenario } = evaluated(station(`servers: ${servers}`) + CLIENTS);
   expect(theoryOf(scenario, models, [0.99]).theories).toHaveLength(theories);
   expect(() => runOne(scenario, models, '1')).not.toThrow();

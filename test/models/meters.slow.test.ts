@@ -81,7 +81,8 @@ describe('the rate limit of a gateway', () => {
   test('can be divided', () => expectNear(limit('limit: 200, divide: true', 2), { utilisation: 0.5 }));
   test('is shared through a store', () =>
     expectNear(limit('limit: 200, limiterStore: counters', 2), { utilisation: 0.5 }));
-  test('is no resource if it is unlimited', () => expect(limit('limit: unlimited')).toBeUndefined());
+  test('is not reported as a resource if it is unlimited', () =>
+    expect(limit('limit: unlimited')).toBeUndefined());
 });
 
 describe('the connection slots of a balancer', () => {
@@ -118,7 +119,7 @@ describe('row locks', () => {
 
   test('are as busy as the busiest row', () =>
     expectNear(locks(2, '8ms'), { offered: 100, completed: 100, utilisation: 0.4, waiting: 0 }));
-  // 50 more wait each second, so 300 at the middle of the measured time.
+  // The queue grows by 50 each second, so its mean length from 2 s to 10 s is 300.
   test('count the transactions that wait', () =>
     expectNear(locks(1, '20ms'), { offered: 100, completed: 50, utilisation: 1, waiting: 300 }));
 });
@@ -159,10 +160,11 @@ describe('the queue of a broker', () => {
   );
   test('leaves out delayed messages', () =>
     expectNear(broker('consumers: a, deliveryDelay: 1min')['front queue'], { offered: 100, waiting: 0 }));
-  test('is no resource without consumers', () => expect(broker('')['front queue']).toBeUndefined());
+  test('is not reported as a resource without consumers', () =>
+    expect(broker('')['front queue']).toBeUndefined());
 });
 
-test('an outbox is as busy as its batches are full, and grows beyond that', () => {
+test('the utilisation of an outbox is the fill level of its batches, and its backlog grows under overload', () => {
   const outbox = (batch: number) =>
     metered(
       system(

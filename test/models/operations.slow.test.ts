@@ -1,4 +1,4 @@
-/** Stores do the operations that they say they have, and no others. */
+/** Tests that each store supports exactly the operations that it declares. */
 import { expect, test } from 'vitest';
 import { builtinModels } from '../../models/index.js';
 import { simulate } from '../../src/experiment/simulate.js';
@@ -10,7 +10,7 @@ const stores = builtinModels.flatMap(({ name, operations }) =>
   operations === undefined || 'throttle' in operations ? [] : [name],
 );
 
-/** The objects of which a store keeps one kind in each run. */
+/** Object types, for stores that hold one configurable type per run. */
 const OBJECTS: Readonly<Record<string, readonly string[]>> = {
   'replication/multi-leader': ['register', 'counter', 'set', 'list-append'],
 };
@@ -36,7 +36,7 @@ test('there are stores', () => {
   expect(stores.length).toBeGreaterThan(4);
 });
 
-test.each(stores)('%s', (name) => {
+test.each(stores)('%s supports exactly its declared operations', (name) => {
   const all = Object.keys(models.get(name)!.operations!);
   const objects = OBJECTS[name] ?? [undefined];
   const known = [

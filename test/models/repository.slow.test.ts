@@ -29,7 +29,7 @@ test('its model is short enough to read', () => {
   expect(readFileSync(MODEL, 'utf8').split('\n').length).toBeLessThan(70);
 });
 
-describe('as it is', () => {
+describe('the unmodified template', () => {
   test('its own tests pass', () => {
     const { status, stdout } = run('node', VITEST, 'run');
     expect(stdout).toMatch(/Tests {2}\d+ passed/);
@@ -60,7 +60,7 @@ test('its workflow calls only commands that exist', () => {
   }
 });
 
-test('with the bug that its page describes, both past and new cases fail', () => {
+test('with the bug described in its guide, both the regression case and newly generated cases fail', () => {
   const text = readFileSync(MODEL, 'utf8');
   const rule = 'ctx.self, id]';
   expect(text.split(rule)).toHaveLength(2);

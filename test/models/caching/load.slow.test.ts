@@ -1,4 +1,4 @@
-/** What reaches the store: stampedes, shards, replicas and restarts. */
+/** Tests the load that reaches the backing store with stampedes, shards, replicas and restarts. */
 import { describe, expect, test } from 'vitest';
 import { ALGORITHMS } from '../../../models/kit/partitioners/index.js';
 import { every, type Parts, parsed, run } from './rig.js';
@@ -21,7 +21,7 @@ describe.each(['server', 'program', 'aside'] as const)('%s', (place) => {
 });
 
 test.each(['server', 'program'] as const)(
-  '%s: single flight makes all wait for one fetch; refresh-ahead none',
+  '%s: with single flight all readers wait for one fetch, and with refresh-ahead no reader waits',
   (place) => {
     const shared = run({
       place,
@@ -44,7 +44,7 @@ test.each(['server', 'program'] as const)(
   },
 );
 
-// Vattani et al., VLDB 2015. The entry took 100 ms, and has 100 ms left. Four standard deviations of 1,000 draws.
+// Vattani et al., VLDB 2015. The fetch took 100 ms and the entry expires in 100 ms. The tolerance is 4 standard deviations.
 test.each([1, 2])('XFetch misses with probability exp(-left / (took * beta)), beta %d', (beta) => {
   const reads = [0, ...Array<number>(1000).fill(1000)];
   const early =

@@ -1,4 +1,4 @@
-/** Fixed orders of events: what readers get, for how long, and which violations are attributed to the cache. */
+/** Tests fixed event orders: which values readers see, for how long, and which violations are attributed to the cache. */
 import { describe, expect, test } from 'vitest';
 import { run } from './rig.js';
 
@@ -23,7 +23,7 @@ describe.each(['server', 'program', 'aside'] as const)('%s', (place) => {
 
   test('a fill after the invalidation stays indefinitely, or for a TTL from the fill', () => {
     expect(slowFill({}).values).toEqual([1, 1, 1, 1, 1]);
-    expect(slowFill({}).accusation()).toMatch(
+    expect(slowFill({}).explanation()).toMatch(
       /1 version.*The cache at cache\/1 .* the fill raced .* 4 times, until 3\.\d+ s after/,
     );
     expect(slowFill({ ttl: '1s' }).values).toEqual([1, 1, 1, 2, 2]);
@@ -58,7 +58,7 @@ describe.each(['server', 'program', 'aside'] as const)('%s', (place) => {
   test('a lost event leaves the old value until it expires', () => {
     const lost = events({}, { at: '2s', 'drop-next': 'cache', message: 'event' });
     expect(lost.values).toEqual([1, 1, 1, 1, 1]);
-    expect(lost.accusation()).toMatch(/The cache at cache\/1 had held this value since 1\.6/);
+    expect(lost.explanation()).toMatch(/The cache at cache\/1 had held this value since 1\.6/);
     expect(events({ eventLoss: '100%', ttl: '2s' }).values).toEqual([1, 1, 1, 1, 2]);
   });
 
@@ -114,7 +114,7 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
         faults: [hold(1000, 500, 'event', 'cache/2')],
       });
     expect(reordered('through').values).toEqual([2, 2, 2, 1]);
-    expect(reordered('through').accusation()).toMatch(
+    expect(reordered('through').explanation()).toMatch(
       /The cache at cache\/2 was set to this value at 1\.5.* undid/,
     );
     expect(reordered('around').values).toEqual([2, 2, 2, 2]);
@@ -129,7 +129,7 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
         reads: [5000],
         faults: [hold(1000, 500, 'reply')],
       });
-    expect(raced(false).accusation()).toMatch(/The cache at cache\/1 was set/);
+    expect(raced(false).explanation()).toMatch(/The cache at cache\/1 was set/);
     expect(raced(true).values).toEqual([2]);
   });
 
@@ -168,7 +168,7 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
   test('write-behind loses the writes since the last flush', () => {
     const lost = behind(crash('2.4s'));
     expect([lost.writes, lost.values, lost.total('lost')]).toEqual([['ok', 'ok', 'ok'], [3, 1], 2]);
-    expect(lost.accusation()).toMatch(
+    expect(lost.explanation()).toMatch(
       /2 versions.*The cache at cache\/1 had acknowledged the write before the store received it/,
     );
     expect([behind(crash('2.6s')).values, behind(crash('2.6s')).total('lost')]).toEqual([[3, 3], 0]);
@@ -182,11 +182,11 @@ describe.each(['server', 'program'] as const)('%s', (place) => {
 
 test('staleness checks nothing unless a read follows a write', () => {
   const reads = [1000, 2000];
-  expect(run({ reads }).accusation()).toMatch(/^nothing was checked: no read could be stale/);
-  expect(run({ reads, writes: [3000] }).accusation()).toMatch(/^nothing was checked/);
-  expect(run({ reads, writes: [1500] }).accusation()).toBeUndefined();
+  expect(run({ reads }).explanation()).toMatch(/^nothing was checked: no read could be stale/);
+  expect(run({ reads, writes: [3000] }).explanation()).toMatch(/^nothing was checked/);
+  expect(run({ reads, writes: [1500] }).explanation()).toBeUndefined();
   const writer = { operations: { transfer: '100%' } };
-  expect(run({ reads, writes: [1500], writer }).accusation()).toMatch(/but not transfer$/);
+  expect(run({ reads, writes: [1500], writer }).explanation()).toMatch(/but not transfer$/);
 });
 
 test('the explanation states the staleness only once', () => {
@@ -194,6 +194,6 @@ test('the explanation states the staleness only once', () => {
     params: { invalidation: 'ttl', ttl: '5s' },
     reads: [1000, 2000],
     writes: [1500],
-  }).accusation();
+  }).explanation();
   expect(reason!.match(/stale by|The cache at/g)).toEqual(['stale by', 'The cache at']);
 });

@@ -95,6 +95,6 @@ export function run(parts: Parts) {
       record.audits
         .filter(({ node, resource }) => node.startsWith(group) && resource === 'threads')
         .map(({ arrivals }) => arrivals),
-    accusation: () => runOne(result.scenario, models, '1').summary.informational[0]!.reason,
+    explanation: () => runOne(result.scenario, models, '1').summary.informational[0]!.reason,
   };
 }

@@ -44,7 +44,7 @@ test.each([
   ['leases', { 'nodes.cache.params.leases': 'false' }],
   ['aside', { 'nodes.cache.params.leases': 'false' }],
   ['versions', { 'nodes.web.params.invalidation': 'ttl' }],
-])('the hunt %s is clean, but not with %j', (name, without) => {
+])('the %s hunt passes, and fails with %j', (name, without) => {
   const file = `caching/${name}-hunt.yaml`;
   const until = 'read-your-writes(app)';
   expect(hunted(file, {}, effort(10, 3000)).failures).toEqual({});
@@ -55,7 +55,7 @@ const guide = readFileSync(new URL('../../../docs/how-to/caches.md', import.meta
 
 test.each(
   [...guide.matchAll(/^```yaml\n(name: (.*)[\s\S]*?)^```$/gm)].map(([, text, name]) => [name!, text!]),
-)('the guide: %s holds what it expects, and violates what it judges', (file, text) => {
+)('the guide example %s passes its expectations and violates its observed checks', (file, text) => {
   const parsed = parseScenario(text, { file, models, readFile: () => undefined, charts: [] });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const { summary } = runOne(parsed.scenario, models, '1');

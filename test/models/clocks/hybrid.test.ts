@@ -38,7 +38,7 @@ test('control: plain wall-clock time violates that order', () => {
 });
 
 // Theorems 2 and 3: a stamp is at least the node's own clock, and at most the fastest clock.
-test('a stamp is between its node’s clock and the furthest one', () => {
+test('a timestamp lies between the node’s own clock and the fastest clock', () => {
   fc.assert(
     fc.property(histories, (draws) => {
       const events = stamped(draws);

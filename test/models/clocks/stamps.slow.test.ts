@@ -21,7 +21,7 @@ import { MS } from '../../support/scenario.js';
 import { FOLDER, models, type Settings, scenarioOf } from '../../support/small-scenario.js';
 
 const P = 'nodes.node.params';
-/** Clocks that are up to 20 ms off, for which TrueTime allows. */
+/** Clock offsets of up to 20 ms, with a TrueTime uncertainty that covers them. */
 const APART: Settings = {
   duration: '2s',
   'clients.app.until': '1.9s',
@@ -67,7 +67,7 @@ const withClock = <N extends ClockName>(
   parts: (typeof CLOCKS)[N] extends Clock<infer S> ? Partial<Clock<S>> : never,
 ): AnyModel => {
   const broken: Clock<Stamp> = { ...clockNamed(name), ...(parts as Partial<Clock<Stamp>>) };
-  return stampsWith((asked) => (asked === name ? broken : clockNamed(asked)));
+  return stampsWith((requested) => (requested === name ? broken : clockNamed(requested)));
 };
 
 const right = stampsWith(clockNamed);
@@ -86,7 +86,7 @@ const BROKEN: readonly (readonly [rule: string, clock: ClockName, how: string, m
   [
     'clock-condition',
     'lamport',
-    'does not witness',
+    'ignores received timestamps',
     withClock('lamport', { receipt: (last) => CLOCKS.lamport.event(last, NOWHERE) }),
   ],
   [
@@ -121,7 +121,7 @@ const BROKEN: readonly (readonly [rule: string, clock: ClockName, how: string, m
   [
     'near-clocks',
     'hybrid',
-    'counts on in its time',
+    'increments the time instead of the counter',
     withClock('hybrid', {
       receipt: (last, seen, { wall }) => ({
         time: Math.max(last.time + 1, seen.time + 1, wall),
@@ -133,7 +133,7 @@ const BROKEN: readonly (readonly [rule: string, clock: ClockName, how: string, m
   [
     'external-consistency',
     'true-time',
-    'stamps in the middle',
+    'uses the middle of the uncertainty interval',
     withClock('true-time', {
       event: (last, { wall }) => Math.max(last + 1, wall),
       receipt: (last, _seen, { wall }) => Math.max(last + 1, wall),
@@ -141,22 +141,22 @@ const BROKEN: readonly (readonly [rule: string, clock: ClockName, how: string, m
   ],
 ];
 
-describe('a clock with a mistake breaks', () => {
-  test.each(BROKEN)('%s: %s %s', (rule, clock, _how, model) => {
+describe('faulty clocks', () => {
+  test.each(BROKEN)('%s is violated by a %s clock that %s', (rule, clock, _how, model) => {
     expect(runOf(clock, {}, withModel(model)).violations.map((each) => each.rule)).toContain(rule);
   });
 
-  test('every rule', () => {
+  test('every rule is violated by some faulty clock', () => {
     expect(new Set(BROKEN.map(([rule]) => rule))).toEqual(new Set(RULES));
   });
 
-  test('its guarantee if its error exceeds the declared bound', () => {
+  test('TrueTime violates external consistency if the clock error exceeds the declared bound', () => {
     const { violations } = runOf('true-time', { [`${P}.uncertainty`]: '5ms' });
     expect(violations.map(({ rule }) => rule)).toContain('external-consistency');
   });
 });
 
-describe('measured', () => {
+describe('metrics', () => {
   test('a commit wait is twice the uncertainty and a nanosecond', () => {
     const wait = measure(runOf('true-time'), 'wait');
     expect(wait.values.length).toBeGreaterThan(100);
@@ -177,7 +177,7 @@ describe('measured', () => {
       expect(mean(measure(runOf(name), 'misordered'))).toBeGreaterThan(0.1);
   });
 
-  // Kulkarni et al. 2014, corollary 1: l is at most the error of clocks from the node's own.
+  // Kulkarni et al. 2014, corollary 1: a timestamp differs from the node's physical clock by at most the clock skew.
   test('hybrid stamps are as near to true time as clocks are', () => {
     const { values } = measure(runOf('hybrid'), 'offset');
     expect(Math.max(...values)).toBeLessThanOrEqual(20 * MS);
@@ -196,9 +196,9 @@ describe('measured', () => {
   );
 });
 
-describe('hunted', () => {
+describe('hunts', () => {
   const FILE = 'clocks/stamps-hunt.yaml';
-  /** One of the clocks that the file varies, and no other. */
+  /** Settings that restrict the hunt to one clock. */
   const only = (clock: ClockName): Settings => ({ 'hunt.vary': '{}', [`${P}.clock`]: clock });
 
   test.each(KEPT)('%s keeps its guarantees, and its conditions are reached', (clock) => {
@@ -220,7 +220,7 @@ describe('hunted', () => {
   test.each(['lamport', 'hybrid', 'vector'] as const)(
     'a node that loses its %s stamp in a crash fails, and one that keeps it passes',
     (clock) => {
-      // A hybrid stamp that is forgotten is missed only while the node's clock has not caught up.
+      // Losing a hybrid timestamp causes a violation only until the node's physical clock catches up.
       const settings = { 'hunt.kinds': '[crash]', 'nodes.node.clock.offset': 'uniform(0ms, 1s)' };
       expect(tested(clock, forgetful(clock), settings)).toThrow(/clock-condition/);
       expect(tested(clock, right, settings, effort(15, 60))).not.toThrow();

@@ -31,8 +31,8 @@ test('vector clocks order exactly the causally related events', () => {
       events.forEach((a, i) => {
         events.forEach((b, j) => {
           if (i === j) return;
-          const told = relation(a.clock, b.clock) === 'before';
-          expect(told).toBe(ordered.has(String([i, j])));
+          const isBefore = relation(a.clock, b.clock) === 'before';
+          expect(isBefore).toBe(ordered.has(String([i, j])));
         });
       });
     }),
@@ -85,7 +85,7 @@ test('relations are those of a partial order', () => {
   expect(relation([[0, 1]], [[1, 1]])).toBe('concurrent');
 });
 
-test('numbers are set and read, and none is kept for 0', () => {
+test('counters can be set and read, and zero counters are not stored', () => {
   const vector = withCount(withCount(ORIGIN, 7, 2), 3, 1);
   expect(vector).toEqual([
     [3, 1],

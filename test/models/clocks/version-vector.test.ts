@@ -10,7 +10,7 @@ import {
   type Versioned,
 } from '../../../models/clocks/version-vector.js';
 
-/** Writes at three nodes, each having seen some of those before. */
+/** Writes at three nodes. Each write has seen a random subset of the earlier writes. */
 const writes = fc.array(fc.tuple(fc.nat(2), fc.nat(255)), { minLength: 1, maxLength: 8 }).map((script) => {
   const made: Versioned[] = [];
   script.forEach(([node, mask], i) => {

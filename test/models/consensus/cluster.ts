@@ -63,7 +63,7 @@ export interface Cluster {
   crash(node: NodeId): void;
   restart(node: NodeId): void;
   /** Sends a client's request to a node; returns its number. */
-  ask(node: NodeId, f: string, key?: Json, value?: Json, session?: number, sequence?: number): number;
+  submit(node: NodeId, f: string, key?: Json, value?: Json, session?: number, sequence?: number): number;
   reply(id: number): Pick<Reply, 'id' | 'status' | 'value' | 'to' | 'error'> | undefined;
   /** Elects this node with the votes of the running nodes in `among`. */
   elect(node: NodeId, among?: readonly NodeId[]): void;
@@ -87,7 +87,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
   const params: Params = { ...DEFAULTS, ...changed };
   const ids = Array.from({ length: count }, (_, id) => id);
   const name = (id: NodeId) => `db/${id + 1}`;
-  const watch = monitor(watchedBy(raft, { members: ids, name, measure: () => {} }));
+  const invariants = monitor(watchedBy(raft, { members: ids, name, measure: () => {} }));
   const handlers = compileHandlers(raft);
   const wire: Sent[] = [];
   const replies: Cluster['replies'] = [];
@@ -101,7 +101,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
     state: undefined,
     startedAt: 0,
   }));
-  const answer =
+  const respondWith =
     (status: Reply['status']) =>
     (request: Request, value: Json, to?: NodeId): void => {
       replies.push({
@@ -140,11 +140,11 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       timeLeft: absent,
       notify: absent,
       randomPeer: absent,
-      ok: answer('ok'),
-      no: answer('no'),
-      fail: (request, error) => answer('fail')(request, error),
-      unknown: (request, error) => answer('unknown')(request, String(error)),
-      redirect: (request, to) => answer('redirect')(request, null, to),
+      ok: respondWith('ok'),
+      no: respondWith('no'),
+      fail: (request, error) => respondWith('fail')(request, error),
+      unknown: (request, error) => respondWith('unknown')(request, String(error)),
+      redirect: (request, to) => respondWith('redirect')(request, null, to),
       setTimer: (message) => void member.timers.set(message.kind, message),
       cancelTimer: (kind) => void member.timers.delete(kind),
       after: absent,
@@ -184,8 +184,8 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       work: absent,
     };
   });
-  const look = (node: NodeId) => {
-    const found = watch.after(node, members[node]!.state!, now);
+  const checkInvariants = (node: NodeId) => {
+    const found = invariants.after(node, members[node]!.state!, now);
     if (found !== undefined) violations.push(`${found.rule}: ${found.explanation}`);
   };
   const cluster: Cluster = {
@@ -201,7 +201,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       handlers
         .find(({ kind }) => kind === message.kind)!
         .run(member.state, signed(message, from), contexts[to]! as unknown as NodeContext);
-      look(to);
+      checkInvariants(to);
     },
     deliver(wanted = () => true) {
       for (let steps = 0; steps < 10_000; steps++) {
@@ -210,7 +210,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
         const [sent] = wire.splice(at, 1);
         cluster.give(sent!.to, sent!.from, sent!.message);
       }
-      throw new Error('messages without end');
+      throw new Error('messages are still in flight after 10,000 deliveries');
     },
     drop(unwanted = () => true) {
       for (let at = wire.length - 1; at >= 0; at--) if (unwanted(wire[at]!)) wire.splice(at, 1);
@@ -232,7 +232,7 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
         const isBusy = wire.some(within) || among.some((id) => members[id]!.syncs.length > 0);
         if (!isBusy) return;
       }
-      throw new Error('no rest');
+      throw new Error('the cluster did not become idle');
     },
     fire(node, timer) {
       const message = members[node]!.timers.get(timer);
@@ -249,15 +249,15 @@ export function createCluster(count: number, changed: Partial<Params> = {}): Clu
       member.state = undefined;
       member.syncs = [];
       member.timers.clear();
-      watch.crashed?.(node, now);
+      invariants.crashed?.(node, now);
     },
     restart(node) {
       const member = members[node]!;
       member.startedAt = now;
       member.state = raft.init(undefined, contexts[node]!);
-      look(node);
+      checkInvariants(node);
     },
-    ask(node, f, key = null, value = null, session = 1, sequence = ++requests) {
+    submit(node, f, key = null, value = null, session = 1, sequence = ++requests) {
       requests = Math.max(requests, sequence);
       const id = replies.length + wire.length + 1 + requests * 1000;
       const identity = { session, sequence, operationSeed: 0 };

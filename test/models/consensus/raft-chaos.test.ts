@@ -6,7 +6,7 @@ import { chaosRecord, chaosVerdict, runChaos } from './raft-chaos.js';
 
 const SEEDS = effort(6, 51);
 
-test(`nothing is wrong in ${SEEDS} runs of chaos: reads by ReadIndex, by lease and by log, a third each`, () => {
+test(`${SEEDS} chaos runs with ReadIndex, lease and log reads have no violation`, () => {
   const wrong: string[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) {
     const found = chaosVerdict(seed);

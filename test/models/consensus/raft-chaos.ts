@@ -1,4 +1,4 @@
-/** Runs Raft through the chaos scenario and says what was wrong, if anything. */
+/** Runs Raft through the chaos scenario and reports the first violation. */
 import { checkLinearizable } from '../../../src/analysis/check/linearizability.js';
 import { casRegister } from '../../../src/analysis/check/objects/register.js';
 import type { RunRecord } from '../../../src/analysis/run-record.js';

@@ -12,16 +12,16 @@ const beat = (c: Cluster, node: number) => {
 // Raft §8: clients are sent to the leader.
 test('a follower redirects clients to the leader, or gives no hint if it knows none', () => {
   const c = createCluster(3);
-  expect(c.reply(c.ask(1, 'write', 'x', 1))).toMatchObject({ status: 'redirect', to: undefined });
+  expect(c.reply(c.submit(1, 'write', 'x', 1))).toMatchObject({ status: 'redirect', to: undefined });
   c.elect(0);
-  expect(c.reply(c.ask(1, 'write', 'x', 1))).toMatchObject({ status: 'redirect', to: 0 });
+  expect(c.reply(c.submit(1, 'write', 'x', 1))).toMatchObject({ status: 'redirect', to: 0 });
 });
 
-test('write, read, cas and append do what they say', () => {
+test('write, read, cas and append return the expected results', () => {
   const c = createCluster(3);
   c.elect(0);
   const run = (f: string, key: string, input: number | readonly number[] | null = null) => {
-    const id = c.ask(0, f, key, input);
+    const id = c.submit(0, f, key, input);
     c.settle();
     return c.reply(id);
   };
@@ -39,17 +39,17 @@ test('write, read, cas and append do what they say', () => {
 });
 
 // Raft §8: a retried request is executed once and gets the same response.
-test('a retried request is not carried out again, by this leader or the next', () => {
+test('a retried request is not executed again by the same leader or the next', () => {
   const c = createCluster(3);
   c.elect(0);
-  const first = c.ask(0, 'append', 'l', 7, 5, 1);
-  const again = c.ask(0, 'append', 'l', 7, 5, 1); // while the first is under way
+  const first = c.submit(0, 'append', 'l', 7, 5, 1);
+  const again = c.submit(0, 'append', 'l', 7, 5, 1); // while the first is under way
   c.settle();
-  const later = c.ask(0, 'append', 'l', 7, 5, 1); // after it was applied
+  const later = c.submit(0, 'append', 'l', 7, 5, 1); // after it was applied
   c.settle();
   expect([first, again, later].map((id) => c.reply(id)?.status)).toEqual(['ok', 'ok', 'ok']);
   c.elect(1);
-  const elsewhere = c.ask(1, 'append', 'l', 7, 5, 1);
+  const elsewhere = c.submit(1, 'append', 'l', 7, 5, 1);
   c.settle();
   expect(c.reply(elsewhere)?.status).toBe('ok');
   expect(value(c, 1, 'l')).toEqual([7]);
@@ -57,18 +57,18 @@ test('a retried request is not carried out again, by this leader or the next', (
 });
 
 // RIFL §3.3: an id stands for one operation.
-test('another operation under a known number is refused and never applied', () => {
+test('a different operation that reuses a sequence number is rejected and never applied', () => {
   const c = createCluster(3);
   c.elect(0);
-  const first = c.ask(0, 'append', 'l', 7, 5, 1);
-  const others = [c.ask(0, 'append', 'l', 8, 5, 1)]; // while the first is under way
+  const first = c.submit(0, 'append', 'l', 7, 5, 1);
+  const others = [c.submit(0, 'append', 'l', 8, 5, 1)]; // while the first is under way
   c.settle();
   for (const [f, key, input] of [
     ['append', 'l', 8],
     ['append', 'm', 7],
     ['write', 'l', 7],
   ] as const)
-    others.push(c.ask(0, f, key, input, 5, 1)); // after it was applied
+    others.push(c.submit(0, f, key, input, 5, 1)); // after it was applied
   c.settle();
   expect(c.reply(first)?.status).toBe('ok');
   for (const id of others) expect(c.reply(id)).toMatchObject({ status: 'fail', error: REUSED });
@@ -78,10 +78,10 @@ test('another operation under a known number is refused and never applied', () =
 });
 
 // Raft §5.4, §8: a deposed leader cannot know whether its entries will be committed.
-test('a deposed leader never says that an entry of its log failed', () => {
+test('a deposed leader reports an unknown outcome for its uncommitted entry', () => {
   const c = createCluster(3);
   c.elect(0);
-  const id = c.ask(0, 'write', 'x', 1);
+  const id = c.submit(0, 'write', 'x', 1);
   c.drop();
   c.elect(1, [1, 2]);
   expect(c.reply(id)).toBeUndefined();
@@ -90,14 +90,14 @@ test('a deposed leader never says that an entry of its log failed', () => {
   expect(c.state(0).role).toBe('follower');
 });
 
-// Dissertation §6.4: ReadIndex needs a heartbeat round that began after the read came.
+// Dissertation §6.4: ReadIndex needs a heartbeat round that began after the read arrived.
 test('a ReadIndex read is served only after a heartbeat round to a majority', () => {
   const c = createCluster(3, { reads: 'read-index' });
   c.elect(0);
   const entries = c.state(0).log.entries.length;
-  const read = c.ask(0, 'read', 'x');
+  const read = c.submit(0, 'read', 'x');
   expect(c.reply(read)).toBeUndefined();
-  const during = c.ask(0, 'read', 'x'); // the round under way began before it
+  const during = c.submit(0, 'read', 'x'); // the round under way began before it
   c.deliver(({ to, from }) => from === 0 && to === 1);
   c.deliver(({ to, from }) => from === 1 && to === 0);
   expect([c.reply(read)?.status, c.reply(during)?.status]).toEqual(['ok', undefined]);
@@ -110,10 +110,10 @@ test('a leader that was replaced without knowing it serves no ReadIndex read', (
   const c = createCluster(3, { reads: 'read-index' });
   c.elect(0);
   c.elect(1, [1, 2]);
-  c.ask(1, 'write', 'x', 2);
+  c.submit(1, 'write', 'x', 2);
   c.settle([1, 2]);
   c.drop();
-  const read = c.ask(0, 'read', 'x');
+  const read = c.submit(0, 'read', 'x');
   expect([c.state(0).role, c.reply(read)]).toEqual(['leader', undefined]);
   c.settle();
   expect(c.reply(read)).toMatchObject({ status: 'redirect' });
@@ -123,7 +123,7 @@ test('a leader that was replaced without knowing it serves no ReadIndex read', (
 test('a new leader serves no read before its no-op is committed', () => {
   const c = createCluster(3, { reads: 'read-index' });
   c.elect(0);
-  c.ask(0, 'write', 'x', 1);
+  c.submit(0, 'write', 'x', 1);
   c.settle();
   c.crash(0);
   c.pass(300);
@@ -134,7 +134,7 @@ test('a new leader serves no read before its no-op is committed', () => {
   c.sync(2);
   c.deliver(({ message }) => message.kind === 'voteReply');
   expect([c.state(1).role, c.state(1).commitIndex]).toEqual(['leader', 1]);
-  const read = c.ask(1, 'read', 'x');
+  const read = c.submit(1, 'read', 'x');
   expect(c.state(1).reads[0]?.index).toBe(3); // its no-op
   c.deliver(({ message }) => message.kind === 'append');
   expect(c.reply(read)).toBeUndefined();
@@ -147,11 +147,11 @@ test('a lease serves reads immediately, until lease x (1 - drift) / (1 + drift) 
   const c = createCluster(3, { reads: 'lease' });
   c.elect(0);
   beat(c, 0);
-  const answersAtOnce = () => c.reply(c.ask(0, 'read', 'x'))?.status === 'ok';
+  const respondsImmediately = () => c.reply(c.submit(0, 'read', 'x'))?.status === 'ok';
   c.pass(147); // 150 ms x 0.99 / 1.01 = 147.03 ms
-  expect(answersAtOnce()).toBe(true);
+  expect(respondsImmediately()).toBe(true);
   c.pass(1);
-  expect(answersAtOnce()).toBe(false);
+  expect(respondsImmediately()).toBe(false);
 });
 
 test('the time that a round takes is not added to the lease', () => {
@@ -162,40 +162,40 @@ test('the time that a round takes is not added to the lease', () => {
   c.pass(100);
   c.settle();
   c.pass(40);
-  expect(c.reply(c.ask(0, 'read', 'x'))?.status).toBe('ok');
+  expect(c.reply(c.submit(0, 'read', 'x'))?.status).toBe('ok');
   c.drop();
   c.pass(20);
-  expect(c.reply(c.ask(0, 'read', 'x'))).toBeUndefined();
+  expect(c.reply(c.submit(0, 'read', 'x'))).toBeUndefined();
 });
 
 test('a leader gives up its lease when it starts a leadership transfer', () => {
   const c = createCluster(3, { reads: 'lease' });
   c.elect(0);
   beat(c, 0);
-  c.ask(0, 'transfer', null, 1);
+  c.submit(0, 'transfer', null, 1);
   c.drop(({ message }) => message.kind === 'timeoutNow');
   for (let i = 0; i < 5; i++) {
     c.pass(50);
     beat(c, 0);
   }
   expect([c.state(0).role, c.state(0).transfer]).toEqual(['leader', undefined]);
-  expect(c.reply(c.ask(0, 'read', 'x'))).toBeUndefined();
+  expect(c.reply(c.submit(0, 'read', 'x'))).toBeUndefined();
 });
 
 test('any node serves a stale read from its local state', () => {
   const c = createCluster(3, { reads: 'stale' });
   c.elect(0);
-  c.ask(0, 'write', 'x', 1);
+  c.submit(0, 'write', 'x', 1);
   c.settle();
-  expect(c.reply(c.ask(0, 'read', 'x'))).toMatchObject({ status: 'ok', value: 1 });
-  expect(c.reply(c.ask(1, 'read', 'x'))).toMatchObject({ status: 'ok', value: null }); // not told yet
+  expect(c.reply(c.submit(0, 'read', 'x'))).toMatchObject({ status: 'ok', value: 1 });
+  expect(c.reply(c.submit(1, 'read', 'x'))).toMatchObject({ status: 'ok', value: null }); // the follower has not learned of the commit yet
 });
 
-/** Three nodes, the third cut off from the first write on, with a snapshot on the others. */
+/** Three nodes. The third misses all writes, and the other two have taken a snapshot. */
 function withSnapshot(): Cluster {
   const c = createCluster(3, { snapshotEvery: 5 });
   c.elect(0);
-  for (let i = 1; i <= 7; i++) c.ask(0, 'append', 'l', i, i, 1);
+  for (let i = 1; i <= 7; i++) c.submit(0, 'append', 'l', i, i, 1);
   c.settle([0, 1]);
   c.drop();
   return c;
@@ -216,7 +216,7 @@ test('a snapshot takes the place of the entries that it covers, in memory and on
   ]);
 });
 
-// Raft §7: a follower that needs entries that are gone gets the snapshot, and goes on from its last term.
+// Raft §7: a follower that needs compacted entries receives the snapshot, and replication continues after it.
 test('a follower that lags too far is sent the snapshot, and the log after it', () => {
   const c = withSnapshot();
   beat(c, 0);
@@ -234,13 +234,13 @@ test('a retried request is recognised by a node that knows its session from a sn
   beat(c, 0);
   c.crash(0);
   c.elect(2);
-  const again = c.ask(2, 'append', 'l', 3, 3, 1);
+  const again = c.submit(2, 'append', 'l', 3, 3, 1);
   c.settle();
   expect(c.reply(again)?.status).toBe('ok');
   expect(value(c, 2, 'l')).toEqual([1, 2, 3, 4, 5, 6, 7]);
 });
 
-// Figure 13: entries after a snapshot are kept if the log agrees with its last entry, else all of it goes.
+// Figure 13: later entries are kept if the log matches the snapshot's last entry. Otherwise the log is discarded.
 test('an installed snapshot keeps what follows it, or replaces a log that differs', () => {
   const c = withSnapshot();
   const { snapshot } = c.state(0);

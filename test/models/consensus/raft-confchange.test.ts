@@ -1,10 +1,9 @@
 /**
  * Membership changes against published cases (etcd-io/raft, confchange), as far as they map to ours.
  *
- * Every change of ours is joint and names the whole new set, so that `enter-joint` with voters maps to it,
- * and `leave-joint` follows by itself once the joint configuration is committed. What does not map: lasting
- * learners (ours exist only while they catch up), changes of one voter without a joint configuration, and
- * an `enter-joint` that changes nothing, to which we respond immediately without logging anything.
+ * The model always uses joint consensus, so a change corresponds to `enter-joint`, followed automatically by
+ * `leave-joint`. The model has no equivalent for permanent learners, single-voter changes without a joint
+ * configuration, or an `enter-joint` that changes nothing, so those cases are skipped.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -35,7 +34,7 @@ const FILES = ['joint_autoleave.txt', 'joint_idempotency.txt', 'joint_safety.txt
 
 const numbers = (list: string) => list.split(' ').map((n) => Number(n) - 1);
 
-test.skipIf(!isThere)(title('entering and leaving a joint configuration comes out as published'), () => {
+test.skipIf(!isThere)(title('entering and leaving a joint configuration matches the etcd test cases'), () => {
   let mapped = 0;
   for (const { command, operations, expected } of FILES.flatMap(casesIn)) {
     const joint = /^voters=\(([\d ]+)\)&&\(1\)( autoleave)?$/.exec(expected);
@@ -43,14 +42,14 @@ test.skipIf(!isThere)(title('entering and leaving a joint configuration comes ou
     const voters = numbers(joint[1]!);
     const c = createCluster(Math.max(...voters) + 1, { initialMembers: 1 });
     c.elect(0);
-    const asked = c.ask(0, 'change-membership', null, voters);
+    const change = c.submit(0, 'change-membership', null, voters);
     c.deliver(); // without syncs nothing is committed: the configuration stays joint
     expect(c.state(0).configs.at(-1)?.config).toEqual({ voters, outgoing: [0] });
-    const again = c.ask(0, 'change-membership', null, [0]);
+    const again = c.submit(0, 'change-membership', null, [0]);
     expect(c.reply(again)?.status).toBe('fail'); // published as "config is already joint"
     c.settle();
     expect(c.state(0).configs.at(-1)?.config).toEqual({ voters, outgoing: [] }); // leave-joint
-    expect(c.reply(asked)?.status).toBe('ok');
+    expect(c.reply(change)?.status).toBe('ok');
     expect(c.violations).toEqual([]);
     mapped += 1;
   }
@@ -62,5 +61,5 @@ test.skipIf(!isThere)(title('a change that removes every voter is refused, as pu
   expect(removed.length).toBeGreaterThan(0);
   const c = createCluster(2);
   c.elect(0);
-  expect(c.reply(c.ask(0, 'change-membership', null, []))?.status).toBe('fail');
+  expect(c.reply(c.submit(0, 'change-membership', null, []))?.status).toBe('fail');
 });

@@ -57,15 +57,15 @@ test.each([
   { lastTerm: 1, lastIndex: 1, granted: false },
   { lastTerm: 1, lastIndex: 2, granted: true },
   { lastTerm: 2, lastIndex: 1, granted: true },
-])('a candidate whose log ends at $lastIndex of term $lastTerm: granted $granted', (ask) => {
+])('a candidate whose log ends at $lastIndex of term $lastTerm: granted $granted', (candidate) => {
   const c = createCluster(3);
   c.elect(0);
-  c.ask(0, 'write', 'x', 1);
+  c.submit(0, 'write', 'x', 1);
   c.settle();
   c.pass(300);
-  c.give(1, 2, { kind: 'vote', term: 7, transfer: false, ...ask });
+  c.give(1, 2, { kind: 'vote', term: 7, transfer: false, ...candidate });
   c.sync(1);
-  expect(c.wire.at(-1)?.message).toMatchObject({ kind: 'voteReply', term: 7, granted: ask.granted });
+  expect(c.wire.at(-1)?.message).toMatchObject({ kind: 'voteReply', term: 7, granted: candidate.granted });
 });
 
 // Raft §5.1: a candidate or leader that sees a later term becomes a follower.
@@ -143,9 +143,9 @@ test('a partitioned leader steps down', () => {
 test('leadership is transferred without waiting for an election timeout', () => {
   const c = createCluster(3);
   c.elect(0);
-  c.ask(0, 'write', 'x', 1);
-  const transfer = c.ask(0, 'transfer', null, 'db/3');
-  const write = c.ask(0, 'write', 'x', 2, 2, 1);
+  c.submit(0, 'write', 'x', 1);
+  const transfer = c.submit(0, 'transfer', null, 'db/3');
+  const write = c.submit(0, 'write', 'x', 2, 2, 1);
   expect(c.wire.some(({ message }) => message.kind === 'timeoutNow')).toBe(false); // not up to date yet
   c.settle();
   expect([c.state(2).role, c.state(2).term, c.state(0).role]).toEqual(['leader', 2, 'follower']);
@@ -154,13 +154,13 @@ test('leadership is transferred without waiting for an election timeout', () => 
   expect(c.violations).toEqual([]);
 });
 
-test('a transfer whose target is gone ends, and the leader serves again', () => {
+test('a transfer to a crashed node times out, and the leader resumes serving', () => {
   const c = createCluster(3);
   c.elect(0);
   c.crash(2);
-  c.ask(0, 'write', 'x', 1);
-  const transfer = c.ask(0, 'transfer', null, 2);
-  const write = c.ask(0, 'write', 'x', 2, 2, 1);
+  c.submit(0, 'write', 'x', 1);
+  const transfer = c.submit(0, 'transfer', null, 2);
+  const write = c.submit(0, 'write', 'x', 2, 2, 1);
   for (let i = 0; i < 5; i++) {
     c.pass(50);
     c.fire(0, 'heartbeat');

@@ -11,11 +11,11 @@ const beat = (c: Cluster, node: number) => {
 const configs = (c: Cluster, node: number) =>
   c.state(node).log.entries.flatMap(({ command }) => (command.kind === 'config' ? [command.config] : []));
 
-// Raft §6: C_old,new, then C_new; a configuration holds as soon as it is in the log.
+// Raft §6: C_old,new is followed by C_new. A configuration takes effect as soon as it is in the log.
 test('members change through a joint configuration', () => {
   const c = createCluster(5, { initialMembers: 3 });
   c.elect(0);
-  const id = c.ask(0, 'change-membership', null, ['db/1', 'db/4', 'db/5']);
+  const id = c.submit(0, 'change-membership', null, ['db/1', 'db/4', 'db/5']);
   for (let i = 0; i < 3; i++) beat(c, 0);
   expect(configs(c, 0)).toEqual([
     { voters: [0, 3, 4], outgoing: [0, 1, 2] },
@@ -30,9 +30,9 @@ test('members change through a joint configuration', () => {
 test('nothing is logged before the new servers have caught up', () => {
   const c = createCluster(4, { initialMembers: 3, maxBatch: 2 });
   c.elect(0);
-  for (let i = 0; i < 9; i++) c.ask(0, 'write', 'x', i);
+  for (let i = 0; i < 9; i++) c.submit(0, 'write', 'x', i);
   c.settle([0, 1, 2]);
-  const id = c.ask(0, 'change-membership', null, [0, 1, 2, 3]);
+  const id = c.submit(0, 'change-membership', null, [0, 1, 2, 3]);
   c.settle([0, 1, 2]);
   expect([configs(c, 0), c.state(0).peers.has(3)]).toEqual([[], true]);
   for (let i = 0; i < 4; i++) beat(c, 0);
@@ -40,13 +40,13 @@ test('nothing is logged before the new servers have caught up', () => {
   expect(c.reply(id)?.status).toBe('ok');
 });
 
-test('a change whose new servers never catch up is given up', () => {
+test('a change is aborted if the new servers never catch up', () => {
   const c = createCluster(4, { initialMembers: 3 });
   c.elect(0);
-  for (let i = 0; i < 99; i++) c.ask(0, 'write', 'x', i);
+  for (let i = 0; i < 99; i++) c.submit(0, 'write', 'x', i);
   c.settle();
   c.crash(3);
-  const id = c.ask(0, 'change-membership', null, [0, 1, 2, 3]);
+  const id = c.submit(0, 'change-membership', null, [0, 1, 2, 3]);
   for (let i = 0; i < 101; i++) beat(c, 0);
   expect(c.reply(id)).toMatchObject({ status: 'fail' });
   expect([configs(c, 0), [...c.state(0).peers.keys()]]).toEqual([[], [1, 2]]);
@@ -60,8 +60,8 @@ test('no entry is committed with the new majority alone, or the old one alone', 
   ]) {
     const c = createCluster(5, { initialMembers: 3 });
     c.elect(0);
-    c.ask(0, 'change-membership', null, [0, 3, 4]);
-    c.deliver(({ from, to }) => from >= 3 || to >= 3); // the new ones catch up, and so the joint one is logged
+    c.submit(0, 'change-membership', null, [0, 3, 4]);
+    c.deliver(({ from, to }) => from >= 3 || to >= 3); // the new servers catch up, so the joint configuration is logged
     expect(configs(c, 0)).toEqual([{ voters: [0, 3, 4], outgoing: [0, 1, 2] }]);
     const { commitIndex } = c.state(0);
     c.settle(within);
@@ -76,7 +76,7 @@ test('no entry is committed with the new majority alone, or the old one alone', 
 test('a leader that leaves steps down when the change is committed', () => {
   const c = createCluster(3);
   c.elect(0);
-  const id = c.ask(0, 'change-membership', null, [1, 2]);
+  const id = c.submit(0, 'change-membership', null, [1, 2]);
   c.settle();
   expect([c.state(0).role, c.reply(id)?.status]).toEqual(['follower', 'ok']);
   expect(configOf(c.state(1))).toEqual({ voters: [1, 2], outgoing: [] });
@@ -88,11 +88,11 @@ test('a leader that leaves steps down when the change is committed', () => {
   expect(c.violations).toEqual([]);
 });
 
-// Raft §6: a server uses the latest configuration in its log; if that entry goes, the one before holds again.
-test('a configuration that is overwritten no longer holds', () => {
+// Raft §6: a server uses the latest configuration in its log, and reverts to the previous one if that entry is removed.
+test('an overwritten configuration is reverted', () => {
   const c = createCluster(3);
   c.elect(0);
-  c.ask(0, 'change-membership', null, [0, 1]);
+  c.submit(0, 'change-membership', null, [0, 1]);
   c.drop();
   expect(configOf(c.state(0)).outgoing).toEqual([0, 1, 2]);
   c.elect(1, [1, 2]);
@@ -105,7 +105,7 @@ test('a configuration that is overwritten no longer holds', () => {
 test('the next leader finishes a change that is under way', () => {
   const c = createCluster(4, { initialMembers: 3 });
   c.elect(0);
-  c.ask(0, 'change-membership', null, [1, 2, 3]);
+  c.submit(0, 'change-membership', null, [1, 2, 3]);
   c.deliver(({ from, to }) => from === 3 || to === 3);
   c.deliver(({ from }) => from === 0);
   c.sync();
@@ -121,13 +121,13 @@ test('the next leader finishes a change that is under way', () => {
 test('only one change runs at a time, a repeated request joins it, and a malformed one is refused', () => {
   const c = createCluster(4, { initialMembers: 3 });
   c.elect(0);
-  const first = c.ask(0, 'change-membership', null, [0, 1, 2, 3]);
-  const again = c.ask(0, 'change-membership', null, [0, 1, 2, 3]);
-  const other = c.ask(0, 'change-membership', null, [0, 1]);
+  const first = c.submit(0, 'change-membership', null, [0, 1, 2, 3]);
+  const again = c.submit(0, 'change-membership', null, [0, 1, 2, 3]);
+  const other = c.submit(0, 'change-membership', null, [0, 1]);
   expect(c.reply(other)?.status).toBe('fail');
   c.settle();
   expect([c.reply(first)?.status, c.reply(again)?.status]).toEqual([undefined, 'ok']);
   for (const value of [null, [], ['db/9'], [0, 9], 'db/1']) {
-    expect(c.reply(c.ask(0, 'change-membership', null, value))?.status).toBe('fail');
+    expect(c.reply(c.submit(0, 'change-membership', null, value))?.status).toBe('fail');
   }
 });

@@ -1,7 +1,7 @@
 /**
  * The model reproduces two published results: the probability of split votes, and the downtime after a leader crash.
  *
- * Runs the scenarios of the gallery at reduced size. Levels are stated; seeds are fixed.
+ * Runs the gallery scenarios at reduced size, with fixed seeds.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -39,7 +39,7 @@ function measure(
  */
 const chanceOfSplit = (ratio: number) => ratio * ratio * (6 - 8 * ratio + 3 * ratio * ratio);
 
-/** Standard errors between an observed share and a chance. At level 0.001, two-sided: 3.29. */
+/** The distance between an observed fraction and a probability, in standard errors. */
 function distance(outcomes: readonly number[], chance: number): number {
   const share = outcomes.reduce((sum, split) => sum + split, 0) / outcomes.length;
   return Math.abs(share - chance) / Math.sqrt((chance * (1 - chance)) / outcomes.length);
@@ -47,7 +47,7 @@ function distance(outcomes: readonly number[], chance: number): number {
 
 const LEVEL_0_001 = 3.29;
 
-test('the chance of a split vote is what order statistics say (dissertation §9.2)', () => {
+test('the probability of a split vote matches order statistics (dissertation §9.2)', () => {
   const splits = measure('raft-split-votes.yaml', 'first vote split', ['1', '2', '3']);
   for (const percent of [5, 10, 20, 30, 50]) {
     const outcomes = splits.get(`ratio-${percent}pct`)!;
@@ -66,11 +66,11 @@ test('time without a leader falls with the spread of timeouts as in figure 16 (�
       .map((ns) => ns / 1e6)
       .sort((a, b) => a - b);
   const median = (group: string) => ms(group)[Math.floor(ms(group).length / 2)]!;
-  // The paper: 287 ms in the median with 5 ms of spread…
+  // The paper reports a median of 287 ms with a spread of 5 ms.
   expect(median('spread-5ms')).toBeGreaterThan(230);
   expect(median('spread-5ms')).toBeLessThan(340);
   expect(median('spread-10ms')).toBeLessThan(median('spread-5ms') / 1.5);
-  // …and no trial beyond about half a second with 50 ms.
+  // With a spread of 50 ms, no trial in the paper takes much longer than half a second.
   expect(ms('spread-50ms').length).toBeGreaterThan(450);
   expect(ms('spread-50ms').at(-1)).toBeLessThan(600);
   // A larger spread than needed only lengthens the wait.

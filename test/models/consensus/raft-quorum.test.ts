@@ -1,4 +1,4 @@
-/** Quorums, simple and joint (Raft §5.2, §5.3, §6), against published cases where the folder is there. */
+/** Tests simple and joint quorums (Raft §5.2, §5.3, §6), against etcd's test cases if they are available. */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { quorumReached, voteResult } from '../../../models/kit/raft/quorum.js';
@@ -17,7 +17,7 @@ interface Case {
   readonly text: string;
 }
 
-/** `command args`, `----`, lines of explanation, and the answer on the last line before the blank one. */
+/** Parses blocks that consist of a command line, `----`, an explanation, and the expected result on the last line. */
 function casesIn(file: string): readonly Case[] {
   const blocks = readFileSync(new URL(file, CASES), 'utf8').split(/\n\s*\n/);
   return blocks.flatMap((block): Case[] => {
@@ -44,7 +44,7 @@ function casesIn(file: string): readonly Case[] {
   });
 }
 
-/** What each voter gave: in the order of the voters of `cfg`, then those of `cfgj` that are new. */
+/** Maps each voter to its vote or index. The file lists the voters of `cfg` first, then the other voters of `cfgj`. */
 function byVoter({ voters, outgoing, given }: Case): ReadonlyMap<NodeId, string> {
   const order = [...new Set([...voters, ...outgoing])];
   return new Map(order.map((voter, i) => [voter, given[i] ?? '_']));
@@ -52,33 +52,33 @@ function byVoter({ voters, outgoing, given }: Case): ReadonlyMap<NodeId, string>
 
 const VOTES = { won: 'VoteWon', lost: 'VoteLost', pending: 'VotePending' } as const;
 
-function answerTo(one: Case): string {
-  const said = byVoter(one);
+function resultOf(one: Case): string {
+  const inputs = byVoter(one);
   const config = { voters: one.voters, outgoing: one.outgoing };
   if (one.command === 'vote') {
     const votes = new Map<NodeId, boolean>();
-    for (const [voter, vote] of said) if (vote !== '_') votes.set(voter, vote === 'y');
+    for (const [voter, vote] of inputs) if (vote !== '_') votes.set(voter, vote === 'y');
     return VOTES[voteResult(config, votes)];
   }
-  const reached = quorumReached(config, said, (source, voter) =>
+  const reached = quorumReached(config, inputs, (source, voter) =>
     Number(source.get(voter)?.replace('_', '0')),
   );
   return reached === Infinity ? '∞' : String(reached);
 }
 
 for (const file of ['majority_commit.txt', 'joint_commit.txt', 'majority_vote.txt', 'joint_vote.txt']) {
-  test.skipIf(!isThere)(title(`${file}: every case comes out as published`), () => {
+  test.skipIf(!isThere)(title(`${file}: every case gives the published result`), () => {
     const cases = casesIn(file);
     expect(cases.length).toBeGreaterThan(8);
     for (const one of cases) {
       const expected = one.expected.includes('∞') ? '∞' : one.expected;
-      expect(`${one.text} => ${answerTo(one)}`).toBe(`${one.text} => ${expected}`);
+      expect(`${one.text} => ${resultOf(one)}`).toBe(`${one.text} => ${expected}`);
     }
   });
 }
 
 // Raft §6: agreement needs separate majorities from both the old and the new configuration.
-test('while members change, both majorities decide', () => {
+test('a joint configuration requires both majorities', () => {
   const config = { voters: [1, 2, 3], outgoing: [4, 5, 6] };
   const stored = new Map([1, 2, 3, 4].map((id) => [id, 7]));
   const reached = (source: ReadonlyMap<NodeId, number>, voter: NodeId) => source.get(voter) ?? 0;

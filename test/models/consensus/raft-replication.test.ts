@@ -17,7 +17,7 @@ const append = (term: number, prevIndex: number, prevTerm: number, entries: Entr
 const toAndFrom = (a: number, b: number) => (sent: Sent) =>
   (sent.from === a && sent.to === b) || (sent.from === b && sent.to === a);
 
-/** A follower with these terms in its log, written by leaders that are gone. */
+/** Creates a follower whose log has entries with these terms. */
 function follower(...log: readonly number[]): Cluster {
   const c = createCluster(3);
   log.forEach((term, i) => {
@@ -29,15 +29,15 @@ function follower(...log: readonly number[]): Cluster {
   return c;
 }
 
-// Raft §5.3: the consistency check; the leader and the follower agree up to prevIndex, or it is refused.
-test('entries that do not follow on are refused', () => {
+// Raft §5.3, consistency check: the follower rejects entries unless its log matches the leader's at prevIndex.
+test('entries are rejected if the previous entry does not match', () => {
   const c = follower(1, 1);
   c.give(0, 1, append(2, 2, 2, [entry(3, 2)]));
   expect(terms(c, 0)).toEqual([1, 1]);
   expect(c.wire.at(-1)?.message).toMatchObject({ kind: 'appendReply', success: false, index: 2 });
 });
 
-// Raft §5.3: a conflicting entry and all that follow it go; entries that agree stay.
+// Raft §5.3: a conflicting entry and all later entries are deleted. Matching entries are kept.
 test('a conflicting entry is deleted with all that follow it', () => {
   const c = follower(1, 1, 2, 2);
   c.give(0, 1, append(3, 1, 1, [entry(2, 1), entry(3, 3)]));
@@ -50,7 +50,7 @@ test('an old message without new entries deletes nothing', () => {
   expect(terms(c, 0)).toEqual([1, 1, 1]);
 });
 
-// Raft §5.3: the refusal names the term in the way and the first index of that term.
+// Raft §5.3: the rejection contains the conflicting term and the first index of that term.
 test.each([
   { log: [1, 1, 1], prev: [5, 4], conflictIndex: 4, conflictTerm: 0 },
   { log: [1, 2, 2, 2], prev: [4, 4], conflictIndex: 2, conflictTerm: 2 },
@@ -61,12 +61,12 @@ test.each([
   expect(c.wire.at(-1)?.message).toMatchObject({ success: false, index: prev[0], ...hint });
 });
 
-// Raft §5.3 and figure 7: whatever a follower's log holds, the leader brings it to its own.
+// Raft §5.3, figure 7: the leader makes every follower's log match its own.
 test.each([
   { name: 'too short', log: [1, 1] },
   { name: 'entries of a term of its own', log: [1, 1, 2, 2, 2, 2, 2, 2, 2, 2] },
   { name: 'some of the same term, then others', log: [1, 1, 1, 3, 3, 3] },
-])('the leader finds where the logs meet: $name', ({ log }) => {
+])('the leader repairs a divergent follower log: $name', ({ log }) => {
   const c = createCluster(3);
   const lead = [1, 1, 1, 4, 4];
   lead.forEach((term, i) => {
@@ -84,11 +84,11 @@ test.each([
   expect(c.state(0).peers.get(2)).toMatchObject({ match: 6, next: 7, probing: false });
 });
 
-// Figure 2: what is not on disk is not acknowledged.
+// Figure 2: entries are acknowledged only after they are on disk.
 test('an entry that is not synced is not acknowledged', () => {
   const c = createCluster(3);
   c.elect(0);
-  c.ask(0, 'write', 'x', 1);
+  c.submit(0, 'write', 'x', 1);
   c.deliver(({ to }) => to === 1);
   expect(c.wire.filter(({ from }) => from === 1)).toEqual([]);
   c.sync(1);
@@ -99,7 +99,7 @@ test('an entry that is not synced is not acknowledged', () => {
 test('the leader counts its own entry only when it is synced', () => {
   const c = createCluster(3);
   c.elect(0);
-  const id = c.ask(0, 'write', 'x', 1);
+  const id = c.submit(0, 'write', 'x', 1);
   c.deliver(toAndFrom(0, 1));
   c.sync(1);
   c.deliver(toAndFrom(0, 1));
@@ -127,7 +127,7 @@ test('figure 8: an old entry on a majority can still be replaced, so it is not c
   const c = createCluster(5, { maxBatch: 1 });
   // (a) S1 leads, and replicates the entry at index 2 to S2 alone.
   c.elect(0);
-  c.ask(0, 'write', 'x', 1);
+  c.submit(0, 'write', 'x', 1);
   c.settle([0, 1]);
   c.drop();
   c.crash(0);
@@ -162,7 +162,7 @@ test('figure 8: an old entry on a majority can still be replaced, so it is not c
   expect(c.violations).toEqual([]);
 });
 
-test('§5.4.2: a leader does not commit an old entry that a majority holds until its own one follows', () => {
+test('§5.4.2: a leader commits an entry of an earlier term only together with an entry of its own term', () => {
   const c = createCluster(3);
   for (const node of [0, 1]) c.give(node, 2, append(1, 0, 0, [entry(1, 1), entry(2, 1)]));
   c.sync();
@@ -200,7 +200,7 @@ test('§5.4.2: a leader does not commit an old entry that a majority holds until
 });
 
 // Figure 2: a follower commits no further than the last entry that is known to agree.
-test('commitment stops at what the message shows to agree', () => {
+test('a follower commits only up to the last entry known to match the leader', () => {
   const c = follower(1, 1, 1);
   c.give(0, 1, append(2, 1, 1, [], 3));
   expect(c.state(0).commitIndex).toBe(1);
@@ -210,7 +210,7 @@ test('commitment stops at what the message shows to agree', () => {
 test('a follower that was down gets the log in batches', () => {
   const c = createCluster(3, { maxBatch: 2 });
   c.elect(0);
-  for (let i = 0; i < 9; i++) c.ask(0, 'write', 'x', i);
+  for (let i = 0; i < 9; i++) c.submit(0, 'write', 'x', i);
   c.settle([0, 1]);
   c.drop();
   c.fire(0, 'heartbeat');
@@ -228,13 +228,13 @@ test('a follower that was down gets the log in batches', () => {
 test('committed entries survive a crash of all nodes', () => {
   const c = createCluster(3);
   c.elect(0);
-  const id = c.ask(0, 'write', 'x', 1);
+  const id = c.submit(0, 'write', 'x', 1);
   c.settle();
   expect(c.reply(id)?.status).toBe('ok');
   for (const node of [0, 1, 2]) c.crash(node);
   for (const node of [0, 1, 2]) c.restart(node);
   c.elect(1);
-  const read = c.ask(1, 'read', 'x');
+  const read = c.submit(1, 'read', 'x');
   c.settle();
   expect(c.reply(read)).toMatchObject({ status: 'ok', value: 1 });
   expect(c.violations).toEqual([]);

@@ -84,11 +84,11 @@ export const crash = (
   disk: 'lose' | 'tear' | undefined = undefined,
 ): Fault => fault(at, duration, { kind: 'crash', nodes, disk });
 
-export const ask = (at: number, f: string, nodes: Selector | undefined): Fault =>
+export const adminRequest = (at: number, f: string, nodes: Selector | undefined): Fault =>
   fault(at, undefined, { kind: 'request', node: leaderOf, f, value: null, nodes });
 
 export const lossy = {
-  // A few messages come seconds late, from terms long past.
+  // A few messages are delayed by seconds, so they arrive in a much later term.
   latency: {
     kind: 'mixture',
     branches: [
@@ -112,12 +112,12 @@ export const chaosFaults: readonly Fault[] = [
   partition(1 * S, 1 * S, { kind: 'isolate', of: leaderOf }),
   crash(1.5 * S, 0.5 * S, random(1), 'tear'),
   crash(2.2 * S, 0.1 * S, followers, 'lose'),
-  ask(2.5 * S, 'transfer', undefined),
+  adminRequest(2.5 * S, 'transfer', undefined),
   partition(2.504 * S, 0.25 * S, { kind: 'split', left: leaderOf, right: followers }),
   partition(3 * S, 1 * S, { kind: 'halves', of: db }),
   crash(3.8 * S, 0.3 * S, leaderOf, 'lose'),
-  ask(4.5 * S, 'change-membership', union(node(1), node(2), node(3), node(4), node(6))),
-  ask(4.512 * S, 'change-membership', union(node(1), node(2), node(3), node(6))),
+  adminRequest(4.5 * S, 'change-membership', union(node(1), node(2), node(3), node(4), node(6))),
+  adminRequest(4.512 * S, 'change-membership', union(node(1), node(2), node(3), node(6))),
   partition(5 * S, 0.8 * S, { kind: 'ring', of: db }),
   crash(5.3 * S, 0.4 * S, db, 'lose'),
   partition(7.5 * S, 0.8 * S, { kind: 'bridge', of: union(db, { kind: 'group', group: 'app' }) }),
@@ -125,16 +125,16 @@ export const chaosFaults: readonly Fault[] = [
   fault(8 * S, 4 * S, { kind: 'clock', nodes: random(1), jump: S, drift: 0.005 }),
   fault(9.2 * S, 0.8 * S, disk(30 * MS)),
   crash(9.5 * S, 0.3 * S, { kind: 'majority', of: db }, 'tear'),
-  ask(10.5 * S, 'change-membership', db),
+  adminRequest(10.5 * S, 'change-membership', db),
   partition(11 * S, 1 * S, { kind: 'one-way', from: leaderOf, to: db }),
-  ask(11.02 * S, 'change-membership', union(node(1), node(2), node(3), node(4), node(5))),
+  adminRequest(11.02 * S, 'change-membership', union(node(1), node(2), node(3), node(4), node(5))),
   partition(12.5 * S, 1 * S, { kind: 'one-way', from: db, to: leaderOf }),
   fault(13 * S, 1 * S, { kind: 'hold', shape: { kind: 'isolate', of: random(2) } }),
   fault(14.4 * S, 1.2 * S, { kind: 'delay', nodes: db, by: uniform(0, 80 * MS) }),
   crash(14.5 * S, 0.3 * S, union(leaderOf, random(1)), 'lose'),
   partition(15.5 * S, 1 * S, { kind: 'isolate', of: random(2) }),
   fault(16.5 * S, 1 * S, { kind: 'degrade', nodes: random(2), link: { loss: 0.2, duplicate: 0.2 } }),
-  ask(17 * S, 'change-membership', union(node(2), node(4), node(5))),
+  adminRequest(17 * S, 'change-membership', union(node(2), node(4), node(5))),
   crash(17.003 * S, 0.3 * S, union(leaderOf, random(1)), 'tear'),
   partition(18 * S, 0.7 * S, { kind: 'isolate', of: leaderOf }),
   partition(19.5 * S, 0.35 * S, { kind: 'split', left: leaderOf, right: followers }),
@@ -143,7 +143,7 @@ export const chaosFaults: readonly Fault[] = [
     kind: 'isolate',
     of: { kind: 'random', of: union(node(2), node(4), node(5)), count: 1 },
   }),
-  ask(20.5 * S, 'change-membership', db),
+  adminRequest(20.5 * S, 'change-membership', db),
   partition(21.8 * S, 1 * S, {
     kind: 'split',
     left: leaderOf,

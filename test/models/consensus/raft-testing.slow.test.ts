@@ -1,4 +1,4 @@
-/** Raft's test support: chaos reaches its conditions, and its declared assumptions are tight. */
+/** Tests that the chaos scenario covers Raft's coverage conditions, and that Raft's declared assumptions are tight. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { raft } from '../../../models/consensus/raft.js';
@@ -8,7 +8,7 @@ import { simulate } from '../../../src/experiment/simulate.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import { type AnyModel, conditionsOf } from '../../../src/model/model.js';
 import { chaosRecord } from './raft-chaos.js';
-import { app, ask, defaults, models, node, raftGroup, S, scenario } from './raft-scenarios.js';
+import { adminRequest, app, defaults, models, node, raftGroup, S, scenario } from './raft-scenarios.js';
 
 describe('conditions', () => {
   const everything = conditionsOf(raft, { ...defaults, reads: 'lease' });
@@ -16,23 +16,23 @@ describe('conditions', () => {
     new Set(records.filter(({ times }) => times > 0).map(({ condition }) => condition));
 
   test('are all reached by a few runs of chaos', () => {
-    // Seeds in a row read by lease, by log and by ReadIndex.
+    // Consecutive seeds use lease reads, log reads and ReadIndex reads.
     const reached = reachedBy([1, 2, 3, 4, 5, 6].flatMap((seed) => chaosRecord(seed).conditions));
     expect(everything.filter((condition) => !reached.has(condition))).toEqual([]);
   });
 
-  test('are reached while faults were active, and those are named', () => {
+  test('record which faults were active when they were reached', () => {
     const { conditions } = chaosRecord(1);
     const during = (condition: string) => conditions.find((each) => each.condition === condition)!.during;
     expect(during('a leader is elected')).toEqual(expect.arrayContaining(['crash', 'partition']));
     expect(during('a membership change is joint')).toContain('partition');
   });
 
-  test('are hardly reached where nothing goes wrong', () => {
+  test('are not reached without faults, except for the first election', () => {
     const calm = scenario({ duration: 10 * S, nodes: [raftGroup(3)], clients: [app()] });
     const { conditions } = simulate(calm, models(), { seed: '1' }).record;
     expect([...reachedBy(conditions)]).toEqual(['a leader is elected']);
-    expect(conditions.length).toBeGreaterThan(15); // the others count from 0
+    expect(conditions.length).toBeGreaterThan(15); // unreached conditions are listed with a count of 0
   });
 
   test('include only those that are reachable', () => {
@@ -52,14 +52,14 @@ describe('conditions', () => {
 const raftAssumes = (settings: Readonly<Record<string, unknown>>) => (raft as AnyModel).assumes!(settings);
 
 describe('assumptions', () => {
-  test('bound the drift of clocks only where leases rest on it', () => {
+  test('bound clock drift only for lease reads', () => {
     const bound = (reads: string) => raftAssumes({ ...defaults, reads }).clockDriftMax;
     expect(bound('lease')).toBe(defaults.driftBound);
     expect(['log', 'read-index', 'stale'].map(bound)).toEqual([undefined, undefined, undefined]);
   });
 
-  // Dissertation §6.4.1. The leader's clock slow, all others fast, and the leader cut off: the worst there is.
-  test('are just enough: leases hold up to the bound, and not at twice the bound', () => {
+  // Dissertation §6.4.1, worst case: the leader is partitioned and its clock is slow, while all other clocks are fast.
+  test('are tight: lease reads are linearizable within the drift bound, but not at twice the bound', () => {
     const file = 'scenarios/consensus/raft-lease-clock-bound.yaml';
     const text = readFileSync(file, 'utf8');
     const signatures = (drift: number) => {
@@ -81,13 +81,13 @@ describe('assumptions', () => {
 
 test('an administrator sends only requests that Raft supports', () => {
   expect(admin.map(({ of }) => of)).toEqual(['leader', 'leader']);
-  const asks = admin.map(({ f, nodesMin }, i) =>
-    ask((2 + 2 * i) * S, f, nodesMin === undefined ? undefined : node(nodesMin)),
+  const requests = admin.map(({ f, nodesMin }, i) =>
+    adminRequest((2 + 2 * i) * S, f, nodesMin === undefined ? undefined : node(nodesMin)),
   );
-  const alone = scenario({ duration: 10 * S, nodes: [raftGroup(3)], clients: [app()], faults: asks });
+  const alone = scenario({ duration: 10 * S, nodes: [raftGroup(3)], clients: [app()], faults: requests });
   const { record } = simulate(alone, models(), { seed: '1' });
   expect(record.faults.map(({ affected }) => affected)).toEqual([1, 1]);
   expect(record.violations).toEqual([]);
   const last = record.clients[0]!.operations.filter(({ outcome }) => outcome === 'ok').at(-1)!;
-  expect(last.completedAt).toBeGreaterThan(9 * S); // a single member serves on
+  expect(last.completedAt).toBeGreaterThan(9 * S); // the one remaining member keeps serving
 });

@@ -46,7 +46,7 @@ test.each([
 });
 
 test.each([{ memory: 2000 }, { admitSize: 2000 }])(
-  'a value that is too large for %o takes the old one away',
+  'a value that is too large for %o removes the old value',
   (settings) => {
     const { cache } = setUp(settings);
     expect([cache.set('a', 1), cache.set('a', 2, { size: 2001 })]).toEqual([true, false]);
@@ -67,7 +67,7 @@ test.each([
   expect([cache.count(), cache.get('a'), gone]).toEqual([count, undefined, ['a expired']]);
 });
 
-test('a program has only its own policies, and redis needs memory for itself', () => {
+test('a preset accepts only its own eviction policies, and Redis needs memory for its overhead', () => {
   expect(checkCacheParams({ like: 'redis@7.0', eviction: 'lfu' })).toEqual([]);
   expect(checkCacheParams({ like: 'memcached@1.6', eviction: 'arc' })[0]!.problem).toContain(
     'memcached-lru, memcached-old-lru',

@@ -1,11 +1,11 @@
-/** Each rate limiter against its definition, worked by hand. Times are in ms. */
+/** Tests each rate limiter against hand-calculated examples. Times are in ms. */
 import { expect, test } from 'vitest';
 import { ALGORITHMS, type Algorithm, createLimiter, type Quota } from '../../../models/kit/limiters.js';
 
 const MS = 1e6;
 const period = 1000 * MS;
 
-/** `0 5! 7+3`: requests at these times, of which the second is refused and the third held for 3 ms. */
+/** Replays a script. `0 5! 7+3` means requests at 0, 5 and 7 ms; the second is rejected and the third is delayed by 3 ms. */
 function replay(algorithm: Algorithm, quota: Omit<Quota, 'period'> & Partial<Quota>, script: string): void {
   const limiter = createLimiter(algorithm, { period, ...quota });
   const seen = script.split(' ').map((word) => {
@@ -56,7 +56,7 @@ test('GCRA reports limit, remaining, reset and retry after', () => {
     });
 });
 
-test('nginx takes 1r/m for 0.016 per second', () =>
+test('nginx rounds 1r/m down to 0.016 requests per second', () =>
   replay('limit-req', { limit: 1, period: 60 * period }, '0 60000! 62400! 62500'));
 
 test('nginx 1.22.1, recorded with rate=100r/m burst=3 nodelay', () =>
@@ -91,10 +91,10 @@ test.each(ALGORITHMS)('%s reports remaining, reset and retry after correctly', (
     for (const [n, now] of times.entries()) {
       const limiter = createLimiter(algorithm, { limit: 5, period, burst: 3, countRefused });
       // Keys of each kind get the same requests, and then one probe each.
-      const [told] = [0, 5000, '0', -1, 0.5].map(
+      const [decision] = [0, 5000, '0', -1, 0.5].map(
         (key) => times.slice(0, n + 1).map((at) => limiter(key, at))[n],
       );
-      const { allowed, limit, remaining, reset, retryAfter } = told!;
+      const { allowed, limit, remaining, reset, retryAfter } = decision!;
       if (remaining > 0) expect(limiter(0, now, remaining).allowed).toBe(true);
       expect(limiter(5000, now, remaining + 1).allowed).toBe(false);
       expect(limiter('0', now + reset, limit).allowed).toBe(true);

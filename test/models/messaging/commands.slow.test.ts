@@ -12,7 +12,7 @@ const folder = mkdtempSync(join(tmpdir(), 'foretell-messaging-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const foretell = foretellIn(folder);
 
-function said(...args: string[]): string {
+function outputOf(...args: string[]): string {
   const { status, stdout, stderr } = foretell(...args);
   return `${status} ${stdout}${stderr}`.replace(/\s+/g, ' ');
 }
@@ -28,7 +28,7 @@ function run(params: object, rest: object = {}): string {
     join(folder, 'q.yaml'),
     JSON.stringify({ duration: '3s', nodes: nodes(params), clients, ...rest }),
   );
-  return said('run', 'q.yaml', '--jobs', '1', '--no-report');
+  return outputOf('run', 'q.yaml', '--jobs', '1', '--no-report');
 }
 
 test.each([{ priorities: ['mial'] }, { measuredOperations: 'mial' }])('%j is rejected', (params) => {
@@ -63,7 +63,8 @@ test('a violation lists the events of its message, and check finds it in the wri
   ).toMatch(
     /Observed violation.*Fault: pause b.*a\/1 delivers .* redelivers .*End of fault.* acknowledges .* acknowledges /,
   );
-  const check = (...args: string[]) => said('check', 'out/q/latest/messages/a.jsonl', '--checker', ...args);
+  const check = (...args: string[]) =>
+    outputOf('check', 'out/q/latest/messages/a.jsonl', '--checker', ...args);
   expect(check('no-duplicates')).toMatch(/^1 .*processed twice.*pause b/);
   expect(check('at-least-once')).toMatch(/^0 /);
   expect(check('lag', '--bound', '1s')).toMatch(/^0 /);

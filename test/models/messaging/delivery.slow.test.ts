@@ -29,7 +29,7 @@ const SMALL = {
   [STEPS]: '[ compute 80ms ]',
 };
 const OUTAGE = { faults: '[ { at: 1s, for: 1s, crash: billing } ]' };
-const FOR_GOOD = { faults: '[ { at: 1s, crash: billing } ]' };
+const PERMANENT_CRASH = { faults: '[ { at: 1s, crash: billing } ]' };
 const EXPIRING = { ...OUTAGE, [`${QUEUE}.ttl`]: '500ms' };
 const AUTO = { [`${QUEUE}.ack`]: 'auto' };
 const UNEVEN = { [STEPS]: '[ compute exponential(40ms) ]' };
@@ -48,8 +48,8 @@ const parking = (params = '') => ({
 });
 const CYCLE = parking('ttl: 200ms, deadLetters: orders');
 
-/** The `verdict: reason` of one expectation. Without clauses, the run's written history must get the same verdict. */
-function told(file: string, expectation: string, settings: Settings): string {
+/** Returns `verdict: reason` for one expectation. If it has no clauses, also checks that the exported history agrees. */
+function outcomeOf(file: string, expectation: string, settings: Settings): string {
   const scenario = scenarioOf(file, { ...settings, expect: JSON.stringify([expectation]), observe: '[]' });
   const {
     verdict,
@@ -57,15 +57,15 @@ function told(file: string, expectation: string, settings: Settings): string {
     observed,
     checked: checkedCount,
   } = runOne(scenario, models, '1').summary.evaluations[0]!;
-  const asked = (keywordAndDataOf(scenario.expect[0]!)?.[1] ?? {}) as DeliveryExpectation | Lag;
-  if ('group' in asked && /^[\w-]+\(\w+\)( < \S+)?$/.test(expectation) && checkedCount > 0) {
+  const parsed = (keywordAndDataOf(scenario.expect[0]!)?.[1] ?? {}) as DeliveryExpectation | Lag;
+  if ('group' in parsed && /^[\w-]+\(\w+\)( < \S+)?$/.test(expectation) && checkedCount > 0) {
     const { record } = simulate(scenario, models, { seed: '1' });
-    const verdicts = flowsAbout(asked, record).map((flow) => {
+    const verdicts = flowsAbout(parsed, record).map((flow) => {
       const history = readJsonlHistory(writeJsonlHistory(flowEvents(flow, record)));
       const checked = checkCountingHistory(
         history,
-        asked.kind,
-        asked.kind === 'lag' ? { lagMax: asked.limit } : {},
+        parsed.kind,
+        parsed.kind === 'lag' ? { lagMax: parsed.limit } : {},
       );
       if (checked.kind === 'rejected') throw new Error(JSON.stringify(checked.problems));
       return checked.result.verdict;
@@ -76,7 +76,7 @@ function told(file: string, expectation: string, settings: Settings): string {
 }
 
 test.each<[string, RegExp, Settings]>([
-  ['at-least-once(orders)', /^pass: \d+ messages, 28\d more still held/, FOR_GOOD],
+  ['at-least-once(orders)', /^pass: \d+ messages, 28\d more still held/, PERMANENT_CRASH],
   ['at-least-once(orders)', /^pass/, AUTO],
   ['at-least-once(orders)', /^fail.* lost.*never responded.*crash billing at 1s/, { ...AUTO, ...OUTAGE }],
   ['at-least-once(orders)', /^fail.*orders\/1 dropped it/, EXPIRING],
@@ -90,7 +90,7 @@ test.each<[string, RegExp, Settings]>([
   ['at-least-once(orders)', /^fail: nothing was checked/, { faults: '[ { at: 0s, crash: billing } ]' }],
   ['at-least-once(billing) within 2s', /^pass/, OUTAGE],
   ['at-least-once(billing) within 500ms', /^fail.* late/, OUTAGE],
-  ['at-least-once(billing) within 2s', /^inconclusive: the run ends/, FOR_GOOD],
+  ['at-least-once(billing) within 2s', /^inconclusive: the run ends/, PERMANENT_CRASH],
   ['at-least-once(orders)', /^fail.*delivered too often/, SILENT],
   [
     'at-least-once(orders)',
@@ -126,13 +126,13 @@ test.each<[string, RegExp, Settings]>([
   ['in-order(orders)', /^pass/, { ...UNEVEN, ...OUTAGE, [`${QUEUE}.ordering`]: 'key' }],
   ['lag(billing) < 100ms', /^pass: longest lag 8\d\.\d ms/, {}],
   ['lag(billing) < 1s', /^fail: longest lag 1\.\d+ s.*crash billing/, OUTAGE],
-  ['lag(billing) < 5s', /^fail.*still waiting at the end/, FOR_GOOD],
-  ['lag(billing) < 100ms outside faults', /^pass/, FOR_GOOD],
+  ['lag(billing) < 5s', /^fail.*still waiting at the end/, PERMANENT_CRASH],
+  ['lag(billing) < 100ms outside faults', /^pass/, PERMANENT_CRASH],
   ['lag(billing) < 200ms within 5s', /^pass/, OUTAGE],
   ['lag(billing) < 200ms within 2s', /^fail/, OUTAGE],
   ['lag(billing) < 200ms within 7s', /^inconclusive/, OUTAGE],
 ])('%s is %s with %j', (expectation, expected, settings) => {
-  expect(told(FILE, expectation, { ...SMALL, ...settings })).toMatch(expected);
+  expect(outcomeOf(FILE, expectation, { ...SMALL, ...settings })).toMatch(expected);
 });
 
 test.each<[string, Settings, string]>([
@@ -147,7 +147,7 @@ test.each<[string, Settings, string]>([
   expect(JSON.stringify(load(file, settings))).toContain(problem);
 });
 
-test('messages are followed only on demand, and that does not change the run', () => {
+test('messages are tracked only on demand, and tracking does not change the run', () => {
   const run = (report: string) =>
     simulate(scenarioOf(FILE, { ...SMALL, ...OUTAGE, expect: '[]', report }), models, { seed: '1' }).record;
   const [plain, followed] = [run('[ throughput ]'), run('[ backlog ]')];
@@ -167,7 +167,7 @@ describe('the fluid model', () => {
     (prefetch) => {
       const rows = rowsOf({ [`${QUEUE}.prefetch`]: prefetch });
       expect(Math.max(...rows.map(({ theory }) => theory!.messages))).toBeCloseTo(200);
-      // Four are in service, and four had to begin again after the crash; the oldest is within nine intervals of 25 ms.
+      // Tolerance: four messages are in service and four restart after the crash. The lag may differ by nine 25 ms intervals.
       for (const { messages, lag_s, theory } of rows) {
         expect(Math.abs(messages - theory!.messages)).toBeLessThanOrEqual(8);
         expect(Math.abs(lag_s - theory!.lag_s)).toBeLessThanOrEqual(0.225);
@@ -230,13 +230,13 @@ test.each<[string, string, RegExp, Settings]>([
     { 'nodes.batches.params.deduplicate': '0s' },
   ],
 ])('%s: %s is %s with %j', (name, expectation, expected, settings) => {
-  expect(told(`messaging/${name}.yaml`, expectation, settings)).toMatch(expected);
+  expect(outcomeOf(`messaging/${name}.yaml`, expectation, settings)).toMatch(expected);
 });
 
-test('a sync that outlasts its fault is no reason to call a message stuck', () => {
+test('a message is not reported as stuck while a sync outlasts its disk fault', () => {
   const faults = '[ { at: 100ms, for: 1s, disk: ledger, sync: 2.7s } ]';
   expect(
-    told('messaging/outbox-hunt.yaml', 'at-least-once(billing) within 1.5s', { faults, duration: '6s' }),
+    outcomeOf('messaging/outbox-hunt.yaml', 'at-least-once(billing) within 1.5s', { faults, duration: '6s' }),
   ).toMatch(/^pass/);
 });
 
@@ -264,7 +264,9 @@ test('a queue without priorities expires the dead letters of a priority queue on
     [`${QUEUE}.queueLimit`]: '0',
     [`${QUEUE}.overflow`]: 'drop-new',
     'clients.shop.operations': '{ urgent: 50%, bulk: 50% }',
-    ...FOR_GOOD,
+    ...PERMANENT_CRASH,
   };
-  expect(told(FILE, 'lag(parked) < 210ms unless dropped', settings)).toMatch(/^pass: longest lag 20\d ms/);
+  expect(outcomeOf(FILE, 'lag(parked) < 210ms unless dropped', settings)).toMatch(
+    /^pass: longest lag 20\d ms/,
+  );
 });

@@ -69,7 +69,7 @@ describe('cooling down', () => {
   });
 });
 
-describe('races that are too rare to wait for', () => {
+describe('rare races, driven by hand', () => {
   /** A read of key k on three shards, driven by hand. */
   function reading(
     mitigation: 'split' | 'copy',
@@ -91,7 +91,7 @@ describe('races that are too rare to wait for', () => {
       sent: new Map([1, 2, 3].map((shard) => [shard, 0])),
       acknowledged: new Map(),
     } as unknown as State;
-    const answers: Json[] = [];
+    const responses: Json[] = [];
     const sent: unknown[] = [];
     const dropped: number[] = [];
     const ctx = {
@@ -101,7 +101,7 @@ describe('races that are too rare to wait for', () => {
       *callAll(calls: readonly Call[]): Process<readonly CallResult[]> {
         return (yield { kind: 'calls', calls, need: undefined }) as readonly CallResult[];
       },
-      ok: (_request: Request, value: Json) => answers.push(value),
+      ok: (_request: Request, value: Json) => responses.push(value),
       notify: (to: number, request: RequestSpec) => sent.push({ to, ...request }),
       send: (to: number) => dropped.push(to),
     } as unknown as Ctx;
@@ -119,18 +119,18 @@ describe('races that are too rare to wait for', () => {
       state.hot.delete('k');
       dropOthers(state, 'k', heat, ctx);
     };
-    return { next, answers, sent, coolDown, dropped };
+    return { next, responses, sent, coolDown, dropped };
   }
 
   test.each(['split', 'copy'] as const)(
     '%s: data that is being read is dropped only after the response',
     (mitigation) => {
       const { next, coolDown, dropped } = reading(mitigation, {});
-      const asked = next([]);
+      const calls = next([]);
       coolDown();
       // An abandoned write might arrive after the drop, and would be taken for the newest.
       expect(dropped).toEqual([]);
-      next(asked.map(() => [7, 'new']));
+      next(calls.map(() => [7, 'new']));
       expect(dropped).toEqual([2, 3]);
     },
   );
@@ -142,12 +142,12 @@ describe('races that are too rare to wait for', () => {
   });
 
   test('during a merge, the value of a part is written to the owner before the response', () => {
-    const { next, answers } = reading('split', { cooling: true });
+    const { next, responses } = reading('split', { cooling: true });
     expect(next([])).toEqual(['read 1', 'read 2', 'read 3']);
     expect(next([[4, 'old'], [7, 'new'], null])).toEqual(['write 1']);
-    expect(answers).toEqual([]);
+    expect(responses).toEqual([]);
     expect(next([[7, 'new']])).toEqual([]);
-    expect(answers).toEqual(['new']);
+    expect(responses).toEqual(['new']);
   });
 
   test('before a merge, or if the owner has the value, the response is immediate', () => {
@@ -155,20 +155,20 @@ describe('races that are too rare to wait for', () => {
       [{}, 4],
       [{ cooling: true }, 7],
     ] as const) {
-      const { next, answers } = reading('split', parts);
+      const { next, responses } = reading('split', parts);
       next([]);
       expect(next([[owned, 'new'], [7, 'new'], null])).toEqual([]);
-      expect(answers).toEqual(['new']);
+      expect(responses).toEqual(['new']);
     }
   });
 
   test('an empty copy is filled from the owner, but not while a write may overtake the response', () => {
     for (const writing of [false, true]) {
-      const { next, answers, sent } = reading('copy', { writing });
+      const { next, responses, sent } = reading('copy', { writing });
       expect(next([])).toEqual(['read 2']);
       expect(next([null])).toEqual(['read 1']);
       next([[4, 'owned']]);
-      expect(answers).toEqual(['owned']);
+      expect(responses).toEqual(['owned']);
       expect(sent).toEqual(writing ? [] : [{ to: 2, f: 'write', key: ['k', 1], value: [4, 'owned'] }]);
     }
   });

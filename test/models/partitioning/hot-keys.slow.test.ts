@@ -50,7 +50,7 @@ describe('guarantees', () => {
     ['near cache', 'mitigation: near-cache, ttl: 100ms'],
     ['coalesce', 'mitigation: coalesce, processes: 1'],
     ['copies that are not waited for', 'mitigation: copy, waitForCopies: false'],
-  ])('%s: some reads miss a write, and the checker says so', (_name, params) => {
+  ])('%s: some reads miss a write, and the checker reports it', (_name, params) => {
     const runs = ['1', '2', '3'].map((seed) => run(params, 'hot(50, 2, 60%)', seed, '3ms'));
     expect(runs.map(({ linearizable }) => linearizable)).toContain('fail');
     for (const { statistic: metric } of runs)
@@ -82,9 +82,9 @@ describe('detection', () => {
   });
 });
 
-describe('what it costs', () => {
+describe('cost of mitigations', () => {
   const cost = (mitigation: string) => run(`mitigation: ${mitigation}`, 'hot(1000, 1, 50%)');
-  test('splitting and copying multiply one side of the work and divide the load of the owner', () => {
+  test('splitting and copying add shard requests but reduce the load of the busiest shard', () => {
     const none = cost('none');
     expect(none.statistic('shard requests per client request')).toBeCloseTo(1, 10);
     for (const mitigation of ['split', 'copy']) {
@@ -101,7 +101,7 @@ describe('what it costs', () => {
   });
 });
 
-test('a read misses what was acknowledged before it began, and is newer than what it found', () => {
+test('firstMissed finds the first newer write that was acknowledged before the read began', () => {
   const writes = new Map<string, Acknowledged>();
   for (const [version, at] of [
     [5, 100],

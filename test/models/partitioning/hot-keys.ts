@@ -6,7 +6,7 @@ import { parseScenario } from '../../../src/host/builtin.js';
 import { models } from '../../support/small-scenario.js';
 
 export interface HotKeysOptions {
-  /** Of the router, in YAML. */
+  /** The parameters of the router, in YAML. */
   readonly params: string;
   readonly hotAbove?: string;
   readonly shard?: string;
@@ -57,6 +57,6 @@ export function runHotKeys({ seed = '1', ...options }: HotKeysOptions) {
     result.rows.find((row) => row.metric === metric && row.of === of && row.quantile === undefined)?.value ??
     0;
   const verdict = (name: string) =>
-    result.expectations.find(({ text: said }) => said.startsWith(name))!.verdict;
+    result.expectations.find(({ text: label }) => label.startsWith(name))!.verdict;
   return { statistic, linearizable: verdict('linearizable'), invariant: verdict('invariant') };
 }

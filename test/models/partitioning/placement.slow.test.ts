@@ -59,14 +59,14 @@ describe('closed forms', () => {
   });
 
   const movers = ['ring', 'rendezvous', 'jump', 'anchor', 'modulo', 'multi-probe', 'cells', 'shuffle'];
-  test.each(movers)('what %s moves', (algorithm) => {
+  test.each(movers)('the fraction of keys that %s moves matches theory', (algorithm) => {
     const runs = runsOf(algorithm, 7);
     for (const kind of CHANGES) {
       const moved = runs.flatMap(({ moves }) => moves?.[kind]?.moved ?? []);
       const expected = movedExpected(layout(algorithm, 7, 0), kind);
       if (moved.length === 0) continue;
       expect(apart(moved, expected!.moved)).toBeLessThan(4);
-      // Modulo's is far from what the others move.
+      // Modulo moves far more than the minimum.
       if (algorithm === 'modulo') expect(apart(moved, expected!.least)).toBeGreaterThan(4);
     }
   });
@@ -115,7 +115,7 @@ describe('a cache in front', () => {
     expect(busiest(0, 1)).toEqual([100, 100, 100]);
     expect(busiest(1, 1)).toEqual([0, 0, 0]);
   });
-  // Fan et al. 2011: n log n entries; the negative control has a fifth of n.
+  // Fan et al. 2011: a cache of n log n entries suffices. The negative control has n / 5 entries.
   test('of n ln n entries keeps every member near an even share for any workload', () => {
     const worst = (cached: number) =>
       Math.max(...[21, 101, 461, 600, 1000, 2000, 5000].flatMap((keys) => busiest(cached, keys)));
@@ -156,8 +156,8 @@ describe('the monitor', () => {
 });
 
 test('a quantity that is not specified is not measured', () => {
-  const metrics = (told: 'balance' | 'movement' | 'cost') =>
-    Object.keys(measure(layout('ring', 5, 0), randomKeys(100, 'm'), 1, told));
+  const metrics = (measured: 'balance' | 'movement' | 'cost') =>
+    Object.keys(measure(layout('ring', 5, 0), randomKeys(100, 'm'), 1, measured));
   expect(metrics('balance')).toEqual(['keys', 'lost', 'balance']);
   expect(metrics('movement')).toEqual(['keys', 'lost', 'moves']);
   expect(metrics('cost')).toEqual(['keys', 'lost', 'probes']);

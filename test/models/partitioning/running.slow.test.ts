@@ -27,7 +27,7 @@ function metrics(file: string, name: string, settings: Settings, runs = 8) {
   return { values: found.map(({ values }) => mean(values)), theory: found[0]!.theory, records };
 }
 
-/** In standard errors of the mean over runs. */
+/** The distance between the mean over runs and the expected value, in standard errors. */
 function apart(values: readonly number[], expected: number): number {
   const centre = mean(values);
   const variance =
@@ -54,7 +54,7 @@ describe('tenants', () => {
     },
   );
 
-  test('13 of 28 share a worker with it', { timeout: 30_000 }, () => {
+  test('13 of 28 tenants share a worker with the poisonous tenant', { timeout: 30_000 }, () => {
     const { values, theory } = hurt('shuffle', 'tenants that lost at least one worker');
     expect(theory).toBeCloseTo(13 / 28, 12);
     expect(apart(values, 13 / 28)).toBeLessThan(4);
@@ -64,7 +64,7 @@ describe('tenants', () => {
     expect(Math.min(...hurt('none', 'tenants cut off').values)).toBeGreaterThan(0.8);
   });
 
-  test('a rack that fails is a cell, or one pair of 66', { timeout: 30_000 }, () => {
+  test('a rack failure cuts off one cell in 6, or one shuffle shard in 66', { timeout: 30_000 }, () => {
     expect(apart(hurt('cells', 'tenants cut off', 'cell-failure').values, 1 / 6)).toBeLessThan(4);
     expect(apart(hurt('shuffle', 'tenants cut off', 'cell-failure').values, 1 / 66)).toBeLessThan(4);
   });
@@ -126,7 +126,7 @@ describe('tablets', () => {
   const keyed = (by: string, splitAbove: string) =>
     uneven({ 'nodes.router.params.keyedBy': by, 'nodes.router.params.splitAbove': splitAbove }).values[0]!;
 
-  test('keys that begin with the time go to one server, and splitting only moves it', () => {
+  test('timestamp-prefixed keys overload one server, and splitting only moves the hot spot', () => {
     expect(keyed('time', 'none')).toBe(8);
     expect(keyed('time', '500')).toBeGreaterThan(6);
     expect(keyed('hash', 'none')).toBeLessThan(1.4);

@@ -15,8 +15,8 @@ test('the least recently read key is evicted', () => {
   expect(recall(createMemory(0), 'a')).toBe(false);
 });
 
-// Where every key is as likely as any other, c of n keys are there whichever they are: a share of c / n is found. Hits are
-// nearly independent; at 4 standard errors of the proportion, a level below 1e-4.
+// With n equally likely keys and capacity c, the hit ratio is c / n. Hits are nearly independent, so a tolerance of
+// 4 standard errors gives a significance level below 1e-4.
 test.each([5, 20])(
   'with 40 equally likely keys, a capacity of %i gives a proportional hit ratio',
   (capacity) => {

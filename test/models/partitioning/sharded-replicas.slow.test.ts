@@ -92,7 +92,7 @@ describe('a permanently failed node', { timeout: TIMEOUT }, () => {
     const restored = (moveRate: string) =>
       Math.max(...measured(lossOf({ [`${P}.moveRate`]: moveRate }), 'under-replicated')) / MS;
     const [slow, fast] = [restored('100KiB/s'), restored('1MiB/s')];
-    // A ninth of three times 300 keys of 4 KiB, most of them written by then, from several nodes at once.
+    // The lost node held about 100 keys of 4 KiB (3 × 300 / 9), which are copied from several nodes concurrently.
     expect(slow).toBeGreaterThan(300);
     expect(slow).toBeLessThan(5000);
     expect(fast).toBeLessThan(slow / 3);
@@ -113,7 +113,7 @@ describe('the coordinator', { timeout: TIMEOUT }, () => {
 
   test.each([
     ['was paused itself', 'pause: store/1'],
-    ['hears nobody', 'partition: isolate(store/1)'],
+    ['is partitioned from all nodes', 'partition: isolate(store/1)'],
     ['was down itself', 'crash: store/1'],
   ])('declares no node dead when it %s', (_, fault) => {
     expect(shortened(fault)).toBe(0);
@@ -132,7 +132,7 @@ describe('a joining node that fails permanently while it receives its copies', {
     faults:
       "[{ at: 1s, request: coordinator(store), f: change-membership, nodes: 'others(store/1)' }, { at: 1200ms, crash: store/10 }]",
   };
-  const unanswered = (using?: Models) =>
+  const failedLate = (using?: Models) =>
     Array.from({ length: 10 }, (_, i) => {
       const { clients } = lossOf(GONE, `${i + 1}`, using);
       const late = clients[0]!.operations.filter(({ invokedAt }) => invokedAt > 3 * S);
@@ -141,14 +141,14 @@ describe('a joining node that fails permanently while it receives its copies', {
     });
 
   test('is waited for only until the failure is detected', () => {
-    expect(Math.max(...unanswered())).toBe(0);
+    expect(Math.max(...failedLate())).toBe(0);
   });
 
   test('control: some slots wait indefinitely if owners are not notified of the failure', () => {
-    const deaf = storeWith('config', (_state, message, _ctx, right) =>
+    const unnotified = storeWith('config', (_state, message, _ctx, right) =>
       right({ ...message, config: { ...message.config, gone: [] } }),
     );
-    expect(Math.max(...unanswered(deaf))).toBeGreaterThan(0);
+    expect(Math.max(...failedLate(unnotified))).toBeGreaterThan(0);
   });
 });
 
@@ -163,7 +163,7 @@ test('replication adds a round trip to both writes and reads', { timeout: TIMEOU
     );
   for (const f of ['read', 'write']) {
     const [one, three] = [meanMs('1', f), meanMs('3', f)];
-    // There and back, to the slower of two: at least two medians of half a millisecond.
+    // Replication adds a round trip to the slower of two replicas, which is at least twice the 0.5 ms median.
     expect(three - one).toBeGreaterThan(f === 'read' ? 1 : 0.5);
     expect(three - one).toBeLessThan(4);
   }

@@ -20,10 +20,14 @@ const WITH_COPIES = [
 
 describe('the store is linearizable, and nothing committed is lost', () => {
   test.each([
-    ['one copy, by a ring, handed on', { [`${DB}.replicas`]: '1' }, WITH_COPIES],
-    ['two, by remainder, sent away', { [`${DB}.partitioner`]: 'modulo', [`${DB}.routing`]: 'redirect' }, []],
+    ['one replica, ring partitioner, forwarding', { [`${DB}.replicas`]: '1' }, WITH_COPIES],
     [
-      'three, with nothing to do for the server',
+      'two replicas, modulo partitioner, redirects',
+      { [`${DB}.partitioner`]: 'modulo', [`${DB}.routing`]: 'redirect' },
+      [],
+    ],
+    [
+      'three replicas, zero service time',
       { [`${DB}.replicas`]: '3', [`${DB}.service`]: '0s', [`${DB}.moveService`]: '0s' },
       ['a slot moves while a request for it is queued'],
     ],
@@ -43,11 +47,11 @@ describe('the store is linearizable, and nothing committed is lost', () => {
   });
 });
 
-describe('clients notice', () => {
+describe('the linearizability check detects', () => {
   const until = 'linearizable(app)';
   const expectation = { expect: '["linearizable(app)"]' };
 
-  test('that writes during the copy stay behind', { timeout: TIMEOUT }, () => {
+  test('writes that are left behind during a slot move', { timeout: TIMEOUT }, () => {
     const models = storeWith('appended', (state, message, _, right) => {
       const before = new Set(state.copy?.keys);
       right(message);
@@ -56,7 +60,7 @@ describe('clients notice', () => {
     expect(Object.keys(hunted(FILE, expectation, SEEDS, { until, models }).failures)).toContain(until);
   });
 
-  test('that sessions stay behind', { timeout: TIMEOUT }, () => {
+  test('sessions that are left behind during a slot move', { timeout: TIMEOUT }, () => {
     const models = storeWith('chunk', (_state, message, _ctx, right) => {
       const items = message.chunk.items.filter(({ kind }) => kind === 'key');
       right({ ...message, chunk: { ...message.chunk, items } });

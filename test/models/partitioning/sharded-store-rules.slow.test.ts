@@ -5,8 +5,8 @@ import type { Models } from '../../../src/experiment/simulate.js';
 import { JOIN, P, runOf, storeWith } from './sharded-store.js';
 
 /**
- * Two copies, sent a key at a time, so that there is always a middle of a move; and an owner that the coordinator cannot
- * reach although all other nodes can. That owner is replaced without knowing it.
+ * Two replicas, copied one key at a time so that moves take long enough to be interrupted. One owner is partitioned
+ * from the coordinator only, so it is replaced without learning of it.
  */
 const SMALL = {
   ...JOIN,
@@ -22,7 +22,7 @@ const SMALL = {
 const BROKEN: readonly (readonly [rule: string, how: string, models: Models])[] = [
   [
     'one-owner',
-    'a holder answers in views that are over',
+    'a replica accepts appends from an old view',
     storeWith('append', (state, message, _, right) => {
       const slot = state.slots.get(message.slot);
       if (slot !== undefined && message.view < slot.view) slot.view = message.view;
@@ -31,14 +31,14 @@ const BROKEN: readonly (readonly [rule: string, how: string, models: Models])[] 
   ],
   [
     'one-log',
-    'a holder writes down something else',
+    'a replica logs altered operations',
     storeWith('append', (_state, message, _ctx, right) =>
       right({ ...message, operations: message.operations.map((each) => ({ ...each, client: -1 })) }),
     ),
   ],
   [
     'copies-whole',
-    'sessions are not taken along',
+    'sessions are not moved with their slot',
     storeWith('chunk', (_state, message, _ctx, right) => {
       const items = message.chunk.items.filter(({ kind }) => kind === 'key');
       right({ ...message, chunk: { ...message.chunk, items } });
@@ -87,7 +87,7 @@ describe('each rule', () => {
     expect(informational).toEqual(expect.arrayContaining([...RULES]));
   });
 
-  test.each(BROKEN)('%s is broken where %s', (rule, _, models) => {
+  test.each(BROKEN)('%s is violated if %s', (rule, _, models) => {
     const { violations } = runOf(SMALL, '1', models);
     expect(violations.map((each) => each.rule)).toContain(rule);
   });

@@ -6,7 +6,7 @@ const TIMEOUT = 60_000;
 const NOTHING = { ...JOIN, duration: '2s', faults: '[]' };
 
 /** The nodes that responded for each key. */
-function answeredBy(record: ReturnType<typeof runOf>): ReadonlyMap<string, ReadonlySet<string>> {
+function servedBy(record: ReturnType<typeof runOf>): ReadonlyMap<string, ReadonlySet<string>> {
   const nodes = new Map<string, Set<string>>();
   for (const { key, outcome, node } of record.clients[0]!.operations) {
     if (outcome !== 'ok' || node === undefined) continue;
@@ -18,7 +18,7 @@ function answeredBy(record: ReturnType<typeof runOf>): ReadonlyMap<string, Reado
 
 describe('while nothing moves', () => {
   test.each(['forward', 'redirect'])('each key is served by one node (%s)', (routing) => {
-    const nodes = answeredBy(runOf({ ...NOTHING, [`${P}.routing`]: routing }));
+    const nodes = servedBy(runOf({ ...NOTHING, [`${P}.routing`]: routing }));
     expect(nodes.size).toBeGreaterThan(250);
     expect([...nodes.values()].every((each) => each.size === 1)).toBe(true);
     const all = new Set([...nodes.values()].flatMap((each) => [...each]));
@@ -39,10 +39,10 @@ describe('while nothing moves', () => {
     expect(difference).toBeLessThan(2);
   });
 
-  test('one node alone is a store, too', () => {
+  test('a single node works as a store', () => {
     const record = runOf({ ...NOTHING, 'nodes.store.count': '1', [`${P}.initialMembers`]: '0' });
     expect(record.violations).toEqual([]);
-    expect(new Set([...answeredBy(record).values()].flatMap((each) => [...each]))).toEqual(
+    expect(new Set([...servedBy(record).values()].flatMap((each) => [...each]))).toEqual(
       new Set(['store/1']),
     );
   });
@@ -63,7 +63,7 @@ describe('a node that joins', { timeout: TIMEOUT }, () => {
     ['multi-probe', 0.08, 0.26],
     ['directory', 0.12, 0.22],
     ['bounded', 0.05, 0.45],
-  ])('moves the keys that %s says, and no more', (partitioner, low, high) => {
+  ])('moves the fraction of keys that is expected for %s', (partitioner, low, high) => {
     const record = joined(partitioner);
     expect(record.violations).toEqual([]);
     expect(measured(record, 'change')).toHaveLength(1);
@@ -78,7 +78,7 @@ describe('a node that joins', { timeout: TIMEOUT }, () => {
     const seconds = (moveRate: string) =>
       meanOf(measured(joined('modulo', { [`${P}.moveRate`]: moveRate }), 'change')) / S;
     const [slow, fast] = [seconds('20KiB/s'), seconds('200KiB/s')];
-    // 5/6 of some 250 keys from five nodes at once: 40 keys each.
+    // About 5/6 of 250 keys move. Five nodes send concurrently, 40 keys each.
     expect(slow).toBeGreaterThan(1.6);
     expect(slow).toBeLessThan(4);
     expect(fast).toBeLessThan(slow / 3);

@@ -1,4 +1,4 @@
-/** Runs of the sharded store for tests, as it is and with a mistake in one handler. */
+/** Test helpers that run the sharded store, either unchanged or with a bug in one handler. */
 
 import type { Message } from '../../../models/partitioning/sharded-store/messages.js';
 import type { State } from '../../../models/partitioning/sharded-store/state.js';
@@ -11,7 +11,7 @@ import { models, type Settings, scenarioOf } from '../../support/small-scenario.
 export const P = 'nodes.store.params';
 export const S = 1_000_000_000;
 
-/** Five members and a spare one, which joins after two seconds: shorter than the file, and with less to do. */
+/** Five members and a spare node that joins after two seconds. The run is shorter and lighter than the scenario file. */
 export const JOIN: Settings = {
   duration: '8s',
   warmUp: '0s',

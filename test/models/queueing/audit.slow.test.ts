@@ -20,22 +20,22 @@ function run(text: string, seed: string, queue: 'fast' | 'heap' = 'fast'): RunRe
   return simulate(parsed.scenario, models, { seed, queue, freeze: true }).record;
 }
 
-const wordOf = (...words: readonly string[]) => fc.constantFrom(...words);
+const oneOf = (...words: readonly string[]) => fc.constantFrom(...words);
 
 const station = fc
   .record({
-    servers: wordOf('1', '2', '5', 'unlimited'),
-    queueLimit: wordOf('0', '3', 'unlimited'),
-    discipline: wordOf('fifo', 'lifo', 'random', 'priority', 'preemptive', 'processor-sharing', 'srpt'),
-    service: wordOf('2ms', 'exponential(4ms)', '{ a: 1ms, other: uniform(0ms, 9ms) }', '0ms'),
-    priorities: wordOf('[]', '[a]', '[b, a]'),
-    queueTimeout: wordOf('unlimited', '3ms', 'exponential(5ms)', '0ms'),
-    balking: wordOf('none', 'at-length', 'discouraged'),
-    balkLength: wordOf('1', '4'),
-    retries: wordOf('0', '2', 'unlimited'),
-    contention: wordOf('0%', '10%'),
-    crosstalk: wordOf('0%', '2%'),
-    reply: wordOf('true', 'false'),
+    servers: oneOf('1', '2', '5', 'unlimited'),
+    queueLimit: oneOf('0', '3', 'unlimited'),
+    discipline: oneOf('fifo', 'lifo', 'random', 'priority', 'preemptive', 'processor-sharing', 'srpt'),
+    service: oneOf('2ms', 'exponential(4ms)', '{ a: 1ms, other: uniform(0ms, 9ms) }', '0ms'),
+    priorities: oneOf('[]', '[a]', '[b, a]'),
+    queueTimeout: oneOf('unlimited', '3ms', 'exponential(5ms)', '0ms'),
+    balking: oneOf('none', 'at-length', 'discouraged'),
+    balkLength: oneOf('1', '4'),
+    retries: oneOf('0', '2', 'unlimited'),
+    contention: oneOf('0%', '10%'),
+    crosstalk: oneOf('0%', '2%'),
+    reply: oneOf('true', 'false'),
   })
   .map(
     (params) =>
@@ -48,27 +48,27 @@ const station = fc
   );
 
 const front = fc.oneof(
-  wordOf('random', 'round-robin', 'least-connections', 'power-of-d', 'redundant').chain((policy) =>
-    wordOf('never', 'on-start', 'on-completion').map(
+  oneOf('random', 'round-robin', 'least-connections', 'power-of-d', 'redundant').chain((policy) =>
+    oneOf('never', 'on-start', 'on-completion').map(
       (cancel) =>
         `queueing/dispatcher, params: { upstream: [q], balance: ${policy}, ${policy === 'redundant' ? `cancel: ${cancel}, ` : ''}timeout: 20ms }`,
     ),
   ),
   fc
-    .tuple(wordOf('0', '2'), wordOf('0', '1'), wordOf('none', '4ms'), wordOf('true', 'false'))
+    .tuple(oneOf('0', '2'), oneOf('0', '1'), oneOf('none', '4ms'), oneOf('true', 'false'))
     .map(
       ([fanOut, need, hedge, cancel]) =>
         `queueing/fork-join, params: { upstream: [q], fanOut: ${fanOut}, quorum: ${need}, hedgeAfter: ${hedge}, ` +
         `cancelLosers: ${cancel}, timeout: 20ms }`,
     ),
-  wordOf('1', '4').map(
+  oneOf('1', '4').map(
     (threads) =>
       `service, params: { threads: ${threads}, queueLimit: 5, cores: 2, operations: [compute exponential(1ms), call q] }, ` +
       'calls: { q: { timeout: 20ms, balance: random } }',
   ),
 );
 
-const arrivals = wordOf(
+const arrivals = oneOf(
   'poisson(400/s)',
   '"poisson(100/s, batch=geometric(mean=4))"',
   '"constant(100/s, batch=5)"',
@@ -81,12 +81,12 @@ const scenario = fc
     station,
     front,
     arrivals,
-    latency: wordOf('0ms', 'exponential(1ms)'),
-    fault: wordOf('crash', 'pause', 'slow', 'delay', 'none'),
-    at: wordOf('q/1', 'front', 'q'),
+    latency: oneOf('0ms', 'exponential(1ms)'),
+    fault: oneOf('crash', 'pause', 'slow', 'delay', 'none'),
+    at: oneOf('q/1', 'front', 'q'),
   })
   .map(
-    ({ station: params, front: model, arrivals: comes, latency, fault, at }) => `
+    ({ station: params, front: model, arrivals: arrivalProcess, latency, fault, at }) => `
 duration: 400ms
 warmUp: 50ms
 nodes:
@@ -95,7 +95,7 @@ nodes:
   q: { model: queueing/station, count: 3, params: ${params} }
 network: { latency: ${latency} }
 clients:
-  app: { count: 8, target: front, arrivals: ${comes}, operations: { a: 50%, b: 30%, c: 20% }, timeout: 50ms }
+  app: { count: 8, target: front, arrivals: ${arrivalProcess}, operations: { a: 50%, b: 30%, c: 20% }, timeout: 50ms }
 faults:
 ${fault === 'none' ? '  []' : `  - { ${fault}: ${at}, at: 150ms, for: 60ms${{ slow: ', by: 3.7', delay: ', by: 1ms' }[fault] ?? ''} }`}
 `,
@@ -103,8 +103,8 @@ ${fault === 'none' ? '  []' : `  - { ${fault}: ${at}, at: 150ms, for: 60ms${{ sl
 
 function unbalanced({ audits, violations, stopped }: RunRecord): readonly string[] {
   const bad = audits.filter(
-    ({ arrivals: came, completed, dropped, inSystem, numberInSystem, lambdaTimesW }) =>
-      came !== completed + dropped + inSystem ||
+    ({ arrivals: arrived, completed, dropped, inSystem, numberInSystem, lambdaTimesW }) =>
+      arrived !== completed + dropped + inSystem ||
       Math.abs(numberInSystem - lambdaTimesW) > 1e-9 * Math.max(1, lambdaTimesW),
   );
   const thrown = violations.map(({ node, explanation }) => `${node}: ${explanation}`);

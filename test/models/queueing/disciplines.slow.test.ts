@@ -1,22 +1,22 @@
 /** One server under every queue discipline, against known results for waits and sojourns. */
 import { describe, expect, test } from 'vitest';
 import { birthDeath, expectation } from './markov.js';
-import { average, metrics, misfits, simulated, type Tally } from './simulated.js';
+import { average, metrics, misfits, type ResourceStats, simulated } from './simulated.js';
 
-/** 1 customer per ms; as many of each operation as of any other. */
+/** One customer arrives per ms, and all operations are equally likely. */
 const open = (station: string, operations = '') => `
   source: { model: queueing/source, params: { interarrival: exponential(1ms), upstream: [q], operationNames: [${operations}] } }
   q: { model: queueing/station, params: { reply: false, ${station} } }`;
 
 const measured = (
   nodes: string,
-  take: (q: Tally) => Readonly<Record<string, number>>,
+  take: (q: ResourceStats) => Readonly<Record<string, number>>,
   duration = 10,
   warmUp = 0.3,
 ) => metrics(nodes, { warmUp, duration }, (outcome) => take(outcome('q.servers')));
 
 const MS = 1e3;
-const ofClass = (values: readonly number[], q: Tally, name: string): number =>
+const ofClass = (values: readonly number[], q: ResourceStats, name: string): number =>
   MS * average(values.filter((_, i) => q.classes[i] === name));
 
 describe('FIFO, LIFO and random order have the same mean wait but different tails', () => {
@@ -28,7 +28,7 @@ describe('FIFO, LIFO and random order have the same mean wait but different tail
     random: square / (1 - rho / 2),
     lifo: square / (1 - rho),
   };
-  const take = (q: Tally) => ({
+  const take = (q: ResourceStats) => ({
     wait: MS * average(q.waits),
     square: MS * MS * average(q.waits.map((wait) => wait * wait)),
   });
@@ -46,11 +46,11 @@ describe('two classes, the first more urgent', () => {
   const station = (discipline: string) =>
     open(`service: ${service}, priorities: [gold], discipline: ${discipline}`, 'plain, gold');
   const [gold, plain] = [0.25, 0.5];
-  const take = (q: Tally) => ({
+  const take = (q: ResourceStats) => ({
     goldMs: ofClass(q.sojourns, q, 'gold'),
     plainMs: ofClass(q.sojourns, q, 'plain'),
   });
-  /** Work that is found in service: sum of lambda E[S^2] / 2, with S exponential. */
+  /** The mean residual work that an arrival finds in service: lambda E[S^2] / 2, with S exponential. */
   const found = { gold: 0.5 * 0.25, plain: 0.5 * 1 };
 
   const cobham = {
@@ -74,7 +74,7 @@ describe('two classes, the first more urgent', () => {
     expect(misfits(of, cobham).length).toBeGreaterThan(0);
   });
 
-  test('control: in order of arrival both wait as long', () => {
+  test('control: under FIFO both classes wait equally long', () => {
     const of = measured(station('fifo'), take);
     expect(misfits(of, { goldMs: 0.5 + 2.5, plainMs: 1 + 2.5 })).toEqual([]);
     expect(misfits(of, cobham).length).toBe(2);
@@ -84,7 +84,7 @@ describe('two classes, the first more urgent', () => {
 describe('processor sharing', () => {
   const rho = 0.6;
 
-  test('stretches each job alike, whatever their distribution (Kleinrock, volume 2, §4.4)', () => {
+  test('slows every job by the same factor, for any service distribution (Kleinrock, volume 2, §4.4)', () => {
     const service = '{ short: 0.2ms, other: 1ms }';
     const of = measured(open(`service: ${service}, discipline: processor-sharing`, 'short, long'), (q) => ({
       short: ofClass(q.sojourns, q, 'short'),
@@ -94,7 +94,7 @@ describe('processor sharing', () => {
     expect(misfits(of, { short: 0.2 / (1 - rho), long: 1 / (1 - rho), present: rho / (1 - rho) })).toEqual(
       [],
     );
-    // In order of arrival: Pollaczek and Khinchine.
+    // Control: the Pollaczek-Khinchine formula for FIFO does not match.
     const wait = (0.5 * (0.04 + 1)) / 2 / (1 - rho);
     expect(misfits(of, { short: 0.2 + wait, long: 1 + wait, present: rho + wait }).length).toBe(3);
   });
@@ -121,7 +121,7 @@ describe('processor sharing', () => {
   });
 });
 
-test('the shortest work left first: Schrage and Miller, Operations Research 14(4), 1966', () => {
+test('SRPT matches Schrage and Miller, Operations Research 14(4), 1966', () => {
   const rho = 0.7;
   const step = 0.002;
   const density = (x: number) => Math.exp(-x / rho) / rho;
@@ -138,11 +138,11 @@ test('the shortest work left first: Schrage and Miller, Operations Research 14(4
     sojournMs: MS * average(q.sojourns),
   }));
   expect(misfits(of, { sojournMs: sojourn })).toEqual([]);
-  expect(misfits(of, { sojournMs: rho / (1 - rho) }).length).toBe(1); // any order that knows no sizes
+  expect(misfits(of, { sojournMs: rho / (1 - rho) }).length).toBe(1); // control: any discipline that ignores job sizes
 });
 
 describe('contention and crosstalk: each job in service slows the others', () => {
-  /** Gunther's law as the speed of n in service; the chain is that of M/M/c with these speeds. */
+  /** The Markov chain of M/M/c, with the service rate of n concurrent jobs given by Gunther's law. */
   const truth = (servers: number, kappa: number) => {
     const pace = (n: number) => 1 / (1 + 0.05 * (n - 1) + kappa * n * (n - 1));
     const served = (n: number) => Math.min(n, servers);
@@ -154,7 +154,7 @@ describe('contention and crosstalk: each job in service slows the others', () =>
     return { present: expectation(p, (n) => n), busy: expectation(p, served) };
   };
 
-  test('in order of arrival, eight servers', () => {
+  test('FIFO with eight servers matches the Markov chain', () => {
     const params = 'servers: 8, service: exponential(2ms), contention: 5%, crosstalk: 1%';
     const of = measured(open(params), (q) => ({ present: q.present, busy: q.busy }));
     expect(misfits(of, truth(8, 0.01))).toEqual([]);
@@ -164,7 +164,7 @@ describe('contention and crosstalk: each job in service slows the others', () =>
   test('throughput follows the law for each number of jobs', () => {
     const throughput = (population: number) => {
       const nodes = `
-  users: { model: test/asker, params: { population: ${population}, pause: 1ns, targets: [q] } }
+  users: { model: test/caller, params: { population: ${population}, pause: 1ns, targets: [q] } }
   q: { model: queueing/station, params: { servers: unlimited, service: 10ms, contention: 5%, crosstalk: 0.5% } }`;
       const outcome = simulated(nodes, { seed: '1', warmUp: 1, duration: 20, freeze: true });
       return outcome('q.servers').sojourns.length / 20;

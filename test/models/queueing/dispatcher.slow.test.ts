@@ -6,25 +6,25 @@ import { average, LEVEL, metrics, misfits, simulated } from './simulated.js';
 
 /** Customers arrive at 1 per ms at a dispatcher with the given number of servers. */
 const farm = (servers: number, service: string, params: string, pause = 'exponential(1ms)') => `
-  users: { model: test/asker, params: { pause: ${pause}, targets: [front] } }
+  users: { model: test/caller, params: { pause: ${pause}, targets: [front] } }
   front: { model: queueing/dispatcher, params: { upstream: [q], ${params} } }
   q: { model: queueing/station, count: ${servers}, params: { service: ${service} } }`;
 
 const sojourns = (nodes: string) =>
   metrics(nodes, { warmUp: 0.2, duration: 4 }, (outcome) => ({
-    sojournMs: average(outcome('users.asked').sojourns) * 1e3,
+    sojournMs: average(outcome('users.requests').sojourns) * 1e3,
     present: outcome('q.servers').present,
   }));
 
 describe('one server per request', () => {
-  test('at random: as many queues as servers', () => {
+  test('random dispatch gives independent M/M/1 queues', () => {
     const of = sojourns(farm(2, 'exponential(1.2ms)', 'balance: random'));
     const truth = (rho: number) => ({ sojournMs: 1.2 / (1 - rho), present: (2 * rho) / (1 - rho) });
     expect(misfits(of, truth(0.6))).toEqual([]);
     expect(misfits(of, truth(0.7)).length).toBe(2);
   });
 
-  test('in turn: arrivals at each are more even (E2/M/1; Kleinrock, volume 1, §6.4)', () => {
+  test('round-robin gives E2/M/1 queues (Kleinrock, volume 1, §6.4)', () => {
     const of = sojourns(farm(2, 'exponential(1.2ms)', 'balance: round-robin'));
     const truth = (phases: number) => {
       let sigma = 0.5;
@@ -38,7 +38,7 @@ describe('one server per request', () => {
     expect(misfits(of, truth(1)).length).toBe(2);
   });
 
-  test('the fewest of two: join the shorter queue', () => {
+  test('least connections on two servers matches join-the-shortest-queue', () => {
     const of = sojourns(farm(2, 'exponential(1.6ms)', 'balance: least-connections'));
     expect(
       misfits(
@@ -52,7 +52,7 @@ describe('one server per request', () => {
         shortest(2, 1.6, () => [0.5, 0.5]),
       ).length,
     ).toBe(2);
-    // With two servers, the two that are drawn are all there are.
+    // With only two servers, power-of-two choices is the same as least connections.
     const two = sojourns(farm(2, 'exponential(1.6ms)', 'balance: power-of-d, choices: 2'));
     expect(
       misfits(
@@ -66,14 +66,14 @@ describe('one server per request', () => {
     const nodes = farm(4, '1ms', 'balance: least-connections', '2ms');
     simulated(nodes, { seed: '1', warmUp: 0, duration: 8 }, (world) => {
       const audits = world.stations.audits().filter(({ node }) => node.startsWith('q/'));
-      const came = audits.map(({ arrivals }) => arrivals);
-      expect(chiSquare(came, [0.25, 0.25, 0.25, 0.25])).toBeGreaterThan(LEVEL);
+      const arrivals = audits.map(({ arrivals }) => arrivals);
+      expect(chiSquare(arrivals, [0.25, 0.25, 0.25, 0.25])).toBeGreaterThan(LEVEL);
     });
   });
 
   test('power of two choices among three servers', () => {
     const of = sojourns(farm(3, 'exponential(2ms)', 'balance: power-of-d, choices: 2'));
-    // Longest first: the longest never, the middle one only together with the longest.
+    // Join probabilities, longest queue first. The middle queue is chosen only when it is sampled with the longest.
     expect(
       misfits(
         of,
@@ -99,8 +99,8 @@ describe('redundant copies', () => {
   const redundant = (cancel: string) => `balance: redundant, choices: 2, cancel: ${cancel}`;
 
   /**
-   * n servers of rate mu, d copies, arrivals 1 for all together: while i servers are at work, only those whose
-   * copies are all among these i are there (Gardner et al. 2017, theorem 1).
+   * The mean response time for n servers of rate mu, d copies per request and a total arrival rate of 1
+   * (Gardner et al. 2017, theorem 1).
    */
   function truth(n: number, d: number, mu: number) {
     const choose = (a: number, b: number): number => (b === 0 ? 1 : (choose(a - 1, b - 1) * a) / b);
@@ -112,7 +112,7 @@ describe('redundant copies', () => {
     return { sojournMs: present };
   }
 
-  test('cancelled when one completes', () => {
+  test('match theory if cancelled when the first one completes', () => {
     const of = sojourns(farm(3, 'exponential(1.5ms)', redundant('on-completion')));
     expect(misfits(of, truth(3, 2, 1 / 1.5))).toEqual([]);
     expect(misfits(of, truth(3, 3, 1 / 1.5)).length).toBe(1);
@@ -130,8 +130,8 @@ describe('redundant copies', () => {
     const busyMs = (cancel: string) => {
       const nodes = farm(4, '1.5ms', redundant(cancel), '1ms');
       const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true });
-      expect(outcome('users.asked').dropped.size).toBe(0);
-      expect(outcome('users.asked').sojourns.length).toBeGreaterThan(990);
+      expect(outcome('users.requests').dropped.size).toBe(0);
+      expect(outcome('users.requests').sojourns.length).toBeGreaterThan(990);
       return outcome('q.servers').busy;
     };
     expect(busyMs('on-start')).toBeCloseTo(1.5, 1);
@@ -139,9 +139,9 @@ describe('redundant copies', () => {
   });
 });
 
-test('two choices instead of one: the queues of many servers nearly vanish', () => {
+test('with many servers, two choices give much shorter queues than random dispatch', () => {
   const mean = (policy: string) => average(sojourns(farm(20, 'exponential(18ms)', policy)).sojournMs!);
-  // In the limit of many servers sum of rho^(2^i - 1) services, 2.6 at 90 %; one server alone has ten.
+  // With many servers at 90 % load, the response time is sum(rho^(2^i - 1)) = 2.6 service times, against 10 for M/M/1.
   expect(mean('balance: power-of-d')).toBeLessThan(0.4 * mean('balance: random'));
 });
 
@@ -149,13 +149,13 @@ test.each(['random', 'least-connections', 'redundant'])(
   'the response may come from another node: %s',
   (policy) => {
     const nodes = `
-  users: { model: test/asker, params: { pause: 10ms, targets: [front] } }
+  users: { model: test/caller, params: { pause: 10ms, targets: [front] } }
   front: { model: queueing/dispatcher, params: { upstream: [app], balance: ${policy} } }
   app: { model: queueing/station, count: 2, params: { service: 1ms, next: { db: 100% } } }
   db: { model: service, params: { operations: [compute 1ms, wait 1ms] } }`;
     const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true });
-    expect(new Set(outcome('users.asked').sojourns)).toEqual(new Set([0.003]));
-    expect(outcome('users.asked').sojourns.length).toBe(99);
+    expect(new Set(outcome('users.requests').sojourns)).toEqual(new Set([0.003]));
+    expect(outcome('users.requests').sojourns.length).toBe(99);
   },
 );
 
@@ -164,14 +164,14 @@ test('a server that refuses fails the request, and one that never responds times
     farm(1, '1h', 'balance: random', '1ms').replace('service: 1h', 'service: 1h, queueLimit: 0'),
     { seed: '1', warmUp: 0, duration: 1, freeze: true },
   );
-  expect(refusing('users.asked').dropped.get('cancelled')).toBeGreaterThan(990);
+  expect(refusing('users.requests').dropped.get('cancelled')).toBeGreaterThan(990);
   const silent = simulated(farm(1, '1h', 'timeout: 100ms', '1ms'), {
     seed: '1',
     warmUp: 0,
     duration: 1,
     freeze: true,
   });
-  expect(silent('users.asked').dropped.get('cancelled')).toBe(900);
+  expect(silent('users.requests').dropped.get('cancelled')).toBe(900);
 });
 
 test.each(['never', 'on-start', 'on-completion'])(
@@ -185,7 +185,7 @@ test.each(['never', 'on-start', 'on-completion'])(
           .filter(({ node }) => node.startsWith(`${group}/`))
           .reduce((sum, each) => sum + each.inSystem, 0);
       const { underWay, revocable } = world.callers.held();
-      // Each customer waits for the dispatcher, and the dispatcher for three copies, or for those that are left of them.
+      // Each client has one call to the dispatcher in flight, and the dispatcher has one for each uncancelled copy.
       const copies = cancel === 'never' ? 3 * inSystem('users') : inSystem('q');
       expect(underWay).toBe(inSystem('users') + copies);
       expect(revocable).toBe(cancel === 'never' ? 0 : inSystem('q'));

@@ -22,7 +22,7 @@ test('two queues: Nelson and Tantawi 1988, equation 6', () => {
   const alone = 0.6 / (1 - 0.6);
   const truth = ((12 - 0.6) / 8) * alone;
   expect(misfits(of, { joinMs: truth })).toEqual([]);
-  expect(misfits(of, { joinMs: 1.5 * alone }).length).toBe(1); // as if the queues knew nothing of each other
+  expect(misfits(of, { joinMs: 1.5 * alone }).length).toBe(1); // control: the value for independent queues
 });
 
 describe('leaves without queues: order statistics of exponentials', () => {
@@ -47,18 +47,18 @@ describe('leaves without queues: order statistics of exponentials', () => {
     expect(misfits(of, { joinMs: harmonic(2000) })).toEqual([]);
   });
 
-  test('leaves that are drawn are drawn evenly', () => {
+  test('leaves are chosen uniformly', () => {
     const nodes = tree('fanOut: 3', endless, 4);
     const drawn = simulated(nodes, { seed: '1', warmUp: 0, duration: 2 }, ({ stations }) => {
-      const came = stations
+      const arrivals = stations
         .audits()
         .filter(({ node }) => node.startsWith('leaf'))
         .map(({ arrivals }) => arrivals);
-      const each = came.reduce((a, b) => a + b, 0) / 4;
+      const each = arrivals.reduce((a, b) => a + b, 0) / 4;
       // Three of four, without replacement: the variance of each count is n * 3/4 * 1/4; 4.4 sigma for one in 1e5.
-      for (const n of came) expect(Math.abs(n - each)).toBeLessThan(4.4 * Math.sqrt(each / 4));
+      for (const n of arrivals) expect(Math.abs(n - each)).toBeLessThan(4.4 * Math.sqrt(each / 4));
     });
-    expect(drawn('leaf.servers').came).toBe(3 * drawn('root.join').came);
+    expect(drawn('leaf.servers').arrivals).toBe(3 * drawn('root.join').arrivals);
   });
 });
 
@@ -87,7 +87,7 @@ describe('hedging', () => {
       return { meanMs: average(sojourns) * 1e3, late: share(sojourns.map((s) => s > 6e-3)) };
     });
 
-  test('cuts the tail by as much as it should', () => {
+  test('reduces tail latency as theory predicts', () => {
     const hedged = of(`hedgeAfter: ${AFTER}ms`);
     expect(misfits(hedged, { meanMs: meanOf(AFTER), late: late(6, AFTER) })).toEqual([]);
     const plain = of('');
@@ -123,7 +123,7 @@ describe('hedging', () => {
         },
       );
       const leaf = outcome('leaf.servers');
-      return [seen['root/1 hedges'], leaf.came, leaf.sojourns.length, leaf.dropped.get('cancelled') ?? 0];
+      return [seen['root/1 hedges'], leaf.arrivals, leaf.sojourns.length, leaf.dropped.get('cancelled') ?? 0];
     };
     // The last request is still out when the run ends.
     expect(run(false)).toEqual([99, 199, 198, 0]);
@@ -150,7 +150,7 @@ test('the root and the leaves free completed requests', () => {
   });
 });
 
-describe('what goes wrong', () => {
+describe('failures', () => {
   const run = (params: string, leaf: string, leaves: number) => {
     const nodes = tree(params, leaf, leaves, '10ms');
     const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true });
@@ -164,16 +164,16 @@ describe('what goes wrong', () => {
     expect(run('', oneShot, 2)).toEqual({ joined: 0, lost: 99 });
     expect(run('', 'service: 1ms, queueLimit: 0', 2)).toEqual({ joined: 99, lost: 0 });
     const mixed = `
-  users: { model: test/asker, params: { pause: 10ms, targets: [root] } }
+  users: { model: test/caller, params: { pause: 10ms, targets: [root] } }
   root: { model: queueing/fork-join, params: { upstream: [good, bad], quorum: NEED } }
   good: { model: queueing/station, count: 2, params: { service: 1ms } }
   bad: { model: queueing/station, params: { ${oneShot} } }`;
     const joined = (need: string) =>
       simulated(mixed.replace('NEED', need), { seed: '1', warmUp: 0, duration: 1, freeze: true });
-    const answered = (need: string) => joined(need)('users.asked').sojourns.length;
-    expect([answered('2'), answered('3')]).toEqual([99, 0]);
+    const succeeded = (need: string) => joined(need)('users.requests').sojourns.length;
+    expect([succeeded('2'), succeeded('3')]).toEqual([99, 0]);
     // The first request went to the stuck leaf, and never completes.
-    expect(joined('3')('users.asked').dropped.get('cancelled')).toBe(99);
+    expect(joined('3')('users.requests').dropped.get('cancelled')).toBe(99);
   });
 
   test('leaves that do not respond in time cause a timeout', () => {

@@ -42,7 +42,7 @@ export const birthDeath = (
 export const expectation = (p: readonly number[], value: (state: number) => number): number =>
   p.reduce((sum, share, state) => sum + share * value(state), 0);
 
-/** The chain of queue lengths, longest first, in which arrivals (1 per ms) join by place. */
+/** Solves the Markov chain of sorted queue lengths. `join` gives the probability of joining each queue, longest first. */
 export function shortest(servers: number, serviceMs: number, join: () => readonly number[]) {
   const LONGEST = servers === 2 ? 30 : 13;
   const states: number[][] = [];

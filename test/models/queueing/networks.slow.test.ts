@@ -10,16 +10,16 @@ describe('an open network with feedback', () => {
   cpu: { model: queueing/station, params: { reply: false, service: exponential(0.5ms), next: { disk: 40% } } }
   disk: { model: queueing/station, params: { reply: false, service: exponential(1.2ms), next: { cpu: 50% } } }`;
 
-  /** Jackson, Operations Research 5(4), 1957: stations as if alone, at the rates of the traffic equations. */
+  /** Jackson, Operations Research 5(4), 1957: each station behaves as an independent M/M/1 queue at its total arrival rate. */
   const truth = (feedback: number) => {
     const cpu = 1 / (1 - 0.4 * feedback);
     const number = (rate: number, service: number) => (rate * service) / (1 - rate * service);
     return { cpuRate: cpu, cpu: number(cpu, 0.5), disk: number(0.4 * cpu, 1.2) };
   };
 
-  test('each station is as Jackson says', () => {
+  test('each station matches Jackson’s theorem', () => {
     const of = metrics(nodes, { warmUp: 0.5, duration: 10 }, (outcome) => ({
-      cpuRate: outcome('cpu.servers').came / 10e3,
+      cpuRate: outcome('cpu.servers').arrivals / 10e3,
       cpu: outcome('cpu.servers').present,
       disk: outcome('disk.servers').present,
     }));
@@ -31,7 +31,7 @@ describe('an open network with feedback', () => {
 describe('closed networks', () => {
   test('machines and repairmen (Gross et al., §2.7)', () => {
     const nodes = `
-  machines: { model: test/asker, params: { population: 10, pause: exponential(5ms), targets: [repair] } }
+  machines: { model: test/caller, params: { population: 10, pause: exponential(5ms), targets: [repair] } }
   repair: { model: queueing/station, params: { servers: 2, service: exponential(2ms) } }`;
     const truth = (repairmen: number) => {
       const p = birthDeath(
@@ -40,12 +40,12 @@ describe('closed networks', () => {
         (n) => Math.min(n, repairmen) / 2,
       );
       const down = expectation(p, (n) => n);
-      return { down, asked: down, waitMs: down / ((10 - down) / 5) };
+      return { down, requests: down, waitMs: down / ((10 - down) / 5) };
     };
     const of = metrics(nodes, { warmUp: 0.2, duration: 5 }, (outcome) => ({
       down: outcome('repair.servers').present,
-      asked: outcome('machines.asked').present,
-      waitMs: average(outcome('machines.asked').sojourns) * 1e3,
+      requests: outcome('machines.requests').present,
+      waitMs: average(outcome('machines.requests').sojourns) * 1e3,
     }));
     expect(misfits(of, truth(2))).toEqual([]);
     expect(misfits(of, truth(3)).length).toBe(3);
@@ -54,7 +54,7 @@ describe('closed networks', () => {
   test('a central server with think time matches the Markov chain of the whole network', () => {
     const N = 5;
     const nodes = `
-  users: { model: test/asker, params: { population: ${N}, pause: exponential(3ms), targets: [cpu] } }
+  users: { model: test/caller, params: { population: ${N}, pause: exponential(3ms), targets: [cpu] } }
   cpu: { model: queueing/station, params: { service: exponential(1ms), next: { disk: 50% } } }
   disk: { model: queueing/station, params: { service: exponential(2ms), next: { cpu: 100% } } }`;
     const states: [cpu: number, disk: number][] = [];
@@ -84,16 +84,16 @@ describe('closed networks', () => {
 
 test('a request goes through all stations, and the last one responds to the caller', () => {
   const nodes = `
-  users: { model: test/asker, params: { pause: 10ms, targets: [a] } }
+  users: { model: test/caller, params: { pause: 10ms, targets: [a] } }
   a: { model: queueing/station, params: { service: 1ms, next: { b: 100% } } }
   b: { model: queueing/station, count: 3, params: { service: 2ms, next: { c: 100% } } }
   c: { model: queueing/station, params: { service: 3ms } }`;
   const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true });
-  const { sojourns, dropped } = outcome('users.asked');
+  const { sojourns, dropped } = outcome('users.requests');
   expect(sojourns.length).toBe(99);
   expect(new Set(sojourns)).toEqual(new Set([0.006]));
   expect(dropped.size).toBe(0);
-  expect(outcome('b.servers').came).toBe(99);
+  expect(outcome('b.servers').arrivals).toBe(99);
 });
 
 test('served requests are routed to each group by its share, evenly over members, and the rest get a response', () => {
@@ -104,8 +104,8 @@ test('served requests are routed to each group by its share, evenly over members
   c: { model: queueing/station, params: { reply: false, service: 0s } }
   d: { model: queueing/station, params: { reply: false, service: 0s } }`;
   simulated(nodes, { seed: '1', warmUp: 0, duration: 1 }, (world) => {
-    const came = world.stations.audits().map(({ arrivals }) => arrivals);
-    const [all, first, second, c, d] = came as [number, number, number, number, number];
+    const arrivals = world.stations.audits().map(({ arrivals }) => arrivals);
+    const [all, first, second, c, d] = arrivals as [number, number, number, number, number];
     const cells = [first, second, c, d, all - first - second - c - d];
     expect(chiSquare(cells, [0.15, 0.15, 0.2, 0.1, 0.4])).toBeGreaterThan(LEVEL);
     expect(chiSquare(cells, [0.15, 0.15, 0.17, 0.1, 0.43])).toBeLessThan(LEVEL);
@@ -114,12 +114,12 @@ test('served requests are routed to each group by its share, evenly over members
 
 test('a request that any station refuses fails at the caller', () => {
   const nodes = `
-  users: { model: test/asker, params: { pause: 1ms, targets: [a] } }
+  users: { model: test/caller, params: { pause: 1ms, targets: [a] } }
   a: { model: queueing/station, params: { service: 0.1ms, next: { b: 50% } } }
   b: { model: queueing/station, params: { service: 1h, queueLimit: 0 } }`;
   const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true });
   const refused = outcome('b.servers').dropped.get('full')!;
   expect(refused).toBeGreaterThan(400);
-  expect(outcome('users.asked').dropped.get('cancelled')).toBe(refused);
-  expect(outcome('users.asked').sojourns.length + refused).toBeGreaterThan(990);
+  expect(outcome('users.requests').dropped.get('cancelled')).toBe(refused);
+  expect(outcome('users.requests').sojourns.length + refused).toBeGreaterThan(990);
 });

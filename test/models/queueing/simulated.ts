@@ -13,17 +13,17 @@ import type { AnyModel, ParamSpec } from '../../../src/model/index.js';
 import type { Now, StationWatch, Visit } from '../../../src/sim/world/resource/watch.js';
 import type { World } from '../../../src/sim/world/world.js';
 import { createWorld } from '../../support/world.js';
-import { askers } from './callers.js';
+import { callers } from './callers.js';
 
 /** A correct value falls outside its interval once in a thousand times. */
 export const LEVEL = 1e-3;
 
 const S = 1e9;
-const models = new Map<string, AnyModel>([...builtinModels, ...askers].map((model) => [model.name, model]));
+const models = new Map<string, AnyModel>([...builtinModels, ...callers].map((model) => [model.name, model]));
 
 /** The statistics of one resource of a group after the warm-up. Times are in seconds. */
-export interface Tally {
-  came: number;
+export interface ResourceStats {
+  arrivals: number;
   /** The number of retrials that found no room. */
   queueFull: number;
   /** The arrivals that were not served, by reason. */
@@ -38,14 +38,14 @@ export interface Tally {
   busy: number;
 }
 
-export type Outcome = (resource: string) => Tally;
+export type Outcome = (resource: string) => ResourceStats;
 
 interface Run {
   readonly seed: string;
   /** Seconds. */
   readonly warmUp: number;
   readonly duration: number;
-  /** For tests of what happens, not of how long it takes. */
+  /** Whether messages are frozen to detect mutation. This is slow, so statistical tests leave it off. */
   readonly freeze?: boolean;
 }
 
@@ -58,13 +58,13 @@ export function simulated(nodes: string, run: Run, see: (world: World) => void =
   });
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems, null, 1));
   const { scenario } = parsed;
-  const tallies = new Map<string, Watch>();
+  const recorders = new Map<string, Recorder>();
   const world = createWorld({
     seed: run.seed,
     freeze: run.freeze ?? false,
     watch: (clock, group, _members, resource) => {
-      const watch = new Watch(clock);
-      tallies.set(`${group}.${resource}`, watch);
+      const watch = new Recorder(clock);
+      recorders.set(`${group}.${resource}`, watch);
       return watch;
     },
     ...{ link: { latency: { kind: 'constant', value: 0 } } },
@@ -81,15 +81,15 @@ export function simulated(nodes: string, run: Run, see: (world: World) => void =
   world.run(run.warmUp * S, 1e8);
   world.stations.beginMeasuring();
   world.run((run.warmUp + run.duration) * S, 1e8);
-  for (const watch of tallies.values()) watch.end();
+  for (const watch of recorders.values()) watch.end();
   if (world.violations.length > 0 || world.stopped !== undefined)
     throw new Error(world.stopped ?? JSON.stringify(world.violations));
   for (const audit of world.stations.audits()) balance(audit);
   see(world);
   return (resource) => {
-    const watch = tallies.get(resource);
-    if (watch === undefined) throw new Error(`no ${resource} among ${[...tallies.keys()].join(', ')}`);
-    return watch.tally;
+    const watch = recorders.get(resource);
+    if (watch === undefined) throw new Error(`no ${resource} among ${[...recorders.keys()].join(', ')}`);
+    return watch.stats;
   };
 }
 
@@ -101,10 +101,10 @@ function balance(audit: ReturnType<World['stations']['audits']>[number]): void {
     throw new Error(`the counters do not balance: ${JSON.stringify(audit)}`);
 }
 
-class Watch implements StationWatch {
+class Recorder implements StationWatch {
   readonly window = 0;
-  readonly tally: Tally = {
-    came: 0,
+  readonly stats: ResourceStats = {
+    arrivals: 0,
     queueFull: 0,
     dropped: new Map(),
     sojourns: [],
@@ -126,30 +126,30 @@ class Watch implements StationWatch {
   begin(): void {
     this.began = this.clock.now;
     this.shift(0, 0, 0);
-    this.tally.present = 0;
-    this.tally.busy = 0;
-    this.tally.queueFull = 0;
+    this.stats.present = 0;
+    this.stats.busy = 0;
+    this.stats.queueFull = 0;
   }
 
   shift(_waiting: number, busy: number, present: number): void {
     const { now } = this.clock;
-    this.tally.present += this.present * (now - this.at);
-    this.tally.busy += this.busy * (now - this.at);
+    this.stats.present += this.present * (now - this.at);
+    this.stats.busy += this.busy * (now - this.at);
     this.at = now;
     this.present += present;
     this.busy += busy;
   }
 
   arrived(): void {
-    this.tally.came++;
+    this.stats.arrivals++;
   }
 
   foundFull(): void {
-    this.tally.queueFull++;
+    this.stats.queueFull++;
   }
 
   refused(why: string): void {
-    const { dropped } = this.tally;
+    const { dropped } = this.stats;
     dropped.set(why, (dropped.get(why) ?? 0) + 1);
   }
 
@@ -159,18 +159,18 @@ class Watch implements StationWatch {
       this.refused(why);
       return;
     }
-    const { tally, clock } = this;
+    const { stats, clock } = this;
     const sojourn = clock.now - visit.arrivedAt;
-    tally.sojourns.push(sojourn / S);
-    tally.waits.push((sojourn - visit.served) / S);
-    tally.delayed.push(visit.delayed);
-    tally.classes.push(visit.class);
+    stats.sojourns.push(sojourn / S);
+    stats.waits.push((sojourn - visit.served) / S);
+    stats.delayed.push(visit.delayed);
+    stats.classes.push(visit.class);
   }
 
   end(): void {
     this.shift(0, 0, 0);
-    this.tally.present /= this.clock.now - this.began;
-    this.tally.busy /= this.clock.now - this.began;
+    this.stats.present /= this.clock.now - this.began;
+    this.stats.busy /= this.clock.now - this.began;
   }
 }
 
@@ -195,9 +195,9 @@ export function metrics(
   return Object.fromEntries(Object.keys(taken[0]!).map((name) => [name, taken.map((run) => run[name]!)]));
 }
 
-/** Whether the runs are as they should be if `truth` is the mean: the t-test at {@link LEVEL}. */
+/** Whether a t-test at {@link LEVEL} accepts `truth` as the mean of the values. */
 export function fits(values: readonly number[] | undefined, truth: number): boolean {
-  if (values === undefined || values.length < 5) throw new Error('too few runs to judge by');
+  if (values === undefined || values.length < 5) throw new Error('a t-test needs at least 5 runs');
   const centre = mean(values);
   const squares = values.reduce((sum, value) => sum + (value - centre) * (value - centre), 0);
   const spread = Math.sqrt(squares / (values.length - 1) / values.length);
@@ -213,4 +213,5 @@ export function misfits(of: Metrics, truths: Readonly<Record<string, number>>): 
 
 export const share = (of: readonly boolean[]): number => of.filter(Boolean).length / of.length;
 export const average = (values: readonly number[]): number => mean(values);
-export const dropShare = (tally: Tally, why: string): number => (tally.dropped.get(why) ?? 0) / tally.came;
+export const dropShare = (stats: ResourceStats, why: string): number =>
+  (stats.dropped.get(why) ?? 0) / stats.arrivals;

@@ -1,9 +1,17 @@
 /** One station against Markov chains: waiting, loss, impatience, balking, retrials, batches. */
 import { describe, expect, test } from 'vitest';
 import { birthDeath, expectation, stationary } from './markov.js';
-import { average, dropShare, type Metrics, metrics, misfits, share, type Tally } from './simulated.js';
+import {
+  average,
+  dropShare,
+  type Metrics,
+  metrics,
+  misfits,
+  type ResourceStats,
+  share,
+} from './simulated.js';
 
-/** 1 customer per ms on average; `station` and `source` are more parameters. */
+/** One customer arrives per ms on average. `station` and `source` are additional parameters. */
 const open = (station: string, source = '') => `
   source: { model: queueing/source, params: { interarrival: exponential(1ms), upstream: [q] ${source} } }
   q: { model: queueing/station, params: { reply: false, ${station} } }`;
@@ -11,11 +19,11 @@ const open = (station: string, source = '') => `
 const measured = (
   nodes: string,
   duration: number,
-  take: (q: Tally) => Readonly<Record<string, number>>,
+  take: (q: ResourceStats) => Readonly<Record<string, number>>,
 ): Metrics => metrics(nodes, { warmUp: 0.5, duration }, (outcome) => take(outcome('q.servers')));
 
 describe('M/M/c', () => {
-  /** Arrivals 1 and service mu per server, in ms; the wait of those who are served in order. */
+  /** Exact M/M/c metrics under FIFO, for arrival rate 1 and service rate `mu` per ms. */
   const truth = (servers: number, mu: number) => {
     const p = birthDeath(
       400,
@@ -30,7 +38,7 @@ describe('M/M/c', () => {
       busy: expectation(p, (n) => Math.min(n, servers)),
     };
   };
-  const take = (q: Tally) => ({
+  const take = (q: ResourceStats) => ({
     delayed: share(q.delayed),
     wait: average(q.waits),
     present: q.present,
@@ -40,19 +48,19 @@ describe('M/M/c', () => {
   test('one server at 70 %', () => {
     const of = measured(open('service: exponential(0.7ms)'), 20, take);
     expect(misfits(of, truth(1, 1 / 0.7))).toEqual([]);
-    expect(misfits(of, truth(1, 1 / 0.75)).length).toBe(4); // it can tell
+    expect(misfits(of, truth(1, 1 / 0.75)).length).toBe(4); // control: a different load does not match
   });
 
   test('three servers at 80 %, and not two or four', () => {
     const of = measured(open('servers: 3, service: exponential(2.4ms)'), 20, take);
     expect(misfits(of, truth(3, 1 / 2.4))).toEqual([]);
-    expect(misfits(of, truth(4, 1 / 2.4)).length).toBe(3); // as many are busy
+    expect(misfits(of, truth(4, 1 / 2.4)).length).toBe(3); // control: only the number of busy servers still matches
   });
 });
 
 describe('other distributions than exponential', () => {
-  const waitMs = (q: Tally) => ({ waitMs: 1e3 * average(q.waits) });
-  // Of service times with mean 0.6 ms: their squared coefficients of variation.
+  const waitMs = (q: ResourceStats) => ({ waitMs: 1e3 * average(q.waits) });
+  // The squared coefficient of variation of each service time distribution. All have a mean of 0.6 ms.
   const variability = {
     '0.6ms': 0,
     'erlang(4, 0.6ms)': 1 / 4,
@@ -108,7 +116,7 @@ test('with unlimited servers no customer waits, and the number in service is Poi
   expect(of.delayed?.every((n) => n === 0)).toBe(true);
 });
 
-test('queueTimeout: Erlang-A, overloaded, loses those who wait too long', () => {
+test('queueTimeout under overload matches Erlang-A', () => {
   // Garnett, Mandelbaum and Reiman, M&SOM 4(3), 2002: M/M/2+M.
   const truth = (servers: number) => {
     const p = birthDeath(
@@ -132,9 +140,9 @@ test('queueTimeout: Erlang-A, overloaded, loses those who wait too long', () => 
 });
 
 describe('balking', () => {
-  const take = (q: Tally) => ({ balked: dropShare(q, 'balked'), present: q.present });
+  const take = (q: ResourceStats) => ({ balked: dropShare(q, 'balked'), present: q.present });
 
-  /** Those who find n join with this probability. */
+  /** `join(n)` is the probability that an arrival joins when n customers are present. */
   const truth = (join: (n: number) => number) => {
     const p = birthDeath(120, join, () => 1 / 1.5);
     return { balked: expectation(p, (n) => 1 - join(n)), present: expectation(p, (n) => n) };
@@ -157,7 +165,7 @@ describe('balking', () => {
     ).toBe(2);
   });
 
-  test('a share of those who find a long queue', () => {
+  test('a fraction of the arrivals balks at a long queue', () => {
     const of = measured(
       open('balking: at-length, balkLength: 3, balkShare: 60%, service: exponential(1.5ms)'),
       10,
@@ -178,8 +186,8 @@ describe('balking', () => {
   });
 });
 
-describe('retrials: those who find the server busy come back', () => {
-  /** State: 2 x in orbit + busy. Arrivals 1, service 1/0.6, each in orbit comes back at rate 1/2, in ms. */
+describe('retrials: customers that find the server busy retry', () => {
+  /** The state is 2 × (customers in orbit) + busy. Rates per ms: arrivals 1, service 1/0.6, retries 1/2 per customer. */
   const ORBIT = 120;
   const truth = (last: boolean) => {
     const [mu, nu] = [1 / 0.6, 1 / 2];
@@ -205,7 +213,7 @@ describe('retrials: those who find the server busy come back', () => {
         return {
           present: q.present,
           busy: q.busy,
-          queueFull: q.queueFull / q.came,
+          queueFull: q.queueFull / q.arrivals,
           full: dropShare(q, 'full'),
         };
       },

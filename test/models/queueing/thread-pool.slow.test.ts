@@ -4,7 +4,7 @@ import { birthDeath, expectation } from './markov.js';
 import { average, type Metrics, metrics, misfits, simulated } from './simulated.js';
 
 const pool = (params: string, population = 40) => `
-  users: { model: test/asker, params: { population: ${population}, pause: 1us, targets: [app] } }
+  users: { model: test/caller, params: { population: ${population}, pause: 1us, targets: [app] } }
   app: { model: service, params: { operations: [compute exponential(1ms), wait exponential(4ms)], ${params} } }`;
 
 const saturated = (threads: number): Metrics =>
@@ -15,7 +15,7 @@ const saturated = (threads: number): Metrics =>
   }));
 
 describe('as many requests as there are threads', () => {
-  /** Machine repairmen: threads that wait (4 ms) come to two cores (1 ms). */
+  /** The machine repairman model: threads alternate between waiting (4 ms) and computing on two cores (1 ms). */
   const truth = (threads: number) => {
     const p = birthDeath(
       threads + 1,
@@ -26,7 +26,7 @@ describe('as many requests as there are threads', () => {
     return { present, busy: expectation(p, (n) => Math.min(n, 2)) };
   };
 
-  test('cores are as busy as the chain says', () => {
+  test('core utilisation matches the Markov chain', () => {
     const of = saturated(6);
     expect(misfits(of, truth(6))).toEqual([]);
     expect(misfits(of, truth(7)).length).toBe(2);
@@ -45,10 +45,10 @@ describe('as many requests as there are threads', () => {
 
 test('a request computes and waits in turns, and holds its thread all the time', () => {
   const nodes = `
-  users: { model: test/asker, params: { pause: 100ms, targets: [app] } }
+  users: { model: test/caller, params: { pause: 100ms, targets: [app] } }
   app: { model: service, params: { threads: 2, cores: 1, operations: [repeat 3: [compute 2ms, wait 5ms]] } }`;
   const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true });
-  expect(new Set(outcome('users.asked').sojourns)).toEqual(new Set([0.021]));
+  expect(new Set(outcome('users.requests').sojourns)).toEqual(new Set([0.021]));
   expect(new Set(outcome('app.threads').sojourns)).toEqual(new Set([0.021]));
   expect(outcome('app.cores').sojourns).toEqual(Array.from({ length: 27 }, () => 0.002));
 });
@@ -56,12 +56,12 @@ test('a request computes and waits in turns, and holds its thread all the time',
 test('a request may call other services, and fails if they refuse or time out', () => {
   const run = (db: string) => {
     const nodes = `
-  users: { model: test/asker, params: { pause: 100ms, targets: [app] } }
+  users: { model: test/caller, params: { pause: 100ms, targets: [app] } }
   app: { model: service, params: { threads: 50, operations: [compute 2ms, call db] }, calls: { db: { timeout: 50ms } } }
   db: { model: queueing/station, params: { ${db} } }`;
     const outcome = simulated(nodes, { seed: '1', warmUp: 0, duration: 1, freeze: true });
-    const { sojourns, dropped } = outcome('users.asked');
-    expect(outcome('app.threads').busy).toBeLessThan(1); // none is lost
+    const { sojourns, dropped } = outcome('users.requests');
+    expect(outcome('app.threads').busy).toBeLessThan(1); // no thread is leaked
     return [new Set(sojourns), dropped.get('cancelled')];
   };
   expect(run('service: 7ms')).toEqual([new Set([0.009]), undefined]);

@@ -28,7 +28,7 @@ export const counterMergedBySum: typeof crdtCounter = {
   apply: (counter, { effect }) => mergedBySum(counter, effect as PNCounter),
 };
 
-/** Of two writes at the same time the one that comes later stays. */
+/** Breaks timestamp ties by arrival order, which differs between replicas. */
 export const registerTiesByArrival: typeof crdtRegister = {
   ...crdtRegister,
   apply(register, { effect }) {
@@ -37,7 +37,7 @@ export const registerTiesByArrival: typeof crdtRegister = {
   },
 };
 
-/** The same for whole values, with stamps so coarse that they are often the same. */
+/** Last-write-wins that breaks ties by arrival order. Timestamps are rounded to `unit`, so ties are frequent. */
 export function lastWriteTiesByArrival(unit: number): Resolution<Op | undefined, unknown> {
   const right = lastWriteWins('register');
   const time = ({ stamp }: Op) => Math.floor(stamp.time / unit);
@@ -49,7 +49,7 @@ export function lastWriteTiesByArrival(unit: number): Resolution<Op | undefined,
   };
 }
 
-/** A removal takes away all that it finds, whether its sender had seen it or not. */
+/** A removal also deletes additions that its sender had not seen. */
 export const setRemovesUnseen: typeof crdtSet = {
   ...crdtSet,
   apply(set: OrSet, { effect }: Op): OrSet {

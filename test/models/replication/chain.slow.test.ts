@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';
 import { once } from '../../support/once.js';
-import { answeredOk, covered, hunted, medianMs, P, recordOf, S } from './leader-chain-hunted.js';
+import { covered, hunted, medianMs, P, recordOf, S, succeeded } from './leader-chain-hunted.js';
 
 const SEEDS = 300;
 const TIMEOUT = 120_000;
@@ -23,7 +23,7 @@ describe('a chain is linearizable, and each node has what its successor has', ()
   test('but not if clocks drift far beyond the bound', { timeout: TIMEOUT }, () => {
     const faults = (drift: string) =>
       `[{ at: 1s, for: 1500ms, clock: [db/2, db/3, db/4], drift: ${drift} }, { at: 1300ms, for: 1s, partition: 'split(db/4, [db/1, db/2, db/3])' }]`;
-    const invalid = (drift: string, seeds = 60) => {
+    const failuresAt = (drift: string, seeds = 60) => {
       const settings = { [`${P}.driftBound`]: '1%', 'nodes.db.clock.drift': '0%', faults: faults(drift) };
       return hunted(
         'chain-hunt',
@@ -32,35 +32,38 @@ describe('a chain is linearizable, and each node has what its successor has', ()
         'linearizable(app)',
       ).failures;
     };
-    expect(Object.keys(invalid('-80%'))).toContain('linearizable(app)');
-    expect(invalid('0.5%', effort(20, 60))).toEqual({});
+    expect(Object.keys(failuresAt('-80%'))).toContain('linearizable(app)');
+    expect(failuresAt('0.5%', effort(20, 60))).toEqual({});
   });
 });
 
 describe('the chain', () => {
   const crash = (node: string) => recordOf('chain-hunt', { faults: `[{ at: 1s, for: 1s, crash: ${node} }]` });
   const writtenAfter = (record: ReturnType<typeof crash>, from: number) =>
-    answeredOk(record, 'write').filter(({ completedAt }) => completedAt > from).length;
+    succeeded(record, 'write').filter(({ completedAt }) => completedAt > from).length;
 
-  test.each(['db/2', 'db/3', 'db/4'])('goes on without its member %s, and takes it back', (node) => {
-    const record = crash(node);
-    const times = (condition: string) =>
-      record.conditions.find((each) => each.condition === condition)?.times ?? 0;
-    expect(record.violations).toEqual([]);
-    expect(times('an unresponsive node is removed from the chain')).toBe(1);
-    expect(times('a node has joined the chain')).toBe(1);
-    expect(writtenAfter(record, 1.6 * S)).toBeGreaterThan(10);
-    expect(writtenAfter(record, 2.5 * S)).toBeGreaterThan(5);
-  });
+  test.each(['db/2', 'db/3', 'db/4'])(
+    'continues without the crashed member %s, which later rejoins',
+    (node) => {
+      const record = crash(node);
+      const times = (condition: string) =>
+        record.conditions.find((each) => each.condition === condition)?.times ?? 0;
+      expect(record.violations).toEqual([]);
+      expect(times('an unresponsive node is removed from the chain')).toBe(1);
+      expect(times('a node has joined the chain')).toBe(1);
+      expect(writtenAfter(record, 1.6 * S)).toBeGreaterThan(10);
+      expect(writtenAfter(record, 2.5 * S)).toBeGreaterThan(5);
+    },
+  );
 
   test('is unchanged while its master is down, and serves no reads after the leases expire', () => {
     const record = recordOf('chain-hunt', { faults: '[{ at: 1s, for: 2s, crash: db/1 }]' });
-    const reads = answeredOk(record, 'read').filter(
+    const reads = succeeded(record, 'read').filter(
       ({ completedAt }) => completedAt > 1.4 * S && completedAt < 3 * S,
     );
     expect(reads).toEqual([]);
     expect(
-      answeredOk(record, 'read').filter(({ completedAt }) => completedAt > 3.1 * S).length,
+      succeeded(record, 'read').filter(({ completedAt }) => completedAt > 3.1 * S).length,
     ).toBeGreaterThan(0);
   });
 });
@@ -68,7 +71,7 @@ describe('the chain', () => {
 test('all reads go to the tail, or are spread over the chain (CRAQ)', () => {
   const nodes = (reads: string) =>
     new Set(
-      answeredOk(
+      succeeded(
         recordOf('chain-hunt', { [`${P}.reads`]: reads, 'clients.app.balance': 'random' }),
         'read',
       ).map(({ node }) => node),
@@ -81,10 +84,10 @@ test('a chain write is slower than a parallel write to all followers, and slower
   const run = once((count: string) => recordOf('chain-latency', { 'nodes.chain.count': count }));
   const write = (client: number, count: string) =>
     medianMs(
-      answeredOk(run(count), 'write', client).map(({ completedAt, invokedAt }) => completedAt - invokedAt),
+      succeeded(run(count), 'write', client).map(({ completedAt, invokedAt }) => completedAt - invokedAt),
     );
   expect(write(0, '4')).toBeGreaterThan(write(1, '4') + 1);
-  // Each node more is one disk of 1 ms and one link with a median of 1 ms more.
+  // Each additional node adds a 1 ms disk write and a link with a median latency of 1 ms.
   expect(write(0, '6') - write(0, '4')).toBeGreaterThan(3);
   expect(write(0, '6') - write(0, '4')).toBeLessThan(6);
 });

@@ -1,7 +1,7 @@
 /**
  * The laws of CRDTs over random histories, checked against their definitions.
  *
- * Each property is shown to fail for a variant with a mistake in it. Seeds are fixed.
+ * Each property also has a negative control with a planted bug. Seeds are fixed.
  */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -166,20 +166,20 @@ describe('specified behaviour', () => {
     expect(valueOfPN(mergePN(a, b))).toBe(-2);
   });
 
-  test('an addition wins over a removal that did not know of it', () => {
-    const ask = (f: string) => ({ kind: 'ask', ask: { f, value: 1 } }) as const;
+  test('an addition wins over a concurrent removal', () => {
+    const request = (f: string) => ({ kind: 'request', request: { f, value: 1 } }) as const;
     const steps = [
-      { ...ask('add'), at: 0 },
+      { ...request('add'), at: 0 },
       { kind: 'deliver', from: 0, to: 1 },
-      { ...ask('remove'), at: 1 },
-      { ...ask('add'), at: 0 },
+      { ...request('remove'), at: 1 },
+      { ...request('add'), at: 0 },
     ] as const;
     const { events } = play(crdtSet, steps);
     expect(crdtSet.read(heldAfter(crdtSet, events))).toEqual([1]);
     expect(crdtSet.read(heldAfter(crdtSet, events.slice(0, 2)))).toEqual([]);
   });
 
-  test('an insertion whose place has not arrived is refused, not misplaced', () => {
+  test('an insertion that arrives before its predecessor is rejected', () => {
     const id = { time: 1, origin: 0, number: 1 };
     const first = applyToRga(EMPTY_RGA, insertionInto(EMPTY_RGA, 0, 'a', id));
     const second = insertionInto(first, 1, 'b', { ...id, time: 2, number: 2 });

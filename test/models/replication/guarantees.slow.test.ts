@@ -1,5 +1,5 @@
 /**
- * What modes of replication promise: a part of the table that `scenarios/replication/guarantees.yaml` makes.
+ * Tests the guarantees of each replication mode, using part of the table from `scenarios/replication/guarantees.yaml`.
  *
  * Two runs each. A `fail` belongs to a fixed seed; a `pass` means only that these runs did not violate the guarantee.
  */
@@ -39,7 +39,7 @@ const pointAt = once((mode: string, condition: string, seed: string) =>
 );
 
 describe.each(TABLE)('%s, %s', (mode, condition, findings, seed) => {
-  test(`comes out as ${findings}`, () => {
+  test(`gives the verdicts ${findings}`, () => {
     const point = pointAt(mode!, condition!, seed ?? '1');
     expect(point.reasons).toEqual([]);
     const found = EXPECTATION_KEYWORDS.map(

@@ -7,15 +7,15 @@ import type { Json, RequestSpec } from '../../../src/model/index.js';
 
 export const REPLICAS = 3;
 
-/** A replica does something, or one gets the next operation of another. */
+/** A step either executes a request at a replica, or delivers the next operation from one replica to another. */
 type Step =
-  | { readonly kind: 'ask'; readonly at: number; readonly ask: RequestSpec }
+  | { readonly kind: 'request'; readonly at: number; readonly request: RequestSpec }
   | { readonly kind: 'deliver'; readonly from: number; readonly to: number };
 
 /** An operation, its request, and the operations that its replica had seen. */
 export interface Event {
   readonly op: Op;
-  readonly ask: RequestSpec;
+  readonly request: RequestSpec;
 }
 
 export interface Replica<S> {
@@ -33,10 +33,10 @@ const replica = fc.integer({ min: 0, max: REPLICAS - 1 });
 export const stepsOf = (names: readonly string[]): fc.Arbitrary<readonly Step[]> => {
   // Few elements, so that they are added and removed again.
   const value = fc.integer({ min: 1, max: 3 });
-  const ask = fc.record({ f: fc.constantFrom(...names), value });
-  const asked = fc.record({ kind: fc.constant('ask' as const), at: replica, ask });
+  const request = fc.record({ f: fc.constantFrom(...names), value });
+  const requested = fc.record({ kind: fc.constant('request' as const), at: replica, request });
   const delivered = fc.record({ kind: fc.constant('deliver' as const), from: replica, to: replica });
-  return fc.array(fc.oneof(asked, delivered), { maxLength: 25 });
+  return fc.array(fc.oneof(requested, delivered), { maxLength: 25 });
 };
 
 /** Plays the steps: operations take effect in causal order, and stamps are Lamport's. */
@@ -67,7 +67,7 @@ export function play<S, E>(resolution: Resolution<S, E>, steps: readonly Step[])
     const { content, seen, time } = replicas[step.at]!;
     const stamp = { time: time + 1, origin: step.at, number: seen[step.at]! + 1 };
     const chance = () => ((stamp.time * 7 + step.at) % 10) / 10;
-    const prepared = resolution.prepare(content, step.ask, { ...stamp, random: chance });
+    const prepared = resolution.prepare(content, step.request, { ...stamp, random: chance });
     if ('refused' in prepared) throw new Error(prepared.refused);
     const op: Op = {
       stamp,
@@ -76,10 +76,10 @@ export function play<S, E>(resolution: Resolution<S, E>, steps: readonly Step[])
       effect: prepared.effect,
       client: 0,
       sequence: 0,
-      f: step.ask.f,
-      value: step.ask.value ?? null,
+      f: step.request.f,
+      value: step.request.value ?? null,
     };
-    events.push({ op, ask: step.ask });
+    events.push({ op, request: step.request });
     take(step.at, op);
   }
   return { events, replicas };
@@ -119,7 +119,7 @@ export type Oracle = (events: readonly Event[]) => Json;
 
 export const sumOf: Oracle = (events) =>
   events.reduce(
-    (sum, { ask: request }) => sum + (request.f === 'dec' ? -Number(request.value) : Number(request.value)),
+    (sum, { request }) => sum + (request.f === 'dec' ? -Number(request.value) : Number(request.value)),
     0,
   );
 
@@ -127,18 +127,18 @@ export const latestOf: Oracle = (events) => {
   const inOrder = [...events].sort(
     (a, b) => a.op.stamp.time - b.op.stamp.time || a.op.stamp.origin - b.op.stamp.origin,
   );
-  return inOrder.at(-1)?.ask.value ?? null;
+  return inOrder.at(-1)?.request.value ?? null;
 };
 
-/** An element is there if some addition of it is known to no removal of it. */
+/** An element is present if at least one of its additions was not seen by any removal. */
 export const addedAndNotRemoved: Oracle = (events) => {
-  const removals = events.filter(({ ask: request }) => request.f === 'remove');
+  const removals = events.filter(({ request }) => request.f === 'remove');
   const left = events.filter(
     (event) =>
-      event.ask.f === 'add' &&
-      !removals.some((removal) => removal.ask.value === event.ask.value && knows(removal, event)),
+      event.request.f === 'add' &&
+      !removals.some((removal) => removal.request.value === event.request.value && knows(removal, event)),
   );
-  return [...new Set(left.map(({ ask: request }) => Number(request.value)))].sort((a, b) => a - b);
+  return [...new Set(left.map(({ request }) => Number(request.value)))].sort((a, b) => a - b);
 };
 
 interface Insert {
@@ -149,7 +149,7 @@ interface Insert {
 }
 type ListEffect = Insert | { readonly kind: 'delete'; readonly id: Insert['id'] } | null;
 
-/** A list is a tree: each element hangs below the one that it follows, later ones first, read from the root down. */
+/** Builds a tree in which each element is a child of its predecessor, newest first, and traverses it in preorder. */
 export const treeInOrder: Oracle = (events) => {
   const effects = events.map(({ op }) => op.effect as ListEffect).filter((effect) => effect !== null);
   const name = (id: Insert['id'] | null) => (id === null ? 'root' : `${id.time}/${id.origin}`);

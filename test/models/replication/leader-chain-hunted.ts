@@ -22,7 +22,7 @@ export const recordOf = (file: string, settings: Settings = {}, seed = '1'): Run
   simulate(scenarioOf(`replication/${file}.yaml`, settings), models, { seed, freeze: true }).record;
 
 /** The successful operations of that kind. */
-export const answeredOk = ({ clients }: RunRecord, f: string, client = 0) =>
+export const succeeded = ({ clients }: RunRecord, f: string, client = 0) =>
   clients[client]!.operations.flatMap(({ completedAt, ...operation }) =>
     operation.outcome === 'ok' && operation.f === f && completedAt !== undefined
       ? [{ ...operation, completedAt }]

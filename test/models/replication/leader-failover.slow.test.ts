@@ -1,6 +1,6 @@
 /** The cost of failovers, and that the monitor's metrics match what clients see. */
 import { describe, expect, test } from 'vitest';
-import { answeredOk, MS, medianMs, P, recordOf, S } from './leader-chain-hunted.js';
+import { MS, medianMs, P, recordOf, S, succeeded } from './leader-chain-hunted.js';
 
 type Record = ReturnType<typeof recordOf>;
 
@@ -12,7 +12,7 @@ const sum = (values: readonly number[]) => values.reduce((total, each) => total 
 
 describe('the writes that an asynchronous failover loses', () => {
   const record = recordOf('leader-async-failover');
-  const ofOldLeader = answeredOk(record, 'write').filter(({ node }) => node === 'db/1');
+  const ofOldLeader = succeeded(record, 'write').filter(({ node }) => node === 'db/1');
 
   test('are those that the old leader acknowledged while it was cut off', () => {
     const between = (from: number, to: number) =>
@@ -23,7 +23,7 @@ describe('the writes that an asynchronous failover loses', () => {
     expect(sum(rpo(record))).toBeLessThanOrEqual(between(4.95 * S, 8.1 * S));
   });
 
-  test('are none with a copy elsewhere, under the same faults', () => {
+  test('are zero with semi-synchronous replication, under the same faults', () => {
     const safe = recordOf('leader-semi-sync-failover');
     expect(rpo(safe).length).toBeGreaterThanOrEqual(2);
     expect(sum(rpo(safe))).toBe(0);
@@ -34,7 +34,7 @@ describe('the writes that an asynchronous failover loses', () => {
 test('the recovery time after a crash is what clients wait for', () => {
   const record = recordOf('leader-semi-sync-failover');
   const crashed = record.faults.find(({ kind }) => kind === 'crash')!;
-  const times = answeredOk(record, 'write').map(({ completedAt }) => completedAt);
+  const times = succeeded(record, 'write').map(({ completedAt }) => completedAt);
   const next = Math.min(...times.filter((at) => at > crashed.from + 20 * MS));
   // The response takes one message delay to reach the client.
   const beyond = next - crashed.from - rto(record).at(-1)!;
@@ -61,10 +61,10 @@ describe('the recovery time', () => {
   });
 });
 
-test('more copies cost more time', () => {
+test('writes are slower when more replicas must acknowledge them', () => {
   const writeMs = (replication: string) =>
     medianMs(
-      answeredOk(
+      succeeded(
         recordOf('leader-semi-sync-failover', { [`${P}.replication`]: replication, faults: '[]' }),
         'write',
       ).map(({ completedAt, invokedAt }) => completedAt - invokedAt),
@@ -74,12 +74,12 @@ test('more copies cost more time', () => {
   expect(sync - semi).toBeGreaterThan(0.3);
 });
 
-test('sync: a follower that is gone holds writes up until it no longer counts', () => {
+test('sync: a crashed follower blocks writes until the leader stops waiting for it', () => {
   const record = recordOf('leader-semi-sync-failover', {
     [`${P}.replication`]: 'sync',
     faults: '[{ at: 5s, for: 5s, crash: db/3 }]',
   });
-  const times = answeredOk(record, 'write')
+  const times = succeeded(record, 'write')
     .map(({ completedAt }) => completedAt)
     .sort((a, b) => a - b);
   const longest = Math.max(...times.slice(1).map((at, i) => at - times[i]!));
@@ -91,7 +91,7 @@ test('sync: a follower that is gone holds writes up until it no longer counts', 
 describe('split brain', () => {
   const leaders = (record: Record) =>
     new Set(
-      answeredOk(record, 'write')
+      succeeded(record, 'write')
         .filter(({ completedAt }) => completedAt > 6 * S && completedAt < 9 * S)
         .map(({ node }) => node),
     ).size;

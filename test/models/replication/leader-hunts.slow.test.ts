@@ -1,4 +1,4 @@
-/** Hunts of leader and followers: what is promised holds over many seeds, and what is not breaks within as many. */
+/** Hunts leader-follower replication. Safe configurations pass on many seeds, and unsafe ones fail within as many seeds. */
 import { describe, expect, test } from 'vitest';
 import { covered, hunted, P } from './leader-chain-hunted.js';
 
@@ -24,13 +24,13 @@ test('tokens keep all session guarantees over asynchronous followers', { timeout
   expect(evaluated.size).toBe(5);
 });
 
-describe('what is not promised breaks', () => {
+describe('a violation is found', () => {
   test.each([
     ['without fencing', 'leader-hunt', { [`${P}.fencing`]: 'false' }, 'linearizable(app)'],
-    ['asynchronously', 'leader-hunt', { [`${P}.replication`]: 'async' }, 'linearizable(app)'],
+    ['with asynchronous replication', 'leader-hunt', { [`${P}.replication`]: 'async' }, 'linearizable(app)'],
     // A follower with a longer log must truncate it, which leaves too few copies of acknowledged writes.
     [
-      'if the first is promoted',
+      'if followers are promoted in a fixed order',
       'leader-hunt',
       { [`${P}.promote`]: 'in-order' },
       'invariant(db): enough-copies',
@@ -43,7 +43,7 @@ describe('what is not promised breaks', () => {
       'read-your-writes(app)',
     ],
     [
-      'with one copy among five beside the leader',
+      'with semi-synchronous replication to one of four followers',
       'leader-hunt',
       { 'nodes.db.count': '5', [`${P}.replication`]: 'semi-sync' },
       'linearizable(app)',

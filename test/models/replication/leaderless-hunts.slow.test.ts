@@ -49,7 +49,7 @@ describe('guarantees that hold under any faults', () => {
     expect(holds(FILE, settings, ['linearizable(app)', 'invariant(db)'])).toBeGreaterThan(OPERATIONS_MIN);
   });
 
-  test('r + w <= N promises that replicas become equal, no more', { timeout: 60_000 }, () => {
+  test('r + w <= N guarantees only convergence', { timeout: 60_000 }, () => {
     const settings = { [param('r')]: '1', [param('w')]: '1', [param('context')]: 'coordinator' };
     expect(holds(FILE, settings, ALWAYS)).toBeGreaterThan(OPERATIONS_MIN);
   });
@@ -58,7 +58,7 @@ describe('guarantees that hold under any faults', () => {
     expect(holds(FILE, { [param('conflicts')]: 'lww' }, ALWAYS)).toBeGreaterThan(OPERATIONS_MIN);
   });
 
-  test('what was deleted stays deleted while it is remembered', { timeout: 60_000 }, () => {
+  test('deleted keys stay deleted while tombstones are kept', { timeout: 60_000 }, () => {
     expect(holds(DELETES, {}, ALWAYS)).toBeGreaterThan(OPERATIONS_MIN);
   });
 });
@@ -69,11 +69,15 @@ describe('a violation is detected for', () => {
     ['R + W = N in a session', { [param('r')]: '1', [param('readRepair')]: 'none' }, 'read-your-writes(app)'],
     ['reads that do not write back', { [param('readRepair')]: 'background' }, 'linearizable(app)'],
     [
-      'and so are not monotonic',
+      'reads without read repair, which are not monotonic',
       { [param('readRepair')]: 'none', [param('w')]: '3' },
       'monotonic-reads(app)',
     ],
-    ['writes that do not ask first', { [param('context')]: 'coordinator' }, 'linearizable(app)'],
+    [
+      'writes that do not read the version context first',
+      { [param('context')]: 'coordinator' },
+      'linearizable(app)',
+    ],
     [
       'LWW under skew',
       { [param('conflicts')]: 'lww', 'nodes.db.clock': '{ offset: "uniform(0ms, 100ms)" }' },
@@ -83,9 +87,9 @@ describe('a violation is detected for', () => {
     fails(FILE, settings, [expectation]).toThrow(`${expectation} does not hold`);
   });
 
-  // The client read a write that was still in flight, and overwrote it unknowingly: reads are regular, not atomic
-  // (Lamport, "On Interprocess Communication", 1986), and so a session may see again what it replaced. One case in some
-  // hundred shows it, so it is named.
+  // A client reads a write that is still in flight and then overwrites it. Without blocking read repair, reads are
+  // regular but not atomic (Lamport 1986), so the session can read the overwritten value again. This happens in about
+  // one case in several hundred, so the test uses a fixed seed.
   test('a write that was read while it was in flight', () => {
     const failures = (readRepair: string) => {
       const parsed = load('replication/leaderless-hunt.yaml', {

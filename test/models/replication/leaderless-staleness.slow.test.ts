@@ -2,8 +2,8 @@
  * The simulated store against the WARS model: the share of reads that see a write t after it was acknowledged, and
  * how long reads and writes take.
  *
- * Both are samples of the same distribution, so shares are compared at 3.5 standard errors of their difference: with
- * the 30 comparisons below, 1.4 % by chance, and seeds are fixed.
+ * Both sample the same distribution, so fractions must agree within 3.5 standard errors of their difference. The 30
+ * comparisons together have a false alarm rate of 1.4 %. Seeds are fixed.
  */
 import { describe, expect, test } from 'vitest';
 import { mean } from '../../../src/analysis/stats/interval.js';
@@ -42,7 +42,7 @@ function apart(share: number, of: number, expected: number): number {
 describe('t-visibility', () => {
   const FILE = 'replication/quorum-visibility.yaml';
   const AFTER_MS = [0, 1, 5, 20];
-  /** By the time after the acknowledgement, in ms; each coordinator takes these times in turn. */
+  /** The fraction of consistent reads, keyed by the time since the acknowledgement in ms. */
   const measured = once((r: number, w: number) => {
     const settings = {
       [param('r')]: String(r),
@@ -158,7 +158,7 @@ describe('k-staleness', () => {
     timeout: 60_000,
   }, () => {
     expect(mean(shares(1, 1, 'all').stale)).toBe(0);
-    // Itself first, and then in the order of the ring: some replicas are left out of two writes in three, one of none.
+    // Each coordinator contacts itself and then its ring successors. Quorums are not uniformly random, and the expected fraction is 22/27.
     const { within } = shares(1, 2, 'quorum');
     expect(off(within(2), kStaleness({ replicas: 3, r: 1, w: 2, k: 2 }))).toBeGreaterThan(ERRORS);
     expect(off(within(2), 22 / 27)).toBeLessThan(ERRORS);

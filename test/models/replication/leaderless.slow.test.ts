@@ -59,7 +59,7 @@ const CUT = '{ at: 1s, for: 2s, partition: isolate(db/3) }';
 
 describe('responses', () => {
   test.each(['cas', 'increment'])(
-    '%s is an error in the file, and refused where a service hands it on',
+    '%s is rejected by validation, and fails at run time if a service forwards it',
     (f) => {
       const operations = `{ ${f}: 100% }`;
       const expected = 'an operation of db: read, write or delete';
@@ -109,7 +109,7 @@ describe('mistakes in parameters', () => {
   });
 });
 
-describe('replicas that were away', () => {
+describe('replicas that were partitioned', () => {
   const only = (params: string) => run({ faults: CUT, params });
   const apart = (params: string) =>
     only(params)
@@ -125,7 +125,7 @@ describe('replicas that were away', () => {
   });
 
   test('stay stale without any repair mechanism', () => {
-    // What is written again after the fault reaches all, so the last writes come before it ends.
+    // A write after the partition would reach all replicas, so clients stop before it heals.
     const parsed = parse({
       faults: CUT,
       params: 'hintedHandoff: false, antiEntropy: none, readRepair: none',
@@ -170,7 +170,7 @@ describe('the ring', () => {
   });
 });
 
-/** Versions of one key by three coordinators, each with what it had seen: any two with equal numbers are equal. */
+/** Creates a version of a key from one of three coordinators. Equal arguments give equal versions. */
 const version = (node: number, time: number): Version => ({
   value: time * 10 + node,
   deleted: false,
@@ -216,11 +216,11 @@ describe.each(['lww', 'version-vector'] as const)('merging, %s', (rule) => {
 describe('Merkle trees', () => {
   const share = (keys: readonly number[], time = 1) =>
     keys.map((key) => [String(key), [version(0, time)]] as const);
-  /** Keys that an exchange would look at. */
+  /** The leaves that anti-entropy would compare. */
   const differing = (a: Uint32Array, b: Uint32Array, at = ROOT): readonly number[] =>
     a[at] === b[at] ? [] : isLeaf(at) ? [at] : childrenOf(at).flatMap((each) => differing(a, b, each));
 
-  test('lead to the leaves of what differs, and nowhere else', () => {
+  test('comparing two trees finds exactly the leaves that differ', () => {
     const keys = Array.from({ length: 200 }, (_, i) => i);
     const ours = merkleTree(share(keys));
     expect(differing(ours, merkleTree(share([...keys].reverse())))).toEqual([]);

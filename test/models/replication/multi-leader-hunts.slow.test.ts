@@ -42,7 +42,7 @@ const LIST = {
   'clients.app.operations': '{ append: 40%, insert: 20%, remove: 20%, read: 20% }',
 };
 
-/** Often enough for what is rare to happen. */
+/** A request rate that is high enough to trigger rare races. */
 const busy = { 'clients.app.arrivals': 'poisson(400/s)' };
 
 /** Members receive updates late and out of order, while their clients read often. */
@@ -59,7 +59,7 @@ interface Case {
   readonly expectations: readonly string[];
   readonly model?: AnyModel;
   readonly runs?: number;
-  /** Whether latencies are drawn, or are those of `set`. */
+  /** Whether the hunt randomises latencies. Otherwise it uses those in `set`. */
   readonly network?: boolean;
 }
 
@@ -76,13 +76,13 @@ const hold = ({ set = {}, expectations, model = multiLeader, runs = RUNS, networ
     },
   );
 
-describe('holds', () => {
+describe('guarantees hold for', () => {
   test.each<[string, Case]>([
     [
       'registers, all that the file expects',
       { expectations: [CONVERGES, INVARIANT, ...SESSIONS], runs: 200 },
     ],
-    ['registers that hear of each other late', { set: late, expectations: SESSIONS, runs: 20 }],
+    ['registers with delayed replication', { set: late, expectations: SESSIONS, runs: 20 }],
     ['registers as CRDTs', { set: params({ conflicts: 'crdt' }), expectations: [CONVERGES, ...SESSIONS] }],
     ['registers in a ring', { set: params({ topology: 'ring' }), expectations: [INVARIANT, ...SESSIONS] }],
     ['registers in a star', { set: params({ topology: 'star' }), expectations: [INVARIANT, ...SESSIONS] }],
@@ -122,7 +122,7 @@ describe('holds', () => {
     expect(hold({ ...each, runs: effort(runs / 5, runs) }).operations).toBeGreaterThan(1000);
   });
 
-  // Then what it sees is what one node does.
+  // Such a client sees the behaviour of a single node.
   test.each([
     ['register', '{ read: 50%, write: 50% }'],
     ['counter', '{ read: 50%, add: 30%, dec: 20% }'],
@@ -150,7 +150,7 @@ const alone = (object: string, operations: string): Settings => ({
   'clients.app.arrivals': 'closed(think=20ms)',
 });
 
-describe('does not hold', () => {
+describe('guarantees are violated', () => {
   test.each<[string, Case, RegExp]>([
     [
       'wall clocks that differ',
@@ -168,7 +168,7 @@ describe('does not hold', () => {
       /writes-follow-reads/,
     ],
     [
-      'any member at any time',
+      'clients that switch between members',
       { set: { 'clients.app.balance': 'random' }, expectations: ['read-your-writes(app)'] },
       /read-your-writes/,
     ],
@@ -222,7 +222,7 @@ const relayForgets: AnyModel = {
 };
 
 /** Responds before the write is on disk. */
-const answersAtOnce: AnyModel = {
+const respondsBeforeSync: AnyModel = {
   ...right,
   on: {
     ...right.on,
@@ -237,12 +237,12 @@ describe('a planted mistake is found', () => {
   const lossy = { 'network.loss': '5%' };
   test.each<[string, Case, RegExp]>([
     [
-      'last writes that tie by arrival, by their contents',
+      'last-write-wins with ties broken by arrival, by the invariant',
       { model: lwwTiesByArrival, expectations: [INVARIANT] },
       /strong-eventual-consistency/,
     ],
     [
-      'and by convergence',
+      'last-write-wins with ties broken by arrival, by the convergence check',
       {
         model: withoutMonitor(lwwTiesByArrival),
         set: { ...busy, 'clients.app.keys': 'uniform(30)' },
@@ -251,12 +251,12 @@ describe('a planted mistake is found', () => {
       /converges/,
     ],
     [
-      'an OR-set that removes what it has not seen, by its contents',
+      'an OR-set that removes unseen additions, by the invariant',
       { model: removesUnseen, set: { ...SET, ...params({ conflicts: 'crdt' }) }, expectations: [INVARIANT] },
       /strong-eventual-consistency/,
     ],
     [
-      'and by convergence',
+      'an OR-set that removes unseen additions, by the convergence check',
       {
         model: withoutMonitor(removesUnseen),
         set: { ...SET, ...params({ conflicts: 'crdt' }) },
@@ -270,7 +270,7 @@ describe('a planted mistake is found', () => {
       /applied-once/,
     ],
     [
-      'a ring whose relays send but once',
+      'a ring whose relays never retransmit',
       {
         model: relayForgets,
         set: { ...lossy, ...params({ topology: 'ring', antiEntropy: 'none' }) },
@@ -288,9 +288,9 @@ describe('a planted mistake is found', () => {
       /linearizable/,
     ],
     [
-      'an answer before the disk has it',
+      'a response before the write is on disk',
       {
-        model: answersAtOnce,
+        model: respondsBeforeSync,
         set: {
           'nodes.db.disk.sync': '50ms',
           'clients.app.arrivals': 'poisson(300/s)',

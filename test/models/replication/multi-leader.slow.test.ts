@@ -36,7 +36,7 @@ const meanOf = ({ record }: Run, group: string, name: string): number => {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 };
 
-/** What all members held at the end, which was the same. */
+/** Asserts that all members ended with the same contents, and returns them. */
 const heldBy = ({ record }: Run): Json => {
   const texts = record.contents[0]!.members.map(({ last }) => JSON.stringify(last));
   expect(new Set(texts).size).toBe(1);
@@ -90,7 +90,7 @@ describe('counters', () => {
     },
   );
 
-  test.each(['lww', 'merge'])('by %s lose some of it', (conflicts) => {
+  test.each(['lww', 'merge'])('with conflicts: %s lose acknowledged increments', (conflicts) => {
     const run = runHunted({ ...counter, ...params({ conflicts }) });
     expect(countedIn(run)).toBeLessThan(total(run.record.clients[0]!.operations, ['ok']));
   });
@@ -106,7 +106,7 @@ test('skewed clocks lose as many writes as a partition, but causal stamps do not
   expect(lost('behind-1s-hybrid')).toBeLessThan(lost('behind-1s'));
 });
 
-test('a ring heals around its far side, a star has none, all-to-all does not notice', () => {
+test('after a node fails, a ring recovers through anti-entropy, a star stalls, and all-to-all is unaffected', () => {
   const run = runScenario(loadScenario(scenarioFile('multi-leader-topologies')));
   const mean = (group: string) => meanOf(run, group, 'time-to-reach-most') / 1e6;
   expect(mean('all-to-all')).toBeLessThan(25);
@@ -135,10 +135,10 @@ describe('siblings are merged', () => {
 });
 
 describe('a request', () => {
-  const answers = (settings: Settings) => runHunted(settings).record.clients[0]!.operations;
+  const results = (settings: Settings) => runHunted(settings).record.clients[0]!.operations;
 
   test('is refused if the object has no such operation', () => {
-    const writes = answers({
+    const writes = results({
       ...params({ object: 'set', conflicts: 'crdt' }),
       'network.duplicate': '0%',
     }).filter(({ f }) => f === 'write');
@@ -147,29 +147,29 @@ describe('a request', () => {
       expect({ outcome, error }).toEqual({ outcome: 'fail', error: 'a set has no operation write' });
   });
 
-  test('is done once under one number, and anything else under it is refused', () => {
+  test('is executed once per sequence number, and a different request with that number is rejected', () => {
     const world = createWorld();
     const arrivals = addListeners(world, 1);
     const db = nodeGroup({ name: 'db', model: multiLeader.name, params: defaultSettings(multiLeader) });
     const params = compileParams(world, db, multiLeader.params, new Map());
     const conditions = conditionsOf(multiLeader, db.params);
     world.addGroup({ name: 'db', count: 1, model: multiLeader, params, conditions });
-    const asked = [
+    const writes = [
       [1, 1],
       [1, 1],
       [1, 2],
       [2, 1],
     ] as const;
-    for (const [id, [key, value]] of asked.entries())
+    for (const [id, [key, value]] of writes.entries())
       at(world, id * MS, () =>
         world.send(0, 1, { kind: 'request', from: 0, id, ...SAME, f: 'write', key, value } as Message),
       );
     world.run(S, 10_000);
-    const answers = arrivals.map(({ message }) => (message as Reply).error ?? (message as Reply).status);
-    expect(answers).toEqual(['ok', 'ok', REUSED, REUSED]);
+    const results = arrivals.map(({ message }) => (message as Reply).error ?? (message as Reply).status);
+    expect(results).toEqual(['ok', 'ok', REUSED, REUSED]);
   });
 
-  test('a CRDT that needs causal delivery is not given another', () => {
+  test('a CRDT that needs causal delivery rejects other delivery modes', () => {
     const set = params({ object: 'set', conflicts: 'crdt', delivery: 'fifo' });
     expect(() => loadScenario(HUNTED, { set })).toThrow('must be causal for a CRDT set');
   });

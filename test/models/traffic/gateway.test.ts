@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { run, server } from '../../sim/calls/running.js';
 import { type Ctx, MS, modelOf } from '../../support/world.js';
 
-/** How long each request took, with `!` if it failed. Two clients take turns, and three keys. */
+/** Returns the latency of each request, with `!` if it failed. Requests alternate between two clients and three keys. */
 function send(
   params: string,
   times: readonly number[],
@@ -47,7 +47,7 @@ const marks = (seen: readonly string[]) => seen.map((each) => (each.endsWith('!'
 const passed = (seen: readonly string[]) => marks(seen).replaceAll('!', '').length;
 const NGINX = 'like: nginx@1.22, limit: 10';
 
-test('nginx with burst=5 nodelay: 6 of 20 at once, then every second one at 20/s', () => {
+test('nginx with burst=5 nodelay admits 6 of 20 simultaneous requests, then every second request at 20/s', () => {
   const seen = send(`${NGINX}, burst: 5, undelayedBurst: unlimited`, [...every(0, 20), ...every(50, 40, 50)]);
   expect(marks(seen)).toBe('.'.repeat(6) + '!'.repeat(14) + '!.'.repeat(20));
   expect(new Set(seen)).toEqual(new Set(['0', '0!']));
@@ -58,7 +58,7 @@ test('nginx without burst refuses a request that is early', () => {
   expect([48, 60, 110].map((gap) => passed(send(NGINX, every(gap, 20))))).toEqual([7, 10, 20]);
 });
 
-test('nginx holds the burst beyond delay', () => {
+test('nginx delays the part of a burst that exceeds the delay parameter', () => {
   expect(send(`${NGINX}, burst: 10, undelayedBurst: 3`, every(0, 16)).join(' ')).toBe(
     '0 0 0 0 100 200 300 400 500 600 700 0! 0! 0! 0! 0!',
   );
@@ -94,7 +94,7 @@ test.each([
   ['open', 'crash: counters', '0 0'],
   ['closed', 'pause: counters', '50! 50!'],
   ['local', 'pause: counters', '50 50!'],
-])('a store that fails %s with %s', (mode, fault, seen) =>
+])('onStoreFailure: %s with the fault %s', (mode, fault, seen) =>
   expect(
     send(`limit: 1, limiterStore: counters, onStoreFailure: ${mode}`, [0, 100], { fault }).join(' '),
   ).toBe(seen),

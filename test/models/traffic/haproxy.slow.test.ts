@@ -1,4 +1,4 @@
-/** `like: haproxy@2.6` against what HAProxy 2.6.12 did on loopback. Expected values are the measured ones. */
+/** Compares `like: haproxy@2.6` with measurements of HAProxy 2.6.12 on loopback. */
 import { describe, expect, test } from 'vitest';
 import {
   atOnce,
@@ -18,7 +18,7 @@ const haproxy = (params: string, requests: readonly Sent[], setup?: Setup) =>
   balance(`like: haproxy@2.6, ${params}`, requests, setup);
 const TWO = { servers: 2 };
 
-describe('picking', () => {
+describe('server selection', () => {
   test.each([
     ['round-robin', '5, 1, 1', 'aaabaacaaabaac'],
     ['static-round-robin', '5, 1, 1', 'aaabaacaaabaac'],
@@ -34,7 +34,7 @@ describe('picking', () => {
     [7, 0.71],
     [21, 0.71],
     [42, 0.71],
-  ])('leastconn heeds weights only under load: %i at a time', (inFlight, share) => {
+  ])('leastconn follows weights only under load: %i concurrent requests', (inFlight, share) => {
     expect(
       haproxy('balance: least-connections, weights: [5, 1, 1]', overlapping(inFlight, 84)).share('a'),
     ).toBeCloseTo(share, 2);
@@ -63,11 +63,11 @@ describe('picking', () => {
     expectShare(share(order[0]!), expected, 600);
   });
 
-  test('random heeds weights', () => {
+  test('random follows weights', () => {
     expectShare(haproxy('balance: random, weights: [150, 50]', every(0.01, 600), TWO).share('a'), 0.745, 600);
   });
 
-  test('when one of ten leaves, a consistent hash moves its keys, and a map nearly all', () => {
+  test('when one of ten servers leaves, consistent hashing moves only its keys, and map-based hashing moves nearly all', () => {
     const moved = (how: string) => {
       const faults = [command(1, 'disable', 4), command(3, 'enable', 4)];
       const { order } = haproxy(`balance: ${how}`, [...keys(600), ...keys(600, 2), ...keys(600, 4)], {
@@ -83,7 +83,7 @@ describe('picking', () => {
     expectShare(moved('hash').length / 600, 0.915, 600);
   });
 
-  // Our hash function is another one, so each key is one that meets the servers in the same order on our ring.
+  // The model uses a different hash function, so each key was chosen to reach the servers in the measured order.
   test.each([
     [150, [1, 1, 1, 1, 1], 'dabcdbacdabdabdbacdabdabdbacda', 146],
     [125, [1, 2, 3, 1], 'bacbcccbbcacbcbcacbcbaccbbcacb', 8],
@@ -123,7 +123,7 @@ describe('queues', () => {
     ['random, choices: 1', 0.5],
     ['round-robin', 0],
     ['least-connections', 0],
-  ])('requests wait beside an idle server: %s', (how, share) => {
+  ])('the fraction of requests that queue although a server is idle: %s', (how, share) => {
     const { times } = haproxy(
       `maxConnections: 1, weights: [100, 100], balance: ${how}`,
       [{ at: 0.1, takes: 20 }, ...every(0.01, 400)],
@@ -157,7 +157,7 @@ describe('queues', () => {
     expect(served('priorityOffset: 1ms', [0, 0, 0, -15])).toEqual([0, 1, 3, 2]);
   });
 
-  test('maxconn of the frontend delays requests, and refuses none', () => {
+  test('the frontend maxconn delays requests but rejects none', () => {
     expect(haproxy('maxRequests: 2', atOnce(8, { takes: 0.3 })).times).toEqual([
       0.3, 0.3, 0.6, 0.6, 0.9, 0.9, 1.2, 1.2,
     ]);
@@ -180,7 +180,7 @@ describe('queues', () => {
     ['first', 0],
     ['least-connections', 1],
     ['random', 1],
-  ])('a queue keeps requests from the backup: %s', (how, share) => {
+  ])('whether queued requests delay the failover to the backup: %s', (how, share) => {
     const params = `balance: ${how}, backup: spare, maxConnections: 5, check: connect, redispatch: true`;
     const seen = haproxy(params, [...every(0.1, 200), { at: 30 }], {
       servers: 1,
@@ -252,7 +252,7 @@ describe('health', () => {
     for (const [at] of rotation.slice(10)) expectWithin(at - 15.1, 2, 4);
   });
 
-  test('checks are spread over the interval, and the first one decides alone', () => {
+  test('checks are spread over the interval, and a failed first check marks a server down immediately', () => {
     const { checks, rotation } = haproxy('check: request', atOnce(1), { faults: ['at: 0s, crash: s/2'] });
     expect(checks.slice(0, 3)).toEqual(['a 0.0', 'c 1.3', 'a 2.0']);
     expect(rotation).toEqual([[0.67, 2]]);
@@ -270,7 +270,7 @@ describe('health', () => {
 
   const returning = { ...TWO, faults: [command(0, 'disable', 2), command(1, 'enable', 2)] };
 
-  test('the share of a server in slowstart', () => {
+  test('the traffic share of a server ramps up during slowstart', () => {
     const { share } = haproxy('slowStart: 10s', every(0.002, 5750), returning);
     for (const [second, least, most] of [
       [1, 8, 11],
@@ -310,7 +310,7 @@ describe('health', () => {
     [command(1, 'drain', 1), 'abcbcaaaa'],
     ['at: 1s, request: lb, f: set-weight, value: { s/1: 0 }', 'abcbcaaaa'],
     [command(1, 'disable', 1), 'abcbcbbbb'],
-  ])('new clients and one with a cookie, %s', (fault, order) => {
+  ])('routing of new clients and of a client with a cookie after %s', (fault, order) => {
     const others = [1, 2, 3, 4].map((client) => ({ at: 1 + client, client }));
     expect(
       haproxy('balancePer: cookie', [{ at: 0.5 }, ...others, ...every(1, 4, { at: 6 })], { faults: [fault] })

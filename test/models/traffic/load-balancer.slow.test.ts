@@ -21,7 +21,7 @@ const only = (letters: string, how: 'error' | 'hang' | 'no'): Setup => ({
   behave: (server) => letters.includes(server) && how,
 });
 
-describe('picking', () => {
+describe('server selection', () => {
   test('round robin, with weights by server or by group', () => {
     expect(balance('', every(1, 6)).order).toBe('abcabc');
     expect(balance('weights: [3, 2, 1]', every(1, 12)).order).toBe('aababcaababc');
@@ -47,7 +47,7 @@ describe('picking', () => {
     const behave: Setup['behave'] = (server, now) =>
       server === 'b' ? 0.002 : Math.abs(now - 2) < 0.06 ? 0.04 : 0.001;
     const { share } = balance('balance: peak-ewma, decay: 2s', every(0.1, 120), { servers: 2, behave });
-    // 40 ms fade to 2 ms in 2 s × ln 20 = 6 s.
+    // The 40 ms sample decays to 2 ms in 2 s × ln 20 = 6 s.
     expect(share('a', 0.7, 1.8)).toBe(1);
     expect(share('a', 2.15, 8)).toBe(0);
     expect(share('a', 8, 9)).toBeGreaterThan(0);
@@ -62,7 +62,7 @@ describe('picking', () => {
   });
 
   const all = models.get('traffic/load-balancer')!.params.balance.options as string[];
-  test.each(all)('%s avoids a server that is out, and refuses when all are', (how) => {
+  test.each(all)('%s skips an unavailable server, and rejects requests if all are unavailable', (how) => {
     for (const like of ['none', 'nginx@1.22', 'haproxy@2.6']) {
       const faults = [
         command(0, 'drain', 1),
@@ -83,7 +83,7 @@ describe('priority and locality', () => {
     ).toBe('ddabc');
   });
 
-  test('a level spills over in proportion to the servers that it lacks', () => {
+  test('a priority level spills over in proportion to its missing servers', () => {
     const setup = { servers: 4, faults: [command(0, 'disable', 1), command(0, 'disable', 2)] };
     expect(balance('backup: spare', every(0.01, 50), setup).share('e')).toBe(0);
     expectShare(
@@ -134,7 +134,7 @@ describe('connections', () => {
 });
 
 describe('health', () => {
-  test('rise and fall count checks in a row', () => {
+  test('rise and fall count consecutive checks', () => {
     const results = '+--+---+-++';
     const behave: Setup['behave'] = (_, now) => results[Math.round(now)] === '-' && 'error';
     expect(balance('check: request, checkInterval: 1s', atOnce(1), { servers: 1, behave }).rotation).toEqual([
@@ -143,7 +143,7 @@ describe('health', () => {
     ]);
   });
 
-  test('a frozen server passes a check by handshake', () => {
+  test('a paused server passes a connect check', () => {
     const faults = ['at: 1s, pause: s/1'];
     expect(balance('check: connect', atOnce(1), { faults }).rotation).toEqual([]);
     expect(balance('check: request, checkTimeout: 1s', atOnce(1), { faults }).rotation).toEqual([[9, 2]]);
@@ -161,7 +161,7 @@ describe('health', () => {
     );
   });
 
-  test('in a panic health is ignored', () => {
+  test('health is ignored in panic mode', () => {
     const order = (failing: string) =>
       balance('check: request, panicBelow: 50%', every(0.1, 3, { at: 10 }), only(failing, 'error')).order;
     expect(order('a')).toBe('bcb');
@@ -205,7 +205,7 @@ describe('queues and retries', () => {
     expect(balance(`maxConnections: 1, ${params}`, uneven, { servers: 2 })).toMatchObject({ order, times });
   });
 
-  test('cancelled requests give back their slots, wherever they were', () => {
+  test('cancelled requests release their slots, whether queued or in progress', () => {
     const leaving = every(0.1, 6, { takes: 9, policy: { timeout: S, cancel: 'on-answer' } });
     const { times } = balance(
       'maxConnections: 1, maxRequests: 3',
@@ -235,7 +235,7 @@ describe('queues and retries', () => {
   });
 
   test.each(['at: 0s, crash: s/2', command(0, 'disable', 2)])(
-    'a request that may have happened stays unknown: %s',
+    'a request that may have been executed keeps an unknown outcome: %s',
     (fault) => {
       const { seen } = balance('attempts: 2, retryTimeouts: true', atOnce(1), {
         ...only('a', 'hang'),
@@ -247,9 +247,9 @@ describe('queues and retries', () => {
   );
 });
 
-describe('traps', () => {
+describe('known pitfalls', () => {
   test.each(['least-connections', 'peak-ewma'])(
-    'a dead server looks idle to %s, until a check takes it out',
+    'a dead server looks idle to %s until a health check removes it',
     (how) => {
       const lost = (params: string) =>
         balance(`balance: ${how}, ${params}`, overlapping(20, 200), {
@@ -280,7 +280,7 @@ describe('traps', () => {
     expect(balance('maxFails: 1', every(1, 6), { faults }).order).toBe('!bcb!b');
   });
 
-  test('the hot server shows, which an average hides', () => {
+  test('the imbalance metric reveals a hot server', () => {
     expect(balance('balance: hash', atOnce(300)).imbalance).toEqual([3]);
     expect(balance('', atOnce(300)).imbalance).toEqual([1]);
   });
@@ -291,7 +291,7 @@ describe('scenario files', () => {
   const file = (params: string) =>
     `duration: 1s\nnodes: { s: { model: service, count: 2 }, lb: { model: traffic/load-balancer, params: { upstream: s, ${params} } } }`;
 
-  test('stated values beat those of like, and survive printing', () => {
+  test('explicit parameters override the like preset, and survive printing', () => {
     const parsed = parse(file('like: nginx@1.22, maxFails: 0, weights: [2, 2]'));
     if (!parsed.ok) throw new Error('the file has problems');
     expect(parsed.scenario.nodes[1]!.params).toMatchObject({ maxFails: 0, timeout: 60 * S });

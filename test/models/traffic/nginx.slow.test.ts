@@ -1,4 +1,4 @@
-/** `like: nginx@1.22` against what nginx 1.22.1 did on loopback. Expected values are the measured ones. */
+/** Compares `like: nginx@1.22` with measurements of nginx 1.22.1 on loopback. */
 import { describe, expect, test } from 'vitest';
 import {
   atOnce,
@@ -16,7 +16,7 @@ import {
 const nginx = (params: string, requests: readonly Sent[], setup?: Setup) =>
   balance(`like: nginx@1.22, ${params}`, requests, setup);
 
-describe('picking', () => {
+describe('server selection', () => {
   test.each([
     [[5, 1, 1], 'aabacaaaabacaaaabacaa'],
     [[3, 2, 1], 'abacba'],
@@ -71,7 +71,7 @@ describe('picking', () => {
     expect(times.slice(4)).toEqual(new Array(8).fill(0));
   });
 
-  test('all backups stand in for a full or dead server, for 11 s', () => {
+  test('all backups replace a full server, and replace a dead server for 11 s', () => {
     const setup = { servers: 1, spare: 2 };
     expect(
       nginx('backup: spare, maxConnections: 1', [{ at: 0.1, takes: 9 }, ...every(1, 3)], setup).order,
@@ -83,7 +83,7 @@ describe('picking', () => {
 });
 
 describe('failures', () => {
-  // A server that times out shows in the paths, unlike one that refuses; nginx treats them alike.
+  // These tests use timeouts because refused connections do not appear in the paths. nginx treats both alike.
   const hangs = (letters: string): Setup => ({ behave: (server) => letters.includes(server) && 'hang' });
 
   test('a dead server is tried every 14 s, and no client notices', () => {
@@ -96,7 +96,7 @@ describe('failures', () => {
     expect(order).not.toContain('!');
   });
 
-  test('with all dead: three attempts, then none for 10 to 11 s', () => {
+  test('with all servers dead, one request tries all three, and none is tried for the next 10 to 11 s', () => {
     const { seen } = nginx('timeout: 1ms', every(1, 13), hangs('abc'));
     expect(seen.map(({ path }) => path.length - 1).join('')).toBe('3000000000030');
     expect(seen[1]).toMatchObject({ took: 0, status: 'failed' });
@@ -117,7 +117,7 @@ describe('failures', () => {
     },
   );
 
-  test('one GET that hangs takes all servers out', () => {
+  test('one hanging GET marks all servers as failed', () => {
     const { seen } = nginx('timeout: 1s', [{ at: 0.1, takes: Infinity }, ...every(0.1, 100, { at: 3.2 })]);
     expect(seen[0]).toMatchObject({ path: 'abc!', took: 3, status: 'unknown' });
     expectWithin(seen.find(({ status }) => status === 'ok')!.at - 0.1, 11.8, 12);
@@ -163,15 +163,18 @@ describe('failures', () => {
     ['delete', 'ab'],
     ['post', 'a!'],
     ['patch', 'a!'],
-  ])('a reused connection closes under %s: %s, and the server is out', (f, path) => {
-    const requests = [...every(0.1, 2), { at: 1, takes: 0.2, f }, ...every(1, 4, { at: 2 })];
-    expect(
-      nginx('connections: keep-alive', requests, { servers: 2, faults: ['at: 1.1s, for: 1ms, crash: s/1'] })
-        .paths,
-    ).toBe(`a b ${path} b b b b`);
-  });
+  ])(
+    'a reused connection that closes during a %s gives the path %s, and marks the server as failed',
+    (f, path) => {
+      const requests = [...every(0.1, 2), { at: 1, takes: 0.2, f }, ...every(1, 4, { at: 2 })];
+      expect(
+        nginx('connections: keep-alive', requests, { servers: 2, faults: ['at: 1.1s, for: 1ms, crash: s/1'] })
+          .paths,
+      ).toBe(`a b ${path} b b b b`);
+    },
+  );
 
-  test('a POST goes on if its server refuses', () => {
+  test('a POST is retried on the next server if the connection is refused', () => {
     expect(nginx('', [{ at: 1, f: 'post' }], { faults: ['at: 0s, crash: s/1'] }).paths).toBe('b');
   });
 });

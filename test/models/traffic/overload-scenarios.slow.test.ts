@@ -1,4 +1,4 @@
-/** What the comments of the overload scenarios say about variants in the middle of their sweeps. */
+/** Tests the results that the comments of the overload scenarios state for intermediate sweep variants. */
 import { expect, test } from 'vitest';
 import { pointOf } from '../../support/small-scenario.js';
 
@@ -16,7 +16,7 @@ test.each([
     { [path]: variant },
     { runs: variant === 'no limit' ? 20 : 1, expect: [expectation] },
   );
-  // Without a limit the backlog grows too, which is a reason of its own.
+  // Without a limit the backlog also grows, which is reported as a separate failure reason.
   const others = point.reasons.filter(
     (reason) => variant !== 'no limit' || !reason.startsWith('the backlog of'),
   );

@@ -1,4 +1,4 @@
-/** Parts of random systems; see `test/generator/`. */
+/** The building blocks that this family contributes to randomly generated systems; see `test/generator/`. */
 import { type Parts, serviceOf, sized, time } from '../../generator/part.js';
 
 export const parts: Parts = [

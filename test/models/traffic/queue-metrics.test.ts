@@ -7,7 +7,7 @@ import { hopsOf, scenarioWith } from '../../sim/spans/followed.js';
 import { type Ctx, modelOf } from '../../support/world.js';
 
 test('requests that wait for a server count as the queue of the balancer', () => {
-  // M/M/1 at half load: 0.5 wait on average.
+  // In M/M/1 at half load, the mean queue length is 0.5.
   const text = `
 duration: 20s
 network: { latency: 0ms }

@@ -10,9 +10,9 @@ const LETTERS = 'abcdefghij';
 /** Times are in seconds. */
 export interface Sent {
   readonly at: number;
-  /** How long a server takes for it; default no time. */
+  /** The service time of the request. The default is 0. */
   readonly takes?: number;
-  /** The server holds it until then. */
+  /** The time until which the server holds the request. */
   readonly until?: number;
   readonly f?: string;
   readonly key?: number;
@@ -53,7 +53,7 @@ export function balance(params: string, requests: readonly Sent[], setup: Setup 
       if (request.f === 'health') checks.push(`${letter} ${now.toFixed(1)}`);
       else seen[request.value as number]!.path += letter;
       const how = behave?.(letter, now);
-      // The error of a service whose database is down.
+      // Simulates a service whose database is down.
       if (how === 'error') return ctx.fail(request, 'connection refused');
       if (how === 'no') return ctx.no(request, 'sold out');
       const time = how === 'hang' ? Infinity : Math.max(takes, until - now, how || 0);
@@ -116,9 +116,9 @@ faults: [${faults.map((fault) => `{ ${fault} }`).join(', ')}]`,
     paths: paths.join(' '),
     order: paths.join(''),
     times: seen.map(({ took }) => took),
-    /** When the number of servers in rotation changed, and to what. */
+    /** Pairs of a time and the new number of servers in rotation. */
     rotation: record.series.slice(1).map(({ at, value }) => [Number((at / S).toFixed(2)), value] as const),
-    /** The share of the requests sent in a period that reached a server. */
+    /** The fraction of the requests sent between `from` and `to` that reached the given server. */
     share(letter: string, from = 0, to = Infinity) {
       const within = seen.filter(({ at }) => at >= from && at < to);
       return within.filter(({ path }) => path.includes(letter)).length / within.length;
@@ -147,7 +147,7 @@ export function expectWithin(value: number | undefined, least: number, most: num
   expect(value).toBeLessThanOrEqual(most);
 }
 
-/** A share of independent draws fits its probability, at a level of 0.001. */
+/** Asserts that an observed fraction matches its probability, at a significance level of 0.001. */
 export function expectShare(share: number, probability: number, draws: number): void {
   const margin = 3.3 * Math.sqrt((probability * (1 - probability)) / draws);
   expectWithin(share, probability - margin, probability + margin);
@@ -157,8 +157,11 @@ export const command = (at: number, verb: string, server: number): string =>
   `at: ${at}s, request: lb, f: ${verb}-server, nodes: s/${server}`;
 
 /**
- * Plays a script, one step every 10 ms, and returns the paths of its requests. `r`: a request; `h`: one that its server
- * holds; `f3`: request 3 ends; `xb`, `ob`: b dies, restarts; `-b`, `+b`: b is disabled, enabled; `b=4`: a new weight.
+ * Plays a script, one step every 10 ms, and returns the paths of its requests.
+ *
+ * - `r` sends a request, `h` sends a request that the server holds, and `f3` finishes request 3.
+ * - `xb` crashes server b, and `ob` restarts it.
+ * - `-b` disables server b, `+b` enables it, and `b=4` sets its weight.
  */
 export function play(params: string, weights: readonly number[], script: string): string {
   const steps = script.split(' ').flatMap((word) => (/^[rh]+$/.test(word) ? [...word] : [word]));

@@ -24,7 +24,7 @@ test.each(['upstream: [api, lb]', 'upstream: api, backup: lb', 'upstream: api, l
   },
 );
 
-test('the chart that shows servers in rotation does not speak of leaders', () => {
+test('the chart of servers in rotation does not mention leaders', () => {
   expect(`${leadership.title} ${leadership.question}`).not.toMatch(/leader|term/i);
 });
 

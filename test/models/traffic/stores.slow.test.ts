@@ -51,7 +51,7 @@ function behind(file: string, params: object, cancel = 'never') {
     file,
     models,
     readFile: () => undefined,
-    // As settings, like those of a hunt, the parameters may leave others without effect.
+    // Parameters are passed as overrides, as in a hunt, so that combinations without effect are not rejected.
     settings: Object.entries({ like: 'none', ...params }).map(([name, value]) => ({
       path: `nodes.lb.params.${name}`,
       value: String(value),
@@ -66,7 +66,7 @@ test.each([
   ['replication/leader-tokens-hunt.yaml', {}],
   ['replication/chain-hunt.yaml', {}],
   ['replication/leaderless-hunt.yaml', { resend: 'idempotent' }],
-])('%s %o', (file, fixed) => {
+])('%s keeps its guarantees behind a balancer with %o', (file, fixed) => {
   let checked = 0;
   const property = fc.property(anyParams, oneOf('never', 'on-answer'), fc.nat(), (params, cancel, seed) => {
     const { failures, unknown, expectations } = caseOf(behind(file, { ...params, ...fixed }, cancel), seed);
@@ -78,7 +78,7 @@ test.each([
   expect(checked).toBeGreaterThan(0);
 });
 
-test('control: resending writes breaks a store that does not recognise them', () => {
+test('control: resending writes breaks a store that does not deduplicate them', () => {
   const scenario = behind('replication/leaderless-hunt.yaml', {
     timeout: '20ms',
     attempts: 4,

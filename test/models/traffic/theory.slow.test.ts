@@ -7,11 +7,11 @@ import { average, metrics, misfits } from '../queueing/simulated.js';
 const sojourns = (how: string, servers: number, load: number, warmUp: number, duration: number) =>
   metrics(
     `
-  users: { model: test/asker, params: { pause: exponential(${Math.round(1e9 / servers / load)}ns), targets: [lb] } }
+  users: { model: test/caller, params: { pause: exponential(${Math.round(1e9 / servers / load)}ns), targets: [lb] } }
   lb: { model: traffic/load-balancer, params: { upstream: q, timeout: unlimited, balance: ${how} } }
   q: { model: queueing/station, count: ${servers}, params: { service: exponential(1s) } }`,
     { runs: 8, warmUp, duration },
-    (outcome) => ({ sojourn: average(outcome('users.asked').sojourns) }),
+    (outcome) => ({ sojourn: average(outcome('users.requests').sojourns) }),
   );
 
 // Mitzenmacher 2001, in the limit of many servers. High loads need more servers and a longer warm-up.

@@ -1,4 +1,4 @@
-/** The matrix of the guide, which is Hermitage's, cell by cell: by the script's outcome and by the checker. */
+/** Tests each cell of the guide's anomaly matrix (from Hermitage), using both the script's outcome and the checker. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { effort } from '../../support/effort.js';

@@ -9,7 +9,7 @@ const scripts = (process.env.RECORDED === undefined ? FILES : [process.env.RECOR
 );
 const at = (level: string) => scripts.filter((script) => script.startsWith(`-- ${level}`));
 
-/** The guide names these two differences. */
+/** Recognises the two differences from PostgreSQL that the guide documents. */
 const isKnown = (script: string, found: string): boolean =>
   script.includes('ERROR (dependencies)') ||
   (script.includes('delete') && /^fail: "[^"]*": BLOCKS, done$/.test(found));

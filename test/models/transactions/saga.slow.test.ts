@@ -20,28 +20,28 @@ expect: [every-saga-ends(orders), money-conserved(ledger)]`;
 function shop(settings: Settings) {
   const run = evaluated(SHOP, settings);
   const { effects } = sagasOf(run.record)[0]!;
-  const course = effects.map(({ group, net }) => `${net > 0 ? '+' : '-'}${group}`).join(' ');
-  return { ...run, course, order: run.record.clients[0]!.operations[0]! };
+  const effectOrder = effects.map(({ group, net }) => `${net > 0 ? '+' : '-'}${group}`).join(' ');
+  return { ...run, effectOrder, order: run.record.clients[0]!.operations[0]! };
 }
 
-const VALID = ['pass', 'pass'];
+const BOTH_PASS = ['pass', 'pass'];
 
 describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
   const run = (settings: Settings) => shop({ 'nodes.orders.params.style': style, ...settings });
   const refusal = { 'nodes.ship.params.rejectShare': '100%' };
-  const compensated = { course: '+stock +ledger -ship -ledger -stock', verdicts: VALID };
+  const compensated = { effectOrder: '+stock +ledger -ship -ledger -stock', verdicts: BOTH_PASS };
 
   // Garcia-Molina and Salem, §1
   test('steps run in order, and compensations in reverse', () => {
     expect(run({})).toMatchObject({
-      course: '+stock +ledger +ship',
-      verdicts: VALID,
+      effectOrder: '+stock +ledger +ship',
+      verdicts: BOTH_PASS,
       order: { outcome: 'ok' },
     });
     expect(run(refusal)).toMatchObject({ ...compensated, order: { no: true } });
   });
 
-  test.each(['orders', 'stock', 'ledger'])('a crash of %s changes nothing but the time', (group) => {
+  test.each(['orders', 'stock', 'ledger'])('a crash of %s only delays the saga', (group) => {
     expect(run({ ...refusal, faults: `[{ at: 50ms, for: 500ms, crash: ${group} }]` })).toMatchObject(
       compensated,
     );
@@ -55,13 +55,15 @@ describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
   // Richardson, §4.3
   test('a step after the pivot is repeated, and a saga that cannot finish is reported', () => {
     const pivot = { 'nodes.orders.params.pivot': 'ledger' };
-    expect(run({ ...pivot, 'nodes.ship.params.rejectShare': '80%' }).course).toBe('+stock +ledger +ship');
+    expect(run({ ...pivot, 'nodes.ship.params.rejectShare': '80%' }).effectOrder).toBe(
+      '+stock +ledger +ship',
+    );
     expect(run({ ...pivot, ...refusal }).evaluations[0]!.reason).toContain('had not ended');
   });
 
   test('an expired reservation is refunded, or else oversells', () => {
     const expiry = { 'nodes.stock.params.expiresAfter': '50ms', 'nodes.orders.params.pivot': 'ship' };
-    expect(run(expiry)).toMatchObject({ course: '+stock -stock +ledger -ledger', verdicts: VALID });
+    expect(run(expiry)).toMatchObject({ effectOrder: '+stock -stock +ledger -ledger', verdicts: BOTH_PASS });
     const { evaluations } = run({
       ...expiry,
       'nodes.stock.params.lateConfirm': 'accept',
@@ -82,7 +84,7 @@ describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
   });
 
   test('a slow sync that outlasts its fault is no violation', () => {
-    expect(run({ faults: '[{ at: 50ms, for: 100ms, disk: ledger, sync: 6s }]' }).verdicts).toEqual(VALID);
+    expect(run({ faults: '[{ at: 50ms, for: 100ms, disk: ledger, sync: 6s }]' }).verdicts).toEqual(BOTH_PASS);
   });
 
   test('a fault that never ends leaves the expectation inconclusive', () => {
@@ -90,9 +92,9 @@ describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
   });
 });
 
-test('the orchestrator gives up on a silent step, unless it cannot be undone', () => {
+test('the orchestrator abandons an unresponsive step, unless it is the pivot', () => {
   const faults = '[{ at: 50ms, for: 3s, crash: ship }]';
-  expect(shop({ faults })).toMatchObject({ verdicts: VALID, order: { error: 'gave up on ship/1' } });
+  expect(shop({ faults })).toMatchObject({ verdicts: BOTH_PASS, order: { error: 'gave up on ship/1' } });
   expect(shop({ faults, 'nodes.orders.params.pivot': 'ship' }).order.outcome).toBe('ok');
 });
 
@@ -178,7 +180,7 @@ test.each(['stock', 'ship'])(
   },
 );
 
-test('an unlimited stock is no evidence against overselling', () => {
+test('never-oversold reports that nothing was checked if the stock is unlimited', () => {
   const { evaluations } = shop({
     'nodes.stock.params.available': 'unlimited',
     expect: '[never-oversold(stock)]',

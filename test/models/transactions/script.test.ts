@@ -28,7 +28,7 @@ test.each([
 test.each([
   [{ 'clients.app.arrivals': 'poisson(1/s)' }, /either script or arrivals/],
   [{ 'nodes.db.model': 'consensus/raft' }, /begin, execute/],
-])('%j does not go with a script', (settings, message) => {
+])('%j cannot be combined with a script', (settings, message) => {
   expect(JSON.stringify(parsed(scripted(START), settings))).toMatch(message);
 });
 
@@ -37,7 +37,7 @@ test('a script shares its store with no other clients', () => {
   expect(JSON.stringify(parsed(text))).toMatch(/without other clients/);
 });
 
-test('a printed script reads the same, and its history has the effects beside the transactions', () => {
+test('a script survives printing, and its history has statement results as well as transactions', () => {
   const { scenario, record } = evaluated(scripted(`${START}select * from t where id in (2, 3);`));
   expect(evaluated(printScenario(scenario, models)).scenario).toEqual(scenario);
   const events = recordEvents(record);
@@ -64,7 +64,7 @@ test.each([
   ['update t set value = 5;\nselect * from t; -- shows 1 => 5, 1 => 10', 'lists row 1 twice'],
   ['insert into t values (2, 30);', 'inserts row 2 again'],
   ['update t set value = 5; -- ERROR', 'expects an error'],
-])('prevented refuses what no store would do: %s', (lines, hint) => {
+])('the prevented expectation rejects an impossible script: %s', (lines, hint) => {
   expect(parsed(anomaly(lines))).toMatchObject({ problems: [{ hint: expect.stringContaining(hint) }] });
 });
 
@@ -74,7 +74,7 @@ test('a select that blocks may show a later write', () => {
   );
 });
 
-test('nothing counts as prevented because of further rows, or because the run is too short', () => {
+test('extra rows or a run that is too short do not make an anomaly count as prevented', () => {
   const text = (rows: string) =>
     anomaly(`begin;\nupdate t set value = value + 1;\nrollback;\nselect * from t; -- shows ${rows}`);
   expect(evaluated(text('1 => 11')).verdicts).toEqual(['pass']);

@@ -22,8 +22,10 @@ test.each([
   expect(differences(script, `isolation: snapshot-isolation, conflicts: ${conflicts}`)).toBe('');
 });
 
-test.each([1, 3])('a deadlock of three on %i shards aborts only the one that closes it', (shards) => {
-  const script = `${START}
+test.each([1, 3])(
+  'a three-way deadlock on %i shards aborts only the transaction that closes the cycle',
+  (shards) => {
+    const script = `${START}
     begin; -- T3
     delete from t where id = 1; -- T1
     delete from t where id = 2; -- T2
@@ -35,12 +37,13 @@ test.each([1, 3])('a deadlock of three on %i shards aborts only the one that clo
     commit; -- T2
     commit; -- T1
     insert into t values (3, 0); -- ERROR`;
-  expect(differences(script, '', shards)).toBe('');
-  expect(differences(script, 'deadlockTimeout: 1s', shards)).toContain('BLOCKS, ERROR: aborted: deadlock');
-});
+    expect(differences(script, '', shards)).toBe('');
+    expect(differences(script, 'deadlockTimeout: 1s', shards)).toContain('BLOCKS, ERROR: aborted: deadlock');
+  },
+);
 
-/** The longest times, in seconds. */
-function dying(fault: string, settings = {}) {
+/** Runs the coordinator crash scenario with the given fault, and returns the maximum of each metric (times in seconds). */
+function withCrash(fault: string, settings = {}) {
   const { record, verdicts } = evaluated(textOf('transactions/coordinator-dies.yaml'), {
     faults: `[{ at: 2s, ${fault} }]`,
     ...settings,
@@ -48,7 +51,7 @@ function dying(fault: string, settings = {}) {
   expect(record.faults[0]!.nodes).toHaveLength(1);
   const most = (name: string) => Math.max(...record.measures.find(({ key }) => key === name)!.values);
   return {
-    doubt: most('in-doubt') / 1e9,
+    inDoubt: most('in-doubt') / 1e9,
     waited: most('waited') / 1e9,
     blocked: most('blocked') / 1e9,
     victims: most('victims'),
@@ -59,26 +62,26 @@ function dying(fault: string, settings = {}) {
 test.each(['preparing', 'deciding', 'committing'])(
   'a coordinator that dies %s blocks until it is back',
   (phase) => {
-    const { doubt, victims, verdicts } = dying(`for: 3s, crash: ${phase}(db)`);
-    expect(doubt).toBeGreaterThan(2.99);
-    expect(doubt).toBeLessThan(3.25); // two intervals of inquiries
-    expect(victims).toBeGreaterThan(100); // 50 neighbours a second
+    const { inDoubt, victims, verdicts } = withCrash(`for: 3s, crash: ${phase}(db)`);
+    expect(inDoubt).toBeGreaterThan(2.99);
+    expect(inDoubt).toBeLessThan(3.25); // allows for two inquiry intervals
+    expect(victims).toBeGreaterThan(100); // 50 conflicting transactions arrive per second
     expect(new Set(verdicts)).toEqual(new Set(['pass']));
   },
 );
 
 test('a long queue counts as blocked only while its lock is in doubt', () => {
-  const { blocked, doubt, waited } = dying('for: 3s, crash: executing(db)', {
+  const { blocked, inDoubt, waited } = withCrash('for: 3s, crash: executing(db)', {
     'clients.neighbours.transactions.look': 'exactly(w(1))',
     'nodes.db.params.roundTrip': '20ms',
   });
   expect(waited).toBeGreaterThan(0.3);
   expect(blocked).toBeGreaterThan(0);
-  expect(blocked).toBeLessThan(doubt + 0.005); // and the sync of the prepare
-  expect(dying('for: 3s, crash: deciding(db)').blocked).toBeGreaterThan(0.49);
+  expect(blocked).toBeLessThan(inDoubt + 0.005); // allows for the sync of the prepare record
+  expect(withCrash('for: 3s, crash: deciding(db)').blocked).toBeGreaterThan(0.49);
 });
 
-test('a sweep has the maximum of each measure whose maximum is bounded', () => {
+test('a sweep reports the maximum of each metric that has a max() expectation', () => {
   const { rows } = pointOf(
     'transactions/coordinator-dies.yaml',
     {},
@@ -90,13 +93,13 @@ test('a sweep has the maximum of each measure whose maximum is bounded', () => {
 });
 
 test('the in-doubt time is short before the prepare or with replicas, and lasts to the end if the coordinator stays down', () => {
-  const early = dying('for: 3s, crash: executing(db)');
-  expect(early.doubt).toBeLessThan(0.05);
+  const early = withCrash('for: 3s, crash: executing(db)');
+  expect(early.inDoubt).toBeLessThan(0.05);
   expect(early.waited).toBeGreaterThan(0.3);
   expect(
-    dying('crash: deciding(db)', { 'nodes.db.count': '6', 'nodes.db.params.replicas': '3' }).doubt,
+    withCrash('crash: deciding(db)', { 'nodes.db.count': '6', 'nodes.db.params.replicas': '3' }).inDoubt,
   ).toBeLessThan(1);
-  expect(dying('crash: deciding(db)').doubt).toBeGreaterThan(4);
+  expect(withCrash('crash: deciding(db)').inDoubt).toBeGreaterThan(4);
 });
 
 test.each([
@@ -141,7 +144,7 @@ test.each([
   ['serializable-snapshot', ['strict-serializable']],
   ['two-phase-locking', []],
   ['optimistic', []],
-])('hunted, %s keeps its promise and breaks %j', (level, stronger) => {
+])('in hunts, %s keeps its guarantee and violates the stronger levels %j', (level, stronger) => {
   const file = `transactions/hunt-${level}.yaml`;
   for (const settings of [{}, { 'nodes.db.count': '6', 'nodes.db.params.replicas': '3' }]) {
     const { failures, unknown } = hunted(file, settings, effort(4, 5000));

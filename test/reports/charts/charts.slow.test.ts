@@ -78,10 +78,10 @@ test('every chart over time shades the faults and names them', () => {
       'Shaded 1: partition: isolate(leader(db)) hit db/1',
     );
     const calm = { ...data, detail: { ...data.detail, faults: [] } };
-    const said = texts(chart.spec(calm)).filter(
+    const shown = texts(chart.spec(calm)).filter(
       (text) => text === '1 partition' || text.startsWith('Shaded'),
     );
-    expect(said, chart.name).toEqual([]);
+    expect(shown, chart.name).toEqual([]);
   }
 });
 
@@ -92,8 +92,8 @@ test('no chart applies to an empty run', () => {
 });
 
 test('a failure adds its charts and puts them first', () => {
-  const names = (data: ReportData, asked?: readonly string[]) =>
-    chooseCharts(data, asked).drawn.map((chart) => chart.name);
+  const names = (data: ReportData, requested?: readonly string[]) =>
+    chooseCharts(data, requested).drawn.map((chart) => chart.name);
   const healthy = healthyRun();
   expect(names(staleRead(), ['throughput'])).toEqual(['operations', 'space-time', 'throughput']);
   expect(names(healthy, ['throughput'])).toEqual(['throughput']);

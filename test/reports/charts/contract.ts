@@ -37,7 +37,7 @@ export function subtitleOf(spec: Spec): string {
 
 export interface Contract<Data> {
   readonly charts: readonly Chart<Data>[];
-  /** Small enough to read; its specifications are pinned under `golden`. One for each chart. */
+  /** Returns a small input for the named chart. The resulting specification is compared with a golden file. */
   readonly pinned: (name: string) => Data;
   /** Arbitrary inputs. Each chart must either not apply or render without warnings. */
   readonly fixtures: readonly (readonly [string, Data])[];
@@ -75,10 +75,10 @@ export function keepsContract<Data extends Pick<Provenance, 'scenario' | 'versio
         const spec = chart.spec(data);
         const svg = await renderer.svg(chart.name, spec);
         expect(svg).not.toMatch(/NaN|Infinity|undefined|\[object/);
-        const said = texts(spec.title!).join(' ');
-        for (const part of [data.scenario, `foretell ${data.version}`]) expect(said).toContain(part);
+        const titleText = texts(spec.title!).join(' ');
+        for (const part of [data.scenario, `foretell ${data.version}`]) expect(titleText).toContain(part);
         const explained = chart.howToRead(data);
-        expect(`${said} ${explained}`).not.toMatch(/NaN|Infinity|undefined|null|\[object/);
+        expect(`${titleText} ${explained}`).not.toMatch(/NaN|Infinity|undefined|null|\[object/);
       });
     }
   }

@@ -46,16 +46,16 @@ describe('comparison', () => {
         [25, 13],
       ]),
     fixtures: [
-      ['many figures', comparison()],
+      ['many metrics', comparison()],
       ['no difference', comparison({ factor: 1 })],
       ['one run without intervals', comparison({ runs: 1 })],
       ['a difference of hundreds', comparison({ factor: 300, names })],
       ['five hundred pairs', comparison({ runs: 500 })],
       ['sixty groups with long names', manyRows()],
-      ['points that are all too few', tooFewCompared()],
-      ['a side that was not answered', refusingCompared()],
+      ['too few samples for every metric', tooFewCompared()],
+      ['a side whose operations failed', refusingCompared()],
       [
-        'nothing on one side',
+        'zeros on one side',
         one('ms', [
           [0, 5],
           [0, 6],
@@ -63,7 +63,7 @@ describe('comparison', () => {
         ]),
       ],
       [
-        'nothing on both sides',
+        'zeros on both sides',
         one('ms', [
           [0, 0],
           [0, 0],
@@ -193,11 +193,11 @@ describe('sizing', () => {
         { ...sizing(), steps: sizing().steps.slice(0, 1), answer: sizing().steps[0]!, nextCheaper: null },
       ],
       [
-        'a value of nothing',
+        'values of zero',
         { ...sizing(), steps: sizing().steps.map((step) => ({ ...step, value: 0, ciLow: 0, ciHigh: 0 })) },
       ],
       [
-        'a next one that is undecided',
+        'an inconclusive next cheaper value',
         { ...sizing(), nextCheaper: { ...last(sizing()), verdict: 'inconclusive' } },
       ],
       [
@@ -248,7 +248,7 @@ describe('sizing', () => {
     expect(subtitleOf(spec)).not.toContain('Not shown');
   });
 
-  test('without an answer the nearest value is named, and what could not be measured', () => {
+  test('if no value meets the SLO, the chart names the closest value and the unmeasured ones', () => {
     const spec = sizingChart.spec(sizingWithoutAnswer());
     expect(titleOf(spec)).toBe(
       'None of the 5 values tested is shown to meet p99(users) < 20ms; the closest result is 45.6 ms at desk servers = 16',

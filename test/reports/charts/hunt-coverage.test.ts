@@ -13,7 +13,7 @@ describe('contract', () => {
     fixtures: [
       ['a failing hunt', failingHunt()],
       ['a hunt without a run', staleHunt()],
-      ['very much', crowdedHunt()],
+      ['a very large hunt', crowdedHunt()],
       ['conditions without faults', cleanHunt({ faults: [] })],
       ['no conditions', cleanHunt({ conditions: [] })],
       [
@@ -26,14 +26,14 @@ describe('contract', () => {
         }),
       ],
       [
-        'a name without end',
+        'very long names',
         cleanHunt({ scenario: 'x'.repeat(100), conditions: [{ ...one!, condition: 'y'.repeat(300) }] }),
       ],
     ],
   });
 });
 
-test('the title says how much was reached', () => {
+test('the title states how many conditions were reached', () => {
   const title = (hunt = cleanHunt()) => titleOf(huntCoverage.spec(hunt));
   expect(title()).toBe('3 of 5 conditions were reached in 1,000 runs');
   expect(title(crowdedHunt())).toBe('All 30 conditions were reached in 1,000 runs');
@@ -50,7 +50,7 @@ describe('cells', () => {
   const at = (condition: string, fault: string, hunt = cleanHunt()) =>
     tilesOf(hunt).find((tile) => tile.condition === condition && tile.fault === fault);
 
-  test('shares of all runs, and of those that had such a fault', () => {
+  test('show the fraction of all runs, and of the runs with each kind of fault', () => {
     expect(at('a follower is sent a snapshot', 'any run')).toMatchObject({ share: 0.123, text: '12 %' });
     expect(at('a follower is sent a snapshot', 'partition')).toMatchObject({ share: 64 / 598, text: '11 %' });
     expect(at('a follower is sent a snapshot', 'disk')).toMatchObject({ share: null, text: '×' });

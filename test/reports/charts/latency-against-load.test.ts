@@ -121,7 +121,7 @@ test('the knee is where a metric has doubled from its minimum, regardless of oth
   expect(at([12, 10, 19])).toBeUndefined();
   expect(at([5])).toBeUndefined();
   expect(at([0, 5])).toBeUndefined();
-  // Doubled at the second point already: the first crossing counts.
+  // The metric has already doubled at the second point, and the first crossing is the knee.
   expect(at([10, 20, 15, 40])).toMatchObject({ x: 1 });
 });
 
@@ -138,7 +138,7 @@ test('the limit of an expectation is drawn, and the title says where it is excee
   );
   expect(texts(spec)).toContain('limit of p99: 150 ms');
   expect(texts(latencyAgainstLoad.spec(rising))).not.toContain('limit of p99: 150 ms');
-  // A limit far above would flatten the curve.
+  // A limit far above the data is not drawn, because it would flatten the curve.
   const far = latencyAgainstLoad.spec({ ...rising, limits: [{ client: 'users', limit_ms: 10_000 }] });
   expect(titleOf(far)).toContain('within the limit of 10');
   expect(texts(far).join(' ')).not.toContain('limit of p99');
@@ -175,8 +175,8 @@ test('stations that queue are drawn, and resources without a limit are not', () 
   };
   const loads = [10, 20];
   const swept = sweepOf('Stations', '', [numbers('a.b', 'load', '1/s', loads)], loads.map(at));
-  const said = texts(latencyAgainstLoad.spec(swept)).filter((text) => text.startsWith('response time '));
-  expect(new Set(said)).toEqual(
+  const labels = texts(latencyAgainstLoad.spec(swept)).filter((text) => text.startsWith('response time '));
+  expect(new Set(labels)).toEqual(
     new Set([
       'response time of front',
       'response time of cache',

@@ -22,7 +22,7 @@ test('variants that differ only in a non-numeric value have their own chart', ()
 test('variants without responses are counted separately from the latencies of the others', () => {
   const days = ['normal', 'friday evening', 'silent maps', 'silent maps, 300 ms', 'holiday', 'night'];
   const p99 = { metric: 'latency', of: 'riders', unit: 'ms', quantile: 0.99 };
-  const said = (silent: readonly number[]) => {
+  const titleWith = (silent: readonly number[]) => {
     const points = days.map((_, i) => {
       const missing = silent.includes(i) ? ({ missing: 'failed' } as const) : {};
       return point([i], [row({ ...p99, ...missing }, silent.includes(i) ? null : 200 + i, 0, 1)], ['1']);
@@ -30,8 +30,8 @@ test('variants without responses are counted separately from the latencies of th
     return titleOf(latencyByVariant.spec(sweepOf('Days', '', [words('day', 'day', days)], points)));
   };
   const calm = 'The p99 latency of riders is between 200 ms for day normal and 205 ms for day night';
-  expect(said([])).toBe(calm);
-  expect(said([2, 3])).toBe(
+  expect(titleWith([])).toBe(calm);
+  expect(titleWith([2, 3])).toBe(
     `${calm}; more than 1 % of operations fail for 2 of 6 variants (day silent maps; day silent maps, 300 ms)`,
   );
 });

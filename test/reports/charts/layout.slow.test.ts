@@ -24,7 +24,7 @@ const fault = (from_s: number, to_s: number): RunDetail['faults'][number] => ({
   unit: 'nodes crashed',
 });
 
-test('bands are cut to what is drawn, and those outside are left out', () => {
+test('fault bands are clipped to the time range, and bands outside it are omitted', () => {
   const rows = bandRows([fault(0, 5), fault(8, 20), fault(30, 40)], [2, 10]);
   expect(rows.map((row) => [row.from_s, row.to_s])).toEqual([
     [2, 5],
@@ -142,7 +142,7 @@ test('arrows go from sender to receiver, and their heads point forwards', () => 
   }
 });
 
-test('a lost message ends before its receiver, without a head; at a node that was down it ends there', () => {
+test('a lost message stops short of its receiver without an arrowhead, or at the receiver if it was down', () => {
   const delivered = message({});
   const [, lost, down] = arrows(
     [
@@ -218,7 +218,7 @@ function rowsIn(spec: unknown): number {
   );
 }
 
-test('however much happened, charts stay small', () => {
+test('charts stay small for very large runs', () => {
   const data = staleRead({ sample: 20_000 });
   const last = data.detail.operations.length - 1;
   const all = data.detail.operations.map((row, i) => ({ ...row, failing: i === 0 || i === last }));
@@ -253,7 +253,7 @@ test('a numeric series stays numeric even if its node was down for a while', () 
   const spec = leadership.spec({ ...data, detail: { ...data.detail, series, nodesTracked: 1 } });
   const [lanes] = spec.vconcat as { layer: { data: { values: { value: string }[] }; mark: object }[] }[];
   const shown = lanes!.layer.slice(-3).map((layer) => layer.data.values.map(({ value }) => value));
-  // Bars of numbers, a dark bar for the time in between, and the numbers written in.
+  // The layers are the numeric bars, a dark bar for the downtime, and the labels.
   expect(shown).toEqual([['1', '2'], ['down'], ['1', '2']]);
   expect(JSON.stringify(lanes!.layer.at(-2)!.mark)).toContain('#333333');
 });

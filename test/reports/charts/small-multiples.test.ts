@@ -1,4 +1,4 @@
-/** Many variants get a small panel each, or a mark if the axis has no effect. Uninformative metrics are omitted. */
+/** Tests that many variants get a small panel each, that constant variants get a mark, and that noisy metrics are omitted. */
 import { expect, test } from 'vitest';
 import { measuresByValue } from '../../../reports/charts/measures-by-value.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';

@@ -90,11 +90,14 @@ keepsContract({
     ['the hockey stick', hockeyStick()],
     ['two designs', pooling()],
     ['a grid with cells that are missing', grid()],
-    ['what was judged', guaranteesSweep()],
-    ['a claim that always holds', evaluatedSweep(['one'], ['always'], ['linearizable(app)'], () => 'pass')],
-    ['sixty designs, twelve conditions, nine claims', manyEvaluated()],
+    ['observed expectations', guaranteesSweep()],
+    [
+      'an expectation that always passes',
+      evaluatedSweep(['one'], ['always'], ['linearizable(app)'], () => 'pass'),
+    ],
+    ['sixty designs, twelve conditions, nine expectations', manyEvaluated()],
     ['one point', hockeyStick({ loads: [50] })],
-    ['points that are all too few', hockeyStick({ upTo: () => 0 })],
+    ['too few samples at every point', hockeyStick({ upTo: () => 0 })],
     ['one run without intervals', hockeyStick({ runs: 1, theory: false })],
     ['two hundred points', hockeyStick({ loads: range(0.5, 0.49, 200) })],
     ['sixty variants with long names', manyVariants()],
@@ -109,7 +112,7 @@ keepsContract({
       'quorums of seven, one run, no theory, no costs',
       quorums({ sizes: [1, 2, 3, 4, 5, 6, 7], runs: 1, theory: false, costs: false }),
     ],
-    ['quorums that all meet', quorums({ sizes: [2, 3] })],
+    ['quorums that all overlap', quorums({ sizes: [2, 3] })],
     ['quorums at two late times', quorums({ times: [3, 400] })],
     ['a node that joins', changes()],
     ['a node that joins, one run', changes({ runs: 1 })],
@@ -120,14 +123,17 @@ keepsContract({
     ['throughput', threads()],
     ['throughput without a peak, one run', threads({ kappa: 0, runs: 1 })],
     ['throughput whose peak was not reached', threads({ kappa: 1e-5 })],
-    ['figures of a model, one run', placement({ runs: 1 })],
-    ['figures of many variants', placement({ algorithms: range(1, 1, 40).map((n) => `algorithm ${n}`) })],
-    ['figures of variants alone', placement({ points: [100] })],
+    ['model metrics, one run', placement({ runs: 1 })],
+    [
+      'model metrics of many variants',
+      placement({ algorithms: range(1, 1, 40).map((n) => `algorithm ${n}`) }),
+    ],
+    ['model metrics without a numeric parameter', placement({ points: [100] })],
     ['a large grid', grid(range(10, 10, 50), range(1, 1, 20))],
     ['a grid of one line', grid([40, 80, 120], [2])],
-    ['a grid in which nothing keeps up', grid([700, 800], [1, 2])],
+    ['a grid in which every cell is saturated', grid([700, 800], [1, 2])],
     [
-      'nothing at all and very much',
+      'zero and very large values',
       curve([
         [0, 0],
         [1, 0.001],
@@ -135,7 +141,7 @@ keepsContract({
       ]),
     ],
     [
-      'nothing but nothing',
+      'only zeros',
       curve([
         [0, 0],
         [1, 0],
@@ -152,7 +158,7 @@ keepsContract({
   ],
 });
 
-/** More than a page has room for. */
+/** A sweep with more variants and expectations than fit on a page. */
 function manyEvaluated(): SweepResult {
   const designs = range(0, 1, 60).map((i) => `a design with a name that is rather long, number ${i}`);
   const conditions = range(0, 1, 12).map((i) => `condition ${i}`);
@@ -175,14 +181,14 @@ function manyEvaluated(): SweepResult {
 test('guarantees: the title counts the variants for which all of them hold, and cells name a seed', () => {
   const spec = guarantees.spec(guaranteesSweep());
   expect(titleOf(spec)).toBe('All 3 guarantees hold for 1 of 3 variants for every condition: consensus');
-  const said = texts(spec);
-  expect(said.filter((text) => text === 'seed 3').length).toBe(2 * 3); // colour and word of each
-  expect(said).toEqual(
+  const labels = texts(spec);
+  expect(labels.filter((text) => text === 'seed 3').length).toBe(2 * 3); // each cell appears in the colour layer and in the text layer
+  expect(labels).toEqual(
     expect.arrayContaining(['condition: healthy', 'condition: partition', 'pass', '?', '–']),
   );
   expect(subtitleOf(spec)).toContain('RYW: read-your-writes');
   expect(guarantees.howToRead(guaranteesSweep())).toContain('not a proof');
-  // Control: with a violation more, one variant less.
+  // Control: a variant with a violation is not counted.
   const none = evaluatedSweep(['a'], ['b'], ['linearizable(app)'], () => 'fail');
   expect(titleOf(guarantees.spec(none))).toBe('linearizable holds for 0 of 1 variant');
 });
@@ -301,7 +307,7 @@ test('the rows of the quorum chart have times in ms, fractions with intervals, a
   expect(tVisibility.applies(variability())).toBe(false);
 });
 
-test('moves: the title names who moves least and most, and nothing is drawn where nothing moved', () => {
+test('moves: the title names the partitioners that move the fewest and most keys, and the chart needs moves to compare', () => {
   const spec = moves.spec(changes());
   expect(titleOf(spec)).toBe('18.3 % of the keys move with partitioner ring, 83.3 % with partitioner modulo');
   expect(texts(spec)).toEqual(expect.arrayContaining(['keys that moved', 'duration (ms)']));

@@ -1,4 +1,4 @@
-/** Numbers, seeds and operations in words. */
+/** Tests the formatting of numbers, seeds and operations. */
 import { expect, test } from 'vitest';
 import {
   number,
@@ -12,7 +12,7 @@ import {
 } from '../../../reports/charts/text.js';
 import type { OperationRow } from '../../../src/analysis/results/result.js';
 
-test('numbers keep three digits and set thousands apart', () => {
+test('numbers have three significant digits and thousands separators', () => {
   const cases: [number, string][] = [
     [0, '0'],
     [0.00123, '0.00123'],

@@ -61,7 +61,7 @@ function overloaded(result: SweepResult, isOver: (at: readonly number[]) => bool
   };
 }
 
-describe('of a run', () => {
+describe('charts of a run', () => {
   test('over time: an arrow is drawn at the timeout, and the window without a success is the worst', () => {
     const { arrows, subtitle } = drawn(latencyOverTime, outage('timeout', 1000));
     expect(arrows.length).toBeGreaterThan(0);
@@ -99,15 +99,15 @@ describe('of a run', () => {
   test('a negative result that the operation allows is not shown as a failure', () => {
     const run = smallRun();
     const no = { outcome: 'fail', no: true } as const;
-    const told = (rows: ReportData['detail']['operations']) =>
+    const labelsFor = (rows: ReportData['detail']['operations']) =>
       texts(operations.spec({ ...run, detail: { ...run.detail, operations: rows } }));
     const all = run.detail.operations;
-    expect(told(all.map((row) => ({ ...row, ...no })))).toContain('no: negative result, no effect');
-    expect(told(all)).not.toContain('no: negative result, no effect');
+    expect(labelsFor(all.map((row) => ({ ...row, ...no })))).toContain('no: negative result, no effect');
+    expect(labelsFor(all)).not.toContain('no: negative result, no effect');
   });
 });
 
-describe('of a sweep', () => {
+describe('charts of a sweep', () => {
   const loads = [10, 50, 80, 90];
 
   test('against load: states the load at which failures begin, and the highest throughput', () => {
@@ -145,7 +145,7 @@ describe('of a sweep', () => {
   });
 });
 
-test('sizing: a value that refuses has an arrow above the bound', () => {
+test('sizing: a value at which requests are rejected has an arrow above the bound', () => {
   const found = sizing();
   const steps = found.steps.map((step) =>
     step.verdict === 'fail'

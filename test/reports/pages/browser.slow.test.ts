@@ -22,7 +22,7 @@ import { emptyRun, healthyRun, staleRead } from './fixtures.js';
 
 const hostile = `<script>alert(1)</script>${'long'.repeat(60)}`;
 
-/** By name: the report, and the words at the top of it. */
+/** Each entry has a name, a function that renders the report, and the expected verdict labels. */
 const reports: readonly (readonly [string, () => Promise<Report>, readonly string[]])[] = [
   ['healthy', () => renderReport(healthyRun()), ['pass']],
   ['failing', () => renderReport(staleRead({ sample: 20_000 })), ['fail']],
@@ -46,7 +46,7 @@ test.runIf(process.env.CI)('there is a Chromium under CI', () => {
 
 describe.skipIf(executablePath === undefined)('the page in Chromium', () => {
   let browser: Browser;
-  /** One tab for all reports: each new one starts a process. */
+  /** All reports share one tab, because each new tab starts a process. */
   let page: Page;
   let folder: string;
   beforeAll(async () => {

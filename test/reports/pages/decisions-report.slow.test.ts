@@ -15,8 +15,8 @@ import { guaranteesSweep } from './fixture-informational.js';
 import { stationRun } from './fixture-stations.js';
 import { grid, hockeyStick, range } from './fixture-sweeps.js';
 
-/** The Markdown as text: what the HTML says as well. */
-function said({ files }: Report): string {
+/** The unescaped text of the Markdown report, which has the same content as the HTML report. */
+function textOf({ files }: Report): string {
   return String(files.get('report.md')).replace(/\\(.)/g, '$1').replace(/&lt;/g, '<').replace(/&gt;/g, '>');
 }
 
@@ -29,7 +29,7 @@ test('a sweep shows question, verdict and answer first, then charts, points and 
     'report.md',
     'rows.csv',
   ]);
-  const text = said(report);
+  const text = textOf(report);
   const order = [
     'How busy can a server be before its users notice?',
     '**PASS** No expectation failed. Completed 11 of 11 points in 220 runs.',
@@ -51,12 +51,12 @@ test('the same sweep gives the same bytes, and PNGs only on request', async () =
   const small = hockeyStick({ loads: [50, 90] });
   const [first, again] = [await renderSweep(small), await renderSweep(small)];
   expect([...again.files]).toEqual([...first.files]);
-  const asked = await renderSweep(small, { png: true, charts: ['latency-against-load'] });
-  expect(asked.files.get('charts/latency-against-load.png')).toBeInstanceOf(Uint8Array);
+  const withPng = await renderSweep(small, { png: true, charts: ['latency-against-load'] });
+  expect(withPng.files.get('charts/latency-against-load.png')).toBeInstanceOf(Uint8Array);
 });
 
-test('a sweep with holes says what is missing, at the top', async () => {
-  const text = said(await renderSweep(grid()));
+test('a sweep with missing points reports them at the top', async () => {
+  const text = textOf(await renderSweep(grid()));
   expect(text).toContain('**FAIL** Expectations failed at 26 points. Completed 71 of 72 points in 350 runs.');
   expect(text).toContain('1 point of 72 was not run');
   expect(text).toContain('Lost runs');
@@ -82,7 +82,7 @@ test('chart names of other commands are accepted, and unknown names are reported
 
 test('a comparison names both sides and every metric', async () => {
   const report = await renderComparison(comparison());
-  const text = said(report);
+  const text = textOf(report);
   for (const part of [
     '**ANSWER** B, one queue, has the lower p99 latency of users: 146 ms versus 225 ms',
     '6 of 9 metrics differ significantly.',
@@ -97,14 +97,14 @@ test('a comparison names both sides and every metric', async () => {
 });
 
 test('a comparison with too little data says so in place of a value', async () => {
-  const text = said(await renderComparison(tooFewCompared()));
+  const text = textOf(await renderComparison(tooFewCompared()));
   expect(text).toContain('**ANSWER** Too few operations to compare the p99 latency of users');
   expect(text).toContain('| p99 latency of users | too few | too few | – | too few |');
   expect(text).toContain('Comparison: omitted, because there are no metrics that both designs have.');
 });
 
 test('a comparison names the side whose operations failed, and ranks it higher', async () => {
-  const text = said(await renderComparison(refusingCompared()));
+  const text = textOf(await renderComparison(refusingCompared()));
   expect(text).toMatch(
     /\*\*ANSWER\*\* B, one queue, has the higher p99 latency of users: failed .*versus [\d.]+ ms/,
   );
@@ -113,7 +113,7 @@ test('a comparison names the side whose operations failed, and ranks it higher',
 
 test('a sizing gives the size, its confidence, and why a smaller one fails', async () => {
   const report = await renderSizing(sizing());
-  const text = said(report);
+  const text = textOf(report);
   expect(text).toContain(
     '**ANSWER** The smallest value that meets p99(users) < 90ms is desk servers = 4: 51.1 ms (49 to 53.1 ms), 99.93 % confidence',
   );
@@ -125,7 +125,7 @@ test('a sizing gives the size, its confidence, and why a smaller one fails', asy
 });
 
 test('a sizing without an answer does not make one up', async () => {
-  const text = said(await renderSizing(sizingWithoutAnswer()));
+  const text = textOf(await renderSizing(sizingWithoutAnswer()));
   expect(text).toContain('**ANSWER** None of the 5 values tested is shown to meet p99(users) < 20ms');
   expect(text).toContain('too few operations');
   expect(text).not.toContain('chosen');
@@ -133,7 +133,7 @@ test('a sizing without an answer does not make one up', async () => {
 
 test('a run with stations shows their metrics with theory, and lists no station among the clients', async () => {
   const report = await renderReport(stationRun(), { charts: ['stations-over-time'] });
-  const text = said(report);
+  const text = textOf(report);
   expect(text).toMatch(/\| server \| utilisation \| [\d.]+ % \(.*\) \| 80\.0 % \|/);
   expect(text).toMatch(/\| server \| response time p99 \| .* ms \(.*\) \| 230 ms \|/);
   expect(text).toContain('server: M/M/1, exact (Kleinrock, Queueing Systems I (1975), §3.2)');
@@ -144,7 +144,7 @@ test('a run with stations shows their metrics with theory, and lists no station 
       ? { ...row, value: null, ciLow: null, ciHigh: null, missing: 'too few' as const }
       : row,
   );
-  const short = said(
+  const short = textOf(
     await renderReport({ ...few, result: { ...few.result, rows } }, { charts: ['throughput'] }),
   );
   expect(short).toMatch(/\| server \| response time p99\.9 \| too few \|/);
@@ -163,7 +163,7 @@ test('many stations are collapsed', async () => {
 });
 
 test('a sweep with observations shows where each is violated, what it costs and how to reproduce it', async () => {
-  const text = said(await renderSweep(guaranteesSweep(), { charts: ['guarantees'] }));
+  const text = textOf(await renderSweep(guaranteesSweep(), { charts: ['guarantees'] }));
   for (const line of [
     '| mode | linearizable | read-your-writes | converges | p99 read, healthy | p99 write, healthy | lowest success |',
     '| consensus | **pass** | **pass** | **pass** | 10.0 ms | 30.0 ms | 90.0 % (partition) |',
@@ -175,5 +175,5 @@ test('a sweep with observations shows where each is violated, what it costs and 
     'which is not a proof',
   ])
     expect(text).toContain(line);
-  expect(said(await renderSweep(hockeyStick(), { charts: [] }))).not.toContain('## Observed expectations'); // control
+  expect(textOf(await renderSweep(hockeyStick(), { charts: [] }))).not.toContain('## Observed expectations'); // control
 });

@@ -78,13 +78,13 @@ describe('in 80 columns', () => {
 
 const all: typeof shown = [
   ...shown,
-  ['sweep of words', (options) => sweepSummary(pooling(), options)],
-  ['sweep of many words', (options) => sweepSummary(manyVariants(), options)],
+  ['sweep of non-numeric values', (options) => sweepSummary(pooling(), options)],
+  ['sweep of many non-numeric values', (options) => sweepSummary(manyVariants(), options)],
   ['sweep of threads', (options) => sweepSummary(threads(), options)],
   ['long sweep', (options) => sweepSummary(hockeyStick({ loads: range(0.5, 0.49, 200) }), options)],
-  ['sweep without a figure', (options) => sweepSummary(hockeyStick({ upTo: () => 0 }), options)],
+  ['sweep without a metric', (options) => sweepSummary(hockeyStick({ upTo: () => 0 }), options)],
   ['sweep without a point', (options) => sweepSummary({ ...hockeyStick(), points: [], seeds: [] }, options)],
-  ['comparison of too little', (options) => comparisonSummary(tooFewCompared(), options)],
+  ['comparison with too few samples', (options) => comparisonSummary(tooFewCompared(), options)],
   ['sizing without an answer', (options) => sizingSummary(sizingWithoutAnswer(), options)],
   ['many stations', (options) => summary(stations(40), options)],
 ];
@@ -129,13 +129,13 @@ test('theory is shown next to the measurement where it exists', () => {
   expect(lines.join('\n')).toContain('theory for server: M/M/1, exact (Kleinrock (1975), §3.2)');
 });
 
-/** A sweep whose first `invalid` points fail for two reasons each, and whose next point has no verdict. */
-function failing(count: number, invalid: number): SweepResult {
+/** A sweep whose first `failed` points fail for two reasons each, and whose next point has no verdict. */
+function failing(count: number, failed: number): SweepResult {
   const names = range(0, 1, count).map((i) => `name ${i}`);
   const points = names.map((name, i): SweepPoint => {
     const good = point([i], [], ['1']);
-    if (i < invalid) return { ...good, verdict: 'fail', reasons: [`slow ${name}`, `lossy ${name}`] };
-    return i === invalid ? { ...good, verdict: 'inconclusive', reasons: ['too short'] } : good;
+    if (i < failed) return { ...good, verdict: 'fail', reasons: [`slow ${name}`, `lossy ${name}`] };
+    return i === failed ? { ...good, verdict: 'inconclusive', reasons: ['too short'] } : good;
   });
   const result = sweepOf('Names', '', [words('day', 'day', names)], points);
   return { ...result, verdict: 'fail' };

@@ -25,7 +25,7 @@ const KEPT = new Set(
     .concat(['no difference shown', 'too few', 'latency mean']),
 );
 
-/** Every other string of the data is hostile. */
+/** Prefixes all other strings in the data with hostile markup. */
 function poison<Data>(data: Data): Data {
   const walk = (value: unknown): unknown => {
     if (typeof value === 'string') return KEPT.has(value) ? value : `${EVIL}${value}`;
@@ -52,7 +52,7 @@ for (const [kind, charts, render] of hostile) {
     expect([...files.keys()].filter((name) => name.endsWith('.svg')).length).toBeGreaterThanOrEqual(charts);
     for (const [name, content] of files) {
       if (!/\.(html|md|svg)$/.test(name)) continue;
-      // Between fences, Markdown is text.
+      // Markdown inside code fences is not interpreted.
       const text = String(content).replace(/^(`{3,})\n[\s\S]*?\n\1$/gm, '');
       expect(/<script|<img[^>]*onerror/i.test(text), name).toBe(false);
       expect(text.includes('\u0000'), name).toBe(false);
@@ -67,12 +67,12 @@ test('the check would notice a page that escapes nothing', () => {
   expect(/<script|<img[^>]*onerror/i.test(`<h1>${EVIL}</h1>`)).toBe(true);
 });
 
-test('HTML: the five characters, and no control characters', () => {
+test('HTML escaping covers the five special characters, and replaces control characters', () => {
   expect(escapeHtml(`<a href="x" title='y'>&`)).toBe('&lt;a href=&quot;x&quot; title=&#39;y&#39;&gt;&amp;');
   expect(printable('a\u0000b\u001bc\ud800d\uffffe😀\tf\n')).toBe('a\ufffdb\ufffdc\ufffdd\ufffde😀\tf\n');
 });
 
-test('Markdown: nothing begins markup, a link, a table cell or a list', () => {
+test('Markdown escaping prevents markup, links, table cells and lists', () => {
   expect(escapeMarkdown('a|b')).toBe('a\\|b');
   expect(escapeMarkdown('*x* _y_ `z`')).toBe('\\*x\\* \\_y\\_ \\`z\\`');
   expect(escapeMarkdown('![a](b)')).toBe('\\!\\[a\\](b)');
@@ -84,7 +84,7 @@ test('Markdown: nothing begins markup, a link, a table cell or a list', () => {
   expect(escapeMarkdown('see https://example.org')).not.toContain('https://');
 });
 
-test('links lead to files beside the page, whatever these are called', () => {
+test('links are always relative to the page, for any file name', () => {
   expect(addressOf('failure-1/report.html')).toBe('./failure-1/report.html');
   expect(addressOf('../a b/c#d?e.html')).toBe('../a%20b/c%23d%3Fe.html');
   expect(addressOf('javascript:alert(1)')).toBe('./javascript%3Aalert%281%29');

@@ -108,7 +108,7 @@ export function tooFewCompared(): ComparisonResult {
   return { ...all, rows: all.rows.map((row) => ({ ...row, ...nothing, ...few })) };
 }
 
-/** The second design refuses so many that it has no p99. */
+/** A comparison in which the second design rejects so many requests that its p99 is undefined. */
 export function refusingCompared(): ComparisonResult {
   const all = comparison();
   const refused = { b: null, b_missing: 'failed', b_at_least_ms: 30, difference: null } as const;
@@ -162,7 +162,7 @@ export function sizing(bound = 90): SizingResult {
   };
 }
 
-/** None in the range meets the SLO, and one value could not be measured at all. */
+/** A sizing in which no value meets the SLO, and one value could not be measured. */
 export function sizingWithoutAnswer(): SizingResult {
   const found = sizing(20);
   const steps = found.steps.map(

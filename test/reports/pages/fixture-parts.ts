@@ -1,4 +1,4 @@
-/** What the invented runs of the fixtures consist of: a history, its summaries, roles, messages, faults. */
+/** The parts of the synthetic runs: a history, its summaries, roles, messages and faults. */
 import type {
   MeasureRow,
   MessageRow,
@@ -26,7 +26,7 @@ function draws(seed: number): Draws {
 }
 
 export const NODES = ['db/1', 'db/2', 'db/3', 'db/4', 'db/5'];
-/** When the isolated leader's successor is elected, and when the crashed one's. */
+/** The election times, in seconds, after the partition and after the crash. */
 const ELECTED = [10.31, 35.28];
 const KEYS = 20;
 
@@ -99,7 +99,7 @@ function quantileOf(sorted: readonly number[], quantile: number): number {
 
 const OPERATIONS = ['read', 'write', 'cas'];
 
-/** Sorted latencies of what succeeded, by `bucket` of the time it ended. */
+/** The sorted latencies of successful operations, grouped by the `bucket` of their end time. */
 function latencies(
   rows: readonly OperationRow[],
   operation: string,
@@ -166,7 +166,7 @@ function throughputs(
   });
 }
 
-/** Who leads: db/1 until it is cut off at 10 s, db/4 until it crashes at 35 s, then db/2. */
+/** Roles and terms. db/1 leads until it is partitioned at 10 s, db/4 leads until it crashes at 35 s, and then db/2 leads. */
 export function series(duration_s: number): RunDetail['series'][number][] {
   const out: RunDetail['series'][number][] = [];
   const put = (node: string, name: string, spans: readonly (readonly [number, number | string])[]) => {
@@ -228,11 +228,11 @@ export function messages(from_s: number, to_s: number): MessageRow[] {
     });
     return lost ? null : arrival;
   };
-  const broadcast = (from: string, kind: string, answer: string, at: number): void => {
+  const broadcast = (from: string, kind: string, replyKind: string, at: number): void => {
     for (const to of NODES) {
       if (to === from) continue;
       const arrival = send(from, to, kind, at);
-      if (arrival !== null) send(to, from, answer, arrival + 0.0002);
+      if (arrival !== null) send(to, from, replyKind, arrival + 0.0002);
     }
   };
   for (let at = from_s + 0.013; at < to_s; at += 0.05) broadcast('db/1', 'append', 'appended', at);

@@ -1,4 +1,4 @@
-/** Sweeps of quorums made by functions: how soon writes are seen, what it costs. No simulation behind them. */
+/** Synthetic quorum sweeps with write visibility and latency. No simulation is run. */
 import type { Row } from '../../../src/analysis/results/result.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import { round } from './fixture-parts.js';
@@ -12,7 +12,7 @@ interface Quorums {
   readonly costs?: boolean;
 }
 
-/** Of three replicas. Exponential writes, so that the share that is left decays as exp(-t / 5 ms). */
+/** Quorums of three replicas. The fraction of stale reads decays as exp(-t / 5 ms). */
 export function quorums({
   sizes = [1, 2],
   times = [0, 1, 10, 50],
@@ -23,7 +23,7 @@ export function quorums({
   const points = sizes.flatMap((r, i) =>
     sizes.map((w, k) => {
       const meets = r + w > 3;
-      const said = (value: number) => (theory ? { theory: round(value, 6) } : {});
+      const withTheory = (value: number) => (theory ? { theory: round(value, 6) } : {});
       const seen = times.map((after_ms, n): Row => {
         const share = meets ? 1 : 1 - (0.5 / (r + w - 1)) * Math.exp(-after_ms / 5);
         const metric = {
@@ -33,11 +33,11 @@ export function quorums({
           after_ms,
         };
         const measured = meets ? 1 : Math.min(1, share * noise(n + 10 * i + k, 0.002));
-        return { ...row(metric, measured, meets ? 0 : 0.004, runs), ...said(share) };
+        return { ...row(metric, measured, meets ? 0 : 0.004, runs), ...withTheory(share) };
       });
       const latency = (operation: string, value: number): Row => ({
         ...row({ metric: 'latency', of: 'app', unit: 'ms', quantile: 0.999, operation }, value, 0.03, runs),
-        ...said(value),
+        ...withTheory(value),
       });
       const latencies = costs ? [latency('read', 0.6 * r ** 1.5), latency('write', 10 * w ** 1.2)] : [];
       return point([i, k], [...seen, ...latencies], seedsUpTo(runs));

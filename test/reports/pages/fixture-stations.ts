@@ -73,7 +73,7 @@ export function fastRun(): ReportData {
   return { ...run, result: { ...run.result, scenario: 'An ad within 60 ms' }, latencyPercentiles };
 }
 
-/** Sixty stations with long names, one of them without a limit of servers; nothing waits but once. */
+/** Sixty stations with long names. One has unlimited servers, and only one builds up a backlog. */
 export function manyStations(): ReportData {
   const run = stationRun();
   const names = Array.from({ length: 60 }, (_, i) => `a-station-with-quite-a-long-name-${i + 1} threads`);
@@ -83,7 +83,7 @@ export function manyStations(): ReportData {
   return { ...run, stationsOverTime: windows };
 }
 
-/** Nothing waits, nothing takes any time, one window. */
+/** A single time window with no queueing and zero latency. */
 export function idleStations(): ReportData {
   const run = stationRun();
   return {

@@ -12,7 +12,7 @@ import { round } from './fixture-parts.js';
 
 export const QUANTILES = [0.5, 0.9, 0.99, 0.999];
 
-/** A factor near 1, always the same for the same `n`: what a simulation of finite length adds. */
+/** A deterministic factor near 1 that imitates sampling noise. */
 export function noise(n: number, spread: number): number {
   const unit = ((n + 1) * 48271 * 7919) % 2147483647;
   return 1 + spread * (2 * (unit / 2147483647) - 1);
@@ -49,7 +49,7 @@ export interface Metric extends Partial<Row> {
   readonly unit: string;
 }
 
-/** A row with an interval of `spread` on either side; without one where there is a single run. */
+/** A row with a confidence interval of ±`spread`. A single run has no interval. */
 export function row(metric: Metric, value: number | null, spread: number, runs: number): Row {
   const ends =
     value === null || runs < 2 || spread === 0
@@ -80,7 +80,7 @@ export function stationRows(it: Station): Row[] {
   const load = arrivals / (rate * servers);
   const saturated = load >= 1;
   const spread = 0.004 + 0.05 * Math.min(1, load) ** 4;
-  const said = (value: number) => (theory && !saturated ? { theory: round(value, 4) } : {});
+  const theoryField = (value: number) => (theory && !saturated ? { theory: round(value, 4) } : {});
   const time = (quantile: number) =>
     slower * (saturated ? 20_000 * quantile * (load - 0.9) : sojournMs(quantile, arrivals, rate, servers));
   const quantiles = (metric: string, of: string, withTheory: boolean) =>
@@ -90,17 +90,17 @@ export function stationRows(it: Station): Row[] {
       const exact = time(quantile);
       const wide = spread * (1 + 2 * i);
       const seen = exact * noise(seed + 10 * i, wide / 1.5);
-      return { ...row(statistic, seen, wide, runs), ...(withTheory ? said(exact) : {}) };
+      return { ...row(statistic, seen, wide, runs), ...(withTheory ? theoryField(exact) : {}) };
     });
   const share = (metric: string, value: number): Row => ({
     ...row({ metric, of: station, unit: 'ratio' }, Math.min(1, value * noise(seed + 3, 0.004)), 0.003, runs),
-    ...said(value),
+    ...theoryField(value),
   });
   const waits = saturated ? 1 : erlangC(servers, arrivals / rate);
   const meanWait = saturated ? time(0.5) : (1000 * slower * waits) / (rate * servers - arrivals);
   const mean = (metric: string, unit: string, value: number): Row => ({
     ...row({ metric, of: station, unit }, value * noise(seed + 4, spread), spread, runs),
-    ...said(value),
+    ...theoryField(value),
   });
   const served = Math.min(arrivals, rate * servers);
   return [
@@ -325,7 +325,7 @@ export function threads(options: { readonly kappa?: number; readonly runs?: numb
   ]);
 }
 
-/** Sixty variants with long names, all alike but for their pace. */
+/** Sixty variants with long names that differ only in speed. */
 export function manyVariants(): SweepResult {
   const loads = [20, 40, 60, 80];
   const names = range(1, 1, 60).map(
@@ -372,7 +372,7 @@ export function variability(options: { readonly runs?: number; readonly count?: 
   );
 }
 
-/** A sweep of latencies: one point each, one client, p99 alone. */
+/** A sweep with one client group and only a p99 latency at each point. */
 export function curve(points: readonly (readonly [number, number | null])[], unit = '1/s'): SweepResult {
   const label = unit === 'count' ? 'servers' : 'arrivals';
   return sweepOf(
@@ -388,8 +388,8 @@ export function curve(points: readonly (readonly [number, number | null])[], uni
     ],
     points.map(([, y], i) => {
       const metric = { metric: 'latency', of: 'users', unit: 'ms', quantile: 0.99 };
-      const told: Row = row(metric, y, 0.1, 3);
-      return point([i], [y === null ? { ...told, missing: 'too few' } : told], seedsUpTo(3));
+      const measured: Row = row(metric, y, 0.1, 3);
+      return point([i], [y === null ? { ...measured, missing: 'too few' } : measured], seedsUpTo(3));
     }),
   );
 }

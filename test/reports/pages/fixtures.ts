@@ -1,4 +1,4 @@
-/** Report data made by functions: small invented runs in the shape of `ReportData`. No simulation behind them. */
+/** Synthetic runs in the shape of `ReportData`. No simulation is run. */
 
 import type { OperationRow, ReportData, RunDetail } from '../../../src/analysis/results/result.js';
 import { coldCache } from './fixture-cache.js';
@@ -24,7 +24,7 @@ export interface RunOptions {
   readonly sample?: number;
 }
 
-/** 60 s, 5 nodes, 10 client processes, 200 operations/s; a leader cut off, then one crashed; all is well. */
+/** A passing 60 s run with 5 nodes, 10 clients and 200 operations/s. One leader is partitioned, and the next one crashes. */
 export function healthyRun(options: RunOptions = {}): ReportData {
   const runs = options.runs ?? 20;
   const sample = options.sample ?? 3000;

@@ -3,14 +3,14 @@ import { Resvg } from '@resvg/resvg-js';
 import { expect, test } from 'vitest';
 import { fontFiles, loadFont } from '../../../reports/pages/font.js';
 
-/** Width of the ink of a text. Between two bars it is the text's advance width plus what two bars take. */
+/** The width of the rendered glyphs. To measure an advance width, put the text between bars and subtract their width. */
 function inkWidth(text: string, weight: string, fontSize: number): number {
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="4000" height="100"><text y="50" font-family="DejaVu Sans" font-weight="${weight}" font-size="${fontSize}">${text}</text></svg>`;
   const image = new Resvg(svg, { font: { fontFiles: fontFiles(), loadSystemFonts: false } });
   return image.getBBox()!.width;
 }
 
-// Without pairs that the font kerns.
+// These texts contain no kerning pairs.
 const texts = ['latency (ms), log scale', '0123456789', 'db/1: 10–20 s → ok', 'MWmwil', 'éüß Ωλ'];
 
 for (const weight of ['normal', 'bold'] as const) {

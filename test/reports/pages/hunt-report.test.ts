@@ -4,8 +4,8 @@ import { relativeTo } from '../../../reports/pages/hunt-page.js';
 import { type Report, renderHunt } from '../../../reports/pages/index.js';
 import { cleanHunt, crowdedHunt, failingHunt, partialHunt, staleHunt } from './fixture-hunts.js';
 
-/** The Markdown as text: what the HTML says as well. */
-function said({ files }: Report): string {
+/** The unescaped text of the Markdown report, which has the same content as the HTML report. */
+function textOf({ files }: Report): string {
   return String(files.get('report.md')).replace(/\\(.)/g, '$1').replace(/&lt;/g, '<').replace(/&gt;/g, '>');
 }
 
@@ -21,7 +21,7 @@ test('verdict and failures come first, each with its explanation and a link to i
     'report.md',
     'rows.csv',
   ]);
-  const order = places(said(report), [
+  const order = places(textOf(report), [
     'Does a 3-node Raft store stay linearizable under faults drawn at random?',
     '**FAIL** 1,000 seeds, 213,452 operations, 2 different failures, 1 past failure recurred, 1 run inconclusive.',
     '> - never reached: db: a torn entry is found after a crash',
@@ -61,15 +61,15 @@ test('the same hunt gives the same bytes', async () => {
   expect([...(await renderHunt(failingHunt())).files]).toEqual([...(await renderHunt(failingHunt())).files]);
 });
 
-test('a hunt that found nothing says what it ran, and what it never saw', async () => {
-  const text = said(await renderHunt(cleanHunt()));
+test('a passing hunt reports what it ran and which conditions it never reached', async () => {
+  const text = textOf(await renderHunt(cleanHunt()));
   expect(text).toContain('**PASS** 1,000 seeds, 213,452 operations, no failure.');
   expect(text).toContain('Warning: never reached: db: a torn entry is found after a crash.');
   expect(text).not.toContain('## Failure');
 });
 
 test('a shard is identified, and runs without a verdict are listed', async () => {
-  const text = said(await renderHunt(partialHunt()));
+  const text = textOf(await renderHunt(partialHunt()));
   expect(text).toContain('**INCONCLUSIVE** shard 2 of 4: 203 of 250 seeds');
   expect(text).toContain('| stopped: 2,000,000 events before the end | 2 | 6, 10 |');
 });
@@ -77,11 +77,11 @@ test('a shard is identified, and runs without a verdict are listed', async () =>
 test('a hunt without a run has no chart, and says so', async () => {
   const report = await renderHunt(staleHunt());
   expect([...report.files.keys()].filter((path) => path.startsWith('charts/'))).toEqual([]);
-  expect(said(report)).toContain('Condition coverage by fault type: omitted');
+  expect(textOf(report)).toContain('Condition coverage by fault type: omitted');
 });
 
 test('long lists of failures, conditions and seeds show the first items and count the rest', async () => {
-  const text = said(await renderHunt(crowdedHunt()));
+  const text = textOf(await renderHunt(crowdedHunt()));
   expect(text).toContain('… and 800 more');
   expect(text).toContain('| ran out of budget | 300 | 1, 2, 3, 4,');
   expect(text).toContain('All 30 conditions were reached in 1,000 runs.');

@@ -40,7 +40,7 @@ test('extreme data renders without warnings or NaN', async () => {
   }
 });
 
-test('what makes Vega-Lite warn fails the render', async () => {
+test('a Vega-Lite warning fails the render', async () => {
   const warns: Spec = {
     ...point,
     encoding: { ...(point.encoding as Spec), x: { field: 'a', type: 'quantitive' } },

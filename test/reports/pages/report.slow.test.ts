@@ -45,7 +45,7 @@ test('other data gives other bytes', () => {
 test('a failing report gives the cause, operations, faults and the command to reproduce it', () => {
   for (const file of ['report.html', 'report.md']) {
     const page = text(failing, file).replace(/\\(.)/g, '$1').replace(/&gt;/g, '>');
-    for (const said of [
+    for (const part of [
       '1 of 3 expectations failed in 5 runs.',
       'linearizable(app) fails in 1 of 5 runs: seed 3',
       'Stale read of key 3',
@@ -59,7 +59,7 @@ test('a failing report gives the cause, operations, faults and the command to re
       'seeds 1–5 (5 runs)',
       '9f3c01d2a4b5e677',
     ]) {
-      expect(page, `${file} says: ${said}`).toContain(said);
+      expect(page, `${file} contains: ${part}`).toContain(part);
     }
   }
 });

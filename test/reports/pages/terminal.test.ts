@@ -38,7 +38,7 @@ const late: LinearizabilityCheck = (operations) => ({
   window: [15, 16],
 });
 
-/** What `foretell run` prints of these runs; the run at `shown` is the one to show. */
+/** The data that `foretell run` prints for these runs. `shown` is the index of the run that is shown in detail. */
 function reported(
   of: ReturnType<typeof scenario>,
   runs: readonly RunRecord[],
@@ -107,7 +107,7 @@ const passing = () => reported(scenario([available]), [record('7', many(100))], 
 const golden = (name: string) => `../../golden/${name}`;
 
 describe('terminal summary', () => {
-  test('of a failure says what, why and where, in 80 columns', async () => {
+  test('of a failure fits in 80 columns and matches its golden file', async () => {
     await expect(summary(failing(), { width: 80, color: false })).toMatchFileSnapshot(
       golden('summary-fail.txt'),
     );
@@ -167,12 +167,12 @@ const plain = { width: 80, color: false };
 
 test('command-line settings are shown next to the question', () => {
   const { result, ...rest } = passing();
-  const said = (settings: readonly string[]) =>
+  const printed = (settings: readonly string[]) =>
     summary({ ...rest, result: { ...result, question: 'How fast?', settings: [...settings] } }, plain);
-  expect(said(['clients.app.arrivals=poisson(20/s)'])).toContain(
+  expect(printed(['clients.app.arrivals=poisson(20/s)'])).toContain(
     'How fast? Overrides: clients.app.arrivals=poisson(20/s).',
   );
-  expect(said([])).not.toContain('Overrides:');
+  expect(printed([])).not.toContain('Overrides:');
 });
 
 test('station metrics that are 0 are omitted, but no station is', () => {
@@ -186,10 +186,10 @@ test('station metrics that are 0 are omitted, but no station is', () => {
   const idle = rows
     .filter(({ of }) => of === 'server')
     .map(({ theory: _, ...row }: Row) => ({ ...row, of: 'idle', value: 0, ciLow: 0, ciHigh: 0 }));
-  const said = summary({ ...run, result: { ...run.result, rows: [...rows, ...idle] } }, plain);
-  expect(said).toMatch(/^ *server +utilisation/m);
-  expect(said).toMatch(/^ *idle +utilisation/m);
-  expect(said).not.toMatch(/wait mean/);
-  expect(said).toContain('Metrics that are 0 are omitted.');
+  const printed = summary({ ...run, result: { ...run.result, rows: [...rows, ...idle] } }, plain);
+  expect(printed).toMatch(/^ *server +utilisation/m);
+  expect(printed).toMatch(/^ *idle +utilisation/m);
+  expect(printed).not.toMatch(/wait mean/);
+  expect(printed).toContain('Metrics that are 0 are omitted.');
   expect(summary(run, plain)).toMatch(/wait mean/);
 });

@@ -38,22 +38,22 @@ test('outages name their client group, and the longest are kept', () => {
     from_s,
     to_s,
   });
-  const told = (outages: RunDetail['outages']) => {
+  const linesFor = (outages: RunDetail['outages']) => {
     const empty = emptyRun();
     return texts({ ...empty, detail: { ...empty.detail, outages } });
   };
-  expect(told([outage('app', 'all', 1, 2), outage('web', 'read', 1.5, 2)])).toEqual([
+  expect(linesFor([outage('app', 'all', 1, 2), outage('web', 'read', 1.5, 2)])).toEqual([
     'No operation of app succeeds for 1,000 ms (1 s to 2 s).',
     'No read of web succeeds for 500 ms (1.5 s to 2 s).',
   ]);
   const many = Array.from({ length: 30 }, (_, i) => outage('app', 'all', i, i + 0.01 * (i + 1)));
-  const kept = told(many);
+  const kept = linesFor(many);
   expect(kept).toHaveLength(10);
   expect(kept[0]).toBe('No operation succeeds for 210 ms (20 s to 20.21 s).');
-  expect(told([])).toEqual([]);
+  expect(linesFor([])).toEqual([]);
 });
 
-test('a fault that hits thousands names a few', () => {
+test('a fault that affects thousands of nodes names only the first few', () => {
   const data = healthyRun();
   const nodes = Array.from({ length: 5000 }, (_, i) => `peer/${i + 1}`);
   const faults = [{ ...data.detail.faults[0]!, nodes }];
@@ -71,10 +71,10 @@ test('leaders of different groups are not reported as rivals', () => {
     from_s,
     to_s: 9,
   });
-  const told = (...nodes: string[]) =>
+  const linesFor = (...nodes: string[]) =>
     texts({ ...empty, detail: { ...empty.detail, series: nodes.map((node, i) => leads(node, i)) } });
-  expect(told('a/1', 'b/1')[1]).toBe('b/1 becomes leader.');
-  expect(told('a/1', 'a/2')[1]).toBe(
+  expect(linesFor('a/1', 'b/1')[1]).toBe('b/1 becomes leader.');
+  expect(linesFor('a/1', 'a/2')[1]).toBe(
     'a/2 becomes leader, while a/1 still believes that it is leader until 9 s.',
   );
 });
@@ -155,7 +155,7 @@ const statistic = (metric: string, parts: Partial<Row> = {}): Row => ({
   ...parts,
 });
 
-test('one run has no intervals, nothing measured is a dash, and long tables are cut and say so', () => {
+test('a single run has no intervals, missing values are dashes, and truncated tables have a note', () => {
   const empty = emptyRun();
   const rows = Array.from({ length: 70 }, (_, i) => statistic('throughput', { operation: `${i}` }));
   const data = { ...empty, result: { ...empty.result, rows } };

@@ -41,7 +41,7 @@ mutants:
     test: test/models/traffic/haproxy.slow.test.ts
     find: "0 : (load + 1) / weight"
     replace: "0 : load + 1"
-    foundBy: ["leastconn heeds"]
+    foundBy: ["leastconn follows"]
   - name: nginx's least connections gives every tie to the first
     source: nginx 1.22.1, measured
     file: models/traffic/load-balancer/pick/nginx-least-connections.ts
@@ -111,7 +111,7 @@ mutants:
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "/ ctx.params.spillBelow"
     replace: "/ 0"
-    foundBy: ["a level spills"]
+    foundBy: ["a priority level spills"]
   - name: a passed check does not reset the count
     source: docs/how-to/load-balancers.md
     file: models/traffic/load-balancer/checks.ts
@@ -132,4 +132,4 @@ mutants:
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "result.ok || result.status === 'no' || !mayHaveHappened"
     replace: "true"
-    foundBy: ["stays unknown"]
+    foundBy: ["keeps an unknown outcome"]

@@ -69,7 +69,7 @@ mutants:
     test: test/models/traffic/gateway.test.ts
     find: "onStoreFailure === 'open'"
     replace: "true"
-    foundBy: ["a store that fails"]
+    foundBy: ["onStoreFailure:"]
   - name: CoDel speeds up linearly
     source: RFC 8289 §5.6
     file: src/sim/world/resource/codel.ts

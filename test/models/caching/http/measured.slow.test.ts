@@ -8,7 +8,7 @@ const [LOCK, COLLAPSED] = [`${NGINX}, collapse: true`, `${SQUID}, collapse: true
 const GOOD = '200 1s max-age=60';
 
 const fetches = (...script: Parameters<typeof play>) => play(...script)[0];
-const answers = (...script: Parameters<typeof play>) => play(...script)[1].split('; ');
+const responsesOf = (...script: Parameters<typeof play>) => play(...script)[1].split('; ');
 const count = (...script: Parameters<typeof play>) =>
   fetches(...script)
     .split(' ')
@@ -42,7 +42,9 @@ describe('Varnish', () => {
     ['13.5: 1', 'v13.5@14.5'],
     ['16: 1', 'v16.0@17.0'],
   ])('grace of a response that arrives at 1 s: %s', (requests, expected) => {
-    expect(answers(VARNISH, '0: 200 1s max-age=2', `0: 1; ${requests}`).slice(1).join(' ')).toBe(expected);
+    expect(responsesOf(VARNISH, '0: 200 1s max-age=2', `0: 1; ${requests}`).slice(1).join(' ')).toBe(
+      expected,
+    );
   });
 
   test('one 500 ends collapsing for 130 s', () => {
@@ -85,8 +87,8 @@ describe('nginx', () => {
   });
 
   test('waiting clients poll every 0.5 s, for 5 s', () => {
-    expect(answers(LOCK, '0: 200 50ms max-age=60', '0: 50')).toEqual(['v0.0@0.1 49*v0.0@0.5']);
-    expect(answers(LOCK, '0: 200 7s max-age=60', '0: 50')).toEqual(['v0.0@7.0 49*v5.0@12.0']);
+    expect(responsesOf(LOCK, '0: 200 50ms max-age=60', '0: 50')).toEqual(['v0.0@0.1 49*v0.0@0.5']);
+    expect(responsesOf(LOCK, '0: 200 7s max-age=60', '0: 50')).toEqual(['v0.0@7.0 49*v5.0@12.0']);
   });
 
   test.each(['200 1s private', '503 1s', 'close 1s'])('%s is fetched one by one for 5 s', (response) => {
@@ -98,10 +100,10 @@ describe('nginx', () => {
     ['staleWhileRevalidate: unlimited, backgroundUpdate: true', '5.0', '10*v0.0@5.0'],
     ['collapse: true', '10*5.0', '10*v5.0@6.0'],
     ['backgroundUpdate: true', '10*5.0', '10*v5.0@6.0'],
-  ])('an expired response with %s', (params, fetched, answered) => {
+  ])('an expired response with %s', (params, fetched, responded) => {
     expect(play(`${NGINX}, ${params}`, '0: 200 1s max-age=1', '0: 1; 5: 10')).toEqual([
       `0.0 ${fetched}`,
-      `v0.0@1.0; ${answered}`,
+      `v0.0@1.0; ${responded}`,
     ]);
   });
 
@@ -143,7 +145,7 @@ test('Traffic Server collapses for 0.9 s', () => {
   expect(fetched).toEqual(['0.0', '0.0', '0.0 49*0.9']);
 });
 
-describe('compared', () => {
+describe('the four proxies compared', () => {
   const FOUR = [VARNISH, NGINX, SQUID, ATS];
 
   // On closed connections, collapsed Squid made 24 to 26 fetches in one series, and 20 with the setup of record.mjs.
@@ -162,10 +164,10 @@ describe('compared', () => {
     [SQUID, '5*3.5', '5*v3.5@4.5'],
     [COLLAPSED, '3.5', '5*v3.5@4.5'],
     [ATS, '3.5 4*4.4', 'v3.5@4.5 4*v4.4@5.4'],
-  ])('stale-while-revalidate, %s', (params, fetched, answered) => {
+  ])('stale-while-revalidate, %s', (params, fetched, responded) => {
     expect(play(params, '0: 200 1s max-age=1 stale-while-revalidate=10', '0: 1; 3.5: 5')).toEqual([
       `0.0 ${fetched}`,
-      `v0.0@1.0; ${answered}`,
+      `v0.0@1.0; ${responded}`,
     ]);
   });
 
@@ -173,9 +175,9 @@ describe('compared', () => {
     ['stale-if-error=30; 2: 503', ['old 503 503', '503 503 503', '503 503 503', 'old old old']],
     ['stale-if-error=60; 2: close', ['old old 503', 'old old old', '502 502 502', 'old old old']],
     ['public; 2: 503', ['old 503 503', '503 503 503', '503 503 503', 'old old old']],
-  ])('%s', (then, expected) => {
+  ])('serving stale content when the origin fails: %s', (then, expected) => {
     const seen = (params: string) =>
-      answers(params, `0: 200 1s max-age=1 ${then} 1s`, '0: 1; 3.5: 1; 8: 1; 13.5: 1').slice(1).join(' ');
+      responsesOf(params, `0: 200 1s max-age=1 ${then} 1s`, '0: 1; 3.5: 1; 8: 1; 13.5: 1').slice(1).join(' ');
     expect(FOUR.map((params) => seen(params).replace(/@\S+/g, '').replaceAll('v0.0', 'old'))).toEqual(
       expected,
     );
@@ -206,7 +208,7 @@ describe('compared', () => {
     [NGINX, '7.9', '8.1'],
     [`${VARNISH}, staleWhileRevalidate: 0s`, '4.9', '5.0'],
   ])('two tiers, %s, show content with max-age=4 until %s s', (params, last, next) => {
-    const seen = answers(
+    const seen = responsesOf(
       `${params} > ${params}`,
       '0: 200 0s max-age=4',
       `0: 1^; 3.9: 1; ${last}: 1; ${next}: 1`,

@@ -41,9 +41,9 @@ export function play(tiers: string, responses: string, requests: string): [strin
     if (message.f === 'read') fetches.push((ctx.wallClock() / S).toFixed(1));
     return httpOrigin.on.request(state, message, ctx);
   };
-  const watched = { ...httpOrigin, on: { request } } as AnyModel;
-  const { clients } = run(scenarioOf(tiers, responses, requests), { [httpOrigin.name]: watched });
-  const answers = clients.map(({ operations }) =>
+  const instrumented = { ...httpOrigin, on: { request } } as AnyModel;
+  const { clients } = run(scenarioOf(tiers, responses, requests), { [httpOrigin.name]: instrumented });
+  const results = clients.map(({ operations }) =>
     operations
       .toSorted((a, b) => a.completedAt! - b.completedAt!)
       .map(({ f, output, error, completedAt }) => {
@@ -51,7 +51,7 @@ export function play(tiers: string, responses: string, requests: string): [strin
         return f === 'read' ? `${what}@${(completedAt! / S).toFixed(1)}` : '-';
       }),
   );
-  return [counted(fetches), answers.map(counted).join('; ')];
+  return [counted(fetches), results.map(counted).join('; ')];
 }
 
 /** Whether two lines of results have the same counts and statuses, and times that differ by at most 0.1 s. */

@@ -5,7 +5,7 @@ import { appendFileSync, cpSync, writeFileSync } from 'node:fs';
 /** A template whose text is empty if one of its values is missing or false. */
 const given = (parts, ...values) => (values.every(Boolean) ? String.raw(parts, ...values) : '');
 
-/** Each starts a proxy on `port` in front of the port `origin`, with its files in `dir`, and returns the process. */
+/** Each function starts a proxy on `port` that forwards to port `origin`, keeps its files in `dir`, and returns the process. */
 export const PROGRAMS = {
   varnish(p, port, origin, dir) {
     const vcl = `vcl 4.1;

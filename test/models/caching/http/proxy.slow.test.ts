@@ -1,4 +1,4 @@
-/** The proxy without `like`, in front of other models, and the mistakes that users make. */
+/** Tests the generic HTTP proxy (no `like` preset): RFC rules, use in front of other models, and configuration errors. */
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -11,7 +11,7 @@ import { effort } from '../../../support/effort.js';
 import { pointOf, textOf } from '../../../support/small-scenario.js';
 import { play } from './play.js';
 
-// Rule | parameters | responses | requests | fetches | answers, in the notation of recorded.txt.
+// Columns: rule | parameters | origin responses | requests | fetches | client responses. See recorded.txt for the notation.
 const RULES = `
 RFC 9111 §4.2.3: Age and the fetch count | | 0: 200 1s max-age=5 age=2 | 0: 9; 2.9: 1; 3.1: 2 | 0.0 3.1 | 9*v0.0@1.0; v0.0@2.9; 2*v3.1@4.1
 §4: a late client gets nothing that expired on its way | | 0: 200 3s max-age=1 | 0: 1; 0.5: 1; 2: 2 | 0.0 3.0 | v0.0@3.0; v0.0@3.0; 2*v3.0@6.0
@@ -32,8 +32,8 @@ test.each(
   RULES.trim()
     .split('\n')
     .map((line) => line.split('|').map((part) => part.trim())),
-)('%s', (_, params, responses, requests, fetches, answers) => {
-  expect(play(params, responses, requests)).toEqual([fetches, answers]);
+)('%s', (_, params, responses, requests, fetches, expected) => {
+  expect(play(params, responses, requests)).toEqual([fetches, expected]);
 });
 
 test('every read gets a response, for any parameters and origin responses', () => {
@@ -53,19 +53,19 @@ test('every read gets a response, for any parameters and origin responses', () =
     '404 1s',
   );
   const steps = fc.array(one('1', '3', '3', 'write', 'purge'), { minLength: 8, maxLength: 8 });
-  const property = fc.property(params, response, response, steps, ([like, rest], first, second, asked) => {
-    const requests = asked.map((what, i) => `${i / 2}: ${what}`).join('; ');
-    const answersWith = (kept: readonly string[]): string => {
+  const property = fc.property(params, response, response, steps, ([like, rest], first, second, actions) => {
+    const requests = actions.map((what, i) => `${i / 2}: ${what}`).join('; ');
+    const responsesWith = (kept: readonly string[]): string => {
       try {
         return play([`like: ${like}`, ...kept].join(), `0: ${first}; 2: ${second}`, requests)[1]!;
       } catch (error) {
         // A setting without effect is refused, and the hint names it.
         const effective = kept.filter((each) => !String(error).includes(`remove ${each.split(':')[0]}"`));
         if (effective.length === kept.length) throw error;
-        return answersWith(effective);
+        return responsesWith(effective);
       }
     };
-    expect(answersWith(rest)).not.toMatch(/timeout|NaN/);
+    expect(responsesWith(rest)).not.toMatch(/timeout|NaN/);
   });
   fc.assert(property, { numRuns: effort(40, 1000), seed: 1 });
 });
@@ -113,7 +113,7 @@ test.each([
   expect(() => parsed(site(parts))).toThrow(message);
 });
 
-test('headers and the fault are printed as they are read', () => {
+test('headers and the respond fault survive printing and parsing', () => {
   const fault = 'respond: origin, status: 404, headers: "max-age=5, Set-Cookie", service: 1s, close: true';
   const scenario = parsed(site({ fault }));
   expect(parsed(printScenario(scenario, models))).toEqual(scenario);
@@ -142,7 +142,7 @@ test.each([
   expect(pointOf(`cdn/${file}.yaml`, variant, { runs: 1, expect: [expectation] }).verdict).toBe('pass');
 });
 
-test('the examples of the guide hold', () => {
+test('the examples in the guide pass', () => {
   const guide = readFileSync(new URL('../../../../docs/how-to/http-proxies.md', import.meta.url), 'utf8');
   const examples = [...guide.matchAll(/```yaml\n([^`]+)```/g)];
   expect(examples.map(([, text]) => resultOf(parsed(text!), 1).reasons)).toEqual([[], []]);

@@ -3,7 +3,7 @@
  *
  *     node test/models/caching/http/record.mjs test/models/caching/http/recorded.txt
  *
- * Each case has a URL of its own, and starts at a whole second of the wall clock, which nginx and Squid count in.
+ * Each case has its own URL. It starts on a whole second, because nginx and Squid measure age in whole seconds.
  */
 import { chmodSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer, request } from 'node:http';
@@ -25,7 +25,7 @@ const stepsOf = (line) => line.split('; ').map((step) => step.split(/:? /));
 const timeOf = ({ start }) => (Date.now() - start) / 1000;
 const dateIn = (seconds) => new Date(Date.now() + seconds * 1000).toUTCString();
 
-/** Equal neighbours as `3*text`. */
+/** Abbreviates repeated texts, for example as `3*text`. */
 const counted = (texts) =>
   [...new Set(texts)]
     .map((text) => `${texts.filter((each) => each === text).length}*${text}`.replace(/^1\*/, ''))
@@ -66,7 +66,7 @@ function portOf([first, ...rest]) {
   return proxies.get(name).port;
 }
 
-function ask(one, index, what) {
+function send(one, index, what) {
   const port = portOf(one.tiers.split(' > ').slice(what.endsWith('^') ? 1 : 0));
   // Traffic Server and Squid remember failures by address.
   const headers = { host: `127.1.${index >> 7}.${1 + (index % 128)}` };
@@ -92,14 +92,14 @@ async function play(one, index) {
   one.start = (Math.ceil(Date.now() / 1000) + Math.floor(index / CASES_PER_SECOND)) * 1000;
   const batches = stepsOf(one.requests).map(async ([at, what]) => {
     await sleep((at - timeOf(one)) * 1000);
-    const answers = await Promise.all(
-      Array.from({ length: Number.parseInt(what, 10) || 1 }, () => ask(one, index, what)),
+    const results = await Promise.all(
+      Array.from({ length: Number.parseInt(what, 10) || 1 }, () => send(one, index, what)),
     );
-    return what in METHODS ? '-' : counted(answers);
+    return what in METHODS ? '-' : counted(results);
   });
-  const answers = await Promise.all(batches);
+  const results = await Promise.all(batches);
   await sleep(5000);
-  return [one.tiers, one.responses, one.requests, counted(one.fetches), answers.join('; ')].join('\n');
+  return [one.tiers, one.responses, one.requests, counted(one.fetches), results.join('; ')].join('\n');
 }
 
 try {

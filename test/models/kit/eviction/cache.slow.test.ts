@@ -1,4 +1,4 @@
-/** What holds for every policy, under operations that libCacheSim’s traces do not have. */
+/** Tests the invariants of every eviction policy under operations that libCacheSim’s traces do not contain. */
 import assert from 'node:assert';
 import { expect, test } from 'vitest';
 import {
@@ -66,7 +66,7 @@ test.each(NAMES)('%s contains what it reports, and fills its capacity but no mor
   ).toBeLessThanOrEqual(capacity);
 });
 
-test('control: without repair, lirs holds too much and a tiny s3-fifo nothing', () => {
+test('control: without repair, lirs exceeds its capacity and a tiny s3-fifo stores nothing', () => {
   for (const capacity of [3, 10]) expect(exercise('lirs', { capacity }, 45, 1)).toBeGreaterThan(capacity);
   expect(exercise('s3-fifo', { capacity: 19 }, 45, 1)).toBe(0);
 });
@@ -118,7 +118,7 @@ test('jitter spreads expiry evenly, and never beyond the time to live', () => {
   expect(shares).toEqual([1, expect.closeTo(0.75, 1), expect.closeTo(0.25, 1), 0]);
 });
 
-test('admission by recent misses, by chance and by size', () => {
+test('admission can depend on recent misses, probability and size', () => {
   const third = createKeyCache('lru', { capacity: 2, admitAfter: 3 });
   expect([1, 1, 1, 2, 2, 3, 4, 2, 1].map((key) => +third.insert(key)).join('')).toBe('001000001');
   const some = createKeyCache('lru', { capacity: 2000, admitShare: 0.25, admitSize: 1 });
@@ -126,7 +126,7 @@ test('admission by recent misses, by chance and by size', () => {
   expect(some.used / 2000).toBeCloseTo(0.25, 1);
 });
 
-test('bad settings are named', () => {
+test('an invalid setting is named in the error', () => {
   expect(() => createKeyCache('mru' as PolicyName, { capacity: 1 })).toThrow(/one of lru, .* found mru/);
   expect(() => createKeyCache('lru', { capacity: NaN })).toThrow('expected capacity from 0');
   expect(() => createKeyCache('lru', { capacity: 1, jitter: 20 })).toThrow(

@@ -17,14 +17,14 @@ describe.each(TRACES)('$name', ({ name, bytes, capacities, make }) => {
     capacities.map((capacity) => summaryOf(replay(createKeyCache(policy, { capacity, bytes }), requests())));
 
   test.each(EXACT)('%s agrees on every request', (policy) => {
-    // With room for two entries, the stack of libCacheSim’s LIRS loses its last LIR entry, and its accounts go wrong.
+    // At capacity 2, libCacheSim’s LIRS loses its last LIR entry and miscounts, so that case is skipped.
     const comparable = (_: string, i: number) => policy !== 'lirs' || capacities[i] !== 2;
     expect(ours(policy).filter(comparable)).toEqual(theirs(policy).filter(comparable));
   });
 
-  // Among 50 keys, the order that happens to be drawn matters more than half a point.
+  // With only 50 keys, random variation exceeds half a percentage point.
   if (name === 'tiny') return;
-  test('random is within half a point, and uniform draws are not', () => {
+  test('random matches within half a percentage point, and random-uniform does not', () => {
     const distance = (policy: PolicyName) =>
       Math.max(
         ...ours(policy).map((each, i) => Math.abs(parseInt(each, 10) - parseInt(theirs('random')[i]!, 10))),

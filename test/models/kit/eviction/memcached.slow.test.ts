@@ -1,4 +1,4 @@
-/** The policies of memcached against what memcached 1.6.18 did. `toBeCloseTo(x, 2)` allows half a point. */
+/** Compares the memcached policies with measurements of memcached 1.6.18. `toBeCloseTo(x, 2)` allows a difference of 0.005. */
 import { expect, test } from 'vitest';
 import { createKeyCache, type PolicyName } from '../../../../models/kit/eviction/index.js';
 import { SECOND } from '../../../../src/kernel/time.js';
@@ -60,7 +60,7 @@ test('the old LRU protects hot keys only from a scan that takes minutes', () => 
   expect(survivors(20_000, 20, 4, 'memcached-old-lru')).toBe(4000);
 });
 
-/** How many of 8,000 large values are found, when they are written every 1.5 s into a server with small ones. */
+/** Fills a server with small values, then writes 8,000 large ones every 1.5 s. Returns the number kept in each round. */
 function largeFound(small: number, policy?: PolicyName): number[] {
   const cache = server(64, policy);
   for (const key of range(small, 8000)) cache.insert(key, 200);
@@ -72,7 +72,7 @@ function largeFound(small: number, policy?: PolicyName): number[] {
   });
 }
 
-test('memory follows a change of sizes late, and then by a page a second', () => {
+test('after value sizes change, slab pages are reassigned with a delay and at one page per second', () => {
   const found = largeFound(220_000);
   const at = (seconds: number) => found[seconds / 1.5]!;
   // Measured: one page of 230 for 10 to 25 s; 12 pages at 24 s, 28 at 36 s, all values at 48 s.
@@ -84,7 +84,7 @@ test('memory follows a change of sizes late, and then by a page a second', () =>
   expect(largeFound(220_000, 'memcached-old-lru').at(-1)).toBe(230);
 });
 
-test('expired items leave at once, unless they are few among many', () => {
+test('expired items are reclaimed quickly, unless they are a small fraction of all items', () => {
   const alone = server(64);
   for (const key of range(50_000)) alone.insert(key, 100, Infinity, 6 * SECOND);
   expect([countAt(alone, 5.9), countAt(alone, 7.5)]).toEqual([50_000, 0]);

@@ -1,4 +1,4 @@
-/** The policies of Redis against what Redis 7.0.15 did. `toBeCloseTo(x, 2)` allows half a point. */
+/** Compares the Redis policies with measurements of Redis 7.0.15. `toBeCloseTo(x, 2)` allows a difference of 0.005. */
 import { expect, test } from 'vitest';
 import { createKeyCache } from '../../../../models/kit/eviction/index.js';
 import { byFrequency } from '../../../../models/kit/eviction/policies/redis/rankings.js';
@@ -8,7 +8,7 @@ import { countAt, hitRatios, kept, mean, range, zipfTrace } from './measured.js'
 
 const between = (min: number, max: number) => (value: number) => value >= min && value <= max;
 
-// The pace is the middle of the measured range, the hit ratio the median of three seeds.
+// Each request rate is the middle of the measured range. Each hit ratio is the median of three seeds.
 test.each([
   ['redis-lru', 5, 95_500, 0.7054],
   ['redis-lru', 10, 134_500, 0.7031],
@@ -24,7 +24,7 @@ test.each([
 
 test('LFU recovers from a change of popularity', () => {
   const trace = zipfTrace().map((rank, i) => (i < 500_000 ? rank : (rank * 61_803 + 50_000) % 100_000));
-  // Redis on this very trace, without decay. On another one, with decay, the last five were .664 .711 .724 .725 .730.
+  // Measured on Redis with this trace and no decay. With decay and another trace, it ended .664 .711 .724 .725 .730.
   const measured = [0.72, 0.7634, 0.7751, 0.7735, 0.7722, 0.6676, 0.7053, 0.7206, 0.7245, 0.7319];
   const ratios = hitRatios(createKeyCache('redis-lfu', { capacity: 9900 }), 95_500, 1, trace);
   expect(ratios).toEqual(measured.map((ratio) => expect.closeTo(ratio, 2)));
@@ -77,7 +77,7 @@ test('a counter loses 1 whenever the minute changes', () => {
   expect(lost).toEqual([0, 1, 1, 2, 3, 4]);
 });
 
-test('keys that expire together take seconds to leave, but are never read', () => {
+test('keys that expire together take seconds to be reclaimed, but are never returned', () => {
   const cache = createKeyCache('redis-lru', { capacity: Infinity, ttl: 5 * SECOND });
   const keys = range(200_000);
   for (const key of keys) {
@@ -106,7 +106,7 @@ test.each([
   for (const key of lasting) cache.insert(key);
   for (const key of range(10_000).map((i) => (i * 6181) % 10_000))
     cache.insert(key, 1, Infinity, (1000 + key) * SECOND);
-  // The measured runs differ by a point.
+  // The measured runs differ by one percentage point.
   expect(kept(cache, range(3482, 10_000 - 3482)) / 3482).toSatisfy(between(measured - 0.01, measured + 0.01));
   for (const key of range(8000, 30_000)) cache.insert(key);
   expect([kept(cache, lasting), kept(cache, range(10_000)), cache.refused]).toEqual([1000, 0, 8000 - 3482]);

@@ -18,7 +18,7 @@ const SETTINGS: Partial<Settings> = { points: 40, tableSize: 5003 };
 const RUNS = { seed: 1, numRuns: 25 };
 const ids = (count: number) => Array.from({ length: count }, (_, i) => member(`n${i}`));
 
-/** Members, and changes to them one after the other, each possible when its turn comes. */
+/** Generates a number of members and a sequence of valid membership changes. */
 const histories = (weighted: boolean) =>
   fc.record({
     count: fc.integer({ min: 2, max: 12 }),
@@ -74,7 +74,7 @@ describe.each(ALGORITHMS.map((each) => [each.name, each] as const))('%s', (_, al
     }
   });
 
-  test('it is the same after a round through JSON', () => {
+  test('ownership survives a JSON round trip', () => {
     const layout = layoutOf(algorithm.name, ids(5), SETTINGS);
     const later = changed(layout, { kind: 'remove', id: 'n4' });
     expect(ownersIn(JSON.parse(JSON.stringify(later)) as Layout)).toEqual(ownersIn(later));
@@ -107,7 +107,7 @@ describe.each(ALGORITHMS.map((each) => [each.name, each] as const))('%s', (_, al
       const layout = layoutOf(algorithm.name, members, { ...SETTINGS, points: 400, bound: 1000 });
       const keys = randomKeys(20_000, 'weights');
       const loads = loadsOf(ownersOf(partitionerOf(layout), keys), 4);
-      // Shares themselves vary by 1/sqrt(V) at most, 5 %; four of those, plus four standard errors of sampling.
+      // The tolerance is four times the variation of the shares (1/sqrt(V), or 5 %) plus four standard errors of sampling.
       const { minOverMean, maxOverMean } = balanceOf(loads, members);
       expect(minOverMean).toBeGreaterThan(0.75);
       expect(maxOverMean).toBeLessThan(1.25);

@@ -1,4 +1,4 @@
-/** What single algorithms promise beyond what all do. */
+/** Tests the guarantees that are specific to individual partitioning algorithms. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bucketOf } from '../../../../models/kit/partitioners/algorithms/jump.js';
@@ -81,7 +81,7 @@ describe('anchor', () => {
   const add = (layout: Layout, ...come: readonly string[]) =>
     come.reduce((before, id) => changed(before, { kind: 'add', member: member(id) }), layout);
 
-  // Mendelson et al., §4: buckets come back in the opposite order in which they went.
+  // Mendelson et al., §4: buckets are restored in the reverse order of their removal.
   test('members that return in reverse order get their keys back', () => {
     const { owners } = owned(start);
     const ownerIds = (layout: Layout) => Array.from(owned(layout).owners, (at) => layout.members[at]!.id);
@@ -89,7 +89,7 @@ describe('anchor', () => {
     expect(ownerIds(add(drop(start, 'n3', 'n7'), 'n7', 'n3'))).toEqual(before);
     expect(ownerIds(add(drop(start, 'n3', 'n7'), 'n3', 'n7'))).not.toEqual(before);
   });
-  // Algorithms 1 and 2: what is left when a bucket goes is remembered whole, and the key is hashed into that.
+  // Algorithms 1 and 2: removing a bucket stores the remaining working set, and its keys are rehashed into that set.
   test('the implicit working sets match explicitly stored ones', () => {
     const steps = fc.array(fc.nat(1000), { minLength: 1, maxLength: 30 });
     fc.assert(
@@ -114,13 +114,13 @@ describe('anchor', () => {
       { seed: 1, numRuns: 100 },
     );
   });
-  test('it is as even after leaves as after none', () => {
+  test('the load stays balanced after members leave', () => {
     // 20,000 keys on 6 members: a standard error of 1.6 %, and four of those for the fullest.
     expect(balance(drop(start, 'n1', 'n4', 'n5', 'n8', 'n9', 'n11')).maxOverMean).toBeLessThan(1.065);
   });
 });
 
-/** Which bucket a key finds, with every working set written down. */
+/** Reference implementation of AnchorHash that stores every working set explicitly. */
 function byWorkingSets({ table, vacant }: Layout): (key: Key) => number {
   const working = table.map((_, bucket) => bucket);
   const sets = new Map<number, readonly number[]>();
@@ -157,7 +157,7 @@ describe('jump', () => {
       expect(Math.abs(moved - fair)).toBeLessThan(4 * Math.sqrt(fair));
     }
   });
-  test('a leave in the middle moves far more than one at the end', () => {
+  test('removing a middle bucket moves far more keys than removing the last one', () => {
     const start = layoutOf('jump', ids(10));
     const moved = (id: string) =>
       movementOf(owned(start), owned(changed(start, { kind: 'remove', id }))).moved / KEYS.length;
@@ -195,7 +195,7 @@ describe('maglev', () => {
 });
 
 // Resch 2015: odds in proportion to weights.
-test('rendezvous gives each its weight’s share, exactly but for chance', () => {
+test('rendezvous hashing assigns keys in proportion to weights, within sampling error', () => {
   const members = [1, 2, 3.5, 0.25, 10].map((weight, i) => member(`n${i}`, weight));
   const keys = randomKeys(200_000, 'weights');
   const loads = loadsOf(owned(layoutOf('rendezvous', members), keys).owners, 5);
@@ -215,7 +215,7 @@ describe('range', () => {
   const ownerOf = (of: Layout, text: string) =>
     of.members[partitionerOf(of).owner({ text, high: 0, low: 0 })]!.id;
 
-  test('a bound belongs to the range behind it', () => {
+  test('a boundary key belongs to the range that starts at it', () => {
     expect(['', 'f~', 'g', 'mzz', 'n', 'zebra'].map((key) => ownerOf(layout, key))).toEqual([
       'n0',
       'n0',
@@ -248,18 +248,21 @@ describe('directory, cells and shuffle shards', () => {
     const shares = partitionerOf(layoutOf('directory', ids(7), { slots: 100 })).shares!();
     expect(shares.map((share) => Math.round(share * 100)).sort()).toEqual([14, 14, 14, 14, 14, 15, 15]);
   });
-  test.each(['directory', 'cells'])('%s: a pinned key is where it was pinned, until that leaves', (name) => {
-    const key = keyOf('celebrity', 'murmur3-128');
-    const start = layoutOf(name, ids(5));
-    const ownerOf = (layout: Layout) => layout.members[partitionerOf(layout).owner(key)]!.id;
-    const other = start.members.find(({ id }) => id !== ownerOf(start))!.id;
-    const pinned = pin(start, 'celebrity', other);
-    expect(ownerOf(pinned)).toBe(other);
-    expect(ownerOf(changed(pinned, { kind: 'remove', id: other }))).toBe(
-      ownerOf(changed(start, { kind: 'remove', id: other })),
-    );
-  });
-  test('tenants share as many members as the odds say', () => {
+  test.each(['directory', 'cells'])(
+    '%s: a pinned key stays on its member until that member leaves',
+    (name) => {
+      const key = keyOf('celebrity', 'murmur3-128');
+      const start = layoutOf(name, ids(5));
+      const ownerOf = (layout: Layout) => layout.members[partitionerOf(layout).owner(key)]!.id;
+      const other = start.members.find(({ id }) => id !== ownerOf(start))!.id;
+      const pinned = pin(start, 'celebrity', other);
+      expect(ownerOf(pinned)).toBe(other);
+      expect(ownerOf(changed(pinned, { kind: 'remove', id: other }))).toBe(
+        ownerOf(changed(start, { kind: 'remove', id: other })),
+      );
+    },
+  );
+  test('the overlap between tenants matches the theoretical probabilities', () => {
     const partitioner = partitionerOf(layoutOf('shuffle', ids(8), { shardSize: 2 }));
     const shards = Array.from({ length: 4000 }, (_, i) => new Set(partitioner.order(KEYS.at(i))));
     const counts = [0, 0, 0];
@@ -274,7 +277,7 @@ describe('directory, cells and shuffle shards', () => {
     expect(chi(counts)).toBeLessThan(13.8);
     expect(chi([800, 1000, 200])).toBeGreaterThan(13.8);
   });
-  test('a shard is no larger than it should be, and a cell is one', () => {
+  test('a shuffle shard has shardSize members, and a cell has one', () => {
     const key = KEYS.at(0);
     expect(replicasOf(partitionerOf(layoutOf('shuffle', ids(9), { shardSize: 3 })), key, 5)).toHaveLength(3);
     expect(replicasOf(partitionerOf(layoutOf('cells', ids(9))), key, 5)).toHaveLength(1);

@@ -1,4 +1,4 @@
-/** Hash functions against what their authors and others published, and against other implementations. */
+/** Tests the hash functions against published test vectors and other implementations. */
 import { createHash } from 'node:crypto';
 import { crc32 as zlibCrc32 } from 'node:zlib';
 import fc from 'fast-check';
@@ -32,7 +32,7 @@ test.each([
   expect(hex64(HASHES.md5.hash(text))).toBe(digest.slice(0, 16));
 });
 
-// SMHasher's own, and those that implementations share.
+// Test vectors from SMHasher and from other implementations.
 test.each([
   ['', 0, '00000000'],
   ['', 1, '514e28b7'],

@@ -1,4 +1,4 @@
-/** Keys to try partitioners with: spread over all hashes, the same ones for the same seed. */
+/** Test keys with uniformly distributed hashes, reproducible from a seed. */
 
 import type { Key, Keys } from '../../../../models/kit/partitioners/types.js';
 import { createStreams } from '../../../../src/kernel/random.js';

@@ -1,4 +1,4 @@
-/** Values that papers and other programs give, exactly where they are exact. */
+/** Tests the partitioners against values published in papers and by other implementations. */
 import { createHash } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
 import { limitsOf } from '../../../../models/kit/partitioners/algorithms/bounded.js';
@@ -79,7 +79,7 @@ describe('ketama (libketama 2007)', () => {
       return `${low} ${point} ${ownerOf(`${i}`)}\n`;
     });
     expect(lines.at(-1)).toMatch(/^\d+ \d+ 10\.0\.1\.\d:11211\n$/);
-    // The sum of that output that a second implementation took from the C code.
+    // This checksum of the C code's output comes from an independent implementation.
     const sum = createHash('md5')
       .update(`\n${lines.join('')}`)
       .digest('hex');
@@ -130,7 +130,7 @@ describe('the ring’s unevenness', () => {
   const nodes = Array.from({ length: 1000 }, (_, i) => member(`${i}`));
   const spaceOf = (points: number) =>
     balanceOf(partitionerOf(layoutOf('ring', nodes, { points })).shares!(), nodes);
-  // A standard deviation of 1,000 buckets is itself uncertain by 1/sqrt(2000), more where tails are long: V = 1.
+  // The standard deviation of 1,000 buckets has a relative error of 1/sqrt(2000), and more at V = 1 (long tail).
   test.each([
     [1, 0.997906, 0.1],
     [10, 0.3151, 0.1],
@@ -160,7 +160,7 @@ describe('the ring’s unevenness', () => {
     expect(off(49 / (50 * points + 1))).toBeLessThan(3.3);
     expect(off(49 / (50 * points * 1.2 + 1))).toBeGreaterThan(3.3);
   });
-  test('another number of points would be noticed', () => {
+  test('control: a ring with 12 points does not match the value for 10', () => {
     expect(Math.abs(spaceOf(12).standardError / 0.3151 - 1)).toBeGreaterThan(0.05);
   });
 });
@@ -178,7 +178,7 @@ test('limits of bounded loads', () => {
   expect(limit(7, 3, 1)).toBe(3);
   expect(limit(1_000_000, 1000, 1.3)).toBe(1300);
   expect(limit(5, 10, 1.25)).toBe(1);
-  // Exact: a hair above a whole number counts, and what only floating point puts there does not.
+  // The limit is exact: a value just above an integer rounds up, but floating-point error does not.
   expect(limit(10_000_000, 1, 1.0000000005)).toBe(10_000_001);
   expect(limit(2_500_000, 1, 4e-7)).toBe(1);
   const tenths = [0.1, 0.2, 0.7].map((weight, i) => member(`${i}`, weight));

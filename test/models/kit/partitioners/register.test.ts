@@ -15,7 +15,7 @@ import {
 } from '../../../../models/kit/partitioners/hash/register.js';
 
 const big = (r: Constant) => (BigInt(r.high >>> 0) << 32n) | BigInt(r.low >>> 0);
-/** Halves near the ends as often as in between. */
+/** Generates 32-bit halves. Half of the values are edge cases. */
 const half = fc.oneof(
   fc.integer({ min: 0, max: 0xffffffff }),
   fc.constantFrom(0, 1, 0xffff, 0x10000, 0x7fffffff, 0x80000000, 0xffffffff),
@@ -68,7 +68,7 @@ test('shifts and rotations', () => {
   );
 });
 
-test('eight bytes, little-endian, with zeros behind the end', () => {
+test('loads eight bytes little-endian, padded with zeros past the end', () => {
   const bytes = Uint8Array.from({ length: 20 }, (_, i) => 255 - 12 * i);
   for (let at = 0; at < 24; at++) {
     const expected = [...bytes.subarray(at, at + 8)].reduce(

@@ -1,4 +1,4 @@
-/** Sketches keep their bounds, measured with fixed seeds; and one that is too small breaks them. */
+/** Tests that sketches stay within their error bounds, and that undersized sketches do not. Seeds are fixed. */
 import { describe, expect, test } from 'vitest';
 import {
   bloom,
@@ -13,7 +13,7 @@ import { zipfLaw } from '../../../../src/language/distributions/zipf.js';
 
 const items = (count: number, prefix: string) => Array.from({ length: count }, (_, i) => `${prefix}${i}`);
 
-/** Ranks by popularity, and how often each came. */
+/** Generates a Zipf-distributed stream of items, and the true count of each item. */
 function stream(length: number, seed: string) {
   const draw = createStreams(seed).named('items');
   const rank = zipfLaw(5000, 1).quantile;
@@ -67,16 +67,16 @@ describe('Count-Min', () => {
 
 describe('Space-Saving', () => {
   const { sent, truth } = stream(50_000, 'space-saving');
-  const watch = (capacity: number) => {
-    const watched = spaceSaving.create(capacity);
-    for (const item of sent) spaceSaving.add(watched, item);
-    return spaceSaving.top(watched);
+  const topItems = (capacity: number) => {
+    const sketch = spaceSaving.create(capacity);
+    for (const item of sent) spaceSaving.add(sketch, item);
+    return spaceSaving.top(sketch);
   };
 
   // Theorem 2, and lemma 3.4.
   test('contains every item above 1/k of the total, and each count is within its error bound', () => {
     for (const capacity of [20, 100, 400]) {
-      const found = watch(capacity);
+      const found = topItems(capacity);
       const names = new Set(found.map(({ item }) => item));
       const frequent = [...truth].filter(([, count]) => count > sent.length / capacity);
       expect(frequent.length).toBeGreaterThan(0);
@@ -93,7 +93,7 @@ describe('Space-Saving', () => {
     const ten = [...truth].sort((a, b) => b[1] - a[1]).slice(0, 10);
     const first = (capacity: number) =>
       new Set(
-        watch(capacity)
+        topItems(capacity)
           .slice(0, 10)
           .map(({ item }) => item),
       );
@@ -196,7 +196,7 @@ describe('HyperLogLog', () => {
     return { bias: mean(errors), deviation: Math.sqrt(mean(errors.map((error) => error * error))) };
   };
 
-  // 1.04/√m, §1 of the paper; a deviation of 60 runs is itself uncertain by 9 %: three times that, level 0.3 %.
+  // §1 of the paper gives 1.04/√m. The deviation of 60 runs has a 9 % error; three times that is allowed (level 0.3 %).
   test.each([
     [20_000, 8],
     [20_000, 10],
@@ -220,7 +220,7 @@ describe('HyperLogLog', () => {
     expect(Math.abs(spread(5120, 8, 100).bias)).toBeLessThan(4 * 2 * error);
   });
 
-  test('too few registers do not have the error of more', () => {
+  test('control: fewer registers give a larger error', () => {
     expect(spread(20_000, 6).deviation).toBeGreaterThan((1.3 * 1.04) / Math.sqrt(2 ** 10));
   });
 

@@ -10,7 +10,7 @@ import {
 } from '../../../../models/kit/partitioners/hash/word.js';
 
 const big = ({ high, low }: Word) => (BigInt(high) << 32n) | BigInt(low);
-/** Halves near the ends as often as in between. */
+/** Generates 32-bit halves. Half of the values are edge cases. */
 const half = fc.oneof(
   fc.integer({ min: 0, max: 0xffffffff }),
   fc.constantFrom(0, 1, 0xffff, 0x10000, 0x7fffffff, 0x80000000, 0xffffffff),

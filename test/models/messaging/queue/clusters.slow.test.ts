@@ -1,4 +1,4 @@
-/** What three nodes of RabbitMQ 3.10.8 and NATS 2.9.10 were measured to do when one is cut off and comes back. */
+/** Reproduces measurements of 3-node RabbitMQ 3.10.8 and NATS 2.9.10 clusters in which one node is partitioned and rejoins. */
 
 import { describe, expect, test } from 'vitest';
 import { fateOf, firstOk } from '../../../../src/analysis/history/deliveries.js';
@@ -55,7 +55,7 @@ describe('mirrored classic queue', () => {
     expect(new Set(lost.map(({ publishes }) => firstOk(publishes)!.to))).toEqual(new Set(['q/1']));
   });
 
-  test('a killed primary costs less than a second; an unnoticed partition its whole length', () => {
+  test('a killed primary causes an outage of under a second, and an undetected partition causes one for its whole duration', () => {
     const killed = split('pause-minority', { faults: [{ at: '5s', for: '10s', crash: 'q/1' }] });
     expect([killed.lost, killed.outage < 1]).toEqual([[], true]);
     const unnoticed = cluster({ like: 'rabbitmq', faults: cut(1, 12) });
@@ -70,7 +70,7 @@ describe('quorum queue', () => {
   const unflagged = ({ repeated }: ReturnType<typeof on>) =>
     repeated.filter(({ redelivered }) => !redelivered).length;
 
-  test('a node that returns hands out old messages as new, up to the prefetch', () => {
+  test('a rejoining node delivers old messages without the redelivered flag, up to the prefetch limit', () => {
     const leaderCut = on({});
     expect(leaderCut.lost).toEqual([]);
     expect(leaderCut.outage).toSatisfy(between(5, 10));
@@ -78,7 +78,7 @@ describe('quorum queue', () => {
     expect(unflagged(on({}, [{ at: '5s', for: '20s', pause: 'q/2' }]))).toSatisfy(between(16, 20));
   });
 
-  test('but not with pause-minority, or before the tick time is over', () => {
+  test('no unflagged duplicates occur with pause-minority, or if the partition ends within the tick time', () => {
     expect(unflagged(on({ partitions: 'pause-minority' }))).toBe(0);
     expect(on({ nodeTimeout: '60s' }, cut(1, 12)).repeated).toEqual([]);
   });
@@ -96,23 +96,27 @@ describe('quorum queue', () => {
     },
   );
 
-  test('publishers at the node that was cut off stay unheard, if it noticed the partition', () => {
-    const isDeaf = (params: object) => on(params).unconfirmed.some((at) => at > 35);
-    expect([{}, { nodeTimeout: '60s' }, { defect: 'none' }].map(isDeaf)).toEqual([true, false, false]);
+  test('publishers at the partitioned node get no confirms after it heals, if the node detected the partition', () => {
+    const missesConfirms = (params: object) => on(params).unconfirmed.some((at) => at > 35);
+    expect([{}, { nodeTimeout: '60s' }, { defect: 'none' }].map(missesConfirms)).toEqual([
+      true,
+      false,
+      false,
+    ]);
   });
 });
 
 describe('NATS stream', () => {
   const like = 'nats-jetstream';
 
-  test('the return of a follower is the outage', () => {
+  test('the outage begins when a partitioned follower rejoins', () => {
     const { outage, outageFrom } = cluster({ like, faults: cut(2, 12) });
     expect(outageFrom).toBeGreaterThan(17);
     expect(outage).toSatisfy(between(4, 12));
     expect(cluster({ like, params: { preVote: true }, faults: cut(2, 12) }).outage).toBeLessThan(1);
   });
 
-  test('a leader that was cut off has unconfirmed messages in the place of confirmed ones when it leads again', () => {
+  test('a partitioned leader that is re-elected replaces confirmed messages with unconfirmed ones', () => {
     const faults = [...cut(1, 12), { at: '50s', request: 'q/1', f: 'take-lead' }];
     const { lost, phantoms } = cluster({ like, faults, consumers: {} });
     expect(lost.length).toBeGreaterThan(0);
@@ -120,7 +124,7 @@ describe('NATS stream', () => {
     expect(cluster({ like, faults, consumers: {}, params: { defect: 'none' } }).lost).toEqual([]);
   });
 
-  test('the first copy comes after the second, flagged as new', () => {
+  test('the original delivery arrives after the redelivery, without the redelivered flag', () => {
     const { repeated, lost } = cluster({ like, params: { visibilityTimeout: '5s' }, faults: cut(2, 12) });
     expect(lost).toEqual([]);
     expect(new Set(repeated.filter(({ redelivered }) => !redelivered).map(({ to }) => to))).toEqual(

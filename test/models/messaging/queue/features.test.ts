@@ -42,7 +42,7 @@ test.each([
   expect(times('fast').at(-1)).toBe(overflow === 'block' ? 0.7 : 0.1);
 });
 
-test('a copy for each group, or for each node', () => {
+test('copyPer sends one copy to each group or to each node', () => {
   const count = (copyPer: string) =>
     experiment({
       params: { subscribers: 'many', copyPer },
@@ -52,7 +52,7 @@ test('a copy for each group, or for each node', () => {
   expect(['group', 'node'].map(count)).toEqual([2, 22]);
 });
 
-test('random dispatch is even, and not in turn', () => {
+test('random dispatch is balanced but not round-robin', () => {
   const { events } = experiment({
     params: { dispatch: 'random', ack: 'auto' },
     publish: burst(300),
@@ -65,12 +65,12 @@ test('random dispatch is even, and not in turn', () => {
 });
 
 test('a single active consumer that cancels blocks the next one until its channel closes (RabbitMQ 3.10.8)', () => {
-  const ask = (at: string, f: string) => ({ at, request: 'q', f, nodes: 'x' });
+  const requestAt = (at: string, f: string) => ({ at, request: 'q', f, nodes: 'x' });
   const { order, times } = experiment({
     params: { dispatch: 'single-active' },
     publish: burst(20),
     consumers: { x: { ...hold, prefetch: 5 }, y: {} },
-    faults: [ask('1s', 'cancel-consumer'), ask('2s', 'close-channel')],
+    faults: [requestAt('1s', 'cancel-consumer'), requestAt('2s', 'close-channel')],
   });
   expect([order('y'), times('y')[0]]).toEqual(['1*..5* 6..20', 2]);
 });
@@ -88,7 +88,7 @@ test('heartbeats disconnect a paused consumer, which comes back afterwards', () 
   ]);
 });
 
-test('a restart keeps what was synced; confirm: memory promises more than that', () => {
+test('a restart keeps synced messages, and confirm: memory can lose confirmed ones', () => {
   const faults = [{ at: '1.0015s', for: '1s', crash: 'q', disk: 'lose' }];
   const on = (confirm: string) =>
     ['confirmed', 'x'].map(

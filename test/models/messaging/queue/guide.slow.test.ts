@@ -1,4 +1,4 @@
-/** The examples of the guide run, and the scenarios show what their comments say. */
+/** Tests that the examples in the guide run, and that the scenarios behave as their comments describe. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

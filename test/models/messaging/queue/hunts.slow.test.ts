@@ -17,12 +17,12 @@ function wrong(name: string, settings: Settings, seeds: number) {
   const file = parsed.scenario;
   const cases = { variants: [file], hunting: { ...parsed.hunt, network: false } };
   return Array.from({ length: seeds }, (_, i) => `${i + 1}`).filter((seed) => {
-    const drawn = generateScenario(cases, models, seed);
-    const clients = drawn.clients.map((group) => ({ ...group, until: file.duration }));
-    const { record } = simulate({ ...drawn, clients, duration: 20 * S }, models, drawn);
+    const generated = generateScenario(cases, models, seed);
+    const clients = generated.clients.map((group) => ({ ...group, until: file.duration }));
+    const { record } = simulate({ ...generated, clients, duration: 20 * S }, models, generated);
     const [flows, { faults }] = [flowsOf(record), record];
     const isStuck = faults.every(({ to }) => to < 6 * S) && flows[0]!.messages.some(({ held }) => held);
-    return isStuck || runCase(drawn, models).failures.length > 0;
+    return isStuck || runCase(generated, models).failures.length > 0;
   });
 }
 
@@ -35,7 +35,7 @@ test.each<[string, Settings]>([
   ['mirrors', {}],
   ['dead-letters', { 'nodes.jobs.count': '3', 'nodes.jobs.params.overflow': 'block' }],
   ['at-most-once', {}],
-])('%s', (name, settings) => {
+])('%s: generated faults cause no violation, and the queue drains', (name, settings) => {
   expect(wrong(name, { 'hunt.vary': '{}', ...settings }, effort(6, 300))).toEqual([]);
 });
 

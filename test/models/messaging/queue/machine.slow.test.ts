@@ -64,7 +64,7 @@ function drawCommand(pick: Pick, now: number, sent: readonly Deliver[]): Command
   );
 }
 
-test('a restored snapshot acts like the original, and each stored message ends exactly once', () => {
+test('a restored snapshot behaves like the original, and each stored message is acknowledged or dropped exactly once', () => {
   for (let seed = 0; seed < effort(150, 10_000); seed++) {
     const random = createStreams(`${seed}`).named('machine');
     const pick: Pick = (...options) => options[Math.floor(random() * options.length)]!;

@@ -17,7 +17,7 @@ describe.each([CLASSIC, QUORUM])('%s', (like) => {
     expect(takenBy({ from: 0.59, prefetch: 10, takes: 0.02 })).toBe('11..40 1*..10* 41..100');
   });
 
-  test('the first subscriber gets all stored messages; new ones go round', () => {
+  test('the first consumer gets all stored messages, and new messages are dispatched round-robin', () => {
     const late = { ...hold, from: 1 };
     expect(on({ publish: burst(100), consumers: { x: late, y: late } }).order('x')).toBe('1..100');
     expect(
@@ -75,7 +75,7 @@ describe.each([CLASSIC, QUORUM])('%s', (like) => {
   });
 });
 
-test('a requeued message goes to its place, to the back, or with a delivery limit to the front', () => {
+test('a message is requeued at its original position (classic), at the back (quorum), or at the front (delivery limit)', () => {
   const order = (like: string, params = {}) =>
     experiment({
       like,
@@ -101,7 +101,7 @@ test('only a delivery limit ends the redeliveries', () => {
   expect(failing('unlimited').events('x').length).toBeGreaterThan(200);
 });
 
-test('a message that kills its consumer takes the prefetched ones with it (RabbitMQ 4.2)', () => {
+test('a poison message causes the messages prefetched with it to be dropped too (RabbitMQ 4.2)', () => {
   const { order } = experiment({
     like: QUORUM,
     params: { maxDeliveries: 21 },

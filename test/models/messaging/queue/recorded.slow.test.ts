@@ -8,7 +8,7 @@ type Recorded = Experiment & { readonly name: string; readonly got: Record<strin
 
 const all: Recorded[] = parse(readFileSync(new URL('recorded.yaml', import.meta.url), 'utf8'));
 
-/** The guide names this difference. */
+/** The one experiment in which the model differs from the real broker. The guide documents it. */
 const DIFFERS = 'exhausted messages stay in a full stream';
 
 for (const { name, got, ...given } of all)

@@ -28,7 +28,7 @@ export interface Experiment {
   readonly like?: string;
   readonly params?: object;
   readonly count?: number;
-  /** `clients`: their number. Further fields are those of clients. */
+  /** Batches of publishes. `clients` is the number of clients, and other fields are passed to the client group. */
   readonly publish: readonly {
     at: number;
     count: number;
@@ -83,7 +83,7 @@ export function experiment(given: Experiment, seed = '1') {
   };
   const record = run(JSON.stringify(scenario), {}, seed);
   const log = deliveryLog(flowsOf(record), lasts * 1e9);
-  /** Of a consumer, of `dead`, or of one kind at `q`. */
+  /** Selects the events of a consumer, the events of the queue `dead`, or the events of one kind at `q`. */
   const events = (of: string) =>
     log.filter(
       ({ queue, event, node }) =>

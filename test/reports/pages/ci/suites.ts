@@ -22,7 +22,7 @@ export const suites: Readonly<Record<string, () => Suite>> = {
 export const EVIL =
   '<b a="x">&amp;\u0000\u001b[31m\r\n\ttwo: a, b%\ud800 ]]> --> @everyone | *x* </details>😀';
 
-/** The prefix of every text of a suite. */
+/** Prefixes every free-form string in the value with {@link EVIL}. */
 export function poisoned<T>(value: T): T {
   const kept = new Set(['pass', 'fail', 'inconclusive', 'table', 'left', 'right', 'paragraph', 'note']);
   const walk = (it: unknown): unknown => {
