@@ -23,7 +23,7 @@ const run = (program, ...args) => execFileSync(program, args, { cwd, maxBuffer: 
 const program = readFileSync(join(tree, '_build/bin/cachesim'), 'latin1').replaceAll('%.4lf', '%.15f');
 writeFileSync(join(cwd, 'cachesim'), program, { encoding: 'latin1', mode: 0o755 });
 
-/** File, its compression for us, policies, sizes, and cachesim's format and options. */
+/** The columns are file extension, compressor for our copy, policies, sizes, and cachesim's format and options. */
 const CASES = [
   ['oracleGeneral.bin', 'zstd', `${POLICIES},belady`, BYTES, 'oracleGeneral'],
   ['oracleGeneral.bin', '', 'lru,belady', ENTRIES, 'oracleGeneral', '--ignore-obj-size=1'],

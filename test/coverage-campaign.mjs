@@ -1,10 +1,10 @@
 /**
  * Measures how often the 95 % intervals of results cover the theoretical value, for each queue and metric.
  *
- *     npm run coverage                 100 experiments of 10 runs of each queue: some ten minutes
+ *     npm run coverage                 100 experiments of 10 runs of each queue: about ten minutes
  *     npm run coverage -- 400 20       400 experiments of 20 runs
- *     npm run coverage -- one-run      single runs instead, and
- *     npm run coverage -- until-ci     runs until means are known: see coverage-one-run.mjs
+ *     npm run coverage -- one-run      coverage of single runs (see coverage-one-run.mjs)
+ *     npm run coverage -- until-ci     coverage of --until-ci (see coverage-one-run.mjs)
  *
  * Each experiment runs a whole scenario through to its result rows, with its own seeds. Correct intervals give a
  * coverage between the bounds printed last in 99.9 % of cases.
@@ -21,7 +21,7 @@ if (campaign !== undefined) {
 const [experiments = 100, runs = 10] = process.argv.slice(2).map(Number);
 const models = new Map(builtinModels.map((model) => [model.name, model]));
 
-/** Name, parameters of the station, arrivals, operations, further keys of the clients. */
+/** The columns are name, station parameters, arrivals, operations, and further keys of the client group. */
 const QUEUES = [
   ['M/M/1, load 0.5', 'service: exponential(1ms)', 'poisson(500/s)'],
   ['M/M/1, load 0.8', 'service: exponential(1ms)', 'poisson(800/s)'],

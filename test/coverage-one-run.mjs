@@ -2,10 +2,10 @@
  * Measures the coverage of intervals from single runs and from `--until-ci`, how many are shown, and the run time
  * needed.
  *
- *     npm run coverage -- one-run                  400 runs of 30 s and 5 min, 100 of the length asked for in the end
- *     npm run coverage -- one-run 100 25 "M/M/1"   fewer, of systems whose name contains that
- *     npm run coverage -- until-ci 100 0.05        100 experiments that stop when means are known to 5 %
- *     … measured                                   as if scenarios did not state how busy their stations are
+ *     npm run coverage -- one-run                  400 runs each of 30 s and 5 min, and 100 of the recommended length
+ *     npm run coverage -- one-run 100 25 "M/M/1"   fewer runs, and only systems with M/M/1 in their name
+ *     npm run coverage -- until-ci 100 0.05        100 experiments that stop when the means are known to within 5 %
+ *     … measured                                   uses measured utilisation instead of the theoretical one
  *
  * The recommended length is found iteratively: a run of 30 s recommends a length, and a run of that length may
  * recommend more.
@@ -59,7 +59,7 @@ const lasting = (scenario, seconds) => {
 const loadsOf = (scenario) => (measured ? new Map() : theoryOf(scenario, models, []).loads);
 
 /** The clients' result rows for p50, p99 and the mean. */
-function told(aggregate) {
+function resultsOf(aggregate) {
   const { rows, steadiness } = aggregate.result();
   const row = (metric, quantile) =>
     rows.find((each) => each.of === 'users' && each.metric === metric && each.quantile === quantile);
@@ -74,12 +74,11 @@ const aggregateOf = (scenario) =>
     watchSteadiness(scenario, loadsOf(scenario)),
   );
 
-/** One run. */
 function measure(scenario, seconds, seed) {
   const one = lasting(scenario, seconds);
   const aggregate = aggregateOf(one);
   aggregate.add(runOne(one, models, seed).summary);
-  return { ...told(aggregate), seconds };
+  return { ...resultsOf(aggregate), seconds };
 }
 
 function truthOf(scenario, { load, stations }) {
@@ -102,17 +101,17 @@ function report(label, runs, truth) {
     const shown = runs.map(({ figures: metrics }) => metrics[i]).filter(({ ciLow }) => ciLow !== null);
     const held = shown.filter(({ ciLow, ciHigh }) => ciLow <= truth[i] && truth[i] <= ciHigh).length;
     const share = Math.round((100 * shown.length) / runs.length);
-    const hold = shown.length === 0 ? '' : `${((100 * held) / shown.length).toFixed(0)} % hold`;
+    const hold = shown.length === 0 ? '' : `${((100 * held) / shown.length).toFixed(0)} % cover`;
     return `${name} ${String(share).padStart(3)} % shown ${hold}`.padEnd(28);
   });
   console.log(`  ${label.padEnd(22)}${cells.join('')}`);
 }
 
-/** With `asked`, runs have the recommended length, which is compared with the length needed for a p99 within 10 %. */
-function reportLengths(asked) {
-  const lengths = asked.map(({ seconds }) => seconds).sort((a, b) => a - b);
-  const median = lengths[Math.floor(asked.length / 2)];
-  const p99 = asked.flatMap(({ figures: metrics }) => metrics[1].value ?? []);
+/** Prints the recommended run lengths, and compares them with the length needed to estimate p99 within 10 %. */
+function reportLengths(runs) {
+  const lengths = runs.map(({ seconds }) => seconds).sort((a, b) => a - b);
+  const median = lengths[Math.floor(runs.length / 2)];
+  const p99 = runs.flatMap(({ figures: metrics }) => metrics[1].value ?? []);
   const centre = p99.reduce((sum, x) => sum + x, 0) / p99.length;
   const deviation = Math.sqrt(p99.reduce((sum, x) => sum + (x - centre) ** 2, 0) / (p99.length - 1));
   const ten = median * ((1.96 * deviation) / centre / 0.1) ** 2;
@@ -139,12 +138,12 @@ export function singleRuns(many = 400, last = 100, only = '') {
         run = measure(scenario, run.steadiness.needs_s, String(i + 1));
       return run;
     });
-    report('as asked for', ended, truth);
+    report('recommended length', ended, truth);
     reportLengths(ended);
   }
 }
 
-/** As `foretell run --until-ci` does it: runs are made longer where more of them do not help. */
+/** Imitates `foretell run --until-ci`, which lengthens the runs if adding more runs does not help. */
 function untilKnown(scenario, ratio, first) {
   let seconds = 30;
   for (let times = 0; ; times++) {
@@ -158,7 +157,7 @@ function untilKnown(scenario, ratio, first) {
       watch.add(summary);
     }
     if (watch.longer === undefined || times === TIMES_MAX)
-      return { ...told(aggregate), seconds: runs * seconds, met: watch.met };
+      return { ...resultsOf(aggregate), seconds: runs * seconds, met: watch.met };
     seconds = watch.longer / 1e9;
   }
 }

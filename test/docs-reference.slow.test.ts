@@ -46,14 +46,16 @@ test('the model API page lists every exported value', () => {
 });
 
 /** The keys of all mappings and the keywords that are allowed as their values, without deprecated keys. */
-function wordsIn(schema: Json): readonly string[] {
-  if (Array.isArray(schema)) return schema.flatMap(wordsIn);
+function keywordsIn(schema: Json): readonly string[] {
+  if (Array.isArray(schema)) return schema.flatMap(keywordsIn);
   if (typeof schema !== 'object' || schema === null) return [];
   const { properties = {}, enum: choices = [] } = schema as {
     readonly properties?: Readonly<Record<string, Json>>;
     readonly enum?: readonly string[];
   };
-  const inner = Object.entries(schema).flatMap(([key, value]) => (key === 'default' ? [] : wordsIn(value)));
+  const inner = Object.entries(schema).flatMap(([key, value]) =>
+    key === 'default' ? [] : keywordsIn(value),
+  );
   const keys = Object.keys(properties).filter(
     (key) => (properties[key] as { deprecated?: true }).deprecated !== true,
   );
@@ -64,7 +66,7 @@ test('every key and keyword of scenario files is in the reference', () => {
   const { $defs, ...top } = JSON.parse(readFileSync(join(ROOT, 'scenarios/foretell.schema.json'), 'utf8'));
   const isResult = (name: string) => pageOf('results').includes(`\n## ${name}\n`);
   const defs = Object.fromEntries(Object.entries<object>($defs).filter(([name]) => !isResult(name)));
-  const words = new Set(wordsIn([top, defs]));
+  const words = new Set(keywordsIn([top, defs]));
   expect(words.size).toBeGreaterThan(200);
   expect([...words].filter((word) => !allPages.includes(`\`${word}\``))).toEqual([]);
   expect(allPages).not.toContain('`electionTimeouts`'); // negative control

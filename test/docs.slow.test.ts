@@ -197,22 +197,22 @@ const COMMANDS = ['reports/gallery/README.md', ...files.map((file) => `scenarios
 );
 
 /** The arguments of a command line, without their quotes. */
-const wordsOf = (line: string): readonly string[] =>
+const argumentsOf = (line: string): readonly string[] =>
   [...line.matchAll(/'([^']*)'|"([^"]*)"|(\S+)/g)].map((match) => match[1] ?? match[2] ?? match[3]!);
 
 /** The error in a command, if one can be found without running it. Only `theory` is fast enough to run. */
-function breach(line: string): string | undefined {
-  const words = wordsOf(line);
-  const [, command, path] = words;
+function errorIn(line: string): string | undefined {
+  const args = argumentsOf(line);
+  const [, command, path] = args;
   if (command === 'theory') {
-    const { status, stderr } = foretell(...words.slice(1));
+    const { status, stderr } = foretell(...args.slice(1));
     return status === 0 ? undefined : stderr;
   }
-  const scenarios = words.filter((word) => word.endsWith('.yaml'));
+  const scenarios = args.filter((arg) => arg.endsWith('.yaml'));
   const missing = scenarios.find((file) => !existsSync(join(ROOT, file)));
   if (missing !== undefined || path === undefined) return `no file ${missing}`;
   const file = path.replace(/^scenarios\//, '');
-  const given = (option: string) => words.flatMap((word, i) => (word === option ? [words[i + 1]!] : []));
+  const given = (option: string) => args.flatMap((arg, i) => (arg === option ? [args[i + 1]!] : []));
   const settings = [
     ...[...given('--set'), ...given('--vary')].flatMap(valuesOf),
     ...given('--slo').map((slo) => ({ expect: JSON.stringify([slo]) })),
@@ -221,7 +221,7 @@ function breach(line: string): string | undefined {
   return wrong === undefined ? undefined : JSON.stringify(wrong);
 }
 
-/** The settings to validate: the ends of `path=1..9`, each value of a list or stepped range, or 2 for a bare path. */
+/** The settings to validate: both ends of `path=1..9`, each value of a list, or the value 2 if only a path is given. */
 function valuesOf(text: string): readonly Settings[] {
   const [path, values] = [text.replace(/=.*/, ''), /=(.*)/.exec(text)?.[1]];
   if (values === undefined) return [{ [path]: '2' }];
@@ -231,12 +231,12 @@ function valuesOf(text: string): readonly Settings[] {
 
 test('commands in scenarios and in the gallery have correct arguments', () => {
   expect(COMMANDS.length).toBeGreaterThan(20);
-  const found = COMMANDS.map(({ document, command }) => ({ document, command, breach: breach(command) }));
-  expect(found.filter((each) => each.breach !== undefined)).toEqual([]);
+  const found = COMMANDS.map(({ document, command }) => ({ document, command, errorIn: errorIn(command) }));
+  expect(found.filter((each) => each.errorIn !== undefined)).toEqual([]);
   const [file] = files.filter((name) => name.includes('api-servers'));
-  expect(breach(`foretell sweep scenarios/${file} --set nodes.api.params.server=1,2`)).toContain('servers');
-  expect(breach('foretell run scenarios/nowhere.yaml')).toBeDefined();
-  expect(breach('foretell theory M/M/c --servers none')).toBeDefined();
+  expect(errorIn(`foretell sweep scenarios/${file} --set nodes.api.params.server=1,2`)).toContain('servers');
+  expect(errorIn('foretell run scenarios/nowhere.yaml')).toBeDefined();
+  expect(errorIn('foretell theory M/M/c --servers none')).toBeDefined();
 });
 
 test('the gallery script draws every picture that the gallery shows', () => {

@@ -14,7 +14,7 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const out = mkdtempSync(join(tmpdir(), 'foretell-gallery-'));
 process.on('exit', () => rmSync(out, { recursive: true, force: true }));
 
-/** Command, scenario, arguments, and which of its charts becomes which picture. */
+/** The columns are command, scenario, arguments, and a map from chart names to picture names. */
 const PICTURES = [
   ['run', 'consensus/raft-stale-reads', ['--runs', '1'], { 'space-time': 'stale-read' }],
   [

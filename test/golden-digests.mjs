@@ -1,7 +1,7 @@
 /**
  * Prints the Node version and, for a few scenarios, digests of all the outputs of a run.
  *
- *     node test/golden-digests.mjs | tail -n +2 > test/golden/digests.txt     (to accept what changed)
+ *     node test/golden-digests.mjs | tail -n +2 > test/golden/digests.txt     (updates the golden file)
  *
  * Works on the built package. `node-versions.mjs` compares the output between versions and with
  * `golden/digests.txt`.
@@ -16,7 +16,7 @@ import { runOne } from '../dist/src/experiment/run-one.js';
 import { seedsOf } from '../dist/src/experiment/simulate.js';
 import { parseScenario, renderReport } from '../dist/src/host/builtin.js';
 
-/** File, number of runs and settings. A digest shows a single bit that differs, so short runs are enough. */
+/** The columns are file, number of runs and settings. Short runs suffice, because a digest detects any difference. */
 const SCENARIOS = [
   ['scenarios/consensus/raft-leader-partition.yaml', 2, { 'clients.app.arrivals': 'poisson(50/s)' }],
   ['scenarios/consensus/raft-chaos.yaml', 1],

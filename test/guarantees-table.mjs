@@ -1,8 +1,8 @@
 /**
  * Prints the table of docs/how-to/choose-replication.md, from the built package:
  *
- *     node test/guarantees-table.mjs                                   all of it
- *     node test/guarantees-table.mjs 'leader async' 'R+W>N LWW'        the lines of those modes
+ *     node test/guarantees-table.mjs                                   the whole table
+ *     node test/guarantees-table.mjs 'leader async' 'R+W>N LWW'        only the rows of these modes
  *
  * A cell names the conditions that broke a guarantee, each with an example seed: `P1` is the partition, seed 1.
  */

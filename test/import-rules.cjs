@@ -1,6 +1,6 @@
 /** Which folder may import which. `import-rules.test.ts` checks this with dependency-cruiser. */
 
-/** Each folder may import itself and the folders on its right. */
+/** Each folder may import from itself and from the folders in its list. */
 const MAY_IMPORT = {
   'src/kernel': [],
   'src/model': ['src/kernel'],
@@ -11,7 +11,7 @@ const MAY_IMPORT = {
   'src/experiment': ['src/(kernel|model|language|analysis|sim|scenario)'],
   'src/host': ['src', 'reports', 'models/index.ts', 'models/kit'],
   reports: ['src/(kernel|analysis)'],
-  // Rules inside the areas.
+  // Stricter rules for some subfolders.
   'src/sim/calls': ['src/(kernel|model|language)'],
   'src/sim/steps': ['src/(kernel|model|language)', 'src/sim/declared-groups.ts'],
   'src/sim/world': ['src/(kernel|model|language|analysis)', 'src/sim/calls'],

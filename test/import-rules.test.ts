@@ -44,14 +44,14 @@ afterAll(() => rmSync(TRESPASSER, { force: true }));
 test('no import violates the rules', () => {
   const result = cruise('src', 'models', 'reports');
   expect(broken(result)).toEqual([]);
-  expect(result.summary.totalCruised).toBeGreaterThan(100); // it saw the modules
+  expect(result.summary.totalCruised).toBeGreaterThan(100); // the check is not vacuous
 });
 
 test('an import that violates a rule is caught', () => {
   mkdirSync(new URL('../src/kernel', import.meta.url), { recursive: true });
   writeFileSync(
     TRESPASSER,
-    "/** Nobody lets it in. */\nimport { readFileSync } from 'node:fs';\nimport '../sim/world/world.js';\nexport { readFileSync };\n",
+    "/** Violates two import rules. */\nimport { readFileSync } from 'node:fs';\nimport '../sim/world/world.js';\nexport { readFileSync };\n",
   );
   const rules = cruise('--max-depth', '1', relative(ROOT, TRESPASSER)).summary.violations.map(
     ({ rule }) => rule.name,

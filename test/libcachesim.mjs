@@ -1,6 +1,6 @@
 /**
- * Compares every policy with libCacheSim, request by request, on generated traces and on its cloudPhysicsIO trace, and
- * records its results for the generated ones in caching/libcachesim/expected.txt. Needs cmake, glib and zstd.
+ * Compares every eviction policy with libCacheSim, request by request, on generated traces and on cloudPhysicsIO.
+ * Saves its results for the generated traces in models/kit/eviction/libcachesim/expected.txt. Needs cmake, glib and zstd.
  *
  *     git clone https://github.com/1a1a11a/libCacheSim ../libCacheSim && cd ../libCacheSim
  *     git checkout aa0fc40914b2b786f4b9f4dafb099f8f332b216a && cmake -B _build && cmake --build _build -t cachesim && cd -

@@ -1,5 +1,5 @@
 /**
- * Golden digests on every supported Node: the same scenarios and seeds must give the same bytes on each.
+ * Checks that every supported Node version gives the same results for the same scenarios and seeds.
  *
  *     npm run test:node-versions
  *
@@ -47,7 +47,7 @@ for (const major of MAJORS) {
   const [version, ...digests] = output.split('\n');
   const right = new RegExp(`^v${major}\\.`).test(version);
   const same = digests.join('\n') === golden;
-  if (!right) console.error(`asked for Node ${major}, but it says it is ${version}`);
+  if (!right) console.error(`expected Node ${major}, but its version is ${version}`);
   if (!same)
     console.error(`Node ${version} gives other digests:\n${digests.join('\n')}\nexpected:\n${golden}`);
   const [alone, threaded] = runTypeScriptModel(node);

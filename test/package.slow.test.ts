@@ -11,7 +11,7 @@ import { projectOutside } from './support/outside.js';
 
 const ROOT = new URL('..', import.meta.url).pathname;
 
-/** The package's own name, and the paths in it. */
+/** The file name of the archive that `npm pack` creates, and the paths in it. */
 function packed(): { readonly filename: string; readonly files: readonly string[] } {
   const args = ['pack', '--dry-run', '--json', '--ignore-scripts'];
   const { stdout } = spawnSync('npm', args, { cwd: ROOT, encoding: 'utf8', maxBuffer: 1e8 });

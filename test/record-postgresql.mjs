@@ -1,6 +1,6 @@
 /**
  * Runs random interleavings of three transactions on a real PostgreSQL, and prints them as scripts with their effects.
- * Needs psql, and PGHOST etc. of a scratch database with a superuser; uses the table `foretell_test`.
+ * Needs psql and a superuser on a scratch database, selected with PGHOST etc. It uses the table `foretell_test`.
  *
  *     node test/record-postgresql.mjs 40 > test/models/transactions/postgresql.txt
  *

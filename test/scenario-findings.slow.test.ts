@@ -2,8 +2,8 @@
  * Checks the findings that the queueing and capacity scenarios state in their comments, on shorter runs. Each finding
  * is checked as an expectation, or against a closed form.
  *
- * Seeds are fixed. A row and its closed form agree if they are no further apart than three times half the 95 %
- * interval over five runs (4 degrees of freedom: one in a thousand is further off by chance).
+ * Seeds are fixed. A result agrees with its closed form if they differ by at most three half-widths of the 95 %
+ * interval from five runs. With 4 degrees of freedom, chance exceeds that limit in one case of a thousand.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -34,45 +34,45 @@ const FINDINGS: readonly Finding[] = [
   },
   {
     file: 'queueing/hockey-stick.yaml',
-    says: 'and is ten times as high at 90 %',
+    says: 'p99 is ten times as high at 90 % load',
     at: { [USERS]: 'poisson(90/s)' },
     expect: ['p99(users) > 350ms', 'p99(users) < 600ms'],
   },
   {
     file: 'queueing/variability.yaml',
-    says: 'one request in ten that is long makes all of them wait six times as long as equal ones',
+    says: 'with 10 % long requests, waits are six times as long as with constant service times',
     at: { 'nodes.server.params.service': 'hyperexponential(90% 5ms, 10% 55ms)' },
     expect: ['mean(server.wait) > 105ms', 'mean(server.wait) < 155ms'],
   },
   {
     file: 'queueing/variability.yaml',
-    says: 'equal requests wait half as long as exponential ones',
+    says: 'constant service times give half the wait of exponential ones',
     at: { 'nodes.server.params.service': '10ms' },
     expect: ['mean(server.wait) > 17ms', 'mean(server.wait) < 23ms'],
   },
   {
     file: 'queueing/tail-at-scale.yaml',
-    says: '63 % of those who ask a hundred are slow (Dean and Barroso)',
+    says: '63 % of requests are slow at a fan-out of 100 (Dean and Barroso)',
     at: { 'nodes.root.params.hedgeAfter': 'none' },
     expect: ['p31(users) < 20ms', 'p43(users) > 1s'],
   },
   {
     file: 'queueing/tail-at-scale.yaml',
-    says: 'with hedging that is 18 % of those who ask two thousand',
+    says: 'with hedging, 18 % of requests are slow at a fan-out of 2,000',
     at: { 'nodes.root.params.fanOut': '2000' },
     expect: ['p75(users) < 40ms', 'p89(users) > 1s'],
     runs: 2,
   },
   {
     file: 'queueing/priority.yaml',
-    says: 'batch jobs starve where people hardly notice',
+    says: 'batch jobs starve while interactive requests hardly wait',
     at: { 'clients.batch.arrivals': 'poisson(80/s)' },
     expect: ['p50(batch) > 5s', 'mean(server.wait.person) < 16ms', 'utilisation(server) > 99%'],
     overload: 'the backlog of server grows without bound: 110/s are offered, and 100/s are completed',
   },
   {
     file: 'queueing/priority.yaml',
-    says: 'without priority all wait alike, and people a multiple',
+    says: 'without priorities, interactive requests wait as long as batch jobs',
     at: { 'nodes.server.params.discipline': 'fifo' },
     expect: ['mean(server.wait.person) > 60ms', 'mean(server.wait.job) > 60ms'],
   },
@@ -84,7 +84,7 @@ const FINDINGS: readonly Finding[] = [
   },
   {
     file: 'queueing/thread-pool.yaml',
-    says: 'with a few more, none is refused and none waits',
+    says: 'with a few more threads, requests are neither rejected nor queued',
     at: { 'nodes.pool.params.threads': '68' },
     expect: ['dropped(pool) < 0.1%', 'p99(users) < 95ms', 'utilisation(pool.cores) > 73%'],
   },
@@ -96,7 +96,7 @@ const FINDINGS: readonly Finding[] = [
   },
   {
     file: 'capacity/chat-fan-out.yaml',
-    says: 'six gateways can do the work, but not in time',
+    says: 'six gateways sustain the load, but miss the latency target',
     at: { 'nodes.gateway.count': '6' },
     expect: ['utilisation(gateway) < 90%', 'p99(members) > 270ms'],
     runs: effort(2, RUNS),
@@ -109,7 +109,7 @@ const FINDINGS: readonly Finding[] = [
   },
   {
     file: 'capacity/scalability.yaml',
-    says: 'from its peak',
+    says: 'throughput peaks at 96 users',
     at: { 'clients.users.count': '96' },
     expect: ['throughput(users) > 1840/s', 'throughput(users) < 1930/s'],
   },
@@ -140,8 +140,8 @@ test('negative control: a false finding fails', () => {
   expect(reasons).toHaveLength(2);
 });
 
-/** Files with a closed form for each row named, at the files' own values and beyond. */
-const BESIDE_THEORY: readonly (readonly [file: string, at: Settings, rows: number])[] = [
+/** Each entry has a file, its settings, and the minimum number of result rows that must have a closed form. */
+const WITH_CLOSED_FORM: readonly (readonly [file: string, at: Settings, rows: number])[] = [
   ['queueing/hockey-stick.yaml', { [USERS]: 'poisson(10/s)' }, 15],
   ['queueing/hockey-stick.yaml', { [USERS]: 'poisson(80/s)' }, 15],
   ['queueing/variability.yaml', { 'nodes.server.params.service': '10ms' }, 15],
@@ -156,23 +156,23 @@ const BEYOND = 3;
 /** The error of histograms: half a percent for the value, and as much again for bucket boundaries. */
 const RESOLUTION = 0.01;
 
-const apart = ({ value, ciLow, ciHigh, theory }: Row): boolean => {
+const disagrees = ({ value, ciLow, ciHigh, theory }: Row): boolean => {
   if (value === null || ciLow === null || ciHigh === null || theory === undefined) return false;
   const half = theory < value ? value - ciLow : ciHigh - value;
   return Math.abs(value - theory) > BEYOND * half + RESOLUTION * Math.abs(value);
 };
 
 describe('results agree with the closed forms', () => {
-  test.each(BESIDE_THEORY)('%s %j', (file, at, least) => {
+  test.each(WITH_CLOSED_FORM)('%s %j', (file, at, least) => {
     const { rows } = pointOf(file, at, { runs: RUNS });
     const known = rows.filter(({ theory, ciLow }) => theory !== undefined && ciLow !== null);
     expect(known.length).toBeGreaterThanOrEqual(least);
-    expect(known.filter(apart)).toEqual([]);
+    expect(known.filter(disagrees)).toEqual([]);
     // Negative control: most rows differ from a theory that predicts twice the value.
     const wrong = known
       .filter(({ value }) => value !== 0)
       .map((row) => ({ ...row, theory: row.theory! * 2 }));
-    expect(wrong.filter(apart).length).toBeGreaterThan(wrong.length / 2);
+    expect(wrong.filter(disagrees).length).toBeGreaterThan(wrong.length / 2);
   });
 });
 

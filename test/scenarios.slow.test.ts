@@ -1,7 +1,7 @@
 /**
  * Every scenario of the repository runs, has the verdict that its file states, and gives the same bytes when run again.
  *
- * A file that is meant to fail says `EXPECTED: fail` in its comment; that is the gallery's negative control.
+ * A file that is meant to fail has the comment `EXPECTED: fail`. Such files are the negative controls.
  * A file with a sweep is also run at the first and the last point, where its expectations must hold too.
  */
 
@@ -43,9 +43,9 @@ const MORE: Readonly<Record<string, number>> = {
 const rate = (group: string, perS: number): Settings => ({
   [`clients.${group}.arrivals`]: `poisson(${perS}/s)`,
 });
-/** A queue that still fills at the end of a run counts as growing. */
+/** Makes the queue fill early, because a queue that is still filling at the end of a run counts as a growing backlog. */
 const SOON_FULL: Settings = { duration: '2s', warmUp: '1s', 'nodes.shard.params.queueLimit': '200' };
-/** Outside of campaigns, these run with fewer operations still: a few thousand decide what they expect. */
+/** Further reductions that apply outside campaigns. A few thousand operations are enough for these expectations. */
 const FEWER: Readonly<Record<string, Settings>> = {
   'capacity/ad-serving.yaml': { duration: '6s', warmUp: '1s' },
   'caching/cold-restart.yaml': { duration: '17s' },

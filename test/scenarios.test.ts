@@ -25,7 +25,7 @@ test.each(files)('%s parses, opens with its question and names the schema', (fil
   expect(text).toMatch(/^# yaml-language-server: \$schema=\.\.\/foretell\.schema\.json\n#/);
 });
 
-/** A short scenario for each family. One that is not listed runs the first scenario in the folder of its name. */
+/** A short scenario for each family. A family that is not listed uses the first passing scenario in its folder. */
 const SHORT: Readonly<Record<string, string>> = {
   consensus: 'consensus/raft-hunt.yaml',
   replication: 'replication/chain-hunt.yaml',

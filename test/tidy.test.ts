@@ -14,7 +14,7 @@ interface Convention {
   readonly name: string;
   readonly applies: (path: string) => boolean;
   /** What is wrong with a file, if anything. */
-  readonly breach: (source: Source) => string | undefined;
+  readonly violation: (source: Source) => string | undefined;
   /** A file that must be caught. */
   readonly bad: Source;
 }
@@ -22,7 +22,7 @@ interface Convention {
 const isCode = (path: string) => /^(src|models|reports)\/.*\.ts$/.test(path) && !path.endsWith('.d.ts');
 const isPure = (path: string) =>
   isCode(path) && !/^(src\/host\/(?!traces|curves)|reports\/pages\/)/.test(path);
-/** These files process outcomes in seed order (`experiment/runs.ts`), so that waiting changes no result. */
+/** These files may use `await`. They process outcomes in seed order (`experiment/runs.ts`), so results stay deterministic. */
 const WAITING =
   /^src\/(experiment\/(runs|run-scenario|pilots|yearly|limit\/(overload|needs|metrics-after)|sensitivity\/(paired|size)|(sweep|compare|size|limit|sensitivity|hunt)\/(run|plan))|scenario\/source)\.ts$/;
 const isMath = (path: string) => /^src\/kernel\/math(\.ts|\/)/.test(path);
@@ -37,24 +37,24 @@ const forbids =
 
 const CONVENTIONS: readonly Convention[] = [
   {
-    name: 'no wall clock and no randomness but our own',
+    name: 'pure code uses neither the wall clock nor unseeded randomness',
     applies: isPure,
-    breach: forbids(/Date\.now|Math\.random|new Date\(|performance\.now|crypto\./),
+    violation: forbids(/Date\.now|Math\.random|new Date\(|performance\.now|crypto\./),
     bad: { path: 'src/sim/world/x.ts', text: 'const t = Date.now();' },
   },
   {
     name: 'no engine-dependent mathematics outside the deterministic math files',
     applies: (path) => isPure(path) && !isMath(path),
-    breach: forbids(
+    violation: forbids(
       /Math\.(pow|exp|expm1|log|log2|log10|log1p|sin|cos|tan|asin|acos|atan|atan2|sinh|cosh|tanh|cbrt|hypot)\b|(?<!\b2 )\*\*|\*\* (?!\d+\b)/,
     ),
     bad: { path: 'src/analysis/stats/x.ts', text: 'const y = x ** 2;' },
   },
   {
-    name: 'no async in pure folders, but for experiments, which wait for runs',
+    name: 'pure code is synchronous, except where experiments wait for runs',
     applies: (path) => isPure(path) && !WAITING.test(path),
     // The scenario keyword with the same name is allowed: it is quoted, or it ends a line of YAML.
-    breach: forbids(/\basync\b(?!['`\n])|\bawait\b|\bPromise\b|\bsetTimeout|queueMicrotask/),
+    violation: forbids(/\basync\b(?!['`\n])|\bawait\b|\bPromise\b|\bsetTimeout|queueMicrotask/),
     bad: { path: 'src/sim/world/x.ts', text: 'export const f = async () => 1;' },
   },
   {
@@ -62,41 +62,42 @@ const CONVENTIONS: readonly Convention[] = [
     // Initialisers of class fields are compiled to such assignments.
     name: 'no function literal is assigned to a property in code that runs',
     applies: isPure,
-    breach: forbids(/(\.\w+|^ {2}(private|readonly) .*) = (function\b|(\([^()]*\)(: \w+)?|\w+) =>)/m),
+    violation: forbids(/(\.\w+|^ {2}(private|readonly) .*) = (function\b|(\([^()]*\)(: \w+)?|\w+) =>)/m),
     bad: { path: 'src/sim/world/x.ts', text: 'this.next = (at) => at + 1;' },
   },
   {
     name: 'no any, no enums, no default exports',
     applies: isCode,
-    breach: forbids(/^\s*export default|^\s*(export )?(const )?enum /m),
+    violation: forbids(/^\s*export default|^\s*(export )?(const )?enum /m),
     bad: { path: 'models/x/y.ts', text: 'export default 1;' },
   },
   {
     name: `no file past ${MAX_LINES} lines`,
     applies: (path) => isCode(path) || /^(test|bench)\/.*\.ts$/.test(path),
-    breach: ({ text }) =>
+    violation: ({ text }) =>
       text.split('\n').length > MAX_LINES + 1 ? `${text.split('\n').length} lines` : undefined,
     bad: { path: 'src/sim/world/x.ts', text: 'x\n'.repeat(MAX_LINES + 5) },
   },
   {
-    name: 'a file opens by saying what it is',
+    name: 'every source file starts with a comment',
     applies: isCode,
-    breach: ({ text }) => (/^(#!.*\n)?\/\*\*/.test(text) ? undefined : text.slice(0, 40)),
+    violation: ({ text }) => (/^(#!.*\n)?\/\*\*/.test(text) ? undefined : text.slice(0, 40)),
     bad: { path: 'src/sim/world/x.ts', text: "import { x } from './y.js';" },
   },
   {
-    name: 'nothing is left for later',
+    name: 'there are no to-do markers, and no skipped or focused tests',
     applies: (path) => isCode(path) || path.startsWith('test/'),
-    breach: ({ text }) =>
+    violation: ({ text }) =>
       (text.match(
         new RegExp(`${'TO'}DO|${'FIX'}ME|${'XX'}X\\b|\\b(it|test|describe)\\.(only|todo|skip)\\(`),
       ) ?? [])[0],
     bad: { path: 'src/sim/world/x.ts', text: `// ${'TO'}DO: later` },
   },
   {
-    name: 'no machine in the repository: no absolute paths of it, no registry hosts',
+    name: 'no file contains machine-specific paths or registry hosts',
     applies: (path) => path !== 'test/tidy.test.ts',
-    breach: ({ text }) => text.match(/\/(work|root|home|tmp)\/[a-z]|"resolved": "http|registry\.npmjs/)?.[0],
+    violation: ({ text }) =>
+      text.match(/\/(work|root|home|tmp)\/[a-z]|"resolved": "http|registry\.npmjs/)?.[0],
     bad: { path: 'README.md', text: `cd ${'/home'}/somebody` },
   },
 ];
@@ -111,13 +112,13 @@ test('there are files to check', () => {
 
 for (const convention of CONVENTIONS) {
   test(convention.name, () => {
-    const breaches = sources
+    const violations = sources
       .filter(({ path }) => convention.applies(path))
-      .map((source) => ({ path: source.path, found: convention.breach(source) }))
+      .map((source) => ({ path: source.path, found: convention.violation(source) }))
       .filter(({ found }) => found !== undefined);
-    expect(breaches).toEqual([]);
-    expect(convention.applies(convention.bad.path) && convention.breach(convention.bad) !== undefined).toBe(
-      true,
-    ); // negative control
+    expect(violations).toEqual([]);
+    expect(
+      convention.applies(convention.bad.path) && convention.violation(convention.bad) !== undefined,
+    ).toBe(true); // negative control
   });
 }

@@ -4,10 +4,10 @@ import { compiled } from './support/compiled.js';
 /** The timeout stops only tests that hang, because everything takes ten times as long on a busy machine. */
 const HANGS_MS = 3_600_000;
 
-/** Left to `npm run test:all`: files that take more than about one CPU second, or need a program other than Node. */
+/** Only `npm run test:all` runs these files. They take over about one CPU second, or need a program other than Node. */
 const SLOW = 'test/**/*.slow.test.ts';
 
-/** Files that replace modules for their whole process, or need them not to be loaded yet. */
+/** These files need their own process, because they mock modules or require them to be unloaded. */
 const ALONE = ['test/reports/pages/lazy.slow.test.ts'];
 
 export default defineConfig({

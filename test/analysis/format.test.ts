@@ -62,7 +62,7 @@ describe('human-readable numbers', () => {
     ]);
   });
 
-  test('counts, rates and quantiles', () => {
+  test('counts, rates and quantiles have their own formats', () => {
     expect([formatCount(4820), formatCount(1, 'run'), formatCount(20, 'run')]).toEqual([
       '4,820',
       '1 run',

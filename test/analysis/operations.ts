@@ -1,4 +1,4 @@
-/** Operations for tests, in milliseconds, and random ones for properties. */
+/** Builds operations for tests from times in milliseconds, and generates random operations for property tests. */
 import fc from 'fast-check';
 import type { Operation, Outcome } from '../../src/analysis/history/history.js';
 
@@ -16,11 +16,11 @@ export interface Brief {
   readonly code?: Operation['code'];
   /** The node that responded. */
   readonly node?: string;
-  /** Cut off by the end of the run. */
+  /** Whether the operation was still in progress when the run ended. */
   readonly open?: boolean;
 }
 
-/** An operation from times in ms. `at` is when it was meant to start. */
+/** Builds an operation from times in ms. `at` is its intended start. */
 export function operation(brief: Brief, id = 0): Operation {
   const outcome = brief.open ? 'info' : (brief.outcome ?? 'ok');
   const completed = brief.open ? undefined : Math.round((brief.at + (brief.took ?? 1)) * MS);
@@ -45,7 +45,7 @@ export function operation(brief: Brief, id = 0): Operation {
   };
 }
 
-/** Many operations, their times within 0..`untilMs`. */
+/** Generates up to 60 operations that start between 0 and `untilMs`. */
 export const operations = (untilMs: number): fc.Arbitrary<Operation[]> =>
   fc
     .array(

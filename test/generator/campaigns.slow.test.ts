@@ -1,4 +1,7 @@
-/** `limit` finds the planted bottleneck of random systems, and `run` their harmful fault. `npm run generator` tries 100. */
+/**
+ * `limit` must find the planted bottleneck of random systems, and `run` must find the planted harmful fault.
+ * `npm run generator` tests 100 systems.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +14,7 @@ import { effort } from '../support/effort.js';
 import { runnerOf } from '../support/runner.js';
 import { bottlenecks, faultySystemOf, type System, systemOf } from './systems.js';
 
-/** The small sample has each bottleneck once, and allows no miss. */
+/** Outside campaigns, each kind of bottleneck is tested once, and all must be found. */
 const numbers = Array.from({ length: effort(bottlenecks.length, 100) }, (_, number) => number);
 const MISSES_MAX = effort(0, 2);
 const EXCESSES_MAX = effort(0, 1);

@@ -1,10 +1,10 @@
 /**
- * What a family gives the generator of random systems: parts, each with one limited resource.
+ * The parts that a family contributes to the generator of random systems. Each part has one limited resource.
  *
  * A system is a chain of parts, and every request passes each part once. Times are in seconds, and all are constant.
  */
 
-/** Where a part is put, and how large it must be. */
+/** The name and the required capacity of a part within a system. */
 export interface Site {
   /** The name of its first node group, and the prefix of its other ones. */
   readonly name: string;
@@ -16,14 +16,14 @@ export interface Site {
   between(least: number, most: number): number;
 }
 
-/** The rest of the chain. `latency`: the time of a call to it that never waits, including the network. */
+/** The rest of the chain. `latency` is the time of a call to it without queueing, including the network. */
 export interface Next {
   readonly group: string;
   readonly latency: number;
 }
 
 export interface Built {
-  /** Entries of `nodes`. The group `site.name` takes the operation `write`, and is needed for it. */
+  /** Entries of `nodes`. The group `site.name` must accept `write`, and writes must fail without that group. */
   readonly nodes: Readonly<Record<string, object>>;
   /** The response time of a request that never waits. */
   readonly latency: number;
@@ -37,7 +37,7 @@ export interface Built {
   readonly hasOneKey?: boolean;
 }
 
-/** `isUnlimited`: it has no `resource`, and so is never the bottleneck. */
+/** A part with `isUnlimited` has no limited resource, so it is never the bottleneck. */
 export type Part = { readonly name: string; readonly isUnlimited?: true } & (
   | { readonly place: 'middle'; build(site: Site, next: Next): Built }
   | { readonly place: 'end'; build(site: Site): Built }
@@ -49,15 +49,15 @@ export type Parts = readonly Part[] | { readonly noneBecause: string };
 export const time = (seconds: number): string => `${Math.round(seconds * 1e9)}ns`;
 
 /**
- * A number of units, a multiple of `nodes`, and the time of work that makes them saturate at the capacity of the site.
- * Each request also holds its unit for `besides`. By the utilisation law, capacity = units / (work + besides).
+ * Chooses the units per node (`each`) and the work per request so that the resource saturates at `site.capacity`.
+ * A request holds its unit for `work + besides`, so by the utilisation law capacity = units / (work + besides).
  */
 export function sized({ capacity, between }: Site, besides = 0, nodes = 1) {
   const each = Math.ceil((capacity * besides) / nodes) + between(1, 3);
   return { each, work: (each * nodes) / capacity - besides };
 }
 
-/** A policy under which a call to the group neither gives up early nor is repeated. */
+/** A call policy with a long timeout and no retries. */
 export const patient = (group: string, more: object = {}) => ({
   [group]: { timeout: '10s', attempts: 1, ...more },
 });
@@ -69,7 +69,7 @@ export const serviceOf = (work: number, next?: Next, params: object = {}) => ({
   ...(next && { calls: patient(next.group) }),
 });
 
-/** For a model with the parameter `service`, and a parameter and a resource that are both named `resource`. */
+/** Builds a part from a model that has a `service` parameter. `resource` names a resource and its size parameter. */
 export const stationPart = (model: string, resource = 'servers'): Part => ({
   name: model,
   place: 'end',

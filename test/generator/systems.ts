@@ -21,7 +21,7 @@ export interface System {
   readonly groups: readonly string[];
 }
 
-/** By family; `undefined` for a family without the file `parts.ts`. */
+/** The parts of each family, or `undefined` if the family has no `parts.ts`. */
 export const registered = new Map<string, Parts | undefined>();
 for (const { name } of builtinFamilies) {
   const file = `${ROOT}test/models/${name}/parts.ts`;
@@ -32,7 +32,7 @@ const parts = [...registered.values()].flatMap((each): readonly Part[] => (Array
 export const bottlenecks = parts.filter(({ isUnlimited }) => !isUnlimited);
 
 const ROUND_TRIP = 0.001;
-/** Several times the latency of the longest chain. */
+/** The latency bound, which is several times the latency of the longest chain. */
 const BOUND = '2s';
 
 function drawsOf(seed: string) {
@@ -41,7 +41,7 @@ function drawsOf(seed: string) {
   return { between, oneOf: <T>(list: readonly T[]) => list[between(0, list.length - 1)]! };
 }
 
-/** Consecutive numbers take the bottlenecks in turn. `load`: a share of the capacity; random if omitted. */
+/** Generates a system. Consecutive numbers cycle through the bottlenecks. `load` is a share of the capacity. */
 export function systemOf(number: number, load?: number): System {
   const { between, oneOf } = drawsOf(`system ${number}`);
   const planted = bottlenecks[number % bottlenecks.length]!;
@@ -87,7 +87,7 @@ const scenarioOf = (name: string, built: readonly Built[], perSecond: number) =>
   ],
 });
 
-/** A system at 40 % of its capacity, with three faults in any order. `harmful` is the index of the one that matters. */
+/** Generates a system at 40 % load with one harmful and two harmless faults. `harmful` is the index of the harmful one. */
 export function faultySystemOf(number: number): System & { readonly harmful: number } {
   const system = systemOf(number, 0.4);
   const { between, oneOf } = drawsOf(`faults ${number}`);
@@ -107,7 +107,7 @@ export function faultySystemOf(number: number): System & { readonly harmful: num
     for: '2s',
     ...fault,
   }));
-  // Enough requests to decide a bound on the 99th percentile in one run.
+  // The run needs enough requests to decide a bound on the 99th percentile in one run.
   const duration = `${Math.max(20, Math.ceil(4 + 800 / (0.4 * system.capacity)))}s`;
   return { ...system, scenario: { ...system.scenario, duration, faults: timed }, harmful };
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { cached } from '../../src/kernel/cached.js';
 
-test('a result is reused only for the very same arguments', () => {
+test('a result is reused only for identical arguments', () => {
   const scaled = cached((list: readonly number[], by: number) => list.map((each) => each * by));
   const list = [1, 2];
   const first = scaled(list, 2);

@@ -64,7 +64,7 @@ describe('events', () => {
   });
 
   test('half of the bits change with any one of two hundred events', () => {
-    // Level 1e-3: 64 * 200 = 12,800 bits flip with chance 1/2; 3.29 standard deviations are 186.
+    // Each of 64 * 200 bits flips with probability 1/2. The tolerance of 186 is 3.29 standard deviations (level 0.001).
     const base = Array.from({ length: 200 }, (_, i): Event => [i * 1000, i % 5, i % 7, i % 11]);
     let flips = 0;
     for (let i = 0; i < 200; i++) {

@@ -1,7 +1,7 @@
-/** Goodness of fit for tests: p-values of the chi-square and the Kolmogorov-Smirnov test. Knows no distribution. */
+/** Computes the p-values of the chi-square and Kolmogorov-Smirnov goodness-of-fit tests. */
 import { exp, gammaQ } from '../../src/kernel/math.js';
 
-/** p-value of Pearson's test that `counts` fall with these probabilities; cells below 5 expected are pooled. */
+/** The p-value of Pearson's chi-square test. Cells with an expected count below 5 are pooled. */
 export function chiSquare(counts: readonly number[], probabilities: readonly number[]): number {
   const total = counts.reduce((sum, count) => sum + count, 0);
   let statistic = 0;

@@ -1,4 +1,4 @@
-/** The run loop: order, zero-delay work, lazy cancellation, limits, shuffled ties, the same with either queue. */
+/** Tests the event loop: event order, cancellation, limits, shuffled ties, and equal results with both event queues. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { InvariantViolation } from '../../src/kernel/invariant.js';
@@ -13,16 +13,16 @@ const shuffled = (seed: string) =>
   createKernel({ queue: createFastQueue(), shuffleTies: createStreams(seed).named('kernel/ties') });
 
 /** A kernel with one handler, which records the time and arguments of each call. */
-function noting(kernel: Kernel) {
+function recording(kernel: Kernel) {
   const ran: [number, number][] = [];
   const note = kernel.handler((a) => ran.push([kernel.now, a]));
   return { ran, note };
 }
 
 describe('order', () => {
-  test('by instant, then first come first served', () => {
+  test('events run in time order, and ties in scheduling order', () => {
     const kernel = fresh();
-    const { ran, note } = noting(kernel);
+    const { ran, note } = recording(kernel);
     for (const [at, a] of [
       [5, 1],
       [3, 2],
@@ -45,14 +45,14 @@ describe('order', () => {
   test('work without delay runs after the current event and after what was already due, in order', () => {
     const kernel = fresh();
     const order: string[] = [];
-    const say = kernel.handler((_a, _b, what) => order.push(what as string));
+    const log = kernel.handler((_a, _b, what) => order.push(what as string));
     const parent = kernel.handler(() => {
-      kernel.schedule(kernel.now, say, 0, 0, 'first child');
-      kernel.schedule(kernel.now, say, 0, 0, 'second child');
+      kernel.schedule(kernel.now, log, 0, 0, 'first child');
+      kernel.schedule(kernel.now, log, 0, 0, 'second child');
       order.push('parent');
     });
     kernel.schedule(7, parent, 0, 0, undefined);
-    kernel.schedule(7, say, 0, 0, 'due before');
+    kernel.schedule(7, log, 0, 0, 'due before');
     kernel.run(7);
     expect(order).toEqual(['parent', 'due before', 'first child', 'second child']);
   });
@@ -75,7 +75,7 @@ describe('order', () => {
 describe('cancellation', () => {
   test('a cancelled event does not run, and cancelling twice or too late has no effect', () => {
     const kernel = fresh();
-    const { ran, note } = noting(kernel);
+    const { ran, note } = recording(kernel);
     const first = kernel.schedule(1, note, 1, 0, undefined);
     const second = kernel.schedule(2, note, 2, 0, undefined);
     kernel.cancel(first);
@@ -125,7 +125,7 @@ describe('cancellation', () => {
 describe('ending a run', () => {
   test('stop ends the run after the current event, and the run can be resumed', () => {
     const kernel = fresh();
-    const { ran, note } = noting(kernel);
+    const { ran, note } = recording(kernel);
     const stop = kernel.handler(() => kernel.stop());
     kernel.schedule(1, stop, 0, 0, undefined);
     kernel.schedule(1, note, 1, 0, undefined);
@@ -151,7 +151,7 @@ describe('ending a run', () => {
 
   test('virtual time never goes back, and no event runs after its maximum', () => {
     const kernel = fresh();
-    const { ran, note } = noting(kernel);
+    const { ran, note } = recording(kernel);
     kernel.schedule(END_OF_TIME, note, 1, 0, undefined);
     kernel.cancel(kernel.schedule(END_OF_TIME + 1, note, 2, 0, undefined));
     kernel.schedule(Number.POSITIVE_INFINITY, note, 3, 0, undefined);
@@ -172,7 +172,7 @@ describe('ending a run', () => {
 describe('shuffled ties', () => {
   /** Twenty ties at each of five instants. Each schedules a further event without delay. */
   function timeline(kernel: Kernel): [number, number][] {
-    const { ran, note } = noting(kernel);
+    const { ran, note } = recording(kernel);
     const parent = kernel.handler((a) => {
       ran.push([kernel.now, a]);
       kernel.schedule(kernel.now, note, -a, 0, undefined);
@@ -202,7 +202,7 @@ describe('shuffled ties', () => {
     const orders = new Set<string>();
     for (let seed = 0; seed < 60; seed++) {
       const kernel = shuffled(String(seed));
-      const { ran, note } = noting(kernel);
+      const { ran, note } = recording(kernel);
       for (let i = 0; i < 3; i++) kernel.schedule(1, note, i, 0, undefined);
       kernel.run(1);
       orders.add(ran.map(([, a]) => a).join(''));
@@ -213,7 +213,7 @@ describe('shuffled ties', () => {
 
   test('without ties there is nothing to shuffle', () => {
     const run = (kernel: Kernel) => {
-      const { ran, note } = noting(kernel);
+      const { ran, note } = recording(kernel);
       for (let i = 0; i < 50; i++) kernel.schedule((i * 37) % 101, note, i, 0, undefined);
       kernel.run(200);
       return ran;
@@ -222,7 +222,7 @@ describe('shuffled ties', () => {
   });
 });
 
-describe('either queue', () => {
+describe('the fast queue and the reference queue', () => {
   /** A random program in which the number of each event determines what it schedules, cancels and sets. */
   const program = fc.record({
     seed: fc.string(),
@@ -234,7 +234,7 @@ describe('either queue', () => {
   });
   type Program = typeof program extends fc.Arbitrary<infer T> ? T : never;
 
-  function digestOf({ seed, shuffle, steps }: Program, queue: 'fast' | 'heap', twist = 0): string {
+  function digestOf({ seed, shuffle, steps }: Program, queue: 'fast' | 'heap', offset = 0): string {
     const shuffleTies = shuffle ? createStreams(seed).named('kernel/ties') : undefined;
     const kernel = createKernel({
       queue: queue === 'fast' ? createFastQueue() : createReferenceQueue(),
@@ -245,7 +245,7 @@ describe('either queue', () => {
     const step: number = kernel.handler((a) => {
       const { delay, what } = steps[(a + next++) % steps.length]!;
       if (what === 0) kernel.cancel(last);
-      if (what === 1) kernel.setTimer(timer, kernel.now + delay + twist);
+      if (what === 1) kernel.setTimer(timer, kernel.now + delay + offset);
       if (what === 2) kernel.cancelTimer(timer);
       last = kernel.schedule(kernel.now + delay, step, a + 1, what, undefined);
       if (what === 3 && queue === 'fast') kernel.postNow(step, a + 3, what, undefined);
@@ -260,7 +260,7 @@ describe('either queue', () => {
     return `${kernel.digest.hex()} ${kernel.events} ${kernel.now}`;
   }
 
-  test('gives the same digest for any program, also where events skip the queue', () => {
+  test('give the same digest for any program, also where events skip the queue', () => {
     fc.assert(
       fc.property(program, (p) => digestOf(p, 'fast') === digestOf(p, 'heap')),
       { numRuns: 150, seed: 1 },

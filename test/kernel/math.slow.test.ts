@@ -1,4 +1,4 @@
-/** The deterministic math, against high-precision integers, against the engine's own, and at the edges. */
+/** Compares the deterministic math functions with high-precision references and with `Math`, including edge cases. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -30,7 +30,7 @@ import {
 
 const POINTS = 300;
 
-/** The worst error in ulp over `POINTS` points made from uniforms of a fixed seed. */
+/** Returns the largest error, in units in the last place, over `POINTS` random arguments from a fixed seed. */
 function worst(
   name: string,
   point: (u: () => number) => number,
@@ -49,7 +49,7 @@ function worst(
 
 const between = (low: number, high: number) => (u: () => number) => low + u() * (high - low);
 const magnitude = (low: number, high: number) => (u: () => number) => 10 ** (low + u() * (high - low));
-const MINUS_LOG_OF = (x: number): bigint => oracleExp(fixed(x));
+const exactExp = (x: number): bigint => oracleExp(fixed(x));
 
 describe('error in units in the last place, against 1024-bit integers', () => {
   test.each([
@@ -59,8 +59,8 @@ describe('error in units in the last place, against 1024-bit integers', () => {
     ['log1p', between(-1, 3), log1p, (x: number) => oracleLog(ONE + fixed(x)), 0.9],
     ['log1p near 0', magnitude(-20, 0), log1p, (x: number) => oracleLog(ONE + fixed(x)), 0.9],
     ['log1p below 0', (u) => -magnitude(-20, 0)(u), log1p, (x: number) => oracleLog(ONE + fixed(x)), 0.9],
-    ['exp', between(-40, 700), exp, MINUS_LOG_OF, 0.9],
-    ['exp near 0', between(-2, 2), exp, MINUS_LOG_OF, 0.9],
+    ['exp', between(-40, 700), exp, exactExp, 0.9],
+    ['exp near 0', between(-2, 2), exp, exactExp, 0.9],
     ['expm1', between(-40, 700), expm1, (x: number) => oracleExp(fixed(x)) - ONE, 0.9],
     ['expm1 near 0', magnitude(-20, 0), expm1, (x: number) => oracleExp(fixed(x)) - ONE, 0.9],
     ['expm1 below 0', (u) => -magnitude(-20, 0)(u), expm1, (x: number) => oracleExp(fixed(x)) - ONE, 0.9],
@@ -71,7 +71,7 @@ describe('error in units in the last place, against 1024-bit integers', () => {
     (name, point, f, exact, bound) => {
       const { error, x } = worst(name, point, f, exact);
       expect(error, `at ${x}`).toBeLessThan(bound);
-      expect(error, 'the measure is not blind: nothing rounds perfectly').toBeGreaterThan(0.3);
+      expect(error, 'negative control: rounding error is detected').toBeGreaterThan(0.3);
     },
   );
 
@@ -89,12 +89,12 @@ describe('error in units in the last place, against 1024-bit integers', () => {
   });
 
   test('a polynomial with one wrong digit is caught', () => {
-    const spoilt = (x: number): number => exp(x) * (1 + 4e-16);
-    expect(worst('exp', between(-2, 2), spoilt, MINUS_LOG_OF).error).toBeGreaterThan(0.9);
+    const perturbed = (x: number): number => exp(x) * (1 + 4e-16);
+    expect(worst('exp', between(-2, 2), perturbed, exactExp).error).toBeGreaterThan(0.9);
   });
 });
 
-describe('against the engine, within 1 ulp', () => {
+describe('results are within 1 ulp of Math', () => {
   const near = (a: number, b: number): boolean =>
     Object.is(a, b) || Math.abs(a - b) <= Math.abs(b) * 2.3e-16 || Math.abs(a - b) <= 5e-324;
   const cases: [string, (x: number) => number, (x: number) => number][] = [

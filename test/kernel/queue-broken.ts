@@ -9,7 +9,7 @@ interface Entry {
   readonly at: number;
   readonly seq: number;
   readonly item: number;
-  /** Number of the push: the order of arrival. */
+  /** The position of the entry in push order. */
   readonly arrival: number;
 }
 
@@ -60,7 +60,7 @@ export const BROKEN_QUEUES: Readonly<Record<string, () => EventQueue>> = {
   'takes ties in order of arrival': listQueue(
     (a, b) => a.at < b.at || (a.at === b.at && a.arrival < b.arrival),
   ),
-  'puts what arrives at the present instant first': listQueue((a, b, now) =>
+  'is last-in first-out at the current instant': listQueue((a, b, now) =>
     a.at === now && b.at === now ? a.arrival > b.arrival : rightOrder(a, b, now),
   ),
   'rounds instants to 16 ns': listQueue((a, b) => {

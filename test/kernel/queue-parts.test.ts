@@ -16,7 +16,7 @@ const instant = fc.oneof(
   fc.integer({ min: END_OF_TIME - 1000, max: END_OF_TIME }),
 );
 
-/** The instants that a rung is built for, and how far after the last one it ends. With null, it has no end. */
+/** The instants that a rung must hold. `past` is the distance from the last instant to the rung's end, or null. */
 const layout = fc.record({
   instants: fc.array(instant, { minLength: 2, maxLength: 2000 }),
   past: fc.option(fc.integer({ min: 1, max: 2 ** 40 })),
@@ -33,7 +33,7 @@ function layOut({ instants, past }: Layout): { rung: Rung; spread: Spread } {
 }
 
 describe('rung', () => {
-  it('puts the first instant of each bucket into it and the one before into an earlier one', () => {
+  it('assigns the instants on both sides of each bucket boundary to the correct buckets', () => {
     fc.assert(
       fc.property(layout, (input) => {
         const { rung } = layOut(input);

@@ -1,17 +1,17 @@
 /**
  * Scripts of queue operations for the differential property, and the sorted list that serves as the reference.
  *
- * A step is a burst, not a single push: it takes hundreds of entries to bring a queue's inner structures
- * into play, and a shrinker works better on few large steps. It must not know of any implementation.
+ * Each step is a burst of pushes or pops. A queue needs hundreds of entries before it uses its inner structures, and
+ * a script with a few large steps is easier to shrink. The scripts are independent of any queue implementation.
  */
 import * as fc from 'fast-check';
 import type { EventQueue } from '../../src/kernel/queue.js';
 import { END_OF_TIME } from '../../src/kernel/time.js';
 
-/** Instants of a burst, relative to now: spread evenly, clustered near, in ticks, all the same, or around a power of two. */
+/** The distribution of a burst's delays: uniform, mostly short, at discrete ticks, equal, or around bucket boundaries. */
 type Shape = 'even' | 'skewed' | 'ticks' | 'same' | 'edges';
 
-/** Sequence numbers of a burst: growing, shrinking (older ones last), or scattered over old and new. */
+/** The order of a burst's sequence numbers: ascending, descending or random. */
 type Numbering = 'growing' | 'shrinking' | 'scattered';
 
 export type Step =
@@ -49,10 +49,10 @@ export const script: fc.Arbitrary<Script> = fc.array(fc.oneof(push, pop), { minL
 
 /** Runs a script on a queue, drains the queue, and returns the result of each pop. */
 export function playScript(queue: EventQueue, steps: Script): number[][] {
-  const answers: number[][] = [];
+  const results: number[][] = [];
   const popOnce = (limit: number): boolean => {
     const item = queue.mayHaveUntil(limit) ? queue.popUntil(limit) : -1;
-    answers.push([item, queue.at, queue.seq, queue.size]);
+    results.push([item, queue.at, queue.seq, queue.size]);
     return item >= 0;
   };
   let pushed = 0;
@@ -69,7 +69,7 @@ export function playScript(queue: EventQueue, steps: Script): number[][] {
     }
   }
   while (popOnce(END_OF_TIME));
-  return answers;
+  return results;
 }
 
 function delay(shape: Shape, bits: number, i: number, salt: number): number {
@@ -89,7 +89,7 @@ function delay(shape: Shape, bits: number, i: number, salt: number): number {
   }
 }
 
-/** A number that no other push of the script gets: the low part is unique, the high part sets the order. */
+/** Returns a sequence number that is unique within the script. Its high digits determine the order. */
 function number(numbering: Numbering, pushed: number): number {
   switch (numbering) {
     case 'growing':
@@ -101,14 +101,14 @@ function number(numbering: Numbering, pushed: number): number {
   }
 }
 
-/** 32 bits that look random and depend on both arguments alone. */
+/** Hashes the two arguments to 32 pseudo-random bits. */
 function scatter(i: number, salt: number): number {
   let x = Math.imul(i + 1, 0x9e3779b1) ^ Math.imul(salt + 1, 0x85ebca6b);
   x = Math.imul(x ^ (x >>> 15), 0xc2b2ae35);
   return (x ^ (x >>> 13)) >>> 0;
 }
 
-/** The reference queue: a list that is searched for the least entry on every pop. */
+/** The reference queue, which keeps its entries in a sorted list. */
 export function createSortedQueue(): EventQueue {
   const entries: { at: number; seq: number; item: number }[] = [];
   const state = { at: 0, seq: 0 };

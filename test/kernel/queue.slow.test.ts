@@ -1,6 +1,6 @@
 /**
- * One suite for every event queue: the interface's promises, and a differential property against a sorted
- * list. It must not know how a queue works inside; `queue-parts.test.ts` does.
+ * Tests every event queue against its interface contract and against a sorted list. The internals of the fast queue are
+ * tested in `queue-parts.test.ts`.
  */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -123,14 +123,14 @@ const LOADS: Readonly<Record<string, (random: () => number) => number>> = {
   'cascades at the present instant': (random) => (random() < 0.8 ? 0 : Math.floor(random() * 1000)),
 };
 
-describe.each(Object.entries(LOADS))('hold with %s', (_, delay) => {
+describe.each(Object.entries(LOADS))('the hold model with %s', (_, delay) => {
   it.each([10, 30, 200, 1_000, 30_000])('pops as the reference does with %i pending', (pending) => {
     const random = xorshift(pending);
     const fast = createFastQueue();
     const reference = createReferenceQueue();
     let seq = 0;
     const push = (at: number, item: number): void => {
-      // One push in ten carries a sequence number from before, as a timer that re-arms does.
+      // One push in ten has an old sequence number, like a re-armed timer.
       const order = seq % 10 === 9 ? 2 * seq - 2_001 : 2 * seq;
       fast.push(at, order, item);
       reference.push(at, order, item);

@@ -16,7 +16,7 @@ test('requesting a stream again continues its sequence', () => {
 describe('independence', () => {
   const names = fc.uniqueArray(fc.string({ maxLength: 12 }), { minLength: 1, maxLength: 8 });
 
-  test("naming and drawing from other streams never moves a stream's draws", () => {
+  test("creating and using other streams never changes a stream's draws", () => {
     fc.assert(
       fc.property(fc.string(), names, fc.array(fc.nat(7), { maxLength: 60 }), (seed, names, turns) => {
         const together = createStreams(seed);
@@ -33,7 +33,7 @@ describe('independence', () => {
     );
   });
 
-  test('negative control: with one generator behind all names the draws do move', () => {
+  test('negative control: the draws change if all names share one generator', () => {
     const shared = createStreams('s').named('only');
     const alone = take(createStreams('s').named('only'), 3);
     shared(); // another component draws first

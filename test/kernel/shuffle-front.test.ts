@@ -18,7 +18,7 @@ function counted(cells: number, draw: () => number): number[] {
 test.each([
   ['from the same items', () => [3, 1, 0, 2]],
   ['from the items that the last draw left', (last: number[]) => last],
-])('two of four %s: each pair in each order as often as any other', (_, next) => {
+])('drawing two of four %s gives each ordered pair equally often', (_, next) => {
   let items = [0, 1, 2, 3];
   const seen = new Set<number>();
   const counts = counted(16, () => {
@@ -28,7 +28,7 @@ test.each([
     seen.add(pair);
     return pair;
   });
-  expect(seen.size).toBe(12); // nothing twice
+  expect(seen.size).toBe(12); // no pair repeats an item
   expect(items.toSorted()).toEqual([0, 1, 2, 3]);
   expect(
     chiSquare(

@@ -1,4 +1,4 @@
-/** Sums beyond 2^53, against big integers. */
+/** Compares sums beyond 2^53 with BigInt arithmetic. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { addProduct, addTo, difference, SUM_CELLS } from '../../src/kernel/sum.js';

@@ -1,4 +1,4 @@
-/** Lists in sentences. */
+/** Tests how lists are formatted in sentences. */
 import { expect, test } from 'vitest';
 import { firstFew, listed } from '../../src/kernel/text.js';
 
@@ -7,7 +7,7 @@ test('a list has a conjunction before its last item, and semicolons if items con
   expect(listed(['a, 1 s', 'b', 'c'], 3, 'or')).toBe('a, 1 s; b or c');
 });
 
-test('a list that is cut says how many items are left out', () => {
+test('a truncated list says how many items are left out', () => {
   expect(firstFew(['a', 'b'], 2)).toBe('a, b');
   expect(firstFew(Array(1002).fill('a'), 2)).toBe('a, a and 1,000 more');
 });

@@ -43,7 +43,7 @@ const naive = (kernel: Kernel, fire: (timer: number) => void): Timers => {
 };
 
 /** A bug that the property must find: moving a timer to an earlier time is ignored. */
-const deafToEarlier = (kernel: Kernel, fire: (timer: number) => void): Timers => {
+const ignoringEarlier = (kernel: Kernel, fire: (timer: number) => void): Timers => {
   const due: number[] = [];
   const inner = naive(kernel, (timer) => {
     due[timer] = Number.POSITIVE_INFINITY;
@@ -64,14 +64,14 @@ const deafToEarlier = (kernel: Kernel, fire: (timer: number) => void): Timers =>
   };
 };
 
-/** At each instant some timers are set, some cancelled, and one may be set again from within when it fires. */
+/** Generates steps that set or cancel timers. `again` holds the delays with which fired timers set themselves again. */
 const script = fc.record({
   shuffle: fc.boolean(),
   steps: fc.array(
     fc.record({
       at: fc.nat(60),
       timer: fc.nat(COUNT - 1),
-      delay: fc.option(fc.nat(20), { nil: undefined }), // absent: cancel
+      delay: fc.option(fc.nat(20), { nil: undefined }), // without a delay, the timer is cancelled
     }),
     { maxLength: 60 },
   ),
@@ -113,7 +113,7 @@ describe('differential', () => {
   });
 
   test('negative control: timers that cannot move to an earlier time are detected', () => {
-    expect(fc.check(firesAlike(deafToEarlier), { numRuns: 500, seed: 1 }).failed).toBe(true);
+    expect(fc.check(firesAlike(ignoringEarlier), { numRuns: 500, seed: 1 }).failed).toBe(true);
   });
 });
 
@@ -152,7 +152,7 @@ test('the number of entries stays constant while messages keep resetting timers'
   expect(most).toBeLessThanOrEqual(51);
 });
 
-test('armed says whether it will fire; firing and cancelling disarm', () => {
+test('a timer is armed from when it is set until it fires or is cancelled', () => {
   const kernel = createKernel({ queue: createFastQueue() });
   const timer = kernel.timer(
     kernel.handler(() => {}),

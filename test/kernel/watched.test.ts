@@ -5,7 +5,7 @@ import { createFastQueue } from '../../src/kernel/queue/fast.js';
 import { createStreams } from '../../src/kernel/random.js';
 import { createWatchedKernel, type WatchedEvent } from '../../src/kernel/watched.js';
 
-/** Schedules, cancels and sets timers at random; returns what ran. */
+/** Schedules and cancels events and sets timers at random, and returns the events that ran. */
 function busy(kernel: Kernel, seed: string) {
   const draw = createStreams(seed).named('busy');
   const ran: unknown[] = [];
@@ -28,12 +28,12 @@ function busy(kernel: Kernel, seed: string) {
 
 test('observing a kernel does not change its run', () => {
   for (const seed of ['1', '2', '3']) {
-    const told: WatchedEvent[] = [];
-    const watched = createWatchedKernel({ queue: createFastQueue() }, (event) => void told.push(event));
+    const reported: WatchedEvent[] = [];
+    const watched = createWatchedKernel({ queue: createFastQueue() }, (event) => void reported.push(event));
     const result = busy(watched, seed);
     expect(result).toEqual(busy(createKernel({ queue: createFastQueue() }), seed));
     expect(result.events).toBeGreaterThan(500);
-    expect(told.map(({ a, b, payload }) => [a, b, payload])).toEqual(
+    expect(reported.map(({ a, b, payload }) => [a, b, payload])).toEqual(
       (result.ran as unknown[][]).map(([, ...rest]) => rest),
     );
   }

@@ -1,4 +1,4 @@
-/** Quantities: units, rounding, refusals with hints, and that notation reads back exactly. */
+/** Tests the parsing of quantities: units, rounding, error hints, and exact round trips through printing. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatDuration } from '../../src/analysis/format.js';
@@ -62,7 +62,7 @@ test.each([
   ['size', '64', '64 needs a unit: 64B or 64KiB?'],
   ['size', '64kb', 'did you mean 64kB?'],
   ['bandwidth', '10', '10 needs a unit: 10MB/s or 10Mbit/s?'],
-] as const)('%s %s is refused', (kind, text, hint) => {
+] as const)('%s %s is rejected', (kind, text, hint) => {
   expect(value(kind, text)).toBe(hint);
 });
 
@@ -101,7 +101,7 @@ test.each(kinds)('%s: notation reads back exactly', (kind, values) => {
   );
 });
 
-test('control: rounded text for people does not read back exactly', () => {
+test('control: a rounded display value does not read back exactly', () => {
   const read = parseQuantity('duration', formatDuration(123_456_789));
   expect(read).not.toEqual({ ok: true, value: 123_456_789 });
 });

@@ -53,32 +53,32 @@ const cache: Model<Cache> = {
 
 /** Never called: its lines are only compiled. */
 const misspelt = (ctx: Context<Cache>): readonly unknown[] => [
-  // @ts-expect-error: a parameter
+  // @ts-expect-error: a misspelt parameter
   ctx.params.kept,
-  // @ts-expect-error: a measure
+  // @ts-expect-error: a misspelt measure
   ctx.measure('hits', true),
-  // @ts-expect-error: a resource
+  // @ts-expect-error: a misspelt resource
   ctx.serve('sever', 1, undefined),
-  // @ts-expect-error: a resource, in a process
+  // @ts-expect-error: a misspelt resource, in a process
   ctx.work('sever', 1),
-  // @ts-expect-error: a condition
+  // @ts-expect-error: a misspelt condition
   ctx.sometimes('an answer expired'),
-  // @ts-expect-error: a kind of message
+  // @ts-expect-error: a misspelt message kind
   ctx.setTimer({ kind: 'expires', key: 'k' }, 1),
 ];
 
 const declaredWrongly: Partial<Model<Cache>>[] = [
   // @ts-expect-error: a measure without a declaration
   { measures: { hit: share('…') } },
-  // @ts-expect-error: a resource of another name
+  // @ts-expect-error: a misspelt resource
   { resources: () => ({ sever: { servers: 1, queueLimit: 1 } }) },
-  // @ts-expect-error: a condition
+  // @ts-expect-error: a misspelt condition
   { sometimes: ['an answer expired'] },
-  // @ts-expect-error: a rule
+  // @ts-expect-error: a misspelt rule
   { monitor: ({ check }) => ({ after: () => check('fish', true, () => '') }) },
-  // @ts-expect-error: a parameter with a problem
+  // @ts-expect-error: a misspelt parameter in checkParams
   { checkParams: () => [{ param: 'kept', problem: '' }] },
-  // @ts-expect-error: a parameter that assumptions rest on
+  // @ts-expect-error: a misspelt parameter in assumes
   { assumes: ({ kept }) => ({ goneMax: Number(kept) }) },
   // @ts-expect-error: a value that the parameter does not have
   { assumes: ({ mode }) => ({ goneMax: mode === 'c' ? 1 : 0 }) },
@@ -103,13 +103,13 @@ const inferred = defineModel({
       ctx.measure('hit', true);
       ctx.serve('desk', 1, undefined);
       ctx.sometimes('somebody waits');
-      // @ts-expect-error: a parameter
+      // @ts-expect-error: a misspelt parameter
       state.seen += ctx.params.server;
-      // @ts-expect-error: a measure
+      // @ts-expect-error: a misspelt measure
       ctx.measure('hits', true);
-      // @ts-expect-error: a resource
+      // @ts-expect-error: a misspelt resource
       ctx.serve('disk', 1, undefined);
-      // @ts-expect-error: a condition
+      // @ts-expect-error: a misspelt condition
       ctx.sometimes('somebody waited');
       ctx.ok(request, request.f);
     },

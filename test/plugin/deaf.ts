@@ -9,9 +9,9 @@ export default defineKeyword(
   'fault',
   hitsNodes<Deaf>({
     name: 'deaf',
-    about: 'Nodes hear nobody, and are heard.',
+    about: 'The nodes receive no messages, but can still send.',
     example: 'deaf: db/1',
-    hits: 'Nodes that hear nobody.',
+    hits: 'The nodes that receive no messages.',
     canHit: () => true,
     hit({ network }, nodes) {
       const hit = new Set(ids(nodes));

@@ -1,4 +1,4 @@
-/** Mistakes in a plugin are reported as the user's, with the name of what is wrong. */
+/** A mistake in a plugin is reported as a usage error that names the faulty part. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** The family of the guide, written in another project against the packed package, works in every kind of command. */
+/** Builds the guide's example family in a separate project with the packed package, and runs every command on it. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -42,7 +42,7 @@ describe.each(COMMANDS)('$command', ({ command, verdict }) => {
 
 test('size takes the metric of a family as its goal', () => {
   const { answer, unit } = resultOf(`${/^\$ (npx foretell size .+)$/m.exec(GUIDE)![1]} --jobs 2`);
-  // A gap is a lease and the wait for the next request.
+  // The gap between two grants is the lease time plus the wait for the next request.
   expect(unit).toBe('ms');
   expect(answer.number).toBeGreaterThan(800);
   expect(answer.value).toBeGreaterThan(answer.number);

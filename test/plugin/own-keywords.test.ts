@@ -79,6 +79,6 @@ test('custom keywords are generated and shrunk by hunts', () => {
 test('control: using them without the plugin is an error', () => {
   const parsed = parseScenario(TEXT, { file: 'own.yaml', models, readFile: () => undefined });
   expect(parsed.ok).toBe(false);
-  const told = parsed.ok ? [] : parsed.problems.map(({ received }) => received);
-  expect(told).toEqual(expect.arrayContaining(['rising', 'quiet', 'deaf']));
+  const unknown = parsed.ok ? [] : parsed.problems.map(({ received }) => received);
+  expect(unknown).toEqual(expect.arrayContaining(['rising', 'quiet', 'deaf']));
 });

@@ -1,4 +1,4 @@
-/** An expectation that clients are refused at most a given number of times. */
+/** A custom expectation that every operation of a client group gets a response. */
 import {
   defineKeyword,
   type ExpectationData,
@@ -15,7 +15,7 @@ interface Quiet extends ExpectationData {
 
 const quiet: ExpectationKeyword<Quiet> = {
   name: 'quiet',
-  about: 'No operation is left without an answer.',
+  about: 'Every operation gets a response.',
   example: 'quiet(app)',
   groups: 'clients',
   read: (subject) =>
@@ -25,7 +25,7 @@ const quiet: ExpectationKeyword<Quiet> = {
     const operations = record.clients.find(({ name }) => name === client)?.operations ?? [];
     const open = operations.filter(({ outcome }) => outcome === 'info').length;
     return evaluation(open === 0 ? 'pass' : 'fail', `${open} open`, operations.length, {
-      reason: `${open} operations were not answered`,
+      reason: `${open} operations got no response`,
     });
   },
   summary: 'operations',

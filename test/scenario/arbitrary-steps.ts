@@ -3,10 +3,10 @@ import * as fc from 'fast-check';
 import type { Distribution } from '../../src/language/distributions/index.js';
 import type { Step } from '../../src/sim/steps/index.js';
 
-export const word = fc.stringMatching(/^[a-z][a-z0-9_-]{0,7}$/).filter((name) => name !== 'other');
+export const identifier = fc.stringMatching(/^[a-z][a-z0-9_-]{0,7}$/).filter((name) => name !== 'other');
 
 /** An `if` branches on the preceding call. */
-const looking = ([kind, steps]: readonly [string, readonly Step[]]) =>
+const afterCall = ([kind, steps]: readonly [string, readonly Step[]]) =>
   ({
     kind: 'in order',
     steps: [
@@ -15,7 +15,7 @@ const looking = ([kind, steps]: readonly [string, readonly Step[]]) =>
     ],
   }) as Step;
 
-const callee = { group: fc.constant('db'), f: fc.option(word, { nil: undefined }) };
+const callee = { group: fc.constant('db'), f: fc.option(identifier, { nil: undefined }) };
 
 export const stepsOf = (
   distribution: fc.Arbitrary<Distribution>,
@@ -35,7 +35,7 @@ export const stepsOf = (
         of('wait', { time: distribution }),
         ...['call', 'call every'].map((kind) => of(kind, callee)),
         ...['together', 'in order'].map((kind) => of(kind, inner)),
-        fc.tuple(fc.constantFrom('if failed', 'if no', 'if missing'), tie('all')).map(looking),
+        fc.tuple(fc.constantFrom('if failed', 'if no', 'if missing'), tie('all')).map(afterCall),
         of('repeat', { times: fc.integer({ min: 1, max: 1e6 }), ...inner }),
         fc
           .tuple(fc.constantFrom({ steps: 1 }, { share: 0.25 }), tie('one'))

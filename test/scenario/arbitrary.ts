@@ -9,7 +9,7 @@ import type { Selector } from '../../src/language/selectors/selector.js';
 import type { Policy } from '../../src/model/index.js';
 import type { ParamSetting, Scenario } from '../../src/scenario/scenario.js';
 import { type FaultAction, faultText } from '../../src/sim/faults/index.js';
-import { stepsOf, word } from './arbitrary-steps.js';
+import { identifier, stepsOf } from './arbitrary-steps.js';
 import { example, models } from './models.js';
 
 const read = (text: string, file = 'x.yaml') =>
@@ -171,7 +171,7 @@ const arrivals: fc.Arbitrary<Arrivals> = fc.oneof(
 );
 
 /** Parameters of the balancer that are mappings, or may be unlimited. */
-const sections: fc.Arbitrary<Readonly<Record<string, ParamSetting>>> = fc.record(
+const mappingParams: fc.Arbitrary<Readonly<Record<string, ParamSetting>>> = fc.record(
   {
     room: fc.constantFrom(Infinity, 7),
     speed: fc.oneof(fc.constant(Infinity), fc.integer({ min: 1, max: 1e12 })),
@@ -181,10 +181,13 @@ const sections: fc.Arbitrary<Readonly<Record<string, ParamSetting>>> = fc.record
     ),
     work: fc.record(
       {
-        delays: fc.uniqueArray(fc.record({ operation: word, distribution }, { noNullPrototype: true }), {
-          maxLength: 3,
-          selector: (each) => each.operation,
-        }),
+        delays: fc.uniqueArray(
+          fc.record({ operation: identifier, distribution }, { noNullPrototype: true }),
+          {
+            maxLength: 3,
+            selector: (each) => each.operation,
+          },
+        ),
         other: distribution,
       },
       { noNullPrototype: true },
@@ -193,13 +196,13 @@ const sections: fc.Arbitrary<Readonly<Record<string, ParamSetting>>> = fc.record
       .uniqueArray(fc.constantFrom('db', 'lb'))
       .chain((groups) => fc.tuple(fc.constant(groups), fc.double({ min: 0, max: 0.5, noNaN: true })))
       .map(([groups, each]) => ({ routes: groups.map((group) => ({ group, share: each })) })),
-    urgency: fc.uniqueArray(word, { maxLength: 3 }).map((words) => ({ names: words })),
+    urgency: fc.uniqueArray(identifier, { maxLength: 3 }).map((list) => ({ names: list })),
     checks: fc
       .uniqueArray(fc.nat(1e12), { maxLength: 4 })
       .map((all) => ({ durations: all.toSorted((a, b) => a - b) })),
     operations: fc
       .uniqueArray(
-        fc.record({ operation: word, steps: stepsOf(distribution, share) }, { noNullPrototype: true }),
+        fc.record({ operation: identifier, steps: stepsOf(distribution, share) }, { noNullPrototype: true }),
         {
           maxLength: 3,
           selector: ({ operation }) => operation,
@@ -224,7 +227,7 @@ const count = fc.integer({ min: 1, max: 1e6 });
 const part = fc.integer({ min: 1, max: 100 }).map((percent) => percent / 100);
 const none = fc.constant({ kind: 'none' } as const);
 const growth = { base: positive, cap: positive, factor: count };
-const habits = {
+const breakerOptions = {
   open: positive,
   probes: count,
   slow: fc.oneof(positive, fc.constant(Infinity)),
@@ -238,7 +241,7 @@ const habits = {
 const few = fc.integer({ min: 1, max: 10_000 });
 const aboveHedge = positive.map((time) => Math.max(time, 10_001));
 
-/** Any policy that can be written down. */
+/** Generates any call policy that a scenario file can express. */
 const policy: fc.Arbitrary<Policy> = fc.record(
   {
     like: fc.constant('none'),
@@ -282,7 +285,7 @@ const policy: fc.Arbitrary<Policy> = fc.record(
     cancel: fc.constantFrom('never', 'on-answer', 'on-start'),
     breaker: fc.oneof(
       none,
-      fc.record({ kind: fc.constant('failures'), inRow: count, ...habits }),
+      fc.record({ kind: fc.constant('failures'), inRow: count, ...breakerOptions }),
       fc
         .record({
           kind: fc.constant('share'),
@@ -292,9 +295,9 @@ const policy: fc.Arbitrary<Policy> = fc.record(
           min: fc.oneof(count, fc.constant(10)),
           window: fc.constantFrom('exact', 'rolling', 'sampled'),
           buckets: few,
-          ...habits,
+          ...breakerOptions,
         })
-        // Only breakers that can open.
+        // Adjusts the settings so that the breaker can open.
         .map((each) => ({
           ...each,
           ...(each.window === 'exact'
@@ -340,7 +343,7 @@ export const scenarios: fc.Arbitrary<Scenario> = fc
       { maxLength: 4 },
     ),
     arrivals,
-    sections,
+    mappingParams,
     timeout: distribution,
     heartbeat: fc.integer({ min: 0, max: 0 }),
     policy,
@@ -367,7 +370,7 @@ export const scenarios: fc.Arbitrary<Scenario> = fc
             heartbeat: draw.heartbeat,
           },
         },
-        { ...plainBalancer!, params: { ...plainBalancer!.params, ...draw.sections } },
+        { ...plainBalancer!, params: { ...plainBalancer!.params, ...draw.mappingParams } },
       ],
       network: {
         ...draw.link,

@@ -1,4 +1,4 @@
-/** Edits of a scenario's text change what they should, and nothing else. */
+/** An edit of a scenario's text changes only the intended value. */
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { withFault, withValue } from '../../src/scenario/edit.js';

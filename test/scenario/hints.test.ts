@@ -1,4 +1,4 @@
-/** Hints from the schema for unfinished text; `|` is the cursor. */
+/** Tests the completions that the schema offers for unfinished text. `|` marks the cursor. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { hintsAt } from '../../src/scenario/hints.js';

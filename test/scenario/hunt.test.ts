@@ -26,16 +26,16 @@ faults:
 const parse = (text: string, settings: readonly Setting[] = []) =>
   parseScenario(text, { file: 'hunt.yaml', models, readFile: () => undefined, settings });
 
-function read(section: string, settings: readonly Setting[] = []) {
-  const text = `${FILE}${section}`;
+function read(yaml: string, settings: readonly Setting[] = []) {
+  const text = `${FILE}${yaml}`;
   const parsed = parse(text, settings);
   if (!parsed.ok) throw new Error(formatProblems(parsed.problems, text));
   return parsed;
 }
 
 /** The paths of the errors. */
-function wrong(section: string): readonly string[] {
-  const parsed = parse(`${FILE}${section}`);
+function wrong(yaml: string): readonly string[] {
+  const parsed = parse(`${FILE}${yaml}`);
   return parsed.ok ? [] : parsed.problems.map(({ path }) => path);
 }
 
@@ -51,8 +51,8 @@ const BY_DEFAULT = {
   sometimes: [],
 };
 
-test.each(['', 'hunt:\n', 'hunt: {}\n'])('everything is varied by default: %j', (section) => {
-  expect(read(section).hunt).toEqual(BY_DEFAULT);
+test.each(['', 'hunt:\n', 'hunt: {}\n'])('everything is varied by default: %j', (yaml) => {
+  expect(read(yaml).hunt).toEqual(BY_DEFAULT);
 });
 
 test.each([
@@ -60,7 +60,7 @@ test.each([
   ['faults: 0', { faults: { min: 0, max: 0 } }],
   ['faults: "2 .. 7"', { faults: { min: 2, max: 7 } }],
   ['kinds: [crash, partition]', { kinds: ['partition', 'crash'] }],
-  // Not shown unless it is named.
+  // Hunts generate `fail` faults only if that kind is listed.
   ['kinds: [fail, crash]', { kinds: ['crash', 'fail'] }],
   ['targets: [db]', { targets: ['db'] }],
   ['network: as-is', { network: false }],
@@ -102,25 +102,25 @@ test.each([
     'sometimes: ["db: a leader is elected", " db : a leader is elected during crash"]',
     { sometimes: ['db: a leader is elected', 'db: a leader is elected during crash'] },
   ],
-])('hunt: { %s }', (line, said) => {
-  expect(read(`hunt:\n  ${line}\n`).hunt).toEqual({ ...BY_DEFAULT, ...said });
+])('hunt: { %s }', (line, expected) => {
+  expect(read(`hunt:\n  ${line}\n`).hunt).toEqual({ ...BY_DEFAULT, ...expected });
 });
 
 test('a required condition may be reachable only with a varied value', () => {
-  const asked = '  sometimes: ["db: a lease is over"]\n';
-  expect(wrong(`hunt:\n${asked}`)).toEqual(['hunt.sometimes[0]']);
-  expect(wrong(`hunt:\n  vary: { nodes.db.params.reads: [log, lease] }\n${asked}`)).toEqual([]);
+  const required = '  sometimes: ["db: a lease is over"]\n';
+  expect(wrong(`hunt:\n${required}`)).toEqual(['hunt.sometimes[0]']);
+  expect(wrong(`hunt:\n  vary: { nodes.db.params.reads: [log, lease] }\n${required}`)).toEqual([]);
 });
 
 test('the hunt key is also parsed when settings are given, and its values are not applied', () => {
-  const section =
+  const yaml =
     'hunt:\n  vary: { nodes.db.params.reads: [log, lease] }\n  sometimes: ["db: a lease is over"]\n';
   const setting = { path: 'nodes.db.params.reads', value: 'log' };
-  expect(read(section, [setting]).hunt).toEqual(read(section).hunt);
-  expect(read(section, [setting]).sweep).toEqual([]);
+  expect(read(yaml, [setting]).hunt).toEqual(read(yaml).hunt);
+  expect(read(yaml, [setting]).sweep).toEqual([]);
 });
 
-test('targets and kinds come in the order of the file and of the vocabulary', () => {
+test('targets are sorted in file order, and fault kinds in their built-in order', () => {
   const { hunt } = read('hunt: { targets: [lb, db], kinds: [request, hold] }');
   expect(hunt).toMatchObject({ targets: ['db', 'lb'], kinds: ['hold', 'request'] });
 });
@@ -152,7 +152,7 @@ test.each([
   ['sometimes: ["lb: a leader is elected"]', 'hunt.sometimes[0]'],
   ['sometimes: ["app: a leader is elected"]', 'hunt.sometimes[0]'],
   ['falts: 3', 'hunt.falts'],
-])('hunt: { %s } is refused at %s', (line, path) => {
+])('hunt: { %s } is rejected at %s', (line, path) => {
   expect(wrong(`hunt:\n  ${line}\n`)).toEqual([path]);
 });
 

@@ -1,4 +1,4 @@
-/** Just enough of a JSON Schema validator for the schema that we print; an unknown keyword is an error. */
+/** A minimal JSON Schema validator for the schema that Foretell prints. It throws on any other keyword. */
 import type { Json } from '../../src/kernel/json.js';
 
 type Schema = { readonly [key: string]: Json };

@@ -34,7 +34,7 @@ const schema = scenarioJsonSchema([defineFamily({ name: 'test', models: [...mode
 const defs = schema.$defs as Readonly<Record<string, Schema>>;
 const read = (text: string) => parseScenario(text, { file: 'x.yaml', models, readFile: () => undefined });
 
-/** The example as another YAML tool reads it. */
+/** The example scenario, parsed and printed again as standard YAML. */
 function printed(): string {
   const result = read(example);
   if (!result.ok) throw new Error('the example is sound');
@@ -61,7 +61,7 @@ test('control: the schema rejects a malformed example', () => {
   }
 });
 
-test('files with unknown keys are refused by both', () => {
+test('files with unknown keys are rejected by both the parser and the schema', () => {
   const folder = new URL('../golden/scenario-bad/', import.meta.url);
   const files = readdirSync(folder).filter(
     (file) => file.includes('unknown-key') || file === 'param-unknown.yaml',
@@ -95,7 +95,7 @@ const places: readonly (readonly [string, string, Schema | undefined])[] = [
     defs['params.consensus.raft'],
   ],
   [
-    'parameters of another',
+    'parameters of a second model',
     'nodes: { b: { model: service/balancer, params: { zzz: 1 } } }',
     defs['params.service.balancer'],
   ],
@@ -116,10 +116,10 @@ function partOf(key: string): Schema | undefined {
 }
 
 test.each(places)('%s: the parser and the schema know the same keys', (_, text, part) => {
-  const [told, known] = [keysAccepted(text, 'zzz'), keysOf(part)];
+  const [accepted, known] = [keysAccepted(text, 'zzz'), keysOf(part)];
   // For a long list, the message names the first keys and counts the rest.
-  const more = told.find((key) => / more$/.test(key));
-  const named = told.filter((key) => key !== more);
+  const more = accepted.find((key) => / more$/.test(key));
+  const named = accepted.filter((key) => key !== more);
   expect(named.length + Number.parseInt(more ?? '0', 10)).toBe(known.length);
   expect(known).toEqual(expect.arrayContaining([...named]));
   expect(part?.additionalProperties).toBe(false);
@@ -155,13 +155,13 @@ const result: Result = {
   files: { report: 'out/raft/1/report.html' },
 };
 
-test('the schema of results fits results, key by key', () => {
+test('a result matches the result schema', () => {
   expect(validate(defs.result!, result)).toEqual([]);
   const { quantile: _, ...row } = result.rows[0] as Result['rows'][number];
   expect(validate(defs.result!, { ...result, rows: [row] })).toEqual([]);
 });
 
-test('control: a key too many or too few in a result is refused', () => {
+test('control: a result with an extra or a missing key is rejected', () => {
   const { digest: _, ...short } = result;
   expect(validate(defs.result!, short)).not.toEqual([]);
   expect(validate(defs.result!, { ...result, extra: 1 })).not.toEqual([]);
@@ -179,7 +179,7 @@ test('every parameter comes with its documentation and default', () => {
 
 test('the schema and the parser agree on parameters that are mappings, lists or unlimited', () => {
   const file = (params: Json) => ({ nodes: { lb: { model: 'service/balancer', params } } });
-  for (const [params, sound] of [
+  for (const [params, isValid] of [
     [{ room: 'unlimited', patience: 'unlimited', work: '5ms' }, true],
     [{ room: 3, work: { read: '1ms', other: 'exponential(2ms)' } }, true],
     [{ next: { lb: '30%' }, urgency: ['gold', 'silver'] }, true],
@@ -199,15 +199,15 @@ test('the schema and the parser agree on parameters that are mappings, lists or 
     [{ operations: 5 }, false],
   ] as const) {
     const text = JSON.stringify(file(params as Json));
-    expect([text, read(text).ok]).toEqual([text, sound]);
-    expect([text, validate(schema, file(params as Json)).length === 0]).toEqual([text, sound]);
+    expect([text, read(text).ok]).toEqual([text, isValid]);
+    expect([text, validate(schema, file(params as Json)).length === 0]).toEqual([text, isValid]);
   }
 });
 
 test('expressions come with examples, which the parser accepts', () => {
   for (const key of ['arrivals', 'keys'] as const) {
-    const words = (defs[key]?.anyOf ?? []) as readonly { readonly examples: readonly string[] }[];
-    const examples = words.flatMap((word) => word.examples);
+    const keywords = (defs[key]?.anyOf ?? []) as readonly { readonly examples: readonly string[] }[];
+    const examples = keywords.flatMap((keyword) => keyword.examples);
     expect(examples.length).toBeGreaterThan(2);
     for (const text of examples) {
       const fields = { target: 'db', arrivals: 'poisson(1/s)', [key]: text };
@@ -228,7 +228,7 @@ describe('results of sweeps, comparisons, sizings and hunts', () => {
     ['comparison', defs.comparison!, [comparison(), tooFewCompared()]],
     ['sizing', defs.sizing!, [sizing(), sizingWithoutAnswer()]],
     ['hunt', defs.hunt!, [cleanHunt(), failingHunt(), partialHunt(), staleHunt(), crowdedHunt()]],
-  ] as const)('a %s fits its schema, and with a key too many or too few it does not', (_, of, results) => {
+  ] as const)('a %s matches its schema, unless it has an extra or a missing key', (_, of, results) => {
     for (const each of results) {
       expect(validate(of, each)).toEqual([]);
       const { rerun: __, ...short } = each;
@@ -237,7 +237,7 @@ describe('results of sweeps, comparisons, sizings and hunts', () => {
     }
   });
 
-  test('every shard of a hunt fits the schema', () => {
+  test('a hunt result with a malformed nested field is rejected', () => {
     const hunt = failingHunt();
     const [group] = hunt.failures;
     const { files: _, ...minimal } = group!.minimal!;

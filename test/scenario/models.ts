@@ -1,4 +1,4 @@
-/** Two tiny models that scenario tests run against: one with every kind of parameter, one with almost none. */
+/** Two tiny models for the scenario tests. Together they have every kind of parameter. */
 import {
   type AnyModel,
   bandwidth,
@@ -72,7 +72,7 @@ export const models: ReadonlyMap<string, AnyModel> = new Map<string, AnyModel>([
   [balancer.name, balancer],
 ]);
 
-/** The example of DESIGN §9, word for word. */
+/** An example scenario that uses the most common keys. */
 export const example = `# yaml-language-server: $schema=../foretell.schema.json
 name: Raft loses its leader to a partition
 question: Does a 5-node Raft store stay linearizable, and for how long can nobody write?

@@ -1,4 +1,4 @@
-/** Written settings that cannot take effect are errors, and defaults give way to written values. */
+/** An explicit setting that can have no effect is an error, and defaults adapt to explicit values. */
 import { describe, expect, test } from 'vitest';
 import { printScenario } from '../../src/scenario/print.js';
 import { shrinkPolicies } from '../../src/sim/calls/policy.js';
@@ -148,7 +148,7 @@ test('a parameter is reset only at the points where it has no effect', () => {
   expect(['2', 'unlimited'].map((threads) => at(threads).params.discipline)).toEqual(['lifo', 'fifo']);
 });
 
-test('an experiment does not excuse settings that contradict each other', () => {
+test('contradictory settings are rejected even in an experiment', () => {
   const cache = serving('caching/cache', 'upstream: api, refreshAhead: 1s, ttl: 9s');
   expect(pathsOf(cache, { 'nodes.it.params.ttl': '1s' })).toEqual(['nodes.it.params.refreshAhead']);
 });
@@ -241,7 +241,7 @@ describe('defaults do not override written values', () => {
   test.each([
     ['share(50%, within=60s)', 'pass'],
     ['share(50%, within=60s, last=10)', 'fail'],
-  ])('one bad second with %s', (breaker, verdict) => {
+  ])('with %s, a fault of one second gives the verdict %s', (breaker, verdict) => {
     const rest = 'faults: [{ at: 5s, for: 1s, fail: api }]\nexpect: [availability(users) > 70%]';
     expect(evaluated(calling(`breaker: '${breaker}'`, rest)).verdicts).toEqual([verdict]);
   });
@@ -249,7 +249,7 @@ describe('defaults do not override written values', () => {
   test.each([
     ['deadline: 5s', 'ok'],
     ['deadline: 5s, timeout: 1s', 'info'],
-  ])('a call of two seconds with %s', (policy, outcome) => {
+  ])('with %s, a call of two seconds has the outcome %s', (policy, outcome) => {
     const { record } = evaluated(`duration: 10s
 nodes:
   web: { model: service, params: { operations: [call db] }, calls: { db: { ${policy} } } }

@@ -186,7 +186,7 @@ test.each([
   expect(parsed(`${line}\n${db}`).seed).toBe(seed);
 });
 
-test('each kind of fault', () => {
+test('each kind of fault is parsed', () => {
   const faults = [
     '{ at: 1s, for: 2s, partition: "one-way(db/1, db/2)" }',
     '{ at: 1s, for: 2s, hold: isolate(leader(db)) }',
@@ -339,7 +339,7 @@ test('a scenario is read in less than 20 ms', () => {
   expect(isFast).toBe(true);
 });
 
-test('hostile files are refused in bounded time', () => {
+test('hostile files are rejected in bounded time', () => {
   const hostile = [
     'a:\n'.repeat(5_000),
     `x: ${'('.repeat(200_000)}`,
@@ -349,7 +349,7 @@ test('hostile files are refused in bounded time', () => {
     `faults:\n${'- { at: 1s, crash: db/1 }\n'.repeat(2000)}`,
   ];
   for (const text of hostile) {
-    const start = process.cpuUsage(); // time on the clock depends on what else the machine does
+    const start = process.cpuUsage(); // wall-clock time would depend on the machine's load
     expect(read(text).ok).toBe(false);
     expect(process.cpuUsage(start).user, text.slice(0, 20)).toBeLessThan(5e6);
   }

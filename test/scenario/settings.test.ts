@@ -52,7 +52,7 @@ test.each([
   ['expect.0', '"errors(app) < 1%"', FILE.replace('availability(app) > 50%', 'errors(app) < 1%')],
 ])('%s=%s is equivalent to a file with that value', (path, value, same) => {
   expect(read([set(path, value)])).toEqual(read([], same));
-  expect(read([set(path, value)])).not.toEqual(read([])); // it can differ
+  expect(read([set(path, value)])).not.toEqual(read([])); // negative control
 });
 
 test('later settings apply on top of earlier ones', () => {
@@ -101,7 +101,7 @@ test('every message matches the golden file', async () => {
   await expect(all.join(`\n${'-'.repeat(80)}\n`)).toMatchFileSnapshot('../golden/setting-errors.txt');
 });
 
-const swept = (section: string) => `${FILE}sweep:\n${section}`;
+const swept = (yaml: string) => `${FILE}sweep:\n${yaml}`;
 
 test('the sweep key is returned as settings, and changes nothing else', () => {
   const text = swept(
@@ -170,7 +170,7 @@ test('an alternative that conflicts with another setting is reported at its own 
 });
 
 test('errors under the sweep key are reported at their position', async () => {
-  const sections = [
+  const sweeps = [
     '  nodes.db.count: [3, 0, 7]\n',
     '  nodes.dv.count: [3, 5]\n',
     '  clients.app.arrivals: poison(100/s..300/s:3)\n',
@@ -189,10 +189,10 @@ test('errors under the sweep key are reported at their position', async () => {
     '  size: { all: { mode: small } }\n',
     '  faults: { none: { faults: [] } }\n',
   ];
-  const all = sections.map((section) => {
-    const text = swept(section);
+  const all = sweeps.map((yaml) => {
+    const text = swept(yaml);
     const parsed = parse([], text);
-    return parsed.ok ? `accepted: ${section}` : formatProblems(parsed.problems, text);
+    return parsed.ok ? `accepted: ${yaml}` : formatProblems(parsed.problems, text);
   });
   expect(all.filter((text) => text.startsWith('accepted'))).toEqual([]);
   await expect(all.join(`\n${'-'.repeat(80)}\n`)).toMatchFileSnapshot('../golden/sweep-errors.txt');

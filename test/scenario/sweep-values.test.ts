@@ -20,7 +20,7 @@ describe('values', () => {
     ['1..1000:4 log', ['1', '10', '100', '1000']],
     ['1, 2, 4..16:4', ['1', '2', '4', '8', '12', '16']],
     ['10ms..100ms:4', ['10ms', '40ms', '70ms', '100ms']],
-    ['500us..5ms:4', ['500us', '2000us', '3500us', '5000us']], // in the unit of the first
+    ['500us..5ms:4', ['500us', '2000us', '3500us', '5000us']], // the unit is that of the first value
     ['1..2s:3', ['1s', '1.5s', '2s']],
     ['0%..100%:4', ['0%', '33.3%', '66.7%', '100%']],
     ['0.0..1.0:3', ['0', '0.5', '1']],
@@ -75,7 +75,7 @@ describe('values', () => {
   });
 });
 
-describe('the number that changes', () => {
+describe('the varying number is extracted from the values of a sweep', () => {
   test.each([
     [['1', '2', '4'], 'count', [1, 2, 4]],
     [['10ms', '1s', '0'], 'ms', [10, 1000, 0]],
@@ -88,7 +88,7 @@ describe('the number that changes', () => {
     [['poisson(5/s)'], '1/s', [5]],
     [['sticky', 'random'], null, [null, null]],
     [['db/1', 'db/2'], null, [null, null]],
-    [['uniform(1ms, 2ms)', 'uniform(2ms, 3ms)'], null, [null, null]], // two change
+    [['uniform(1ms, 2ms)', 'uniform(2ms, 3ms)'], null, [null, null]], // two numbers vary
     [['poisson(5/s)', 'constant(5/s)'], null, [null, null]],
     [['10ms', '10/s'], null, [null, null]],
     [['true', 'false'], null, [null, null]],

@@ -1,4 +1,4 @@
-/** A call policy needs a call that it applies to. */
+/** A call policy for a group that is never called is an error. */
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../src/host/builtin.js';
 import { replies } from '../../src/host/page/engine/replies.js';
@@ -43,13 +43,13 @@ test('a queue delivers without call policies', () => {
   ]);
 });
 
-test('the problem is at the name, and lists the callees', () => {
+test('the error points to the group name, and lists the groups that are called', () => {
   expect(parsed(system('service', CALL, 'db: { attempts: 2 }'))).toMatchObject({
     problems: [{ line: 3, column: 70, hint: expect.stringContaining('it calls only api') }],
   });
 });
 
-test('a fallback is a call, if its own policy applies', () => {
+test('a fallback counts as a call only if the call that it replaces is made', () => {
   const calls = 'api: { fallback: call(db) }, db: { attempts: 2 }';
   expect(pathsOf(system('service', CALL, calls))).toEqual([]);
   expect(pathsOf(system('service', '', calls))).toEqual(['nodes.it.calls.api', 'nodes.it.calls.db']);

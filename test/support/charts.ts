@@ -6,5 +6,5 @@ import type { ReportData } from '../../src/analysis/results/result.js';
 export const charts = core.runCharts(builtinFamilies);
 export const sweepCharts = core.sweepCharts(builtinFamilies);
 export const chartNames = core.chartNames(builtinFamilies);
-export const chooseCharts = (data: ReportData, asked: readonly string[] | undefined) =>
-  core.chooseCharts(data, asked, builtinFamilies);
+export const chooseCharts = (data: ReportData, requested: readonly string[] | undefined) =>
+  core.chooseCharts(data, requested, builtinFamilies);

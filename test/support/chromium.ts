@@ -1,4 +1,4 @@
-/** The Chromium of the system: `CHROMIUM_PATH`, or one of the usual names. */
+/** Finds the installed Chromium, at `CHROMIUM_PATH` or under one of its usual names on the `PATH`. */
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 

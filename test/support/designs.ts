@@ -13,7 +13,7 @@ export function designs() {
     writeFileSync(join(folder, 'design.yaml'), text);
     return join(folder, 'design.yaml');
   };
-  /** Runs a command on a file with this text. `said`: its output as one line; `json`: its result.json. */
+  /** Runs a command on a file with this text. Returns the status, the output as one line, and the parsed result.json. */
   const ask = (command: string, text: string, ...args: readonly string[]) => {
     const done = foretell(command, write(text), '--jobs', '1', '--no-report', ...args);
     const json: unknown =

@@ -1,4 +1,4 @@
-/** Compares scenarios regardless of settings without effect, which are not printed because the parser rejects them. */
+/** Removes settings that have no effect, so that a scenario can be compared with its printed form, which omits them. */
 import type { Policy } from '../../src/model/policy.js';
 import { calleesOf, usageByClients, usageByNodes } from '../../src/scenario/policy-usage.js';
 import type { Scenario } from '../../src/scenario/scenario.js';
@@ -8,7 +8,7 @@ import { models } from './small-scenario.js';
 const unusedKeys = (policy: Partial<Policy>, usage: Usage) =>
   Object.fromEntries(unusedIn(policy, usage).map(({ key }) => [key, undefined]));
 
-/** `scenario` without the call policies, and their properties, that have no effect in `original`. */
+/** Returns `scenario` without the call policies and policy settings that have no effect in `original`. */
 export function effective(scenario: Scenario, original: Scenario = scenario) {
   const countOf = (name: string) => original.nodes.find((group) => group.name === name)?.count;
   const clients = scenario.clients.map((group, i) => {

@@ -1,7 +1,7 @@
 /**
- * Executes command lines one after the other, each as a separate `foretell` would. Started by `foretell.ts`.
+ * Executes command lines in sequence, as if each ran in its own `foretell` process. `foretell.ts` starts this script.
  *
- *     node test/support/foretell.mjs REQUESTS ANSWERS      two named pipes, with one line of JSON per message
+ *     node test/support/foretell.mjs REQUESTS RESPONSES      two named pipes, with one line of JSON per message
  *
  * It ends when the first pipe is closed, so it cannot outlive the process that started it.
  */
@@ -9,16 +9,16 @@ import { openSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { readLine } from './read-line.mjs';
 
-const [requests, answers] = [openSync(process.argv[2], 'r'), openSync(process.argv[3], 'w')];
+const [requests, responses] = [openSync(process.argv[2], 'r'), openSync(process.argv[3], 'w')];
 const cli = new URL('../../dist/bundle/cli.js', import.meta.url).href;
 
 for (let i = 0; ; i++) {
   const line = readLine(requests);
   if (line === undefined) process.exit();
-  const told = { stdout: '', stderr: '' };
+  const output = { stdout: '', stderr: '' };
   for (const name of ['stdout', 'stderr']) {
     process[name].write = (text, ...rest) => {
-      told[name] += text;
+      output[name] += text;
       rest.find((each) => typeof each === 'function')?.();
       return true;
     };
@@ -29,5 +29,5 @@ for (let i = 0; ; i++) {
   await import(`${cli}?${i}`);
   for (const stream of [process.stdout, process.stderr]) stream.removeAllListeners('error');
   process.removeAllListeners('uncaughtException');
-  writeFileSync(answers, `${JSON.stringify({ status: process.exitCode ?? 0, ...told })}\n`);
+  writeFileSync(responses, `${JSON.stringify({ status: process.exitCode ?? 0, ...output })}\n`);
 }

@@ -13,7 +13,7 @@ import { readLine } from './read-line.mjs';
 
 const HOST = new URL('foretell.mjs', import.meta.url).pathname;
 
-/** A flag of Node for short work: inlining costs the compiler more than it saves, a quarter of the CPU time. */
+/** A Node flag for short-lived processes. Disabling inlining saves them a quarter of their CPU time. */
 export const SHORT_LIVED = '--no-turbo-inlining';
 
 export interface Done {
@@ -22,31 +22,31 @@ export interface Done {
   readonly stderr: string;
 }
 
-/** Executes commands in this folder, until the tests of the file are over. Throws if one ends the process. */
+/** Returns a function that executes commands in this folder. It throws if a command ends the shared process. */
 export function foretellIn(folder: string): (...args: readonly string[]) => Done {
   let host: ReturnType<typeof start> | undefined;
   const stop = () => {
-    if (host !== undefined) for (const pipe of [host.requests, host.answers]) closeSync(pipe);
+    if (host !== undefined) for (const pipe of [host.requests, host.responses]) closeSync(pipe);
     host = undefined;
   };
   afterAll(stop);
   return (...args) => {
     host ??= start(folder);
     writeFileSync(host.requests, `${JSON.stringify(args)}\n`);
-    const line = readLine(host.answers);
+    const line = readLine(host.responses);
     if (line !== undefined) return JSON.parse(line) as Done;
     stop();
     throw new Error(`foretell ${args.join(' ')} ended its process`);
   };
 }
 
-/** The process ends when its pipes are closed, also if this one is killed. */
+/** Starts the shared process. It exits when its pipes close, so it also exits if the test process is killed. */
 function start(folder: string) {
   const pipes = mkdtempSync(join(tmpdir(), 'foretell-pipes-'));
-  const [requests, answers] = [join(pipes, 'requests'), join(pipes, 'answers')];
-  spawnSync('mkfifo', [requests, answers]);
-  spawn('node', [SHORT_LIVED, HOST, requests, answers], { cwd: folder, stdio: 'ignore' }).unref();
-  const opened = { requests: openSync(requests, 'w'), answers: openSync(answers, 'r') };
+  const [requests, responses] = [join(pipes, 'requests'), join(pipes, 'answers')];
+  spawnSync('mkfifo', [requests, responses]);
+  spawn('node', [SHORT_LIVED, HOST, requests, responses], { cwd: folder, stdio: 'ignore' }).unref();
+  const opened = { requests: openSync(requests, 'w'), responses: openSync(responses, 'r') };
   rmSync(pipes, { recursive: true });
   return opened;
 }

@@ -1,9 +1,9 @@
-/** The resources of one run of a scenario, as rates and means. */
+/** Runs a scenario once, and reports the rates and means of its resources. */
 import { resourcesIn, utilisationOf } from '../../src/analysis/metrics/resource.js';
 import { evaluated } from './evaluated.js';
 import type { Settings } from './small-scenario.js';
 
-/** By `GROUP RESOURCE`. Counts are per second; `waiting` is the mean length of the queue. */
+/** The keys of the result are `GROUP RESOURCE`. Counts are per second, and `waiting` is the mean queue length. */
 export function metered(text: string, settings: Settings = {}) {
   const entries = resourcesIn(evaluated(text, settings).metrics).map((resource) => {
     const { group, name, capacity, time, offered, completed, rejected, waiting } = resource;

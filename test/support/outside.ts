@@ -36,7 +36,7 @@ interface Options {
   readonly isPacked?: boolean;
 }
 
-/** An empty project that has `foretell` installed, `vitest` and `fast-check` as well. The package is built. */
+/** Creates an empty project with `foretell`, `vitest` and `fast-check` installed. The package must already be built. */
 export function projectOutside({ type = 'commonjs', without = [], isPacked = false }: Options = {}): Project {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'foretell-outside-')));
   writeFileSync(join(folder, 'package.json'), `${JSON.stringify({ private: true, type })}\n`);
@@ -47,7 +47,7 @@ export function projectOutside({ type = 'commonjs', without = [], isPacked = fal
     if (!name.startsWith('.') && !without.includes(name))
       symlinkSync(join(ROOT, 'node_modules', name), join(modules, name), 'dir');
   if (isPacked) unpack(join(modules, 'foretell'));
-  // A copy, so that it lies in `node_modules` as it does when it was installed.
+  // The package is copied, not linked, so that its real path is in `node_modules`, as after an installation.
   else
     for (const part of ['package.json', 'dist/src', 'dist/models', 'dist/bundle', 'scenarios'])
       cpSync(join(ROOT, part), join(modules, 'foretell', part), { recursive: true, filter: isShipped });

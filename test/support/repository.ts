@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 export const ROOT = new URL('../..', import.meta.url).pathname;
 
-/** As in `.gitignore`. */
+/** The names that `.gitignore` excludes. */
 const IGNORED = /^(\.git|node_modules|dist|out)$|\.(log|tgz|test-only\.ts)$/;
 
 /** Paths relative to the root. */

@@ -1,4 +1,4 @@
-/** Scenarios of the repository at a size for tests: shorter, with fewer runs, at one point of their sweep. */
+/** Loads and runs reduced versions of the repository's scenarios: shorter, with fewer runs, and at one sweep point. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { builtinModels } from '../../models/index.js';
 import type { SweepPoint } from '../../src/analysis/results/sweep.js';
@@ -14,7 +14,7 @@ import { chartNames } from './charts.js';
 export const FOLDER = new URL('../../scenarios/', import.meta.url);
 export const models = new Map<string, AnyModel>(builtinModels.map((model) => [model.name, model]));
 
-/** All but drafts, which wait for models that do not exist yet. */
+/** All scenario files except drafts, which use models that do not exist yet. */
 export const files: readonly string[] = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter(
   (name) => name.endsWith('.yaml') && !name.endsWith('.draft.yaml'),
 );

@@ -30,7 +30,7 @@ export function atomicRegister(withCas: boolean, distinct = false): () => Atomic
         }
         return { output: input };
       },
-      answer: (f, random, serial) => (f === 'read' ? guess(random, serial) : undefined),
+      randomResult: (f, random, serial) => (f === 'read' ? guess(random, serial) : undefined),
     };
   };
 }
@@ -47,7 +47,7 @@ export function atomicKv(): AtomicObject {
       value = f === 'put' ? (input as string) : value + input;
       return { output: input };
     },
-    answer: (f, random) =>
+    randomResult: (f, random) =>
       f === 'get' ? pick(random, ['', 'x', '0', '1', '01', '10', '12', 'x1']) : undefined,
   };
 }
@@ -62,7 +62,7 @@ export function atomicList(): AtomicObject {
       list = [...list, input];
       return { output: input };
     },
-    answer: (f, random, serial) =>
+    randomResult: (f, random, serial) =>
       f === 'read' ? Array.from({ length: random(4) }, () => random(serial + 1)) : undefined,
   };
 }
@@ -82,7 +82,7 @@ export function atomicSet(withRemove: boolean): () => AtomicObject {
         else set.delete(input);
         return { output: input };
       },
-      answer: (f, random) => {
+      randomResult: (f, random) => {
         if (f === 'contains') return random(2) === 0;
         return f === 'read' ? [0, 1, 2].filter(() => random(2) === 0) : undefined;
       },
@@ -90,7 +90,7 @@ export function atomicSet(withRemove: boolean): () => AtomicObject {
   };
 }
 
-/** A queue, an unordered queue or a stack: they differ in which element comes out. */
+/** A queue, an unordered queue or a stack. They differ only in which element is removed next. */
 export function atomicSequence(
   kind: 'queue' | 'unordered-queue' | 'stack',
   distinct: boolean,
@@ -117,7 +117,7 @@ export function atomicSequence(
         items = items.filter((_, index) => index !== at);
         return { output };
       },
-      answer: (f, random, serial) => {
+      randomResult: (f, random, serial) => {
         if (f === 'len') return random(3);
         return f === take ? (random(3) === 0 ? null : random(distinct ? serial + 1 : 3)) : undefined;
       },
@@ -134,7 +134,7 @@ export function atomicMutex(): AtomicObject {
       held = !held;
       return { output: null };
     },
-    answer: () => undefined,
+    randomResult: () => undefined,
   };
 }
 
@@ -146,7 +146,7 @@ export function atomicCounter(): AtomicObject {
       if (f === 'add') sum += input as number;
       return { output: f === 'read' ? sum : input };
     },
-    answer: (f, random) => (f === 'read' ? random(5) - 2 : undefined),
+    randomResult: (f, random) => (f === 'read' ? random(5) - 2 : undefined),
   };
 }
 
@@ -168,6 +168,6 @@ export function atomicMultiRegister(): AtomicObject {
       });
       return { output };
     },
-    answer: (_f, random) => [['r', pick(random, ['x', 'y']), random(4) === 0 ? null : small(random)]],
+    randomResult: (_f, random) => [['r', pick(random, ['x', 'y']), random(4) === 0 ? null : small(random)]],
   };
 }

@@ -24,7 +24,7 @@ export interface AtomicObject {
   /** Executes a call immediately. Returns `undefined` if it is refused. */
   execute(f: string, input: Json): { readonly output: Json } | undefined;
   /** A random result, right or wrong, for a call that returns a value; `undefined` for other calls. */
-  answer(f: string, random: Random, serial: number): Json | undefined;
+  randomResult(f: string, random: Random, serial: number): Json | undefined;
 }
 
 export interface HistoryShape {
@@ -32,7 +32,7 @@ export interface HistoryShape {
   readonly operations: number;
   /** The percentage of operations that never get a response. */
   readonly infoPercent: number;
-  /** Whether a client that got no response continues as a new process. */
+  /** The number of independent objects. If omitted, there is one object and operations have no key. */
   readonly keys?: number;
 }
 
@@ -93,11 +93,11 @@ export function withOneResponseChanged(
   random: Random,
   object: AtomicObject,
 ): readonly Operation[] {
-  const answers = operations.filter(
-    ({ f, outcome }) => outcome === 'ok' && object.answer(f, random, 0) !== undefined,
+  const candidates = operations.filter(
+    ({ f, outcome }) => outcome === 'ok' && object.randomResult(f, random, 0) !== undefined,
   );
-  if (answers.length === 0) return operations;
-  const changed = answers[random(answers.length)] as Operation;
-  const output = object.answer(changed.f, random, operations.length) as Json;
+  if (candidates.length === 0) return operations;
+  const changed = candidates[random(candidates.length)] as Operation;
+  const output = object.randomResult(changed.f, random, operations.length) as Json;
   return operations.map((operation) => (operation === changed ? { ...operation, output } : operation));
 }

@@ -26,13 +26,13 @@ describe('histories given as text, for each object type', () => {
       ),
     ],
     [
-      'a cas from a value that never was',
+      'a cas that expects a value that was never written',
       { model: 'cas-register', initial: 0 },
       'fail',
       edn(':process 0, :type :invoke, :f :cas, :value [1 5]', ':process 0, :type :ok, :f :cas, :value [1 5]'),
     ],
     [
-      'a refused cas that would have worked, dropped',
+      'a failed cas that should have succeeded, if failures are dropped',
       { model: 'cas-register', initial: 0 },
       'pass',
       edn(
@@ -41,7 +41,7 @@ describe('histories given as text, for each object type', () => {
       ),
     ],
     [
-      'a refused cas that would have worked, observed',
+      'a failed cas that should have succeeded, if failures are observed',
       { model: 'cas-register', initial: 0, failed: 'observed' },
       'fail',
       edn(
@@ -50,7 +50,7 @@ describe('histories given as text, for each object type', () => {
       ),
     ],
     [
-      'kv with pairs',
+      'kv with [key, value] pairs',
       { model: 'kv' },
       'pass',
       edn(
@@ -61,7 +61,7 @@ describe('histories given as text, for each object type', () => {
       ),
     ],
     [
-      'kv with a field key',
+      'a lost put in kv with a separate key field',
       { model: 'kv' },
       'fail',
       edn(
@@ -129,7 +129,7 @@ describe('histories given as text, for each object type', () => {
       ),
     ],
     [
-      'a mutex passed on',
+      'a mutex acquired while its release is in progress',
       { model: 'mutex' },
       'pass',
       edn(
@@ -178,7 +178,7 @@ describe('histories given as text, for each object type', () => {
       ),
     ],
     [
-      'the same without an order',
+      'an unordered queue in any order',
       { model: 'unordered-queue' },
       'pass',
       edn(
@@ -188,7 +188,7 @@ describe('histories given as text, for each object type', () => {
       ),
     ],
     [
-      'an unfinished dequeue took what was there, not what came later',
+      'a value that is dequeued after the queue was seen empty',
       { model: 'unordered-queue' },
       'fail',
       edn(
@@ -214,9 +214,12 @@ describe('histories given as text, for each object type', () => {
       ),
     ],
   ];
-  it.each(cases)('%s', (_name, options, expected, text) => {
-    expect(verdictOf(text, options)).toBe(expected);
-  });
+  it.each(cases.map(([name, options, expected, text]) => ({ name, options, expected, text })))(
+    '$expected: $name',
+    ({ options, expected, text }) => {
+      expect(verdictOf(text, options)).toBe(expected);
+    },
+  );
 });
 
 describe('reads that returned null', () => {
@@ -273,7 +276,7 @@ describe('the details of a verdict', () => {
     });
   });
 
-  it('explains a stale read in words', () => {
+  it('explains a stale read in prose', () => {
     const text = edn(
       ':process 0 :type :invoke :f :write :value 4 :time 1000000000',
       ':process 0 :type :ok :f :write :value 4 :time 1100000000',
@@ -299,17 +302,17 @@ describe('the details of a verdict', () => {
       ':process 1 :type :ok :f :write :value 5',
     ];
     const read = [':process 3 :type :invoke :f :read :value nil', ':process 3 :type :ok :f :read :value 4'];
-    const beside = (f: string) => {
+    const failureWith = (f: string) => {
       const checked = checkHistory(edn(...stale, `:process 2 :type :invoke :f ${f}`, ...read), {
         model: 'register',
       });
       return checked.kind === 'checked' ? checked.result.failure! : undefined;
     };
-    const idle = beside(':read :value nil')!;
+    const idle = failureWith(':read :value nil')!;
     expect(idle.explanation).toMatch(/The only concurrent operations were reads that never completed\.$/);
     expect(idle.window.map(({ f }) => f)).toEqual(['write', 'write', 'read']);
     // A write without a response could have affected the result.
-    const open = beside(':write :value 6')!;
+    const open = failureWith(':write :value 6')!;
     expect(open.explanation).toMatch(
       /Concurrent operations: "write 6" of process 2 .*\. None of them explains the result\.$/,
     );

@@ -22,9 +22,9 @@ function evaluated(
   members: readonly Member[],
   parts: Partial<RunRecord> = {},
   briefs: readonly Brief[] = [],
-  asked: Partial<ContentsRecord> = {},
+  overrides: Partial<ContentsRecord> = {},
 ) {
-  const contents = [{ group: 'db', every: 10 * MS, requestedAt: 0, members, ...asked }];
+  const contents = [{ group: 'db', every: 10 * MS, requestedAt: 0, members, ...overrides }];
   const expectation = { kind: 'converges', text: '', group: 'db', within: 100 * MS } as const;
   return evaluateConvergence(expectation, {
     scenario: scenario(),
@@ -47,8 +47,8 @@ const cut = (from: number, to: number, nodes: readonly string[] = ['db/3']): Fau
 });
 const same = (held: Readonly<Record<number, string>>) => [1, 2, 3].map((index) => member(index, held));
 
-describe('all members must agree', () => {
-  test('soon enough after the last write', () => {
+describe('convergence', () => {
+  test('members must agree within the limit after the last write', () => {
     expect(evaluated(same({ 0: 'a' }))).toMatchObject({ verdict: 'pass', checked: 3, value: 0 });
     const late = (at: number) => [...same({ 0: 'a', 300: 'b' }).slice(1), member(1, { 0: 'a', [at]: 'b' })];
     expect(evaluated(late(380), {}, [write(299)])).toMatchObject({ verdict: 'pass', value: 80 * MS });
@@ -67,7 +67,7 @@ describe('all members must agree', () => {
     expect(evaluated(late, {}, [write(200, 50, 'info')], { requestedAt: 380 * MS }).verdict).toBe('pass');
   });
 
-  test('after the last fault and the work that it delayed', () => {
+  test('the limit starts after the last fault and the work that it delayed', () => {
     const late = [...same({ 0: 'b' }).slice(1), member(1, { 0: 'a', 580: 'b' })];
     expect(evaluated(late, { faults: [cut(100, 500)] }).verdict).toBe('pass');
     expect(evaluated(late, { faults: [cut(100, 450)] }).verdict).toBe('fail');
@@ -77,7 +77,7 @@ describe('all members must agree', () => {
     expect(evaluated(late, { faults: [cut(100, 1000)] }).verdict).toBe('fail');
   });
 
-  test('and must keep agreeing', () => {
+  test('members must not diverge again', () => {
     const apart = [...same({ 0: 'a' }).slice(1), member(1, { 0: 'a', 700: 'b', 720: 'a' })];
     expect(evaluated(apart)).toMatchObject({ verdict: 'fail', at: 700 * MS });
     expect(evaluated(apart).reason).toMatch(/^at 0\.7 s, 700 ms after the start .* db\/1 still differed/);
@@ -102,7 +102,7 @@ describe('which members are compared', () => {
   test('members under a fault at the end of the run are excluded', () => {
     const faults = (kind: string) => [{ ...cut(400, 1000), kind }];
     expect(evaluated(odd({}), { faults: faults('slow') }).verdict).toBe('pass');
-    // For a partition, it is known which nodes are separated.
+    // A partition excludes only the members that it cuts off, not all the nodes that it names.
     expect(evaluated(odd({}), { faults: faults('partition') }).verdict).toBe('fail');
   });
 

@@ -38,7 +38,7 @@ describe('bounds', () => {
   );
 
   test('a quantile is compared with its bound', () => {
-    // Latencies 1.00 .. 10.99 ms in steps of 0.01: the 990th is 10.89 ms.
+    // The latencies run from 1.00 to 10.99 ms in steps of 0.01 ms, so the 990th is 10.89 ms.
     const kept = evaluated(bound('p99(app) < 12ms', p(0.99), '<', 12 * MS), thousand);
     expect(kept).toMatchObject({ verdict: 'pass', checked: 1000 });
     expect(kept.value! / MS).toBeCloseTo(10.89, 1);
@@ -58,15 +58,15 @@ describe('bounds', () => {
 
   test('a bound inside the histogram bucket of the value is inconclusive', () => {
     const p50 = bound('', p(0.5), '<', 6.0 * MS);
-    const answer = evaluated(
+    const result = evaluated(
       p50,
       record(
         '1',
         many(1000, (i) => ({ took: 5.99 + i / 50_000 })),
       ),
     );
-    expect(answer.verdict).toBe('inconclusive');
-    expect(answer.reason).toMatch(/^too close to the bound: between 5\.99/);
+    expect(result.verdict).toBe('inconclusive');
+    expect(result.reason).toMatch(/^too close to the bound: between 5\.99/);
   });
 
   test('equal latencies are exact, so that equality can be checked', () => {
@@ -108,21 +108,21 @@ describe('bounds', () => {
   });
 
   test.each([
-    ['no operation at all', record('1', []), {}],
-    ['none of that name', record('1', many(10)), { operation: 'cas' }],
-    ['none during faults', record('1', many(10)), { during: 'during faults' }],
+    ['there are no operations', record('1', []), {}],
+    ['no operation has the given name', record('1', many(10)), { operation: 'cas' }],
+    ['no operation ran during faults', record('1', many(10)), { during: 'during faults' }],
     [
-      'none answered',
+      'no operation got a response',
       record(
         '1',
         many(10, () => ({ outcome: 'info' })),
       ),
       {},
     ],
-  ] as const)('judging nothing is a failure: %s', (_, run, parts) => {
-    const answer = evaluated(bound('', { kind: 'max' }, '<', 1e12, parts), run);
-    expect(answer).toMatchObject({ verdict: 'fail', checked: 0 });
-    expect(answer.reason).toMatch(/^nothing was checked: /);
+  ] as const)('a bound fails with nothing checked if %s', (_, run, parts) => {
+    const result = evaluated(bound('', { kind: 'max' }, '<', 1e12, parts), run);
+    expect(result).toMatchObject({ verdict: 'fail', checked: 0 });
+    expect(result.reason).toMatch(/^nothing was checked: /);
   });
 
   test('mean and maximum are exact', () => {
@@ -161,7 +161,7 @@ describe('linearizable', () => {
     expect(seen).toEqual([7, 'register']);
   });
 
-  test('gives the window of a failure as operations of their clients', () => {
+  test('identifies the operations of a counterexample by client and id', () => {
     expect(evaluated(linearizable, record('1', many(7)), broken)).toMatchObject({
       verdict: 'fail',
       reason: 'read 4 saw a value that was overwritten',
@@ -172,7 +172,7 @@ describe('linearizable', () => {
     });
   });
 
-  test('sees the operations of every group that shares the objects, in order of invocation', () => {
+  test('checks the operations of every group that shares the objects, in order of invocation', () => {
     const at = (start: number, id: number) => ({ ...operation({ at: start }, id), start, end: start + 1 });
     const of = scenario([], {
       clients: [clientGroup('app'), clientGroup('batch'), clientGroup('else', 'cache')],
@@ -189,9 +189,9 @@ describe('linearizable', () => {
       starts = operations.map(({ start }) => start);
       return broken(operations, 'register');
     };
-    const answer = evaluated(linearizable, run, spy, of);
+    const result = evaluated(linearizable, run, spy, of);
     expect(starts).toEqual([0, 2, 4]);
-    expect(answer.window).toEqual([
+    expect(result.window).toEqual([
       { client: 'batch', id: 0 },
       { client: 'app', id: 1 },
     ]);

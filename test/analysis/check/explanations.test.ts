@@ -15,15 +15,15 @@ const text = (lines: readonly Line[]) =>
     )
     .join('\n');
 
-function told(model: string, lines: readonly Line[], options: Partial<CheckHistoryOptions> = {}) {
+function explain(model: string, lines: readonly Line[], options: Partial<CheckHistoryOptions> = {}) {
   const checked = checkHistory(text(lines), { model, ...options });
   if (checked.kind === 'rejected') throw new Error(JSON.stringify(checked.problems));
   return checked.result.failure?.explanation ?? checked.result.verdict;
 }
 
-const done = (process: number, f: string, value: Json, answer: Json = value): Line[] => [
+const done = (process: number, f: string, value: Json, result: Json = value): Line[] => [
   [process, 'invoke', f, value],
-  [process, 'ok', f, answer],
+  [process, 'ok', f, result],
 ];
 
 describe('a failed write whose value was read', () => {
@@ -35,7 +35,7 @@ describe('a failed write whose value was read', () => {
       [0, 'fail', 'write', 2],
       ...done(1, 'read', null, 1),
     ];
-    expect(told('register', lines)).toBe(
+    expect(explain('register', lines)).toBe(
       'No order of the operations explains "read 2" of process 1 (event 3) which completed at 4 s. It shows the effect ' +
         'of "write 2" of process 0 (event 2), which failed at 5 s: a dirty read.',
     );
@@ -50,12 +50,17 @@ describe('a failed write whose value was read', () => {
     ],
     ['a set', 'set', done(1, 'read', null, [5]), /"add 5" .* had been reported as failed/],
     ['a queue', 'queue', done(1, 'dequeue', null, 5), /"enqueue 5" .* had been reported as failed/],
-    ['a bag', 'unordered-queue', done(1, 'dequeue', null, 5), /"enqueue 5" .* had been reported as failed/],
+    [
+      'an unordered queue',
+      'unordered-queue',
+      done(1, 'dequeue', null, 5),
+      /"enqueue 5" .* had been reported as failed/,
+    ],
     ['a stack', 'stack', done(1, 'pop', null, 5), /"push 5" .* had been reported as failed/],
     ['a counter', 'counter', done(1, 'read', null, 5), /"add 5" .* had been reported as failed/],
-  ])('did take effect if the read came after the failure, in %s', (_, model, answer, expected) => {
+  ])('did take effect if the read came after the failure, in %s', (_, model, result, expected) => {
     const f = { register: 'write', stack: 'push', set: 'add', counter: 'add' }[model] ?? 'enqueue';
-    expect(told(model, [[0, 'invoke', f, 5], [0, 'fail', f, 5], ...answer])).toMatch(expected);
+    expect(explain(model, [[0, 'invoke', f, 5], [0, 'fail', f, 5], ...result])).toMatch(expected);
   });
 
   test('is not blamed if another write explains the value', () => {
@@ -65,7 +70,7 @@ describe('a failed write whose value was read', () => {
       [2, 'invoke', 'write', 2],
       [2, 'fail', 'write', 2],
     ];
-    expect(told('register', [...lines, ...done(1, 'read', null, 2)])).not.toMatch(/fail/);
+    expect(explain('register', [...lines, ...done(1, 'read', null, 2)])).not.toMatch(/fail/);
   });
 });
 
@@ -77,8 +82,8 @@ describe('a lock', () => {
       ...done(0, 'release', null),
       ...done(1, 'release', null),
     ];
-    expect(told('mutex', lines)).toBe('Process 1 and process 0 both held the lock, from 3 s to 4 s.');
-    expect(told('mutex', [...lines.slice(0, 2), ...lines.slice(6), ...lines.slice(2, 6)])).toBe('pass');
+    expect(explain('mutex', lines)).toBe('Process 1 and process 0 both held the lock, from 3 s to 4 s.');
+    expect(explain('mutex', [...lines.slice(0, 2), ...lines.slice(6), ...lines.slice(2, 6)])).toBe('pass');
   });
 });
 
@@ -87,25 +92,25 @@ describe('results with many values', () => {
   const adds = (f: string) => many.flatMap((value) => done(0, f, value));
 
   test('for a set, the missing and extra elements are shown', () => {
-    const answer = [...many.filter((value) => value !== 17 && value !== 31), 99];
-    expect(told('set', [...adds('add'), ...done(1, 'read', null, answer)])).toMatch(
+    const result = [...many.filter((value) => value !== 17 && value !== 31), 99];
+    expect(explain('set', [...adds('add'), ...done(1, 'read', null, result)])).toMatch(
       /leaves the set as \{0, 1, 2, …, 37, 38, 39\}\. Compared with that state, the result lacks 17 and 31 and also contains 99\./,
     );
   });
 
   test('for a list, the differing suffix is shown', () => {
-    expect(told('list-append', [...adds('append'), ...done(1, 'read', null, many.slice(0, -1))])).toMatch(
+    expect(explain('list-append', [...adds('append'), ...done(1, 'read', null, many.slice(0, -1))])).toMatch(
       /"read \[0,1,2,…,36,37,38\]".* as \[0,1,2,…,37,38,39\]\. Compared with that state, the result lacks 39\./,
     );
     const swapped = [...many.slice(0, 37), 38, 37, 39];
-    expect(told('list-append', [...adds('append'), ...done(1, 'read', null, swapped)])).toMatch(
+    expect(explain('list-append', [...adds('append'), ...done(1, 'read', null, swapped)])).toMatch(
       /the result has 38 in place of 37\./,
     );
   });
 
   test('for several registers, the wrong one is shown', () => {
     const write = done(0, 'write', { x: 1, y: 2 });
-    expect(told('multi-register', [...write, ...done(1, 'read', null, { x: 1, y: 3 })])).toMatch(
+    expect(explain('multi-register', [...write, ...done(1, 'read', null, { x: 1, y: 3 })])).toMatch(
       /the result shows y as 3\./,
     );
   });
@@ -119,11 +124,11 @@ test('for two concurrent compare-and-sets, the other one is named as the cause',
     [1, 'ok', 'cas', [1, 2]],
     [2, 'ok', 'cas', [1, 3]],
   ];
-  const timeline = told('cas-register', lines);
-  expect(timeline).toMatch(
+  const explanation = explain('cas-register', lines);
+  expect(explanation).toMatch(
     /"cas 1 -> 2" of process 1 .* ran concurrently; only one of the two can have succeeded/,
   );
-  expect(timeline).not.toMatch(/No other operation/);
+  expect(explanation).not.toMatch(/No other operation/);
 });
 
 describe('many losses with one cause', () => {
@@ -146,19 +151,19 @@ describe('many losses with one cause', () => {
       [...puts('enqueue'), ...done(1, 'dequeue', null, 1), ...done(1, 'dequeue', null, 5)],
       '3 elements were confirmed and never seen again',
     ],
-  ])('%s', (name, lines, what) => {
+  ])('%s reports them as one failure', (name, lines, what) => {
     const checked = checkCountingHistory(readHistory(text(lines)), name);
-    const stories =
+    const explanations =
       checked.kind === 'checked' ? checked.result.failures.map(({ explanation }) => explanation) : [];
-    expect(stories).toHaveLength(1);
-    expect(stories[0]).toContain(
+    expect(explanations).toHaveLength(1);
+    expect(explanations[0]).toContain(
       `${what}, all acknowledged by n3 between 4 s and 8 s, after "freeze n3" began. The first: `,
     );
   });
 
   test('for a queue, the number of losses is reported before any ordering error', () => {
     const lines = [...puts('enqueue'), ...done(1, 'dequeue', null, 1), ...done(1, 'dequeue', null, 5)];
-    expect(told('queue', lines)).toMatch(
+    expect(explain('queue', lines)).toMatch(
       /^3 values were confirmed and never seen again, all acknowledged by n3 between 4 s and 8 s\. The first was added by "enqueue 2"/,
     );
   });

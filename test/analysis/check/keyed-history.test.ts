@@ -31,7 +31,7 @@ describe('pairs without the tuple tag', () => {
       ':process 1 :type :ok :f :read :value [1 2]',
     );
     expect(checkHistory(plain, { model: 'register' })).toMatchObject({ summary: { keyed: false } });
-    const told = checkHistory(lines('[:y nil]'), { model: 'register', keyed: false });
-    expect(told).toMatchObject({ summary: { keyed: false } });
+    const unkeyed = checkHistory(lines('[:y nil]'), { model: 'register', keyed: false });
+    expect(unkeyed).toMatchObject({ summary: { keyed: false } });
   });
 });

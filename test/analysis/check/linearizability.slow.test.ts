@@ -29,8 +29,8 @@ import {
 } from './atomic-objects.js';
 import { isLinearizable, knownAt } from './oracle.js';
 
-/** A model whose type of state does not matter here. */
-// biome-ignore lint/suspicious/noExplicitAny: a list of models of different states
+/** A model with any type of state. */
+// biome-ignore lint/suspicious/noExplicitAny: the listed models have different state types
 type AnyModel = Specification<any>;
 
 const SUBJECTS: readonly { name: string; model: () => AnyModel; object: () => AtomicObject }[] = [
@@ -58,7 +58,7 @@ const SHAPES = [
 ];
 
 /** Search strategies: breadth-first, depth-first, an early switch to depth-first, and quick attempts wherever possible. */
-const WAYS = [
+const STRATEGIES = [
   { frontMax: 1024, attemptFrom: Infinity },
   { frontMax: 0, attemptFrom: Infinity },
   { frontMax: 2, attemptFrom: Infinity },
@@ -76,22 +76,25 @@ function tinyHistory(seed: number, object: () => AtomicObject): readonly Operati
 
 function agrees(history: readonly Operation[], model: AnyModel, check: typeof checkLinearizable): boolean {
   const expected = isLinearizable(history, model, model.initial(undefined)) ? 'pass' : 'fail';
-  return WAYS.every((search) => check(history, model, { search, failed: 'observed' }).verdict === expected);
+  return STRATEGIES.every(
+    (search) => check(history, model, { search, failed: 'observed' }).verdict === expected,
+  );
 }
 
 describe.each(SUBJECTS)('$name', ({ model, object }) => {
-  it('agrees with trying all orders', () => {
+  it('agrees with brute force', () => {
     fc.assert(
       fc.property(fc.integer(), (seed) => agrees(tinyHistory(seed, object), model(), checkLinearizable)),
       { numRuns: effort(60, 200), seed: 1 },
     );
   });
 
-  it('agrees with trying all orders without the hints of the model', () => {
+  it('agrees with brute force without the hints of the model', () => {
     const { name, functions, initial, step, key, describeState, describeCall, informativeWhenFailed } =
       model();
-    const bare = { name, functions, initial, step, key, describeState, describeCall };
-    const plain: AnyModel = informativeWhenFailed === undefined ? bare : { ...bare, informativeWhenFailed };
+    const withoutHints = { name, functions, initial, step, key, describeState, describeCall };
+    const plain: AnyModel =
+      informativeWhenFailed === undefined ? withoutHints : { ...withoutHints, informativeWhenFailed };
     fc.assert(
       fc.property(fc.integer(), (seed) => agrees(tinyHistory(seed, object), plain, checkLinearizable)),
       { numRuns: effort(25, 100), seed: 2 },
@@ -147,7 +150,7 @@ describe('negative controls', () => {
     expect(result.failed).toBe(true);
   });
 
-  it('a hint that is wrong is caught', () => {
+  it('a model with a wrong hint is caught', () => {
     const wrong = { ...queue(), isRead: () => true };
     const result = fc.check(
       fc.property(fc.integer(), (seed) =>
@@ -169,7 +172,7 @@ describe('failures', () => {
         const history = tinyHistory(seed, object);
         const subject = model();
         const initial = subject.initial(undefined);
-        for (const search of WAYS) {
+        for (const search of STRATEGIES) {
           const { failure } = checkLinearizable(history, subject, { search, failed: 'observed' });
           if (failure === undefined) continue;
           seen++;
@@ -228,8 +231,8 @@ describe('verdicts', () => {
     ...more,
   });
 
-  // Herlihy and Wing 1990, figure 2 in spirit: a register whose reads swap two writes.
-  it('two reads that see overlapping writes in different orders', () => {
+  // Modelled on figure 2 of Herlihy and Wing (1990).
+  it('two reads that see overlapping writes in different orders fail', () => {
     const history = [
       op(0, 'write', 1, 0, 3),
       op(1, 'write', 2, 1, 2),
@@ -254,7 +257,7 @@ describe('verdicts', () => {
     expect(checkLinearizable([], register())).toMatchObject({ verdict: 'pass', checked: 0, partitions: [] });
   });
 
-  it('failed operations did not happen, or were refused', () => {
+  it('failed operations are skipped, unless failures are observed', () => {
     const history = [op(0, 'write', 1, 0, 1), op(1, 'cas', [1, 2], 2, 3, { outcome: 'fail', output: null })];
     expect(checkLinearizable(history, casRegister())).toMatchObject({
       verdict: 'pass',
@@ -295,12 +298,12 @@ describe('verdicts', () => {
       randomFrom(5),
       atomicSequence('stack', true),
     );
-    const bare: Specification<string> = { ...stack() };
+    const withoutHints: Specification<string> = { ...stack() };
     const keyed = hard.map((one) => ({ ...one, key: 'hard' }));
     const wrong = op(1000, 'pop', 77, 10_000, 10_001, { key: 'easy' });
     const budget = { steps: 60_000 };
-    expect(checkLinearizable(keyed, bare, { budget }).verdict).toBe('inconclusive');
-    const result = checkLinearizable([...keyed, wrong], bare, { budget });
+    expect(checkLinearizable(keyed, withoutHints, { budget }).verdict).toBe('inconclusive');
+    const result = checkLinearizable([...keyed, wrong], withoutHints, { budget });
     expect(result.verdict).toBe('fail');
     expect(result.failure?.key).toBe('easy');
   });

@@ -18,16 +18,46 @@ const contents = (...held: readonly (Json | undefined)[]): ContentsRecord => ({
 
 describe('lost updates', () => {
   test.each<[string, string, readonly string[], 'pass' | 'fail']>([
-    ['two cas of one version', 'cas-register', ['A w x 1', 'A c x 1 2', 'B c x 1 3'], 'fail'],
-    ['one of them failed', 'cas-register', ['A w x 1', 'A c x 1 2', 'B c x 1 3 !'], 'pass'],
-    ['one of them was never answered', 'cas-register', ['A w x 1', 'A c x 1 2', 'B c x 1 3 ?'], 'pass'],
-    ['a chain of cas', 'cas-register', ['A w x 1', 'A c x 1 2', 'B c x 2 3'], 'pass'],
-    ['the last write is gone', 'register', ['A w x 1', 'A w x 2', 'B r x 1'], 'fail'],
-    ['an earlier answer lacks it', 'register', ['A w x 1', 'B r x 1', 'A w x 2', 'B r x 2'], 'pass'],
-    ['one answer has it', 'register', ['A w x 1', 'A w x 2', 'B r x 1', 'C r x 2'], 'pass'],
-    ['it may have been overwritten', 'register', ['A w x 1', 'C w x 3 ?', 'A w x 2', 'B r x 3'], 'pass'],
-    ['an element is gone', 'list-append', ['A a x 1', 'B a x 2', 'B r x [2]'], 'fail'],
-    ['all are there', 'list-append', ['A a x 1', 'B a x 2', 'B r x [1,2]'], 'pass'],
+    [
+      'two compare-and-sets replace the same value',
+      'cas-register',
+      ['A w x 1', 'A c x 1 2', 'B c x 1 3'],
+      'fail',
+    ],
+    ['one of two compare-and-sets failed', 'cas-register', ['A w x 1', 'A c x 1 2', 'B c x 1 3 !'], 'pass'],
+    [
+      'one of two compare-and-sets got no response',
+      'cas-register',
+      ['A w x 1', 'A c x 1 2', 'B c x 1 3 ?'],
+      'pass',
+    ],
+    [
+      'each compare-and-set replaces the previous value',
+      'cas-register',
+      ['A w x 1', 'A c x 1 2', 'B c x 2 3'],
+      'pass',
+    ],
+    ['the final read misses the last write', 'register', ['A w x 1', 'A w x 2', 'B r x 1'], 'fail'],
+    [
+      'only an earlier read misses the last write',
+      'register',
+      ['A w x 1', 'B r x 1', 'A w x 2', 'B r x 2'],
+      'pass',
+    ],
+    [
+      'one of the final reads returns the last write',
+      'register',
+      ['A w x 1', 'A w x 2', 'B r x 1', 'C r x 2'],
+      'pass',
+    ],
+    [
+      'a write of unknown outcome may have overwritten the last write',
+      'register',
+      ['A w x 1', 'C w x 3 ?', 'A w x 2', 'B r x 3'],
+      'pass',
+    ],
+    ['the final read misses an element', 'list-append', ['A a x 1', 'B a x 2', 'B r x [2]'], 'fail'],
+    ['the final read has all elements', 'list-append', ['A a x 1', 'B a x 2', 'B r x [1,2]'], 'pass'],
   ])('%s', (_, object, lines, verdict) => {
     expect(evaluate(object, lines).verdict).toBe(verdict);
   });

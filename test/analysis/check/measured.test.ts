@@ -68,7 +68,7 @@ describe('syntax', () => {
     ['mean(app.read) < 3%', /a limit that is a duration, not read$/],
     ['mean(server.nix) < 3%', /^10:17 a measure of server: queueing\/station has none, not nix$/],
     ['mean(app) < 3%', /^10:17 a duration/],
-  ])('%s is rejected', (expectation, told) => expect(problem(expectation)).toMatch(told));
+  ])('%s is rejected', (expectation, pattern) => expect(problem(expectation)).toMatch(pattern));
 
   test('a station resource with the same name is still resolved as a resource', () => {
     const parsed = parseScenario(text('mean(server.wait) < 5ms'), {
@@ -122,7 +122,7 @@ describe('verdicts', () => {
         { group: 'db', key: 'stale', name: 'stale', unit: 'share' as const, values },
         { group: 'other', key: 'stale', name: 'stale', unit: 'share' as const, values: [1] },
       ]);
-      const heard = runs.map((values, i) => ({
+      const evaluations = runs.map((values, i) => ({
         seed: String(i),
         evaluation: evaluateValues(expectation, values),
       }));
@@ -133,9 +133,9 @@ describe('verdicts', () => {
         steadiness: ANY_LENGTH,
         measures,
       };
-      return poolExpectation(expectation, heard, all).result;
+      return poolExpectation(expectation, evaluations, all).result;
     };
-    /** 100 values, of which this many are 1, evenly spread. */
+    /** Returns 100 zeros and ones, with the ones evenly spread. */
     const stale = (ones: number) => Array.from({ length: 100 }, (_, i) => Number((i * ones) % 100 < ones));
     expect(pooled([stale(0), stale(0), stale(3)])).toMatchObject({ verdict: 'pass', checked: 300 });
     expect(pooled([stale(0), stale(0), stale(3)]).observed).toMatch(

@@ -1,8 +1,8 @@
 /**
  * A brute-force linearizability checker, which tries every order that real time allows.
  *
- * For histories of a few operations only. Shares the step function of a model with the checker, and
- * nothing else: none of the hints, and none of the search.
+ * It is fast enough only for histories of a few operations. It shares the model's step function with the real checker,
+ * but uses neither the model's hints nor the checker's search.
  */
 import type { Specification } from '../../../src/analysis/check/objects/specification.js';
 import { ILLEGAL } from '../../../src/analysis/check/objects/specification.js';
@@ -21,7 +21,7 @@ export function isLinearizable<S>(
 
 function canFinish<S>(rest: readonly Operation[], model: Specification<S>, state: S): boolean {
   if (rest.every((operation) => operation.outcome === 'info')) return true;
-  // Nothing may come before an operation that had completed when it was invoked.
+  // An operation cannot be ordered before another that had already completed when it was invoked.
   const firstEnd = Math.min(...rest.map((operation) => operation.end));
   for (const next of rest) {
     if (next.start > firstEnd) continue;

@@ -22,19 +22,24 @@ describe('causal', () => {
   });
 
   test.each<[string, string, readonly string[], RegExp]>([
-    ['nobody wrote it', 'register', ['A r x 7'], /returned a value that was never written/],
-    ['effects before causes', 'register', ['A r x 1', 'A w y 2', 'B r y 2', 'B w x 1'], /causal cycle/],
+    ['a value that was never written', 'register', ['A r x 7'], /returned a value that was never written/],
+    ['a causal cycle', 'register', ['A r x 1', 'A w y 2', 'B r y 2', 'B w x 1'], /causal cycle/],
     [
-      'nothing, after its own write',
+      'a read that misses its own session’s write',
       'register',
       ['A w x 1', 'A r x -'],
       /returned the initial value, although the newer value 1/,
     ],
-    ['a list lacks a cause', 'list-append', ['A a x 1', 'A a y 2', 'B r y [2]', 'B r x []'], /lacks 1/],
+    [
+      'a list that lacks a causally earlier element',
+      'list-append',
+      ['A a x 1', 'A a y 2', 'B r y [2]', 'B r x []'],
+      /lacks 1/,
+    ],
     ['a list out of order', 'list-append', ['A a x 1', 'A a x 2', 'B r x [2,1]'], /returned 2 before 1/],
     ['a list with one element twice', 'list-append', ['A a x 1', 'B r x [1,1]'], /returned 1 twice/],
-  ])('%s', (_, object, lines, told) => {
-    expect(causal(object, ...lines).failure?.explanation).toMatch(told);
+  ])('%s is explained', (_, object, lines, pattern) => {
+    expect(causal(object, ...lines).failure?.explanation).toMatch(pattern);
   });
 
   test('concurrent writes may be seen in any order', () => {

@@ -18,8 +18,8 @@ function evaluated(
   return evaluateProgress(expectation, { scenario: of, record: record('1', briefs, { faults }) });
 }
 
-/** Requests every 10 ms in a time range, each taking 1 ms. In a second range they fail or get no response. */
-const asking = (
+/** Builds one request every 10 ms from `from` to `to`. Requests within `stuck` end with `outcome`; others succeed. */
+const requests = (
   from: number,
   to: number,
   stuck?: readonly [number, number],
@@ -41,27 +41,27 @@ const cut = (from: number, to: number, parts: Partial<FaultRecord> = {}): FaultR
 });
 
 describe('without faults', () => {
-  test('counts from the start', () => {
-    expect(evaluated(asking(0, 1000))).toMatchObject({ verdict: 'pass', value: MS, checked: 100 });
-    expect(evaluated(asking(0, 1000, [0, 90])).verdict).toBe('pass');
-    expect(evaluated(asking(0, 1000, [0, 150]))).toMatchObject({ verdict: 'fail', value: 151 * MS });
+  test('a stall at the start of the run counts', () => {
+    expect(evaluated(requests(0, 1000))).toMatchObject({ verdict: 'pass', value: MS, checked: 100 });
+    expect(evaluated(requests(0, 1000, [0, 90])).verdict).toBe('pass');
+    expect(evaluated(requests(0, 1000, [0, 150]))).toMatchObject({ verdict: 'fail', value: 151 * MS });
   });
 
-  test('the longest wait decides, wherever it is', () => {
-    expect(evaluated(asking(0, 1000, [400, 480])).verdict).toBe('pass');
-    const stuck = evaluated(asking(0, 1000, [400, 600], 'fail'));
+  test('the longest stall determines the verdict', () => {
+    expect(evaluated(requests(0, 1000, [400, 480])).verdict).toBe('pass');
+    const stuck = evaluated(requests(0, 1000, [400, 600], 'fail'));
     expect(stuck).toMatchObject({ verdict: 'fail', value: 201 * MS, at: 500 * MS });
-    expect(evaluated(asking(0, 1000, [600, 1000])).verdict).toBe('fail');
+    expect(evaluated(requests(0, 1000, [600, 1000])).verdict).toBe('fail');
   });
 
   test('time without pending requests is not a stall', () => {
-    expect(evaluated([...asking(0, 300), ...asking(700, 1000)]).verdict).toBe('pass');
-    expect(evaluated(asking(0, 300)).verdict).toBe('pass');
+    expect(evaluated([...requests(0, 300), ...requests(700, 1000)]).verdict).toBe('pass');
+    expect(evaluated(requests(0, 300)).verdict).toBe('pass');
   });
 
   test('nothing is checked if there are too few requests', () => {
     expect(evaluated([])).toMatchObject({ verdict: 'fail', checked: 0 });
-    expect(evaluated(asking(0, 50))).toMatchObject({
+    expect(evaluated(requests(0, 50))).toMatchObject({
       verdict: 'fail',
       checked: 0,
       reason:
@@ -73,8 +73,8 @@ describe('without faults', () => {
 describe('after faults', () => {
   test('stalls before the end of the last fault are ignored', () => {
     const faults = [cut(100, 300), cut(200, 500)];
-    expect(evaluated(asking(0, 1000, [100, 560]), faults).verdict).toBe('pass');
-    const slow = evaluated(asking(0, 1000, [100, 700]), faults);
+    expect(evaluated(requests(0, 1000, [100, 560]), faults).verdict).toBe('pass');
+    const slow = evaluated(requests(0, 1000, [100, 700]), faults);
     expect(slow).toMatchObject({ verdict: 'fail', value: 201 * MS, at: 600 * MS });
     expect(slow.reason).toBe(
       'no operation succeeded for 201 ms, from 0.5 s to 0.701 s, although app sent 25 operations to db in that time (24 got no response). The last fault, cut at 200 ms, had ended at 0.5 s. An operation was expected to succeed at least every 100 ms.',
@@ -83,16 +83,20 @@ describe('after faults', () => {
 
   test('a fault that lasts until the end does not suspend the expectation', () => {
     const faults = [cut(100, 300), cut(200, 1000)];
-    expect(evaluated(asking(0, 1000, [100, 350]), faults).verdict).toBe('pass');
-    expect(evaluated(asking(0, 1000, [100, 500]), faults).verdict).toBe('fail');
+    expect(evaluated(requests(0, 1000, [100, 350]), faults).verdict).toBe('pass');
+    expect(evaluated(requests(0, 1000, [100, 500]), faults).verdict).toBe('fail');
   });
 
   test('a fault that affected no node is ignored', () => {
-    expect(evaluated(asking(0, 1000, [400, 600]), [cut(650, 650, { nodes: [] })]).verdict).toBe('fail');
+    expect(evaluated(requests(0, 1000, [400, 600]), [cut(650, 650, { nodes: [] })]).verdict).toBe('fail');
   });
 
   test('earlier requests may be lost, unless the client retries them', () => {
-    const lost: Brief[] = [...asking(0, 400), { at: 400, took: 500, outcome: 'info' }, ...asking(900, 1000)];
+    const lost: Brief[] = [
+      ...requests(0, 400),
+      { at: 400, took: 500, outcome: 'info' },
+      ...requests(900, 1000),
+    ];
     const faults = [cut(300, 450)];
     expect(evaluated([...lost, { at: 890 }], faults).verdict).toBe('pass');
     expect(evaluated(lost, faults, { attempts: Infinity, timeout: 20 * MS })).toMatchObject({
@@ -102,8 +106,8 @@ describe('after faults', () => {
   });
 
   test('nothing is checked if too few requests follow the faults', () => {
-    expect(evaluated(asking(0, 1000), [cut(100, 950)])).toMatchObject({ verdict: 'fail', checked: 0 });
-    expect(evaluated(asking(0, 500), [cut(100, 450)]).reason).toMatch(
+    expect(evaluated(requests(0, 1000), [cut(100, 950)])).toMatchObject({ verdict: 'fail', checked: 0 });
+    expect(evaluated(requests(0, 500), [cut(100, 450)]).reason).toMatch(
       /^nothing was checked: app sent requests for only .* \(0\.45 s\)/,
     );
   });
@@ -111,7 +115,7 @@ describe('after faults', () => {
 
 test('a slow sync that outlasts its fault is part of the fault', () => {
   const syncedAt = (ms: number) =>
-    evaluated(asking(0, 1000, [100, 600]), [cut(100, 200, { syncedAt: ms * MS })]);
+    evaluated(requests(0, 1000, [100, 600]), [cut(100, 200, { syncedAt: ms * MS })]);
   expect(syncedAt(600).verdict).toBe('pass');
   expect(syncedAt(300).verdict).toBe('fail');
   expect(syncedAt(2000).checked).toBe(0);

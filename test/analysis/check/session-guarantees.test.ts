@@ -21,7 +21,7 @@ function verdicts(lines: readonly string[], options: Partial<SessionOptions> = {
   );
 }
 
-function told(guarantee: GuaranteeName, ...lines: string[]) {
+function failureOf(guarantee: GuaranteeName, ...lines: string[]) {
   const object = lines.some((line) => line.split(' ')[1] === 'a') ? 'list-append' : 'cas-register';
   return checkSessionGuarantee(history(...lines), guarantee, { object, server }).failure;
 }
@@ -29,80 +29,104 @@ function told(guarantee: GuaranteeName, ...lines: string[]) {
 describe('registers', () => {
   test.each<[string, readonly string[], readonly GuaranteeName[]]>([
     // Terry et al. §3.1: a password was changed, but the old one is still required.
-    ['one reads nothing after writing', ['A w x 1', 'A r x -'], [RYW]],
-    ['one reads the older of two own writes', ['A w x 1', 'A w x 2', 'A r x 1'], [RYW]],
-    ['one reads what one had replaced', ['B w x 1', 'A c x 1 2', 'A r x 1'], [RYW]],
-    ['one reads what one had read before writing', ['B w x 1', 'A r x 1', 'A w x 2', 'A r x 1'], [RYW]],
-    ['one reads what led to the own write', ['A w x 1', 'B c x 1 2', 'C c x 2 3', 'B r x 1'], [RYW]],
-    ['own writes to other keys do not matter', ['A w x 1', 'A r y -'], []],
-    ['another session wrote after it', ['A w x 1', 'B w x 2', 'A r x 2'], []],
+    ['a session reads the initial value after its own write', ['A w x 1', 'A r x -'], [RYW]],
+    ['a session reads the older of its two writes', ['A w x 1', 'A w x 2', 'A r x 1'], [RYW]],
+    ['a session reads a value that it replaced', ['B w x 1', 'A c x 1 2', 'A r x 1'], [RYW]],
     [
-      'another session wrote before it, and may come later all the same',
-      ['B w x 2', 'A w x 1', 'A r x 2'],
-      [],
+      'a session reads the same value before and after its write',
+      ['B w x 1', 'A r x 1', 'A w x 2', 'A r x 1'],
+      [RYW],
     ],
-    ['a write that never came to anything', ['A w x 1 !', 'A r x -'], []],
-    ['a write that nobody knows of', ['A w x 1 ?', 'A r x -'], []],
+    [
+      'a session reads a value that its own cas replaced',
+      ['A w x 1', 'B c x 1 2', 'C c x 2 3', 'B r x 1'],
+      [RYW],
+    ],
+    ['a session wrote only to another key', ['A w x 1', 'A r y -'], []],
+    ['a session reads a later write of another session', ['A w x 1', 'B w x 2', 'A r x 2'], []],
+    ['an earlier write of another session may be ordered later', ['B w x 2', 'A w x 1', 'A r x 2'], []],
+    ['a session misses its own failed write', ['A w x 1 !', 'A r x -'], []],
+    ['a session misses its own write of unknown outcome', ['A w x 1 ?', 'A r x -'], []],
     // §3.2: an appointment disappears after it was read.
-    ['one reads nothing after something', ['B w x 1', 'A r x 1', 'A r x -'], [MR]],
-    ['one reads back and forth', ['B w x 1', 'C w x 2', 'A r x 1', 'A r x 2', 'A r x 1'], [MR]],
-    ['one reads a write and then an older one', ['B w x 1', 'B w x 2', 'A r x 2', 'A r x 1'], [MR, MW]],
-    ['a cas saw it', ['B w x 1', 'C c x 1 2', 'A c x 2 3', 'A r x 1'], [RYW, MR]],
+    ['a session reads the initial value after a written one', ['B w x 1', 'A r x 1', 'A r x -'], [MR]],
+    [
+      'a session reads a value again after a different one',
+      ['B w x 1', 'C w x 2', 'A r x 1', 'A r x 2', 'A r x 1'],
+      [MR],
+    ],
+    ['a session reads a write and then an older one', ['B w x 1', 'B w x 2', 'A r x 2', 'A r x 1'], [MR, MW]],
+    [
+      'a session reads a value older than the one that its cas expected',
+      ['B w x 1', 'C c x 1 2', 'A c x 2 3', 'A r x 1'],
+      [RYW, MR],
+    ],
     [
       'two sessions see two writes in two orders',
       ['B w x 1', 'C w x 2', 'A r x 1', 'A r x 2', 'D r x 2', 'D r x 1'],
       [MR],
     ],
-    ['each session on its own', ['B w x 1', 'B w x 2', 'A r x 2', 'C r x 1'], []],
+    ['different sessions read different versions', ['B w x 1', 'B w x 2', 'A r x 2', 'C r x 1'], []],
     // §3.3: a new version of a library, and a program that needs it.
     ['a later write is seen without the earlier', ['A w x 1', 'A w y 2', 'B r y 2', 'B r x -'], [MW]],
-    ['… or with an older one', ['A w x 0', 'A w x 1', 'A w y 2', 'B r y 2', 'B r x 0'], [MW]],
-    ['… or with what it had replaced', ['C w x 0', 'A c x 0 1', 'A w y 2', 'B r y 2', 'B r x 0'], [MW]],
     [
-      'the earlier write was never known to have happened',
-      ['A w x 1 ?', 'A w y 2', 'B r y 2', 'B r x -'],
-      [],
+      'a later write is seen with an overwritten value',
+      ['A w x 0', 'A w x 1', 'A w y 2', 'B r y 2', 'B r x 0'],
+      [MW],
     ],
+    [
+      'a later write is seen with a value that an earlier cas replaced',
+      ['C w x 0', 'A c x 0 1', 'A w y 2', 'B r y 2', 'B r x 0'],
+      [MW],
+    ],
+    ['the earlier write has an unknown outcome', ['A w x 1 ?', 'A w y 2', 'B r y 2', 'B r x -'], []],
     ['the earlier write was seen first', ['A w x 1', 'A w y 2', 'B r x -', 'B r y 2', 'B r x 1'], []],
     // §3.4: a reply is visible without the article that it replies to.
-    ['an answer without its question', ['A w x 1', 'B r x 1', 'B w y 2', 'C r y 2', 'C r x -'], [WFR]],
     [
-      'an answer with its question before',
+      'a write is visible without the write that it depends on',
+      ['A w x 1', 'B r x 1', 'B w y 2', 'C r y 2', 'C r x -'],
+      [WFR],
+    ],
+    [
+      'a write is visible together with the write that it depends on',
       ['A w x 1', 'B r x 1', 'B w y 2', 'C r x -', 'C r y 2', 'C r x 1'],
       [],
     ],
     [
-      'a correction, and then what it corrects',
+      'a write is read, and then the write that it depends on',
       ['A w x 1', 'B r x 1', 'B w x 2', 'C r x 2', 'C r x 1'],
       [MR, WFR],
     ],
-    ['an answer that had not seen it', ['A w x 1', 'B w y 2', 'B r x 1', 'C r y 2', 'C r x -'], []],
-  ])('%s', (_, lines, broken) => {
-    expect(verdicts(lines)).toEqual(broken);
+    [
+      'a write was made before its session read the other write',
+      ['A w x 1', 'B w y 2', 'B r x 1', 'C r y 2', 'C r x -'],
+      [],
+    ],
+  ])('%s', (_, lines, violated) => {
+    expect(verdicts(lines)).toEqual(violated);
   });
 
-  test('a session that is passed from one node to another may see a later write first', () => {
+  test('a session that moves from one node to another may see a later write first', () => {
     const lines = (a: string, b: string) => ['A w x 1', 'A w y 2', `B r y 2 @${a}`, `B r x - @${b}`];
     expect(verdicts(lines('n1', 'n2'))).toEqual([]);
     expect(verdicts(lines('n1', 'n1'))).toEqual([MW]);
-    let answer = 0;
-    expect(verdicts(lines('n1', 'n1'), { server: () => `n1 ${answer++}` })).toEqual([]);
+    let responses = 0;
+    expect(verdicts(lines('n1', 'n1'), { server: () => `n1 ${responses++}` })).toEqual([]);
   });
 
   test('if servers are unknown, a later write may be seen first, because lagging replicas hold a prefix', () => {
-    const anybody = { server: () => undefined };
+    const unknownServers = { server: () => undefined };
     expect(verdicts(['A w x 1', 'A w x 2', 'B r x 2', 'B r x 1'])).toEqual([MR, MW]);
-    expect(verdicts(['A w x 1', 'A w x 2', 'B r x 2', 'B r x 1'], anybody)).toEqual([MR]);
-    expect(verdicts(['A w x 1', 'A w y 2', 'B r y 2', 'B r x -'], anybody)).toEqual([]);
-    expect(verdicts(['A w x 1', 'B r x 1', 'B w x 2', 'C r x 2', 'C r x 1'], anybody)).toEqual([MR]);
+    expect(verdicts(['A w x 1', 'A w x 2', 'B r x 2', 'B r x 1'], unknownServers)).toEqual([MR]);
+    expect(verdicts(['A w x 1', 'A w y 2', 'B r y 2', 'B r x -'], unknownServers)).toEqual([]);
+    expect(verdicts(['A w x 1', 'B r x 1', 'B w x 2', 'C r x 2', 'C r x 1'], unknownServers)).toEqual([MR]);
     // A violation within a single result needs no comparison with another.
-    expect(verdicts(['A a x 1', 'A a x 2', 'B r x [2]'], anybody)).toEqual([MW]);
+    expect(verdicts(['A a x 1', 'A a x 2', 'B r x [2]'], unknownServers)).toEqual([MW]);
   });
 
   test('a failed write that was read and then disappears violates monotonic reads', () => {
     const lines = ['A w x 1', 'B r x 1', 'A w x 2 !', 'B r x 2', 'B r x 1'];
     expect(verdicts(lines)).toEqual([MR]);
-    expect(told(MR, ...lines)?.explanation).toMatch(
+    expect(failureOf(MR, ...lines)?.explanation).toMatch(
       /"write 2" of process A .* failed at event 5: 2 was a dirty read\.$/,
     );
     expect(verdicts(['A w x 1', 'A w x 2 !', 'B r x 1', 'B r x 1'])).toEqual([]);
@@ -124,26 +148,38 @@ describe('registers', () => {
 
 describe('lists', () => {
   test.each<[string, readonly string[], readonly GuaranteeName[]]>([
-    ['all in order', ['A a x 1', 'A a x 2', 'B r x [1,2]', 'A r x [1,2]', 'B r x [1,2]'], []],
-    ['the own element is missing', ['A a x 1', 'A r x []'], [RYW]],
-    ['the own element is missing among others', ['A a x 1', 'B a x 2', 'A r x [2]', 'B r x [1,2]'], [RYW]],
-    ['an element that was never acknowledged may be missing', ['A a x 1 ?', 'A r x []'], []],
-    ['an element is gone', ['A a x 1', 'B r x [1]', 'B r x []'], [MR]],
     [
-      'an element is gone, another has come',
+      'all reads return all elements in order',
+      ['A a x 1', 'A a x 2', 'B r x [1,2]', 'A r x [1,2]', 'B r x [1,2]'],
+      [],
+    ],
+    ['a session misses its own element', ['A a x 1', 'A r x []'], [RYW]],
+    [
+      'a session sees other elements, but not its own',
+      ['A a x 1', 'B a x 2', 'A r x [2]', 'B r x [1,2]'],
+      [RYW],
+    ],
+    ['an element that was never acknowledged may be missing', ['A a x 1 ?', 'A r x []'], []],
+    ['an element disappears', ['A a x 1', 'B r x [1]', 'B r x []'], [MR]],
+    [
+      'an element disappears while another appears',
       ['A a x 1', 'C a x 2', 'B r x [1]', 'B r x [2]', 'C r x [1,2]'],
       [MR],
     ],
-    ['elements in the other order', ['A a x 1', 'A a x 2', 'B r x [2,1]'], [MW]],
-    ['the second without the first', ['A a x 1', 'A a x 2', 'B r x [2]'], [MW]],
+    ['the elements of a session are reordered', ['A a x 1', 'A a x 2', 'B r x [2,1]'], [MW]],
+    ['the second element is visible without the first', ['A a x 1', 'A a x 2', 'B r x [2]'], [MW]],
     [
-      'the second without the first, which others have seen',
+      'the second element is visible without the first, which another session sees',
       ['A a x 1', 'A a x 2', 'B r x [2]', 'C r x [1,2]'],
       [MW],
     ],
-    ['an answer without its question', ['A a x 1', 'B r x [1]', 'B a x 2', 'C r x [2]'], [WFR]],
     [
-      'an answer before its question',
+      'an element is visible without the element that it depends on',
+      ['A a x 1', 'B r x [1]', 'B a x 2', 'C r x [2]'],
+      [WFR],
+    ],
+    [
+      'an element precedes the element that it depends on',
       ['A a x 1', 'B r x [1]', 'B a x 2', 'C r x [2,1]', 'C r x [2,1,3]', 'D a x 3'],
       [WFR],
     ],
@@ -152,9 +188,9 @@ describe('lists', () => {
       ['A a x 1', 'A a y 2', 'B a y 3', 'B a x 4', 'C r x [4,1]', 'D r y [2,3]'],
       [MW],
     ],
-    ['under another key the earlier is missing', ['A a x 1', 'A a y 2', 'B r y [2]', 'B r x []'], [MW]],
-  ])('%s', (_, lines, broken) => {
-    expect(verdicts(lines)).toEqual(broken);
+    ['an earlier append to another key is missing', ['A a x 1', 'A a y 2', 'B r y [2]', 'B r x []'], [MW]],
+  ])('%s', (_, lines, violated) => {
+    expect(verdicts(lines)).toEqual(violated);
   });
 });
 
@@ -202,25 +238,25 @@ describe('the number of checked operations', () => {
 
 describe('explanations', () => {
   test('name sessions, operations, values and the responding nodes', () => {
-    expect(told(RYW, 'A w x 1 @n1', 'A w x 2 @n1', 'A r x 1 @n3')!.explanation).toBe(
+    expect(failureOf(RYW, 'A w x 1 @n1', 'A w x 2 @n1', 'A r x 1 @n3')!.explanation).toBe(
       '"read 1" of process A (event 4) on key "x", completed by n3 at event 5, misses a write of its own ' +
         'session: "write 2" of process A (event 2) on key "x", completed by n1 at event 3, came before it, and 1 is ' +
         'older than 2. Process A wrote 1 before it wrote 2.',
     );
-    expect(told(MR, 'B w x 1', 'C c x 1 2', 'A r x 2', 'A r x 1')!.explanation).toBe(
+    expect(failureOf(MR, 'B w x 1', 'C c x 1 2', 'A r x 2', 'A r x 1')!.explanation).toBe(
       '"read 1" of process A (event 6) on key "x", completed at event 7, goes back in time: its session had seen 2 ' +
         'before ("read 2" of process A (event 4) on key "x", completed at event 5), and 1 is older. "cas 1 -> 2" of process C (event 2) on key "x" replaced 1 with 2.',
     );
-    expect(told(MW, 'A w x 1', 'A w y 2', 'B r y 2', 'B r x -')!.explanation).toBe(
+    expect(failureOf(MW, 'A w x 1', 'A w y 2', 'B r y 2', 'B r x -')!.explanation).toBe(
       '"read 2" of process B (event 4) on key "y", completed at event 5, shows a write, but the later "read null" of process B ' +
         '(event 6) on key "x", completed at event 7, lacks an earlier write. Process A had written 1 on key "x" ' +
         'before it wrote 2 on key "y": "write 1" of process A (event 0) on key "x", completed at event 1, came before ' +
         '"write 2" of process A (event 2) on key "y". A server that has the later write must have the earlier one.',
     );
-    expect(told(WFR, 'A a x 1', 'B r x [1]', 'B a x 2', 'C r x [2,1]')!.explanation).toBe(
+    expect(failureOf(WFR, 'A a x 1', 'B r x [1]', 'B a x 2', 'C r x [2,1]')!.explanation).toBe(
       '"append 2" of process B (event 4) on key "x" took effect before a write that its session had seen: the session had read 1 on key "x", yet 2 is older than that. "read [2,1]" of process C (event 6) on key "x", completed at event 7, shows 2 before 1.',
     );
-    expect(told(MW, 'A a x 1', 'A a x 2', 'B r x [2]', 'C r x [1,2]')!.explanation).toBe(
+    expect(failureOf(MW, 'A a x 1', 'A a x 2', 'B r x [2]', 'C r x [1,2]')!.explanation).toBe(
       '"read [2]" of process B (event 4) on key "x", completed at event 5, lacks 1, although it shows 2, which process ' +
         'A appended later.',
     );
@@ -228,7 +264,7 @@ describe('explanations', () => {
 
   test('show the relevant operations in order of invocation', () => {
     const ids = (lines: readonly string[], guarantee: GuaranteeName) =>
-      told(guarantee, ...lines)!.window.map(({ id }) => id);
+      failureOf(guarantee, ...lines)!.window.map(({ id }) => id);
     expect(ids(['C w x 9', 'A w x 1', 'C r x 9', 'A w x 2', 'A r x 1'], RYW)).toEqual([1, 3, 4]);
     expect(ids(['A w x 1', 'B r x 1', 'B w y 2', 'C r y 2', 'C r x -'], WFR)).toEqual([0, 1, 2, 3, 4]);
   });

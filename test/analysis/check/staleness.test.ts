@@ -82,8 +82,8 @@ describe('staleness', () => {
   });
 });
 
-describe('against its definition', () => {
-  /** Every write that must come after what was read, and that was acknowledged before. */
+describe('staleness compared with its definition', () => {
+  /** Counts the writes that are newer than the value read, and were acknowledged before the read began. */
   function missedBy(read: Operation, operations: readonly Operation[]): number {
     const written = ({ f, input }: Operation) => (f === 'cas' ? (input as readonly Json[])[1] : input);
     const shown = (each: Operation) => (each.f === 'cas' ? (each.input as readonly Json[])[0] : each.output);
@@ -100,7 +100,7 @@ describe('against its definition', () => {
     ).length;
   }
 
-  test('registers', () => {
+  test('the number of missed versions of a register matches', () => {
     let stale = 0;
     for (let seed = 0; seed < 1000; seed++) {
       const operations = randomHistory(randomFrom(seed), false);

@@ -10,7 +10,7 @@ export interface WildHistory {
   readonly initial: readonly Json[];
 }
 
-const NOBODYS = 77;
+const NEVER_ENQUEUED = 77;
 
 /** A history of 3 to 7 operations, some unfinished. One history in eight enqueues duplicate values. */
 export function wildQueueHistory(seed: number): WildHistory {
@@ -20,7 +20,7 @@ export function wildQueueHistory(seed: number): WildHistory {
   const infoPercent = [0, 10, 30, 50][random(4)] as number;
   const repeats = random(8) === 0;
   const initial = [[], [], [], [1], [50, 51], [50, 50]][random(6)] as Json[];
-  const answer = answersOf(random, [...initial]);
+  const results = dequeueResults(random, [...initial]);
   const done: Operation[] = [];
   const active: (Operation | undefined)[] = Array.from({ length: clients }, () => undefined);
   for (let id = 0, position = 0; id < count || active.some((one) => one !== undefined); ) {
@@ -31,11 +31,11 @@ export function wildQueueHistory(seed: number): WildHistory {
       const f = random(2) === 0 ? 'enqueue' : 'dequeue';
       const input = f === 'dequeue' ? null : repeats ? random(3) : id;
       active[client] = unfinished(id++, client, f, input, position++);
-      if (f === 'enqueue') answer.offer(input);
+      if (f === 'enqueue') results.offer(input);
     } else {
       active[client] = undefined;
       const lost = random(100) < infoPercent;
-      const output = one.f === 'enqueue' ? one.input : answer.take();
+      const output = one.f === 'enqueue' ? one.input : results.take();
       const end = position;
       if (!lost) position++;
       done.push(lost ? one : { ...one, outcome: 'ok', output, end, completedAt: end });
@@ -56,15 +56,15 @@ function unfinished(id: number, process: number, f: string, input: Json, start: 
 }
 
 /** A dequeue returns one of the first enqueued values, nothing, or (rarely) a value that was never enqueued. */
-function answersOf(random: Random, offered: Json[]) {
+function dequeueResults(random: Random, offered: Json[]) {
   const empties = 2 + random(5);
   const reach = 1 + random(3);
   return {
     offer: (value: Json) => offered.push(value),
     take(): Json {
-      const whim = random(60);
-      if (whim === 0) return NOBODYS;
-      if (whim < 4) return random(7);
+      const roll = random(60);
+      if (roll === 0) return NEVER_ENQUEUED;
+      if (roll < 4) return random(7);
       if (offered.length === 0 || random(empties) === 0) return null;
       return offered.splice(random(Math.min(offered.length, reach)), 1)[0] as Json;
     },

@@ -54,7 +54,7 @@ describe('registers whose values are written once', () => {
   });
 });
 
-describe('zones cannot decide if', () => {
+describe('the zone algorithm cannot decide if', () => {
   const op = (f: string, value: number, start: number, end: number): Operation => ({
     ...{ id: start, process: start, f, key: undefined, input: value, output: value, outcome: 'ok' },
     ...{ start, end, invokedAt: start, completedAt: end },

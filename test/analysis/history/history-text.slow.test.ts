@@ -158,7 +158,7 @@ describe('EDN notation', () => {
     expect(one(text)).toEqual(expected);
   });
 
-  it('takes vectors, lists, records and maps without commas', () => {
+  it('accepts vectors, lists, records and maps without commas', () => {
     const map = '{:type :invoke :f :read :process 0}';
     expect(values(`[${map} ${map}]`)).toEqual([null, null]);
     expect(values(`(${map}\n${map})`)).toEqual([null, null]);

@@ -109,19 +109,19 @@ describe('pairing', () => {
 describe('imperfectly recorded responses', () => {
   const paired = (...lines: Line[]) => {
     const { operations, problems, notes, beginsInTheMiddle } = pairOperations(events(...lines), plain);
-    const told = operations.map(({ f, output, outcome, start, end }) => [f, output, outcome, start, end]);
-    return { told, problems, notes: notes.join('; '), beginsInTheMiddle };
+    const rows = operations.map(({ f, output, outcome, start, end }) => [f, output, outcome, start, end]);
+    return { rows, problems, notes: notes.join('; '), beginsInTheMiddle };
   };
 
   it('a late response completes the operation marked info, whatever its process did since', () => {
-    const { told, notes } = paired(
+    const { rows, notes } = paired(
       ['invoke', 0, 'write', 1],
       ['info', 0, 'write', 1],
       ['invoke', 0, 'read'],
       ['ok', 0, 'write', 1],
       ['ok', 0, 'read', 7],
     );
-    expect(told).toEqual([
+    expect(rows).toEqual([
       ['write', 1, 'ok', 0, 3],
       ['read', 7, 'ok', 2, 4],
     ]);
@@ -129,28 +129,28 @@ describe('imperfectly recorded responses', () => {
   });
 
   it('a duplicate response counts once, even while the next operation is open', () => {
-    const { told, notes } = paired(
+    const { rows, notes } = paired(
       ['invoke', 0, 'write', 1],
       ['ok', 0, 'write', 1],
       ['invoke', 0, 'write', 2],
       ['ok', 0, 'write', 1],
       ['ok', 0, 'write', 2],
     );
-    expect(told).toEqual([
+    expect(rows).toEqual([
       ['write', 1, 'ok', 0, 1],
       ['write', 2, 'ok', 2, 4],
     ]);
     expect(notes).toMatch(/repeats an earlier completion.*event 3, process 0/);
   });
 
-  it('without its invocation an operation may have begun right after the one before', () => {
-    const { told, notes, beginsInTheMiddle } = paired(
+  it('an operation without an invocation starts right after the previous one of its process', () => {
+    const { rows, notes, beginsInTheMiddle } = paired(
       ['ok', 1, 'read', 5],
       ['invoke', 0, 'write', 1],
       ['ok', 0, 'write', 1],
       ['ok', 1, 'write', 2],
     );
-    expect(told).toEqual([
+    expect(rows).toEqual([
       ['read', 5, 'ok', 0, 0],
       ['write', 2, 'ok', 0.5, 3],
       ['write', 1, 'ok', 1, 2],
@@ -161,19 +161,19 @@ describe('imperfectly recorded responses', () => {
   });
 
   it('a response to a different request is reported', () => {
-    const { told, notes } = paired(['invoke', 0, 'write', 1], ['ok', 0, 'write', 'OK']);
-    expect(told).toEqual([['write', 'OK', 'ok', 0, 1]]);
+    const { rows, notes } = paired(['invoke', 0, 'write', 1], ['ok', 0, 'write', 'OK']);
+    expect(rows).toEqual([['write', 'OK', 'ok', 0, 1]]);
     expect(notes).toContain('invoked write 1, completed write "OK"');
   });
 
   it('clients that share a process are distinguished by their requests', () => {
-    const { told, notes } = paired(
+    const { rows, notes } = paired(
       ['invoke', 0, 'write', 1],
       ['invoke', 0, 'write', 2],
       ['ok', 0, 'write', 2],
       ['ok', 0, 'write', 1],
     );
-    expect(told).toEqual([
+    expect(rows).toEqual([
       ['write', 1, 'ok', 0, 3],
       ['write', 2, 'ok', 1, 2],
     ]);
@@ -185,7 +185,7 @@ describe('imperfectly recorded responses', () => {
       ['ok', 0, 'read', 1],
       ['ok', 0, 'read', 2],
     );
-    expect(reads.told.map(([, , , start]) => start)).toEqual([0, 0]);
+    expect(reads.rows.map(([, , , start]) => start)).toEqual([0, 0]);
   });
 
   it('an invocation that was written twice counts once', () => {

@@ -50,7 +50,7 @@ test('events are in order, numbered, and pair into the operations that clients d
   expect(new Set(operations.map(({ outcome }) => outcome))).toEqual(new Set(['ok', 'fail', 'info']));
 });
 
-test('reads return what they saw, writes what they wrote', () => {
+test('reads keep their results', () => {
   const record = recorded();
   const { operations } = pairOperations(recordEvents(record), { keyed: true, failed: 'observed' });
   const reads = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'ok');

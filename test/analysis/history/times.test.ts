@@ -62,7 +62,7 @@ describe('units', () => {
     expect(read([1000, 1012], undefined, 'time_us').at).toEqual([1e6, 1.012e6]);
   });
 
-  it('times of two kinds are not used', () => {
+  it('times are ignored if numbers and dates are mixed', () => {
     expect(read([5, '2026-12-18T17:35:24Z'])).toMatchObject({
       at: [0, 0],
       notes: expect.stringContaining('others are not'),

@@ -18,7 +18,7 @@ import {
 
 const TOLERANCE = 0.005;
 
-/** Values of every size: uniform in the exponent, so that all octaves are met. */
+/** Generates values with a uniform exponent, so that every power of two is covered. */
 const value = fc
   .tuple(fc.integer({ min: 0, max: 52 }), fc.double({ min: 1, max: 2, noNaN: true, maxExcluded: true }))
   .map(([exponent, mantissa]) => Math.min(Math.floor(mantissa * 2 ** exponent), Number.MAX_SAFE_INTEGER));
@@ -26,7 +26,7 @@ const edge = fc
   .integer({ min: 0, max: 53 })
   .chain((k) => fc.integer({ min: -2, max: 2 }).map((d) => 2 ** k + d))
   .map((v) => Math.min(Math.max(v, 0), Number.MAX_SAFE_INTEGER));
-/** Short lists stay lists in a histogram; long ones go to its buckets. */
+/** A histogram stores a few values as a list, and more in buckets. These lengths cover both. */
 const values = fc.array(fc.oneof(value, edge), { minLength: 1, maxLength: 130, size: 'max' });
 
 const histogramOf = (list: readonly number[]) => {
@@ -36,7 +36,7 @@ const histogramOf = (list: readonly number[]) => {
 };
 const middle = (bucket: Bucket) => (bucket.low + bucket.high) / 2;
 
-/** The property: every order statistic is within the tolerance of the sorted truth. */
+/** The property that every estimated order statistic is within the tolerance of the exact one. */
 function everyRankIsClose(
   estimate: (list: readonly number[], rank: number) => number,
 ): fc.IProperty<[number[]]> {
@@ -147,7 +147,7 @@ describe('merging', () => {
     );
   });
 
-  test('leaves the source alone and shares nothing with it', () => {
+  test('does not change the source or share memory with it', () => {
     const source = histogramOf([5, 1000]);
     const target = createHistogram();
     mergeHistogram(target, source);

@@ -4,7 +4,7 @@ import { LiveMetrics } from '../../../src/analysis/metrics/live-metrics.js';
 import { createMetrics, emptyMetrics } from '../../../src/analysis/metrics/metrics.js';
 import { createStreams } from '../../../src/kernel/random.js';
 
-test.each([59_000, 61_000])('operations until %d are counted as from a history', (end) => {
+test.each([59_000, 61_000])('live metrics equal those computed from a history that ends at %d', (end) => {
   const options = { duration: 59_500, warmUp: 2500, faults: [{ from: 20_100, to: 23_400 }] };
   const fromHistory = createMetrics(options);
   const metrics = emptyMetrics(options);
@@ -20,7 +20,7 @@ test.each([59_000, 61_000])('operations until %d are counted as from a history',
     else live.other(operation, now);
   }
   const isSame = () => isDeepStrictEqual(metrics.clients, fromHistory.metrics.clients);
-  // Negative control: within the duration, the last batch is still missing.
+  // Negative control: if the run ends before its duration, the last batch is missing until the flush.
   expect(isSame()).toBe(end > options.duration);
   live.flush();
   expect(isSame()).toBe(true);

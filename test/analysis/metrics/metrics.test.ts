@@ -136,8 +136,10 @@ describe('phases of a run', () => {
         const hit = some.filter((each) =>
           spans.some((span) => each.intendedAt! <= span.to && each.completedAt! >= span.from),
         );
-        const asked = hit.filter((each) => each.intendedAt! < 1000 * MS);
-        expect(requestsOf(statsOf(recorder.metrics, 'app', undefined, 'during faults'))).toBe(asked.length);
+        const measured = hit.filter((each) => each.intendedAt! < 1000 * MS);
+        expect(requestsOf(statsOf(recorder.metrics, 'app', undefined, 'during faults'))).toBe(
+          measured.length,
+        );
       }),
     );
   });

@@ -16,13 +16,13 @@ import { type Brief, MS, operation, operations } from '../operations.js';
 const END = 1000 * MS;
 const found = (...briefs: Brief[]) =>
   findOutages(briefs.map(operation), END).map(({ from, to }) => [from / MS, to / MS]);
-const told = (outages: Outages) => ({
+const summaryOf = (outages: Outages) => ({
   operation: outages.operation,
   longest: longestOutage(outages),
   notable: notableOutages(outages),
 });
 const all = (briefs: readonly Brief[], warmUp = 0) =>
-  told(
+  summaryOf(
     outagesOf(
       { clients: [{ name: 'app', operations: briefs.map(operation) }], endedAt: END, faults: [] },
       { warmUp, duration: END },
@@ -66,7 +66,7 @@ describe('an outage', () => {
     expect(found({ at: 0 }, { at: 400, took: 100, outcome: 'info' })).toEqual([[400, 1000]]);
   });
 
-  test('counts from when an operation was meant to start, not from when its client was free', () => {
+  test('starts at the intended start of an operation, not at its invocation', () => {
     expect(found({ at: 0 }, { at: 40, invokedAt: 90, took: 60 })).toEqual([[40, 100]]);
   });
 
@@ -93,17 +93,17 @@ describe('an outage', () => {
     fc.assert(
       fc.property(operations(1000), (list: Operation[]) => {
         const endedAt = 1300 * MS;
-        const answers = list.filter(({ outcome }) => outcome === 'ok').map((each) => each.completedAt!);
+        const responses = list.filter(({ outcome }) => outcome === 'ok').map((each) => each.completedAt!);
         const outages = findOutages(list, endedAt);
         outages.forEach(({ from, to }, i) => {
           expect(from).toBeLessThan(to);
           expect(from).toBeGreaterThanOrEqual(outages[i - 1]?.to ?? 0);
-          expect(answers.every((at) => at <= from || at >= to)).toBe(true);
-          const asking = list.some(
+          expect(responses.every((at) => at <= from || at >= to)).toBe(true);
+          const isPending = list.some(
             ({ intendedAt, completedAt }) => intendedAt! <= from && (completedAt ?? endedAt) >= from,
           );
-          expect(asking).toBe(true);
-          expect(to === endedAt || answers.includes(to)).toBe(true);
+          expect(isPending).toBe(true);
+          expect(to === endedAt || responses.includes(to)).toBe(true);
         });
       }),
     );
@@ -125,7 +125,8 @@ describe('the outages of a run', () => {
   });
 
   test('Poisson gaps give no outliers in at least 95 of 100 runs', () => {
-    // The chance per run is below 1/128, so 6 or more in 100 has a chance below 1 in 3,000. Park-Miller, fixed seed.
+    // A run has an outlier with probability below 1/128, so 6 or more such runs in 100 have probability below 1/3,000.
+    // The generator is Park-Miller with a fixed seed.
     let state = 20_231;
     const exponential = () => {
       state = (state * 48_271) % 2_147_483_647;
@@ -171,7 +172,7 @@ describe('the outages of a run', () => {
     const [whole, read, write] = outagesOf(
       { clients: [client], endedAt: END, faults: [] },
       { warmUp: 0, duration: END },
-    ).map(told);
+    ).map(summaryOf);
     expect(whole).toMatchObject({ operation: undefined, longest: 2 * MS, notable: [] });
     expect(read).toMatchObject({ operation: 'read', longest: MS, notable: [] });
     expect(write!.notable).toEqual([{ from: 301 * MS, to: 702 * MS }]);

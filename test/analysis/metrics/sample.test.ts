@@ -1,4 +1,4 @@
-/** Measures with more values than are kept exactly, against the list of all values. */
+/** Compares the summary of a measure that has too many values to store exactly with the full list of values. */
 import { expect, test } from 'vitest';
 import {
   EXACT_MAX,
@@ -13,7 +13,7 @@ import { MeasureRegistry } from '../../../src/sim/world/measures.js';
 
 test('a long run keeps count, mean and maximum exactly, and quantiles within 0.8 %', () => {
   const random = createStreams('1').named('values');
-  // They spread over time, so the first ones alone would give other metrics.
+  // The range of the values grows over time, so keeping only the first values would give different statistics.
   const all = Array.from({ length: 3 * EXACT_MAX }, (_, i) => (random() - 0.2) * i);
   const metrics = new MeasureRegistry();
   metrics.declare('db', { length: count('a length') });

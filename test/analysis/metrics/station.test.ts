@@ -71,7 +71,8 @@ describe('the metrics of a run match its individual customers', () => {
       },
     );
 
-  test('areas, windows, warm-up, histograms', () => fc.assert(property(0), { numRuns: 150, seed: 7 }));
+  test('in areas, windows and histograms, for any warm-up', () =>
+    fc.assert(property(0), { numRuns: 150, seed: 7 }));
   test('negative control: perturbed values do not match', () =>
     expect(fc.check(property(1), { numRuns: 150, seed: 7 }).failed).toBe(true));
 });
@@ -100,7 +101,7 @@ test('delays and reasons for leaving are recorded by class', () => {
     return [countOf(wait), meanOf(wait), meanOf(sojourn), minOf(sojourn), delayed];
   };
   expect([...metrics.classes.keys()]).toEqual(['read', 'write']);
-  expect(of('read')).toEqual([2, 0, 60, 20, 1]); // one of three gives up; the others stay for 100 and 20
+  expect(of('read')).toEqual([2, 0, 60, 20, 1]); // one of three abandons the queue; the others stay for 100 and 20
   expect(of('write')).toEqual([1, 90, 110, 110, 1]);
 });
 

@@ -1,4 +1,4 @@
-/** Repeated faults are grouped, whether one line of the plan repeats or several lines are alike. */
+/** Repeated faults are grouped, whether they come from one periodic fault or from several similar ones. */
 import { expect, test } from 'vitest';
 import { groupRepeated } from '../../../src/analysis/results/repeated.js';
 

@@ -27,7 +27,7 @@ import {
 } from './experiments.js';
 
 const EXPERIMENTS = 1000;
-/** The number of experiments is lower where each one simulates 20,000 customers. */
+/** The number of experiments for tests that simulate 20,000 customers in each. */
 const RUNS = 400;
 
 function independent(found: BatchedInterval) {
@@ -35,7 +35,7 @@ function independent(found: BatchedInterval) {
   return found;
 }
 
-/** The run of a source in `batches` equal batches. */
+/** Draws `batches` batches of `size` values each from `source`. */
 function run(source: () => number, batches: number, size: number): Batch[] {
   return times(batches, () => {
     let total = 0;
@@ -50,7 +50,7 @@ function outcome(truth: number, experiments: number, experiment: () => BatchedIn
     one.kind === 'independent' ? [one.interval] : [],
   );
   const hits = found.filter(({ low, high }) => low <= truth && truth <= high).length;
-  return { covered: hits / found.length, answered: found.length / experiments };
+  return { covered: hits / found.length, withInterval: found.length / experiments };
 }
 
 const steadyQueue = (next: Stream, load: number) => lindley(next, load, steadyWait(next, load));
@@ -63,7 +63,7 @@ function batchesAfter(series: BatchSeries, discarded: number): readonly Batch[] 
 }
 
 describe('batch means', () => {
-  test('of independent values is the t-interval of the 20 groups, moved a little for skewness', () => {
+  test('of independent values is the t-interval of the 20 groups, with a small correction for skewness', () => {
     const next = stream('plain');
     const values = times(20, () => normal(next));
     const { estimate, interval, batches } = independent(
@@ -74,7 +74,7 @@ describe('batch means', () => {
     expect(estimate).toBeCloseTo(mean(values), 12);
     expect(Math.abs(interval.low - plain.low)).toBeLessThan(0.25 * (plain.high - plain.low));
     expect(Math.abs(interval.high - plain.high)).toBeLessThan(0.25 * (plain.high - plain.low));
-    // Mirror-symmetric values that do not correlate have neither skewness nor correlation: exactly the t-interval.
+    // Symmetric, uncorrelated values need no correction, so the result is exactly the t-interval.
     const mirrored = times(20, (i) => (i % 2 === 0 ? 1 : -1) * (1 + (i >> 1)));
     const exact = independent(batchMeanInterval(mirrored.map((total) => ({ total, weight: 1 }))));
     expect(exact.interval.low).toBeCloseTo(meanInterval(mirrored)!.low, 12);
@@ -91,22 +91,22 @@ describe('batch means', () => {
 
   test('covers the mean of exponential values 95 % of the time (level 0.001)', () => {
     const next = stream('exponential');
-    const { covered, answered } = outcome(1, EXPERIMENTS, () =>
+    const { covered, withInterval } = outcome(1, EXPERIMENTS, () =>
       batchMeanInterval(run(() => exponential(next), 100, 10)),
     );
-    expect(answered).toBeGreaterThan(0.99);
+    expect(withInterval).toBeGreaterThan(0.99);
     expect(Math.abs(covered - 0.95)).toBeLessThan(slack(EXPERIMENTS));
   });
 
   test.each([0.5, 0.8])('covers the mean wait in one long run of M/M/1 at load %d (level 0.001)', (load) => {
     const next = stream(`queue/${load}`);
     const naive: Batch[][] = [];
-    const { covered, answered } = outcome(meanWait(load), RUNS, () => {
+    const { covered, withInterval } = outcome(meanWait(load), RUNS, () => {
       const batches = run(steadyQueue(next, load), 2000, 10);
       naive.push(batches);
       return batchMeanInterval(batches);
     });
-    expect(answered).toBeGreaterThan(0.95);
+    expect(withInterval).toBeGreaterThan(0.95);
     expect(Math.abs(covered - 0.95)).toBeLessThan(slack(RUNS));
     // Negative control: the t-interval of the same 2,000 means, as if they were independent.
     const hits = naive.filter((batches) => {
@@ -116,10 +116,10 @@ describe('batch means', () => {
     expect(hits.length / RUNS).toBeLessThan(0.95 - 2 * slack(RUNS));
   });
 
-  test('follows a recorder from an empty queue, its warm-up cut (level 0.001)', () => {
+  test('covers the mean wait of an initially empty queue after warm-up truncation (level 0.001)', () => {
     const next = stream('recorder');
     const many = 300;
-    const { covered, answered } = outcome(meanWait(0.5), many, () => {
+    const { covered, withInterval } = outcome(meanWait(0.5), many, () => {
       const wait = lindley(next, 0.5);
       const series = createBatchSeries(1024);
       for (let i = 0; i < 20_000; i++) recordObservation(series, wait(), i);
@@ -128,7 +128,7 @@ describe('batch means', () => {
         ? batchMeanInterval(batchesAfter(series, cut.discarded))
         : { kind: 'too few' };
     });
-    expect(answered).toBeGreaterThan(0.95);
+    expect(withInterval).toBeGreaterThan(0.95);
     expect(Math.abs(covered - 0.95)).toBeLessThan(slack(many));
   });
 

@@ -8,7 +8,7 @@ const evaluate = (values: readonly number[], comparison: Comparison, limit: numb
   boundVerdict(values, { comparison, limit });
 
 describe('a bound', () => {
-  test('is met, failed or undecided, as computed by hand', () => {
+  test('passes, fails or is inconclusive, as computed by hand', () => {
     // Mean 3, s / sqrt(n) = 0.7071068; t(4) at 0.95 is 2.131847: one-sided limits 3 ± 1.50744.
     const values = [1, 2, 3, 4, 5];
     const { limits } = evaluate(values, '<', 5);
@@ -38,7 +38,7 @@ describe('a bound', () => {
     }
   });
 
-  test('at the true value is wrongly called met, or failed, 5 % of the time (level 0.001)', () => {
+  test('at the true value wrongly passes, and wrongly fails, 5 % of the time (level 0.001)', () => {
     const next = stream('level');
     const verdicts = times(
       EXPERIMENTS,
@@ -55,7 +55,7 @@ describe('a bound', () => {
     }
   });
 
-  test('negative control: the estimate alone calls it met half of the time', () => {
+  test('negative control: the point estimate alone passes half of the time', () => {
     const next = stream('level');
     const called = times(EXPERIMENTS, () => mean(times(8, () => 10 + normal(next))) < 10).filter(
       (met) => met,
@@ -73,7 +73,7 @@ describe('a bound', () => {
     });
   });
 
-  test('is undecided for a single run', () => {
+  test('is inconclusive for a single run', () => {
     expect(evaluate([3], '<', 4)).toEqual({
       verdict: 'inconclusive',
       confidenceReached: undefined,

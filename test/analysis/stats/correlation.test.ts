@@ -49,7 +49,8 @@ describe('correlation time', () => {
 });
 
 test('is shortened by abandonment, as in the M/M/50+M queue of a call centre', () => {
-  // Of a birth-death process: the sum over j of (sum of (i - mean) p_i up to j)^2 / (rate p_j), over the variance.
+  // The exact correlation time of a birth-death process is the sum over j of
+  // (sum of (i - mean) p_i up to j)^2 / (rate p_j), divided by the variance.
   const [rate, service, servers, patience] = [48, 1, 50, 2];
   const weights = [1];
   for (let n = 1; n < 100; n++)

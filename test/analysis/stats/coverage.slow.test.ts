@@ -22,7 +22,7 @@ import {
 const EXPERIMENTS = 1000;
 const RUNS = 10;
 
-describe('ten replications', () => {
+describe('the coverage of the interval from ten replications', () => {
   test('of normal values', () => {
     const next = stream('coverage/normal');
     const covered = coverage(5, EXPERIMENTS, () => meanInterval(times(RUNS, () => 5 + 2 * normal(next)))!);
@@ -37,16 +37,16 @@ describe('ten replications', () => {
   });
 
   test('of single exponential values, which are too skewed for t: about 90 %', () => {
-    // A control and a warning: the t-interval tolerates skewness only in large samples, and ten runs are few.
+    // Negative control: the t-interval tolerates skewness only in large samples, and ten runs are few.
     const next = stream('coverage/skewed');
     const covered = coverage(1, EXPERIMENTS, () => meanInterval(times(RUNS, () => exponential(next)))!);
     expect(covered).toBeLessThan(0.95 - slack(EXPERIMENTS));
   });
 
-  // The runs start with an empty queue. The mean wait of so few customers is skewed, so coverage is only 94.7 and 93.8
-  // % even with a known warm-up of a tenth. With the truncation below it is 94.4 % (4,000 experiments) and 93.0 %
-  // (1,200), measured once on other seeds. The test expects those values, because a range around 95 % would hide this
-  // shortfall.
+  // The runs start with an empty queue, and the mean wait of so few customers is skewed. Coverage is therefore below
+  // 95 %: it is 94.7 % and 93.8 % even if the first tenth of each run is discarded. With the automatic truncation
+  // below, it was measured on other seeds as 94.4 % (4,000 experiments) and 93.0 % (1,200). The test expects those
+  // values, because a range around 95 % would hide the shortfall.
   test.each([
     [0.5, 2000, 300, 0.944],
     [0.8, 8000, 120, 0.93],
@@ -87,9 +87,9 @@ describe('ten replications', () => {
 });
 
 describe('a bound on a pooled quantile', () => {
-  test('that equals the true value is called met, and called failed, about 5 % of the time each', () => {
-    // p90 of exponential latencies, ten runs of 300. A quantile's distribution is a little skewed, so that the two
-    // errors are not quite alike; each within the range of a true 5 %.
+  test('that equals the true value passes, and fails, about 5 % of the time each', () => {
+    // The bound is on the p90 of exponential latencies, in ten runs of 300. A sample quantile is slightly skewed, so
+    // the two error rates differ a little, but both are consistent with 5 %.
     const next = stream('coverage/bound');
     const many = 500;
     const truth = -Math.log(0.1);
@@ -108,7 +108,7 @@ describe('a bound on a pooled quantile', () => {
     }
   });
 
-  test('of a queue, expressed as a share, is seldom called met if it is narrowly missed', () => {
+  test('of a queue, expressed as a share, seldom passes if it is narrowly missed', () => {
     // M/M/1 at load 0.8, 20 runs of 2,000 customers: 1 % wait longer than 21.9 service times, exactly.
     const next = stream('coverage/share');
     const many = 200;
@@ -124,7 +124,7 @@ describe('a bound on a pooled quantile', () => {
     const met = (values: readonly number[]) =>
       boundVerdict(values, { comparison: '<', limit: 0.01 }).verdict === 'pass';
     const wrong = shares.filter(met).length / many;
-    // Negative control: the one-sided limit of plain t, for shares that are this skewed.
+    // Negative control: the plain one-sided t limit passes too often, because the shares are skewed.
     const plain = shares.filter((values) => meanInterval(values, 0.9)!.high < 0.01).length / many;
     expect(Math.abs(wrong - 0.05)).toBeLessThan(slack(many, 0.05));
     expect(plain).toBeGreaterThan(0.05 + slack(many, 0.05));

@@ -8,13 +8,14 @@ export const stream = (name: string): Stream => createStreams('statistics').name
 export const times = <T>(n: number, make: (i: number) => T): T[] =>
   Array.from({ length: n }, (_, i) => make(i));
 
-/** By inversion; half a step of the stream away from 0, where the quantile would be infinite. */
+/** Draws a standard normal by inversion. Adding 2^-54 avoids a uniform of 0, whose quantile is infinite. */
 export const normal = (next: Stream): number => normalQuantile(next() + 2 ** -54);
 export const exponential = (next: Stream): number => -log(1 - next());
 
 /**
- * Waits in an M/M/1 queue (service rate 1, first in first out) by Lindley's recursion W' = max(0, W + S - A).
- * S - A takes one uniform: it is above x with probability load/(1+load) e^-x, below -x with 1/(1+load) e^-(load x).
+ * Generates the waits in a FIFO M/M/1 queue with service rate 1, by Lindley's recursion W' = max(0, W + S - A).
+ *
+ * S - A is drawn from one uniform, with P(S - A > x) = load/(1+load) e^-x and P(S - A < -x) = 1/(1+load) e^-(load x).
  * It decreases in the uniform at every load, so queues on the same stream have common random numbers.
  */
 export function lindley(next: Stream, load: number, start = 0): () => number {
@@ -31,11 +32,11 @@ export function lindley(next: Stream, load: number, start = 0): () => number {
 /** The mean wait of M/M/1 with service rate 1. */
 export const meanWait = (load: number): number => load / (1 - load);
 
-/** A wait as a customer finds it in the steady state: 0 with probability 1 - load, else exponential. */
+/** Draws a steady-state wait of M/M/1, which is 0 with probability 1 - load and exponential otherwise. */
 export const steadyWait = (next: Stream, load: number): number =>
   next() < 1 - load ? 0 : exponential(next) / (1 - load);
 
-/** Autoregressive: x' = carry x + noise, standard deviation 1 / sqrt(1 - carry^2) once it is steady. */
+/** An AR(1) process, x' = carry x + noise. Its stationary standard deviation is 1 / sqrt(1 - carry^2). */
 export function autoregressive(next: Stream, carry: number, start: number): () => number {
   let x = start;
   return () => {
@@ -54,7 +55,7 @@ export function coverage(truth: number, experiments: number, experiment: () => I
 }
 
 /**
- * How far the observed share of `experiments` may lie from a true probability `p`: 3.29 standard deviations of a
- * binomial share, beyond which it falls with probability 0.001. For p = 0.95 and 1,000 experiments: 0.0227.
+ * The tolerance for a share that is observed in `experiments` trials with true probability `p`. It is 3.29 binomial
+ * standard deviations, which are exceeded with probability 0.001. For p = 0.95 and 1,000 trials it is 0.0227.
  */
 export const slack = (experiments: number, p = 0.95): number => 3.29 * Math.sqrt((p * (1 - p)) / experiments);

@@ -3,7 +3,7 @@ import { addLevels, growthOf, noChanges } from '../../../src/analysis/stats/grow
 import type { Stream } from '../../../src/kernel/random.js';
 import { exponential, stream, times } from './experiments.js';
 
-/** The mean number in an M/M/1 queue that starts empty, for each of 40 spans of a given number of service times. */
+/** Simulates an initially empty M/M/1 queue, and returns the mean number in the system in each of 40 windows. */
 function levels(next: Stream, load: number, span: number): number[] {
   let [present, at, event] = [0, 0, 0];
   const step = (until: number) => {
@@ -30,7 +30,7 @@ function growth(next: Stream, load: number, span: number, runs: number): number 
 }
 
 describe('growth', () => {
-  test.each([0.5, 0.8, 0.95])('is seen in fewer than 1 of 100 steady queues at load %d', (load) => {
+  test.each([0.5, 0.8, 0.95])('is reported in fewer than 1 of 100 steady queues at load %d', (load) => {
     const next = stream(`steady/${load}`);
     const seen = times(300, (i) => growth(next, load, 100, i % 2 === 0 ? 1 : 5) > 3).filter((it) => it);
     expect(seen.length).toBeLessThanOrEqual(2);
@@ -39,7 +39,7 @@ describe('growth', () => {
   test.each([
     [1.5, 25, 1],
     [1.05, 300, 10],
-  ])('is seen at load %d, with %d service times to a span and %d runs', (load, span, runs) => {
+  ])('is reported at load %d, with %d service times per window and %d runs', (load, span, runs) => {
     const next = stream(`growing/${load}`);
     const seen = times(20, () => growth(next, load, span, runs) > 3).filter((it) => it);
     expect(seen.length).toBeGreaterThanOrEqual(19);

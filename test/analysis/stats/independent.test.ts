@@ -22,7 +22,7 @@ test('intervals of 500 independent values cover the truth 95 % of the time, and 
       Number(found !== undefined && found.low <= value && value <= found.high);
     held.mean += holds(independentMean(mean, squares, 500), 1);
     held.p90 += holds(independentQuantile(quantile(values), 0.9, 500), truth);
-    // The control: ten copies of each value are not ten values.
+    // Negative control: counting each value ten times makes the interval too narrow.
     held.copied += holds(independentQuantile(quantile(values), 0.9, 5000), truth);
   }
   expect(Math.abs(held.mean / experiments - 0.95)).toBeLessThan(slack(experiments));

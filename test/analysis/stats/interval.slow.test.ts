@@ -14,19 +14,19 @@ const exponential = (next: Stream) => -Math.log(1 - next());
 const times = <T>(n: number, make: () => T): T[] => Array.from({ length: n }, make);
 
 /**
- * Coverage of a true 95 % interval over n experiments is binomial with standard deviation sqrt(0.95 * 0.05 / n);
- * outside ±3.29 of them (for 4,000: 93.87 % .. 96.13 %) with probability 0.001.
+ * The observed coverage of a true 95 % interval in n experiments has standard deviation sqrt(0.95 * 0.05 / n). It
+ * deviates by more than 3.29 standard deviations with probability 0.001. For n = 4,000 the range is 93.87 to 96.13 %.
  */
 const slack = (experiments: number) => 3.29 * Math.sqrt((0.95 * 0.05) / experiments);
 const EXPERIMENTS = 4000;
-/** The number of experiments is lower where each one sorts a thousand latencies. */
+/** The number of experiments for tests that sort a thousand latencies in each. */
 const LONG_EXPERIMENTS = 1500;
 const coverage = (truth: number, experiment: () => Interval, experiments = EXPERIMENTS) =>
   times(experiments, experiment).filter(({ low, high }) => low <= truth && truth <= high).length /
   experiments;
 
 describe('interval of a mean', () => {
-  test('is the textbook one', () => {
+  test('matches the textbook formula', () => {
     // Mean 3, s = sqrt(2.5), n = 5: 3 ± 2.7764 * 0.7071.
     const { low, high } = meanInterval([1, 2, 3, 4, 5])!;
     expect(low).toBeCloseTo(3 - 2.7764451 * Math.sqrt(0.5), 6);

@@ -20,10 +20,10 @@ function unpairedInterval(base: readonly number[], other: readonly number[]) {
 
 /** Ten strongly correlated pairs of values around 10 and 12. */
 function pairs(next: () => number, lift: number) {
-  const luck = times(10, () => 3 * normal(next));
+  const common = times(10, () => 3 * normal(next));
   return {
-    base: luck.map((x) => 10 + x + 0.5 * normal(next)),
-    other: luck.map((x) => 10 + lift + x + 0.5 * normal(next)),
+    base: common.map((x) => 10 + x + 0.5 * normal(next)),
+    other: common.map((x) => 10 + lift + x + 0.5 * normal(next)),
   };
 }
 
@@ -41,7 +41,7 @@ describe('a paired comparison', () => {
     expect(found.pairs).toBe(4);
   });
 
-  test('covers the difference and the relative one 95 % of the time, and shows no difference that is not there', () => {
+  test('covers the difference and the relative one 95 % of the time, with 5 % false positives', () => {
     const next = stream('pairs');
     let [absolute, relative, shown] = [0, 0, 0];
     times(EXPERIMENTS, () => {
@@ -54,7 +54,7 @@ describe('a paired comparison', () => {
       if (pairedComparison(same.base, same.other)!.verdict !== 'no difference shown') shown++;
     });
     expect(Math.abs(absolute / EXPERIMENTS - 0.95)).toBeLessThan(slack(EXPERIMENTS));
-    // Fieller's set is exact as well, level 0.001 like the others.
+    // Fieller's confidence set for the ratio is also exact, so the same tolerance applies.
     expect(Math.abs(relative / EXPERIMENTS - 0.95)).toBeLessThan(slack(EXPERIMENTS));
     expect(Math.abs(shown / EXPERIMENTS - 0.05)).toBeLessThan(slack(EXPERIMENTS));
   });

@@ -16,7 +16,7 @@ function above(sorted: Float64Array, value: number): number {
   return sorted.length - from;
 }
 
-/** The interval of the merged quantile of runs, tested at every `step`th of all their values. */
+/** The confidence interval of a quantile of the pooled runs. Every `step`th value is a candidate for its ends. */
 function pooled(runs: readonly Float64Array[], q: number, step = 1) {
   const all = new Float64Array(runs.reduce((sum, run) => sum + run.length, 0));
   let filled = 0;

@@ -23,23 +23,23 @@ describe('ranks of a quantile', () => {
       fc.property(fc.integer({ min: 1, max: 150 }), share, level, (n, q, confidence) => {
         const terms = binomial(n, q);
         const from = (a: number, b: number) => terms.slice(a, b).reduce((sum, p) => sum + p, 0);
-        const doubt = (1 - confidence) / 2;
+        const tailProbability = (1 - confidence) / 2;
         const found = quantileRanks(n, q, confidence);
         if (found === undefined) {
-          expect(Math.max(terms[0]!, terms[n]!)).toBeGreaterThan(doubt - 1e-12);
+          expect(Math.max(terms[0]!, terms[n]!)).toBeGreaterThan(tailProbability - 1e-12);
           return;
         }
-        // Fewer than `low` values below: the interval begins too late; `high` or more: it ends too early.
-        expect(from(0, found.low)).toBeLessThan(doubt + 1e-12);
-        expect(from(0, found.low + 1)).toBeGreaterThan(doubt - 1e-12);
-        expect(from(found.high, n + 1)).toBeLessThan(doubt + 1e-12);
-        expect(from(found.high - 1, n + 1)).toBeGreaterThan(doubt - 1e-12);
+        // The interval misses the quantile if fewer than `low` values lie below the quantile, or at least `high` do.
+        expect(from(0, found.low)).toBeLessThan(tailProbability + 1e-12);
+        expect(from(0, found.low + 1)).toBeGreaterThan(tailProbability - 1e-12);
+        expect(from(found.high, n + 1)).toBeLessThan(tailProbability + 1e-12);
+        expect(from(found.high - 1, n + 1)).toBeGreaterThan(tailProbability - 1e-12);
         expect(found.confidence).toBeCloseTo(from(found.low, found.high), 10);
       }),
     );
   });
 
-  test('agree with published tables, and say when there are too few values', () => {
+  test('agree with published tables, and are undefined if there are too few values', () => {
     // The median of 100: the 40th to the 61st value, 96.5 % (the textbook example of the sign test's interval).
     expect(quantileRanks(100, 0.5)).toMatchObject({ low: 40, high: 61 });
     expect(quantileRanks(100, 0.5)!.confidence).toBeCloseTo(0.9648, 4);

@@ -21,7 +21,7 @@ describe('the interval of a skewed mean', () => {
     [20, 'normal', 0, normal],
     [10, 'exponential', 1, exponential],
     [20, 'exponential', 1, exponential],
-  ] as const)('covers the mean of %d %s values as often as it says (level 0.001)', (n, name, truth, draw) => {
+  ] as const)('covers the mean of %d %s values at the stated rate (level 0.001)', (n, name, truth, draw) => {
     const next = stream(`skewness/${name}/${n}`);
     const samples = times(EXPERIMENTS, () => times(n, () => draw(next)));
     const share = (interval: (values: readonly number[]) => { low: number; high: number }) => {

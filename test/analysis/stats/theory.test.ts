@@ -19,7 +19,7 @@ const FIFO: QueueDescription = {
 };
 const theoryOf = (change: Partial<QueueDescription>) => theoryOfQueue({ ...FIFO, ...change }, [0.9]);
 
-describe('each station has its theory', () => {
+describe('the queueing model that is chosen for a station', () => {
   const NAMES: readonly [string | undefined, Partial<QueueDescription>][] = [
     ['M/M/1', {}],
     ['M/M/3', { servers: 3 }],
@@ -52,7 +52,7 @@ describe('each station has its theory', () => {
     [undefined, { discipline: 'srpt', servers: 2 }],
     ['M/M/1, last come first served', { discipline: 'lifo' }],
     ['M/G/1, random order of service', { discipline: 'random', service: lognormal }],
-    [undefined, { discipline: 'priority' }], // of unknown classes
+    [undefined, { discipline: 'priority' }], // no classes are given
   ];
   for (const [name, change] of NAMES)
     test(`${name ?? 'none'} for ${JSON.stringify(change)}`, () => {
@@ -60,14 +60,14 @@ describe('each station has its theory', () => {
     });
 });
 
-test('no theory where there is no steady state', () => {
+test('there is no prediction without a steady state', () => {
   expect(theoryOf({ arrivals: poisson(1) })).toBeUndefined();
   expect(theoryOf({ arrivals: poisson(0.99) })).toBeDefined();
   expect(theoryOf({ arrivals: poisson(5), patience: exponential })).toBeDefined(); // abandonment keeps the queue stable
   expect(theoryOf({ arrivals: poisson(5), queueLimit: 10 })).toBeDefined();
 });
 
-test('approximations are marked, exact forms are exact', () => {
+test('approximations are distinguished from exact results', () => {
   expect(theoryOf({})?.exact).toBe(true);
   expect(theoryOf({ service: lognormal, servers: 2 })?.exact).toBe(false);
 });

@@ -47,7 +47,7 @@ describe('a batch series', () => {
     );
   });
 
-  test('read in coarser batches equals a series recorded in those batches', () => {
+  test('can be read in coarser batches, as if it had been recorded in them', () => {
     // Multiples of 80, so that every mean is exact whichever way it is taken.
     const values = times(1600, (i) => 80 * ((i * 7919) % 101));
     const coarse = batchesOf(recorded(values, 32));
@@ -75,7 +75,7 @@ describe('a batch series', () => {
 });
 
 describe('MSER', () => {
-  /** By definition, from the front, with fresh sums for every cut. */
+  /** Computes MSER from its definition, with new sums for every truncation point. */
   function slowMser(values: readonly number[]) {
     const leftMin = Math.max(5, Math.ceil(0.1 * values.length));
     return times(values.length - leftMin + 1, (discarded) => {
@@ -95,13 +95,13 @@ describe('MSER', () => {
     }
   });
 
-  test('cuts a step exactly where it ends, and nothing of a constant', () => {
+  test('truncates a step exactly at its end, and does not truncate a constant series', () => {
     expect(mser(times(100, (i) => (i < 30 ? 7 : 1)))).toEqual({ discarded: 30, statistic: 0 });
     expect(mser(times(100, () => 0.1))).toEqual({ discarded: 0, statistic: 0 });
     expect(mser(times(9, () => 1))).toBeUndefined();
   });
 
-  test('gives the cut as an instant and in observations', () => {
+  test('gives the truncation point as an instant and in observations', () => {
     const series = recorded(times(1003, (i) => (i < 200 ? 50 : i % 5)));
     expect(converged(truncation(series))).toEqual({
       kind: 'converged',
@@ -115,7 +115,7 @@ describe('MSER', () => {
 
   test('reports when a run is too short to decide', () => {
     expect(truncation(recorded(times(49, (i) => i)))).toEqual({ kind: 'too few', of: 49 });
-    // Still climbing at the end, and settled only after more than half of the run.
+    // The first series is still rising at its end. The second settles only after half of the run.
     expect(truncation(recorded(times(5000, (i) => i)))).toEqual({ kind: 'not converged', of: 5000 });
     expect(truncation(recorded(times(1000, (i) => (i < 505 ? 9 : i % 5))))).toEqual({
       kind: 'not converged',
@@ -125,9 +125,9 @@ describe('MSER', () => {
     expect(converged(truncation(recorded(times(1000, (i) => (i < 495 ? 9 : i % 5))))).discarded).toBe(495);
   });
 
-  test('cuts hardly anything where there is no transient', () => {
-    // Each further batch cut moves log(statistic) by (2 - z^2) / left, z standard normal: a random walk of drift 1
-    // and variance 2 a step, lowest one or two steps from its start on average. So a few of the 1,000 batches go.
+  test('truncates very little where there is no transient', () => {
+    // Discarding one more batch changes log(statistic) by (2 - z^2) / left, where z is standard normal. This random
+    // walk drifts upwards and has its minimum after one or two steps, so only a few of the 1,000 batches are discarded.
     const next = stream('stationary');
     const shares = times(100, () => {
       const { discarded, of } = converged(truncation(recorded(times(5000, () => normal(next)))));
@@ -137,9 +137,9 @@ describe('MSER', () => {
     expect(Math.max(...shares)).toBeLessThan(0.05);
   });
 
-  test('cuts a strong transient, and little more', () => {
-    // A thousand standard deviations off at first, falling by e every 200 observations: still 3 of them off at
-    // 200 ln(1000 / 3) = 1,162, and less than a tenth of one after 200 ln(10,000) = 1,842.
+  test('truncates a strong transient, and little more', () => {
+    // The bias starts at 1,000 standard deviations and falls by a factor of e every 200 observations. It is 3 standard
+    // deviations after 200 ln(1000 / 3) = 1,162 observations, and 0.1 after 200 ln(10,000) = 1,842.
     const next = stream('transient');
     const sd = 1 / Math.sqrt(1 - 0.9 * 0.9);
     for (let experiment = 0; experiment < 60; experiment++) {

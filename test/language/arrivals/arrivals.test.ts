@@ -205,7 +205,7 @@ describe('profile', () => {
 
 type Points = readonly { readonly at: number; readonly rate: number }[];
 
-/** In order of time, in ns; a third point at one instant is left out. */
+/** Sorts the points, converts their times to ns, and keeps at most two points per instant. */
 const atMostTwoAtOnce = (points: Points): Points =>
   points
     .toSorted((a, b) => a.at - b.at)

@@ -1,4 +1,4 @@
-/** Distributions: pinned draws, fit to their own cumulative distribution, moments, monotone inversion. */
+/** Tests each distribution's golden draws, goodness of fit, moments, and the monotonicity of its quantile function. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { invariant } from '../../../src/kernel/invariant.js';
@@ -35,7 +35,7 @@ const draws = ({ quantile: q }: Law, name: string, n: number): number[] => {
   return Array.from({ length: n }, () => q(u()));
 };
 
-test('the first draws of a stream and of every distribution', async () => {
+test('the first draws of a stream and of every distribution match the golden file', async () => {
   const stream = createStreams('golden').named('uniform');
   const lines = ['First five draws of each, seed "golden", one stream per line named as the line is.', ''];
   lines.push('uniform stream', ...Array.from({ length: 5 }, () => `  ${stream()}`));
@@ -63,14 +63,14 @@ describe.each(Object.entries(LAWS))('%s', (name, law) => {
   test('draws never decrease between neighbouring uniforms, including where formulas join', () => {
     const step = (u: number): boolean => q(u) <= q(Math.min(1 - STEP, u + STEP));
     fc.assert(fc.property(uniforms, step), { numRuns: 1500, seed: 1 });
-    // 1/2 joins the tails of numeric inversion; 0.075, 0.925, e^-25 and 1 - e^-25 the ranges of AS 241.
+    // Numeric inversion switches tails at 1/2. The normal quantile (algorithm AS 241) switches at the other points.
     for (const join of [0.5, 0.075, 0.925, Math.exp(-25), 1 - Math.exp(-25)]) {
       const at = Math.round(join / STEP);
       for (let k = at - 300; k < at + 300; k++)
         if (!step(k * STEP)) expect.fail(`steps back after ${k * STEP}`);
     }
     if (name.startsWith('lognormal')) {
-      // Points at which AS 241 alone would decrease: about one pair in 100,000.
+      // Algorithm AS 241 alone would decrease at about one pair of neighbours in 100,000.
       const u = createStreams('neighbours').named(name);
       for (let i = 0; i < 300_000; i++) if (!step(u())) expect.fail('steps back');
     }
@@ -88,7 +88,7 @@ describe.each(Object.entries(LAWS))('%s', (name, law) => {
     );
   });
 
-  test('its own quantiles give back mean and variance (midpoint rule over u)', () => {
+  test('integrating the quantile function gives the mean and variance (midpoint rule over u)', () => {
     const { mean: m, variance: v } = law;
     const n = 20_000;
     let sum = 0;
@@ -98,7 +98,7 @@ describe.each(Object.entries(LAWS))('%s', (name, law) => {
       sum += x / n;
       squares += (x - m) ** 2 / n;
     }
-    // The rule cuts the last 1/40,000 off the tail: heavy ones (pareto 2.2) lose a few per cent of the variance.
+    // The midpoint rule omits the last 1/40,000 of the tail, so heavy-tailed distributions lose part of their variance.
     expect(sum / m).toBeCloseTo(1, 2);
     const heavy = name === 'pareto' || name === 'mixture';
     if (v > 0) expect(squares / v).toBeGreaterThan(heavy ? 0.5 : 0.97);
@@ -109,12 +109,12 @@ describe.each(Object.entries(LAWS))('%s', (name, law) => {
 test('negative control: with all 53 bits of u, the lognormal quantile is not monotonic', () => {
   const d = ALL['lognormal by percentiles']!;
   invariant(d.kind === 'lognormal', 'the sample is a lognormal');
-  const bare = (u: number): number => exp(d.mu + d.sigma * normalQuantile(u));
+  const unrounded = (u: number): number => exp(d.mu + d.sigma * normalQuantile(u));
   const u = createStreams('neighbours').named('lognormal by percentiles');
   let back = 0;
   for (let i = 0; i < 300_000; i++) {
     const at = u();
-    if (bare(at) > bare(Math.min(1 - STEP, at + STEP))) back++;
+    if (unrounded(at) > unrounded(Math.min(1 - STEP, at + STEP))) back++;
   }
   expect(back).toBeGreaterThan(0);
 });

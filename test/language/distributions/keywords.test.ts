@@ -48,7 +48,7 @@ test.each<Distribution>([
   expect(() => lawOf(d)).toThrow();
 });
 
-test('draws past the range of a number are refused', () => {
+test('a distribution whose draws would overflow is rejected', () => {
   expect(() => read('pareto(min=1ms, shape=0.01)')).toThrow('draws within the range of a number');
   expect(() => read('mixture(50% 1ms, 50% pareto(min=1ms, shape=0.01))')).toThrow('within the range');
 });

@@ -1,4 +1,4 @@
-/** One distribution of every kind and branch of the code, by name, as the distribution tests use them. */
+/** Sample distributions for the tests. They cover every kind of distribution and every code path. */
 import {
   type Distribution,
   lawOf,

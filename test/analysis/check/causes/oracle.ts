@@ -18,7 +18,7 @@ function after(value: Json, one: Operation, isList: boolean): Json | undefined {
   return (isList ? same(value, one.output) : value === one.output) ? value : undefined;
 }
 
-/** Whether one order explains all results. Operations without a response may be omitted, or take effect later. */
+/** Whether some total order explains all results. An operation without a response may take effect late or never. */
 export function isSequential(operations: readonly Operation[], isList: boolean): boolean {
   const all = operations.filter(({ outcome }) => outcome !== 'fail');
   const follows = (a: Operation, b: Operation) =>
@@ -62,22 +62,24 @@ export function isCausal(operations: readonly Operation[], isList: boolean): boo
       }
     return found;
   };
-  const told = operations.filter((one) => one.outcome === 'ok' && (isRead(one) || one.f === 'cas'));
+  const acknowledgedReads = operations.filter(
+    (one) => one.outcome === 'ok' && (isRead(one) || one.f === 'cas'),
+  );
   const counted = operations.filter(
-    (one) => one.outcome === 'ok' || told.some((answer) => past(answer).has(one)),
+    (one) => one.outcome === 'ok' || acknowledgedReads.some((read) => past(read).has(one)),
   );
   // If the value of a compare-and-set was read, it succeeded, even though its client got no response.
-  const answers = counted.filter((one) => isRead(one) || one.f === 'cas');
+  const reads = counted.filter((one) => isRead(one) || one.f === 'cas');
   if (counted.some((one) => past(one).has(one) || causes(one).includes(undefined))) return false;
-  return answers.every((answer) => {
-    const writes = [...past(answer)].filter((one) => !isRead(one) && one.key === answer.key);
+  return reads.every((read) => {
+    const writes = [...past(read)].filter((one) => !isRead(one) && one.key === read.key);
     return orders(writes, (a, b) => past(b).has(a)).some((order) => {
       // Only this result must be explained. Other results are checked against their own causal pasts.
       const held = order.reduce<Json>(
         (value, one) => (isList ? [...((value ?? []) as readonly Json[]), one.input] : written(one)),
         null,
       );
-      return after(held, answer, isList) !== undefined;
+      return after(held, read, isList) !== undefined;
     });
   });
 }

@@ -48,7 +48,7 @@ describe.each([
     ['causal', randomHistory],
     ['sequential', sequentialHistory],
     ['causal', sequentialHistory],
-  ] as const)('%s: exactly as defined (%o)', (guarantee, create) => {
+  ] as const)('the %s checker agrees with the definition (%o)', (guarantee, create) => {
     const counts = { pass: 0, fail: 0 };
     const wrong: number[] = [];
     for (let seed = 0; seed < effort(600, 1500); seed++) {

@@ -5,7 +5,7 @@ import { checkHistory } from '../../../../src/analysis/check/check-history.js';
 const edn = (...maps: string[]) => maps.map((map) => `{${map}}`).join('\n');
 
 describe('wrongly or incompletely recorded histories', () => {
-  const told = (text: string, options: Partial<CheckHistoryOptions> = {}) => {
+  const check = (text: string, options: Partial<CheckHistoryOptions> = {}) => {
     const checked = checkHistory(text, { model: 'register', ...options });
     if (checked.kind === 'rejected') return { problems: checked.problems };
     const { verdict, reason = '', failure } = checked.result;
@@ -17,8 +17,8 @@ describe('wrongly or incompletely recorded histories', () => {
       `:process ${process} :type :${end} :f ${f} :value ${value}`,
     );
 
-  it('a write that was reported as failed but was read did take effect', () => {
-    expect(told([of(0, ':write', '8', 'fail'), of(1, ':read', '8')].join('\n'))).toMatchObject({
+  it('reading a write that was reported as failed is a violation', () => {
+    expect(check([of(0, ':write', '8', 'fail'), of(1, ':read', '8')].join('\n'))).toMatchObject({
       verdict: 'fail',
       explanation: expect.stringMatching(/"write 8" of process 0.*reported as failed.*as info, not as fail/),
     });
@@ -28,31 +28,31 @@ describe('wrongly or incompletely recorded histories', () => {
       of(0, ':write', '9'),
       of(1, ':read', '8'),
     ];
-    expect(told(retried.join('\n'))).toMatchObject({ verdict: 'fail', reason: '' });
+    expect(check(retried.join('\n'))).toMatchObject({ verdict: 'fail', reason: '' });
   });
 
-  it('a history with only reads proves nothing', () => {
+  it('a history with only reads is inconclusive', () => {
     const reads = of(0, ':read', 'nil');
-    expect(told(reads)).toMatchObject({
+    expect(check(reads)).toMatchObject({
       verdict: 'inconclusive',
       reason: expect.stringContaining('the history contains no writes'),
     });
-    expect(told(of(0, ':read', '3')).verdict).toBe('fail');
-    expect(told(`${reads}\n${of(0, ':write', '3')}`).verdict).toBe('pass');
+    expect(check(of(0, ':read', '3')).verdict).toBe('fail');
+    expect(check(`${reads}\n${of(0, ':write', '3')}`).verdict).toBe('pass');
   });
 
   it('the initial value is unknown if a file begins in the middle of a run', () => {
     const middle = [edn(':process 5 :type :ok :f :read :value 2'), of(0, ':read', '2'), of(1, ':write', '3')];
-    expect(told(middle.join('\n'))).toMatchObject({
+    expect(check(middle.join('\n'))).toMatchObject({
       verdict: 'pass',
       notes: expect.stringContaining('first reads: 2'),
     });
-    expect(told(middle.join('\n'), { initial: null }).verdict).toBe('fail');
+    expect(check(middle.join('\n'), { initial: null }).verdict).toBe('fail');
     // There can be only one initial value, and it cannot return after it was overwritten.
-    expect(told([...middle, of(0, ':read', '4')].join('\n')).verdict).toBe('fail');
-    expect(told([...middle, of(0, ':read', '2')].join('\n')).verdict).toBe('fail');
+    expect(check([...middle, of(0, ':read', '4')].join('\n')).verdict).toBe('fail');
+    expect(check([...middle, of(0, ':read', '2')].join('\n')).verdict).toBe('fail');
     expect(
-      told([of(0, ':write', '3'), of(0, ':read', '2')].join('\n'), { initialUnknown: true }).verdict,
+      check([of(0, ':write', '3'), of(0, ':read', '2')].join('\n'), { initialUnknown: true }).verdict,
     ).toBe('fail');
   });
 
@@ -60,7 +60,7 @@ describe('wrongly or incompletely recorded histories', () => {
     const transactions = Array.from({ length: 60 }, (_, i) => of(0, ':txn', `[[:append :x ${i}]]`)).join(
       '\n',
     );
-    expect(told(transactions).problems).toMatchObject([
+    expect(check(transactions).problems).toMatchObject([
       { received: 'txn (60 times)', hint: 'the history looks like --object list-append' },
     ]);
   });

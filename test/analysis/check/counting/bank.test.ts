@@ -15,7 +15,7 @@ function evaluate(name: CountingCheckerName, text: string, options: CountingHist
   return {
     ...result,
     map: mapWithVerdict(result),
-    told: result.failures.map(({ explanation }) => explanation),
+    explanations: result.failures.map(({ explanation }) => explanation),
   };
 }
 
@@ -24,7 +24,7 @@ const read = (balances: string) =>
   `{:type :invoke :f :read :process 1} {:type :ok :f :read :process 1 :value ${balances}}`;
 
 describe('bank', () => {
-  test('every read shows the same total', () => {
+  test('a history passes if every read shows the expected total', () => {
     const { verdict, map } = evaluate('bank', read('{"a" 10 "b" 10}') + read('{"a" 3 "b" 17}'), TWO);
     expect(verdict).toBe('pass');
     expect(map).toEqual({
@@ -39,8 +39,8 @@ describe('bank', () => {
   test('a read that saw half of a transfer is reported with that transfer', () => {
     const transfer = '{:f :transfer :process 0 :value {:from "a" :to "b" :amount 4} :type';
     const history = `${transfer} :invoke} ${read('{"a" 6 "b" 10}')} ${transfer} :ok}`;
-    const { told, failures, map } = evaluate('bank', history + read('{"a" 6 "b" 15}'), TWO);
-    expect(told).toEqual([
+    const { explanations, failures, map } = evaluate('bank', history + read('{"a" 6 "b" 15}'), TWO);
+    expect(explanations).toEqual([
       'process 1 read a total of 16 instead of 20, which is 4 too little (event 2), as if it saw only one half of ' +
         'this transfer: {"from":"a","to":"b","amount":4} of process 0 (event 0). 1 more read is wrong in the same way',
     ]);
@@ -62,11 +62,11 @@ describe('bank', () => {
     ['unexpected-key', '{"a" 10 "c" 10}', { unexpected: ['c'] }, /accounts that do not exist: "c"/],
     ['nil-balance', '{"a" 20 "b" nil}', { nils: { b: null } }, /no balance for b/],
     ['negative-value', '{"a" 25 "b" -5}', { negative: [-5] }, /balances below zero: -5/],
-  ])('%s', (type, balances, what, said) => {
-    const { verdict, map, told } = evaluate('bank', read(balances), TWO);
+  ])('the error %s is reported', (type, balances, what, pattern) => {
+    const { verdict, map, explanations } = evaluate('bank', read(balances), TWO);
     expect(verdict).toBe('fail');
     expect(map).toMatchObject({ 'first-error': { type, ...what } });
-    expect(told[0]).toMatch(said);
+    expect(explanations[0]).toMatch(pattern);
   });
 
   test('accounts may be overdrawn where that is allowed', () => {
@@ -96,7 +96,7 @@ describe('comments', () => {
     `{:type :invoke :f :write :process 0 :value ${id}} {:type :ok :f :write :process 0 :value ${id}}`;
 
   test('a comment that is visible without an earlier one is reported once, however many reads show it', () => {
-    const { map, told } = evaluate(
+    const { map, explanations } = evaluate(
       'comments',
       write(1) + write(2) + read('#{2}') + read('#{2}') + read('#{1 2}'),
     );
@@ -104,7 +104,7 @@ describe('comments', () => {
       'valid?': false,
       errors: [{ missing: [1], 'expected-count': 1 }, { index: 7 }],
     });
-    expect(told).toEqual([
+    expect(explanations).toEqual([
       'process 1 read 2 (event 5) but not 1, although 1 had been acknowledged (event 1) before the write of 2 began ' +
         '(event 2). The same violation occurs in 1 more case',
     ]);

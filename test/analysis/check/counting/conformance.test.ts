@@ -1,4 +1,4 @@
-/** Labelled histories of Jepsen's and Maelstrom's checkers, read in place; skipped where the folder is absent. */
+/** Checks the labelled histories of Jepsen and Maelstrom. The tests are skipped if the folder is absent. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import {
@@ -24,8 +24,8 @@ interface Case {
 const readCases = (): readonly Case[] =>
   existsSync(CASES) ? JSON.parse(readFileSync(CASES, 'utf8')).cases : [];
 
-/** Adapts cases that use their own names or representations. */
-const OWN_WAYS: { readonly [name: string]: (map: Readonly<Record<string, Json>>) => unknown } = {
+/** Extracts the expected fields whose name or representation differs from the result map. */
+const EXTRACTORS: { readonly [name: string]: (map: Readonly<Record<string, Json>>) => unknown } = {
   valid: (map) => map['valid?'],
   lost_latencies_ms: (map) => map['lost-latencies'],
   stable_latencies_ms: (map) => map['stable-latencies'],
@@ -55,13 +55,13 @@ describe.skipIf(!existsSync(CASES))(
         const checked = checkCountingHistory(read, name, options);
         if (checked.kind === 'rejected') throw new Error(JSON.stringify(checked.problems));
         const map = mapWithVerdict(checked.result);
-        const told = Object.keys(expected).map((key) => {
-          const own = OWN_WAYS[key];
+        const actual = Object.keys(expected).map((key) => {
+          const own = EXTRACTORS[key];
           return [key, own === undefined ? map[key.replaceAll('_', '-')] : own(map)];
         });
-        // Latencies are labelled at some quantiles only.
-        expect(Object.fromEntries(told)).toMatchObject(expected);
-        for (const [key, value] of told)
+        // The cases give latencies for only some quantiles, so objects are matched partially.
+        expect(Object.fromEntries(actual)).toMatchObject(expected);
+        for (const [key, value] of actual)
           if (Array.isArray(value)) expect(value).toEqual(expected[key as string]);
       }
     });

@@ -64,16 +64,16 @@ const queue: Definition = (operations) =>
   });
 
 const totalQueue: Definition = (operations) => {
-  const tried = of(operations, 'enqueue').map(({ input }) => input);
-  const went = of(operations, 'enqueue')
+  const attempted = of(operations, 'enqueue').map(({ input }) => input);
+  const enqueued = of(operations, 'enqueue')
     .filter(isOk)
     .map(({ input }) => input);
-  const came = of(operations, 'dequeue')
+  const dequeued = of(operations, 'dequeue')
     .filter(isOk)
     .map(({ output }) => output);
   return (
-    came.every((value) => tried.includes(value)) &&
-    went.every((value) => occurrences(came, value) >= occurrences(went, value))
+    dequeued.every((value) => attempted.includes(value)) &&
+    enqueued.every((value) => occurrences(dequeued, value) >= occurrences(enqueued, value))
   );
 };
 
@@ -91,12 +91,12 @@ const counter: Definition = (operations) =>
   of(operations, 'read').every((read) => {
     if (!isOk(read)) return true;
     const adds = of(operations, 'add').filter(({ outcome }) => outcome !== 'fail');
-    const surely = adds.filter((add) => add.end < read.start);
+    const definite = adds.filter((add) => add.end < read.start);
     const maybe = adds.filter((add) => add.start < read.end && add.end >= read.start);
     const up = maybe.map(amount).filter((each) => each > 0);
     const down = maybe.map(amount).filter((each) => each < 0);
     const value = read.output as number;
-    const base = sum(surely.map(amount));
+    const base = sum(definite.map(amount));
     return value >= base + sum(down) && value <= base + sum(up);
   });
 

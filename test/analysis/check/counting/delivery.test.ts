@@ -34,39 +34,49 @@ const [FRESH, AGAIN] = [{ redelivered: false }, { redelivered: true }];
 
 test.each<[CountingCheckerName, string, string, object[][]]>([
   ['lag', 'inconclusive', 'there are no times', [put(1), take(1)]],
-  ['lag', 'pass', 'it takes just the bound', [at(1, put(1)), at(6, take(1))]],
-  ['lag', 'fail', 'it takes longer', [at(1, put(1)), at(7, take(1))]],
-  ['lag', 'fail', 'it still waits', [at(1, put(1)), at(7, put(2))]],
-  ['lag', 'inconclusive', 'nothing came out yet', [at(1, put(1)), at(2, put(2))]],
-  ['at-least-once', 'pass', 'the drain has it', [put(1), drain(1)]],
+  ['lag', 'pass', 'the delay equals the bound', [at(1, put(1)), at(6, take(1))]],
+  ['lag', 'fail', 'the delay exceeds the bound', [at(1, put(1)), at(7, take(1))]],
+  ['lag', 'fail', 'a message is still queued after the bound', [at(1, put(1)), at(7, put(2))]],
+  ['lag', 'inconclusive', 'nothing has been dequeued yet', [at(1, put(1)), at(2, put(2))]],
+  ['at-least-once', 'pass', 'the drain returns the message', [put(1), drain(1)]],
   ['at-least-once', 'inconclusive', 'the queue was never emptied', [put(1), put(2), take(1)]],
-  ['at-least-once', 'inconclusive', 'it came after the drain', [put(1), drain(1), put(2)]],
+  ['at-least-once', 'inconclusive', 'a message was enqueued after the drain', [put(1), drain(1), put(2)]],
   ['at-least-once', 'fail', 'the last dequeue finds nothing', [put(1), take(null)]],
-  ['at-least-once', 'pass', 'it was never confirmed', [put(1), put(2, { type: 'info' }), drain(1)]],
-  ['at-least-once', 'fail', 'nobody published it', [take(7)]],
+  [
+    'at-least-once',
+    'pass',
+    'the missing message was never confirmed',
+    [put(1), put(2, { type: 'info' }), drain(1)],
+  ],
+  ['at-least-once', 'fail', 'a delivered message was never published', [take(7)]],
   ['at-most-once', 'inconclusive', 'nothing was delivered', [put(1)]],
-  ['no-duplicates', 'fail', 'it comes twice', [put(1), take(1), take(1)]],
-  ['duplicates-flagged', 'pass', 'the repeat is flagged', [put(1), take(1, FRESH), take(1, AGAIN)]],
-  ['duplicates-flagged', 'fail', 'the third is not', [put(1), take(1), take(1, AGAIN), take(1)]],
+  ['no-duplicates', 'fail', 'a message is delivered twice', [put(1), take(1), take(1)]],
+  ['duplicates-flagged', 'pass', 'the redelivery is flagged', [put(1), take(1, FRESH), take(1, AGAIN)]],
+  [
+    'duplicates-flagged',
+    'fail',
+    'the third delivery is not flagged',
+    [put(1), take(1), take(1, AGAIN), take(1)],
+  ],
   [
     'duplicates-flagged',
     'inconclusive',
-    'the producer sent two',
+    'the producer sent the message twice',
     [put(1), put(1), take(1, FRESH), take(1, FRESH)],
   ],
   ['duplicates-flagged', 'inconclusive', 'flags were not recorded', [put(1), take(1), take(1)]],
-  ['in-order', 'pass', 'only a repeat is late', [put(1), put(2), take(1), take(2), take(1)]],
+  ['in-order', 'pass', 'only a redelivery is out of order', [put(1), put(2), take(1), take(2), take(1)]],
   [
     'in-order',
     'pass',
-    'another key overtakes',
+    'a message with another key overtakes',
     [put(1), put(2), put(3, { key: 'b' }), take(3), take(1), take(2)],
   ],
 ])('%s is %s if %s', (name, verdict, _, events) => {
   expect(check(name, events).verdict).toBe(verdict);
 });
 
-test('a duplicate names the fault between its deliveries', () => {
+test('the explanation of a duplicate names the fault between its deliveries', () => {
   const [failure] = check('at-most-once', [put(1), take(1), kill, take(1)]).failures;
   expect(failure!.explanation).toContain('"kill n1"');
   expect(failure!.window).toHaveLength(3);
@@ -93,7 +103,7 @@ test('on drained queues, losses and duplicates are those of total-queue', () => 
 
 test('in-order reports exactly the messages that a comparison of all pairs does', () => {
   const ids = [0, 1, 2, 3];
-  let accused = 0;
+  let violations = 0;
   fc.assert(
     fc.property(fc.shuffledSubarray([...ids, ...ids, ...ids, ...ids], { minLength: 16 }), (turns) => {
       const own = ids.map((id) => [
@@ -104,14 +114,14 @@ test('in-order reports exactly the messages that a comparison of all pairs does'
       const overtaken = ids.filter((a) =>
         ids.some((b) => at[a]![1]! < at[b]![0]! && at[b]![3]! < at[a]![2]!),
       );
-      accused += overtaken.length;
+      violations += overtaken.length;
       expect(check('in-order', [turns.map((id) => own[id]!.shift()!)]).map.violations ?? []).toEqual(
         overtaken,
       );
     }),
     { seed: 1, numRuns: 500 },
   );
-  expect(accused).toBeGreaterThan(5);
+  expect(violations).toBeGreaterThan(5);
 });
 
 const RABBIT = new URL(
@@ -131,8 +141,8 @@ test.skipIf(!existsSync(RABBIT))(
 test.each([
   [false, 'failed at'],
   ['never', 'never responded'],
-])('acknowledged: %s is explained', (acknowledged, words) => {
+])('acknowledged: %s is explained', (acknowledged, phrase) => {
   expect(
     check('at-least-once', [put(1), take(1, { acknowledged }), drain()]).failures[0]!.explanation,
-  ).toContain(words);
+  ).toContain(phrase);
 });

@@ -10,7 +10,7 @@ import { MS, operation } from '../../operations.js';
 type Step = readonly [f: string, input: Json, output: Json];
 
 /** Builds sequential operations, each given as `f`, its argument and its result. */
-const doing = (steps: readonly Step[], from = 0): Operation[] =>
+const sequential = (steps: readonly Step[], from = 0): Operation[] =>
   steps.map(([f, input, output], i) => ({
     ...operation({ f, at: from + i }, from + i),
     id: i,
@@ -36,7 +36,7 @@ function evaluated(
 }
 
 const evaluatedSteps = (checker: ExpectedCountingChecker, steps: readonly Step[]) =>
-  evaluated(checker, { app: doing(steps) });
+  evaluated(checker, { app: sequential(steps) });
 
 const CASES: readonly [ExpectedCountingChecker, readonly Step[], Step, string][] = [
   [
@@ -78,12 +78,15 @@ const CASES: readonly [ExpectedCountingChecker, readonly Step[], Step, string][]
 ];
 
 describe('expectations with counting checkers', () => {
-  test.each(CASES)('%s', (checker, right, wrong, reason) => {
-    expect(evaluatedSteps(checker, right)).toMatchObject({ verdict: 'pass', reason: undefined });
-    const broken = evaluatedSteps(checker, [...right, wrong]);
-    expect(broken).toMatchObject({ verdict: 'fail', reason: expect.stringContaining(reason) });
-    expect(broken.window.map(({ id }) => id)).toContain(right.length);
-  });
+  test.each(CASES)(
+    '%s passes a correct history and fails an incorrect one',
+    (checker, right, wrong, reason) => {
+      expect(evaluatedSteps(checker, right)).toMatchObject({ verdict: 'pass', reason: undefined });
+      const broken = evaluatedSteps(checker, [...right, wrong]);
+      expect(broken).toMatchObject({ verdict: 'fail', reason: expect.stringContaining(reason) });
+      expect(broken.window.map(({ id }) => id)).toContain(right.length);
+    },
+  );
 
   test('a wrong counter read is shown with the last correct read and the changes since', () => {
     const broken = evaluatedSteps('counter', [
@@ -103,12 +106,12 @@ describe('expectations with counting checkers', () => {
   });
 
   test('a read is final only if all other operations have completed', () => {
-    const changes = doing([
+    const changes = sequential([
       ['add', 2, 2],
       ['dec', 3, 3],
       ['read', null, 7],
     ]);
-    const late = (value: number) => doing([['read', null, value]], 10);
+    const late = (value: number) => sequential([['read', null, value]], 10);
     expect(evaluated('pn-counter', { app: changes, last: late(-1) }, 'last')).toMatchObject({
       verdict: 'pass',
       checked: 1,
@@ -118,7 +121,7 @@ describe('expectations with counting checkers', () => {
     // The early read is also wrong, but it is not a final read.
     const early = evaluated(
       'pn-counter',
-      { app: [...changes.slice(2), ...doing([['add', 1, 1]], 20)] },
+      { app: [...changes.slice(2), ...sequential([['add', 1, 1]], 20)] },
       'app',
     );
     expect(early.reason).toContain('nothing was checked');

@@ -54,7 +54,7 @@ describe('sets', () => {
   const read = (values: readonly number[], time: number) =>
     `{"type":"invoke","process":9,"f":"read","value":null,"time_ns":${time}}\n{"type":"ok","process":9,"f":"read","value":${JSON.stringify(values)},"time_ns":${time}}\n`;
 
-  test('a set that was never read', () => {
+  test('a set that was never read is inconclusive', () => {
     expect(check(add(0, 1), 'set')).toMatchObject({ 'valid?': 'unknown', error: 'Set was never read' });
   });
 
@@ -107,11 +107,7 @@ describe('long forks', () => {
       'written more than once',
     ],
     ['a key has two values', read('1', '1') + read('2', '1'), 'distinct values'],
-    [
-      'reads differ in how many keys they ask for',
-      read('1', '1') + read('1', '1', ' [:r 2 1]'),
-      'exactly 2 keys',
-    ],
+    ['reads have different numbers of keys', read('1', '1') + read('1', '1', ' [:r 2 1]'), 'exactly 2 keys'],
   ])('the verdict is inconclusive if %s', (_, text, reason) => {
     const checked = check(text, 'long-fork');
     expect(checked).toMatchObject({ 'valid?': 'unknown', reason: expect.stringContaining(reason) });

@@ -27,12 +27,12 @@ interface Drawn {
   readonly f: string;
   readonly input: Json;
   /** Generates a random result, which can be anything that such an object might return. */
-  readonly answer: () => Json;
+  readonly result: () => Json;
 }
 
 type Draw = (random: Random, serial: number) => Drawn;
 
-const said = (value: Json) => () => value;
+const always = (value: Json) => () => value;
 const some = (random: Random, of: number): Json[] =>
   Array.from({ length: of }, (_, i) => i).filter(() => random(3) > 0);
 
@@ -44,60 +44,60 @@ const DRAWS: { readonly [name in CountingCheckerName]: Draw } = {
   'set-full': drawSet(true),
   counter: drawCounter,
   'pn-counter': drawCounter,
-  'unique-ids': (random) => ({ f: 'generate', input: null, answer: () => random(30) }),
+  'unique-ids': (random) => ({ f: 'generate', input: null, result: () => random(30) }),
   'long-fork': (random, serial) =>
     serial < 3
-      ? { f: 'write', input: [['w', serial, 1]], answer: said([['w', serial, 1]]) }
+      ? { f: 'write', input: [['w', serial, 1]], result: always([['w', serial, 1]]) }
       : {
           f: 'read',
           input: [0, 1, 2].map((key) => ['r', key, null]),
-          answer: () => [0, 1, 2].map((key) => ['r', key, random(3) < 2 ? 1 : null]),
+          result: () => [0, 1, 2].map((key) => ['r', key, random(3) < 2 ? 1 : null]),
         },
   'causal-reverse': drawWrites,
   comments: drawWrites,
   bank(random) {
     const transfer = { from: 0, to: 1, amount: 1 + random(3) };
-    if (random(2) === 0) return { f: 'transfer', input: transfer, answer: said(transfer) };
-    const answer = (): Json => {
+    if (random(2) === 0) return { f: 'transfer', input: transfer, result: always(transfer) };
+    const result = (): Json => {
       const held = random(12) - 1;
       const other = random(8) === 0 ? null : 10 - held + (random(8) === 0 ? transfer.amount : 0);
       return { 0: held, [random(12) === 0 ? 2 : 1]: other };
     };
-    return { f: 'read', input: null, answer };
+    return { f: 'read', input: null, result };
   },
 };
 
 function drawWrites(random: Random, serial: number): Drawn {
   return random(2) === 0
-    ? { f: 'write', input: serial, answer: said(serial) }
-    : { f: 'read', input: null, answer: () => some(random, serial) };
+    ? { f: 'write', input: serial, result: always(serial) }
+    : { f: 'read', input: null, result: () => some(random, serial) };
 }
 
 function drawQueue(random: Random): Drawn {
   const value = random(3);
   return random(2) === 0
-    ? { f: 'enqueue', input: value, answer: said(value) }
-    : { f: 'dequeue', input: null, answer: () => random(3) };
+    ? { f: 'enqueue', input: value, result: always(value) }
+    : { f: 'dequeue', input: null, result: () => random(3) };
 }
 
 function drawSet(twice: boolean): Draw {
   return (random, serial) => {
-    // Some elements are tried again.
+    // Some elements are added a second time.
     const element = random(6) === 0 ? random(serial + 1) : serial;
-    if (random(2) === 0) return { f: 'add', input: element, answer: said(element) };
-    const answer = () => (twice && random(40) === 0 ? [0, 0] : some(random, serial));
-    return { f: 'read', input: null, answer };
+    if (random(2) === 0) return { f: 'add', input: element, result: always(element) };
+    const result = () => (twice && random(40) === 0 ? [0, 0] : some(random, serial));
+    return { f: 'read', input: null, result };
   };
 }
 
 function drawCounter(random: Random): Drawn {
   const value = random(5) - 1;
   return random(2) === 0
-    ? { f: 'add', input: value, answer: said(value) }
-    : { f: 'read', input: null, answer: () => random(6) };
+    ? { f: 'add', input: value, result: always(value) }
+    : { f: 'read', input: null, result: () => random(6) };
 }
 
-/** Overlapping operations of a few processes. Operations that are open at the end never complete. */
+/** Generates overlapping operations of three processes. Operations that are open at the end never complete. */
 function historyOf(random: Random, draw: Draw): Operation[] {
   const history: Operation[] = [];
   const open = new Map<number, { readonly drawn: Drawn; readonly at: number }>();
@@ -117,7 +117,7 @@ function historyOf(random: Random, draw: Draw): Operation[] {
     open.delete(process);
     const outcome = random(6) > 0 ? 'ok' : random(2) === 0 ? 'fail' : 'info';
     if (outcome === 'info') continue;
-    const output = outcome === 'ok' ? one.drawn.answer() : null;
+    const output = outcome === 'ok' ? one.drawn.result() : null;
     const { input } = history[one.at]!;
     history[one.at] = {
       ...history[one.at]!,
@@ -164,15 +164,15 @@ describe('the definitions and the checkers', () => {
         const fate = fateOf(element, history);
         fates.set(fate, (fates.get(fate) ?? 0) + 1);
         const has = (list: string) => (map[list] as readonly Json[]).includes(element);
-        const told = has('lost')
+        const reported = has('lost')
           ? 'lost'
           : has('never-read')
             ? 'never-read'
             : has('stale')
               ? 'stale'
               : 'stable';
-        if (told !== fate)
-          expect.fail(`${element} ${told}, not ${fate}: ${JSON.stringify(history, null, 1)}`);
+        if (reported !== fate)
+          expect.fail(`${element} ${reported}, not ${fate}: ${JSON.stringify(history, null, 1)}`);
       }
     }
     expect([...fates.keys()].sort()).toEqual(['lost', 'never-read', 'stable', 'stale']);
@@ -212,16 +212,16 @@ describe('atomic objects', () => {
   test.each(objects)('never fail %s', (name, object, functions) => {
     const random = randomFrom(5);
     const shape = { clients: 4, operations: 60, infoPercent: 10 };
-    let [checked, accused] = [0, 0];
+    let [checked, detected] = [0, 0];
     for (let n = 0; n < 200; n++) {
       const history = atomicHistory(shape, random, object).filter(({ f }) => functions.includes(f));
       const { verdict, checked: seen } = checkCounting(history, name, { linearizable: true });
       expect(verdict).not.toBe('fail');
       checked += seen;
       const changed = withOneResponseChanged(history, random, object());
-      if (checkCounting(changed, name, { linearizable: true }).verdict === 'fail') accused++;
+      if (checkCounting(changed, name, { linearizable: true }).verdict === 'fail') detected++;
     }
     expect(checked).toBeGreaterThan(200);
-    expect(accused).toBeGreaterThan(10);
+    expect(detected).toBeGreaterThan(10);
   });
 });

@@ -24,7 +24,7 @@ function agrees(history: WildHistory, informational: readonly Operation[] = hist
   return decision === undefined || (decision.kind === 'legal') === isLegal(history);
 }
 
-test('agrees with trying all orders', () => {
+test('the checker for unordered queues agrees with brute force', () => {
   const seen = { legal: 0, illegal: 0, undecided: 0 };
   fc.assert(
     fc.property(fc.integer(), (seed) => {
@@ -39,7 +39,7 @@ test('agrees with trying all orders', () => {
   expect(seen.undecided).toBeLessThan(600);
 });
 
-test.each(['enqueue', 'dequeue'])('is caught when it ignores what an unfinished %s may have done', (f) => {
+test.each(['enqueue', 'dequeue'])('negative control: ignoring an unfinished %s is detected', (f) => {
   const property = fc.property(fc.integer(), (seed) => {
     const history = wildQueueHistory(seed);
     return agrees(

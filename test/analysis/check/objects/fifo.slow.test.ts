@@ -33,7 +33,7 @@ function agrees(history: WildHistory, evaluate: typeof decide): boolean {
 }
 
 describe('the FIFO checker', () => {
-  it('agrees with trying all orders', () => {
+  it('agrees with brute force', () => {
     const seen = { legal: 0, illegal: 0, undecided: 0 };
     fc.assert(
       fc.property(fc.integer(), (seed) => {
@@ -51,7 +51,7 @@ describe('the FIFO checker', () => {
   it.each([
     ['queue', FIFO, queue],
     ['unordered-queue', UNORDERED, unorderedQueue],
-  ] as const)('gives a legal order of all that completed in a %s', (_, patterns, model) => {
+  ] as const)('gives a legal order of all completed operations in a %s', (_, patterns, model) => {
     fc.assert(
       fc.property(fc.integer(), (seed) => {
         const history = wildQueueHistory(seed);
@@ -64,7 +64,7 @@ describe('the FIFO checker', () => {
   });
 
   it.each(FIFO.map((pattern) => [pattern.name, pattern] as const))(
-    'is caught when it does not look for "%s"',
+    'negative control: omitting the pattern "%s" is detected',
     (_, dropped) => {
       const patterns = FIFO.filter((pattern) => pattern !== dropped);
       const careless = (history: WildHistory) => decide(history, patterns);
@@ -73,14 +73,14 @@ describe('the FIFO checker', () => {
     },
   );
 
-  it.each(['enqueue', 'dequeue'])('is caught when it ignores what an unfinished %s may have done', (f) => {
+  it.each(['enqueue', 'dequeue'])('negative control: ignoring an unfinished %s is detected', (f) => {
     const forgetful = ({ operations, initial }: WildHistory) =>
       decide({ operations: operations.filter((one) => one.f !== f || one.outcome !== 'info'), initial });
     const property = fc.property(fc.integer(), (seed) => agrees(wildQueueHistory(seed), forgetful));
     expect(fc.check(property, RUNS).failed).toBe(true);
   });
 
-  it('agrees with the search on histories too long for trying all orders', () => {
+  it('agrees with the search on histories too long for brute force', () => {
     const seen = { pass: 0, fail: 0, inconclusive: 0 };
     const { decide: _, ...searched } = queue();
     for (let seed = 0; seed < 200; seed++) {
@@ -106,7 +106,7 @@ describe('the FIFO checker', () => {
     expect(decide({ operations: again.slice(0, 2), initial: [] })?.kind).toBe('legal');
   });
 
-  it('a value that was there from the start may be enqueued again', () => {
+  it('allows an initial value to be enqueued again', () => {
     const operations = ops(
       'enqueue 9 0-10',
       'enqueue 2 1-2',
@@ -241,7 +241,7 @@ function expectLegalOrder(
   }
 }
 
-/** One process per operation; `dequeue ? 3-` never completed. */
+/** Parses lines of the form `f value start-end`, each in its own process. `dequeue ? 3-` never completes. */
 function ops(...lines: string[]): Operation[] {
   return lines
     .map((line, id): Operation => {

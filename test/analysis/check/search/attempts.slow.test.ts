@@ -6,7 +6,7 @@ import type { Operation } from '../../../../src/analysis/history/history.js';
 import { atomicHistory, randomFrom, withOneResponseChanged } from '../atomic.js';
 import { atomicRegister } from '../atomic-objects.js';
 
-/** Long enough for an attempt to forget where it began. */
+/** Generates a history that is long enough for a quick attempt to discard its earliest states. */
 function history(seed: number, changes: number): readonly Operation[] {
   const random = randomFrom(seed);
   const object = atomicRegister(seed % 2 === 0);
@@ -19,7 +19,7 @@ function history(seed: number, changes: number): readonly Operation[] {
 function evaluate(operations: readonly Operation[], attemptFrom: number) {
   const search = { ...SEARCH_DEFAULTS, attemptFrom };
   const { verdict, failure, steps } = checkLinearizable(operations, casRegister(), { search });
-  return { said: { verdict, failure }, steps };
+  return { result: { verdict, failure }, steps };
 }
 
 describe('attempts to find an order quickly', () => {
@@ -27,8 +27,8 @@ describe('attempts to find an order quickly', () => {
     for (let seed = 0; seed < 6; seed++) {
       const operations = history(seed, 0);
       const [quick, plain] = [evaluate(operations, 4), evaluate(operations, Infinity)];
-      expect(quick.said).toEqual({ verdict: 'pass', failure: undefined });
-      expect(plain.said).toEqual(quick.said);
+      expect(quick.result).toEqual({ verdict: 'pass', failure: undefined });
+      expect(plain.result).toEqual(quick.result);
       expect(quick.steps).toBeLessThan(plain.steps);
     }
   });
@@ -38,8 +38,8 @@ describe('attempts to find an order quickly', () => {
     for (let seed = 0; seed < 12; seed++) {
       const operations = history(seed, 8);
       const [quick, plain] = [evaluate(operations, 4), evaluate(operations, Infinity)];
-      expect(quick.said).toEqual(plain.said);
-      if (plain.said.verdict !== 'fail') continue;
+      expect(quick.result).toEqual(plain.result);
+      if (plain.result.verdict !== 'fail') continue;
       wrong++;
       expect(quick.steps).toBeLessThan(1.5 * plain.steps + 5000);
     }

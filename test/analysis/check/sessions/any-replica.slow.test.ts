@@ -13,18 +13,18 @@ const [RYW, MR, MW, WFR] = GUARANTEE_NAMES;
 const SEEDS = 150;
 
 interface Store {
-  /** Whether each replica applies writes in the order of the log; else the newest first. */
+  /** Whether each replica applies writes in log order. Otherwise it applies the newest write first. */
   readonly inOrder: boolean;
   /** Selects the replica that serves a session. */
-  readonly answers: 'any' | 'the first';
+  readonly routing: 'any' | 'pinned';
   /** What the history records about the responding replica. */
-  readonly told: 'nothing' | 'who answered' | 'who was asked';
+  readonly recorded: 'no node' | 'the responding node' | 'the contacted node';
 }
 
 type Write = readonly [key: Json, value: number];
 
 /** The history as text, as an external tool would record it. */
-function historyOf(random: Random, { inOrder, answers, told }: Store, isList: boolean): string {
+function historyOf(random: Random, { inOrder, routing, recorded }: Store, isList: boolean): string {
   const log: Write[] = [];
   const replicas = Array.from({ length: 3 }, () => new Set<Write>());
   const lines: string[] = [];
@@ -36,24 +36,29 @@ function historyOf(random: Random, { inOrder, answers, told }: Store, isList: bo
   for (let value = 1; value <= 80; value++) {
     const process = random(4);
     const key = `k${random(5)}`;
-    const at = answers === 'any' ? random(3) : process % 3;
+    const at = routing === 'any' ? random(3) : process % 3;
     replicas.forEach(catchUp);
     const isRead = random(2) === 0;
     const own = log.filter((write) => write[0] === key && replicas[at]!.has(write)).map(([, each]) => each);
     const output = isList ? own : (own.at(-1) ?? null);
     const f = isRead ? 'read' : isList ? 'append' : 'write';
-    const asked = told === 'who was asked' ? { node: `n${process % 3}` } : {};
-    const answered = told === 'who answered' ? { node: `n${at}` } : asked;
+    const contacted = recorded === 'the contacted node' ? { node: `n${process % 3}` } : {};
+    const responder = recorded === 'the responding node' ? { node: `n${at}` } : contacted;
     if (!isRead) log.push([key, value]);
     const event = (type: string, shown: Json, node: object) =>
       lines.push(JSON.stringify({ type, process, f, value: [key, shown], ...node }));
-    event('invoke', isRead ? null : value, asked);
-    event('ok', isRead ? output : value, answered);
+    event('invoke', isRead ? null : value, contacted);
+    event('ok', isRead ? output : value, responder);
   }
   return lines.join('\n');
 }
 
-function accused(store: Store, guarantee: GuaranteeName, isList: boolean, seeds = effort(75, SEEDS)): number {
+function countFailures(
+  store: Store,
+  guarantee: GuaranteeName,
+  isList: boolean,
+  seeds = effort(75, SEEDS),
+): number {
   let count = 0;
   for (let seed = 0; seed < seeds; seed++) {
     const text = historyOf(randomFrom(seed), store, isList);
@@ -69,24 +74,24 @@ describe.each([
   ['registers', false],
   ['lists', true],
 ] as const)('%s', (_, isList) => {
-  test.each(['nothing', 'who answered', 'who was asked'] as const)(
-    'writes are in order on every replica, and the history says %s',
-    (told) => {
-      const store: Store = { inOrder: true, answers: 'any', told };
-      expect([MW, WFR].map((guarantee) => accused(store, guarantee, isList))).toEqual([0, 0]);
+  test.each(['no node', 'the responding node', 'the contacted node'] as const)(
+    'no reordered writes are reported if the history records %s',
+    (recorded) => {
+      const store: Store = { inOrder: true, routing: 'any', recorded };
+      expect([MW, WFR].map((guarantee) => countFailures(store, guarantee, isList))).toEqual([0, 0]);
       // Monotonic reads and read-your-writes are violated, as expected.
-      expect(accused(store, MR, isList)).toBeGreaterThan(10);
-      expect(accused(store, RYW, isList)).toBeGreaterThan(10);
+      expect(countFailures(store, MR, isList)).toBeGreaterThan(10);
+      expect(countFailures(store, RYW, isList)).toBeGreaterThan(10);
     },
   );
 
   test('replicas that apply the newest writes first are detected', () => {
-    const store: Store = { inOrder: false, answers: 'the first', told: 'who answered' };
-    expect(accused(store, MW, isList, SEEDS)).toBeGreaterThan(10);
-    expect(accused(store, WFR, isList, SEEDS)).toBeGreaterThan(0);
+    const store: Store = { inOrder: false, routing: 'pinned', recorded: 'the responding node' };
+    expect(countFailures(store, MW, isList, SEEDS)).toBeGreaterThan(10);
+    expect(countFailures(store, WFR, isList, SEEDS)).toBeGreaterThan(0);
   });
 
   test('a session that stays with one replica has monotonic reads', () => {
-    expect(accused({ inOrder: true, answers: 'the first', told: 'nothing' }, MR, isList)).toBe(0);
+    expect(countFailures({ inOrder: true, routing: 'pinned', recorded: 'no node' }, MR, isList)).toBe(0);
   });
 });

@@ -1,8 +1,8 @@
 /**
  * A brute-force checker for the session guarantees, which tries every order of the writes.
  *
- * For histories of a few operations only, with written values that are all different. Shares nothing with the
- * checker: what a session wrote and read is looked up by values, and servers are sets of writes.
+ * It needs short histories with distinct written values, because it identifies each write by its value. A server is
+ * modelled as a set of writes. No code is shared with the real checker.
  */
 import type { GuaranteeName } from '../../../../src/analysis/history/guarantee-names.js';
 import type { Json, Operation } from '../../../../src/analysis/history/history.js';
@@ -30,7 +30,7 @@ export function oracle(operations: readonly Operation[], isList: boolean) {
     if (read.f === 'read') return { last: write(read.key, read.output) };
     return read.f === 'cas' ? { last: write(read.key, (read.input as readonly Json[])[0]!) } : undefined;
   };
-  const answers = operations.flatMap((read) => {
+  const results = operations.flatMap((read) => {
     const what = shown(read);
     return what === undefined ? [] : [{ read, what }];
   });
@@ -42,7 +42,7 @@ export function oracle(operations: readonly Operation[], isList: boolean) {
       const expected = each.f === 'cas' ? write(each.key, (each.input as readonly Json[])[0]!) : undefined;
       return ordered(expected, each);
     });
-    const listed = answers.every(
+    const listed = results.every(
       ({ what }) =>
         'last' in what || what.all.every((each, i) => i === 0 || place(what.all[i - 1]!) < place(each)),
     );
@@ -53,7 +53,7 @@ export function oracle(operations: readonly Operation[], isList: boolean) {
         writes.every(
           (a) => !(sameSession(a, each) && sameKey(a, each) && before(a, each)) || ordered(a, each),
         ) &&
-        answers.every(
+        results.every(
           ({ read, what }) =>
             !(sameSession(read, each) && sameKey(read, each) && before(read, each) && 'last' in what) ||
             ordered(what.last, each),
@@ -73,7 +73,7 @@ export function oracle(operations: readonly Operation[], isList: boolean) {
     return own.length === what.all.length && own.every((each, i) => each === what.all[i]);
   };
 
-  /** Whether the result is possible for a server that has seen at least these writes. A register may hide earlier ones. */
+  /** Whether a server that has applied at least the writes in `must` could have returned the result. */
   const sees = (read: Operation, what: Shown, must: readonly Write[], place: (write: Write) => number) => {
     if ('all' in what) return must.every((each) => each.key !== read.key || what.all.includes(each));
     return must.every(
@@ -83,7 +83,7 @@ export function oracle(operations: readonly Operation[], isList: boolean) {
 
   const keeps = (guarantee: GuaranteeName | 'nothing', place: (write: Write) => number): boolean => {
     if (guarantee === 'read-your-writes')
-      return answers.every(({ read, what }) =>
+      return results.every(({ read, what }) =>
         sees(
           read,
           what,
@@ -92,8 +92,8 @@ export function oracle(operations: readonly Operation[], isList: boolean) {
         ),
       );
     if (guarantee === 'monotonic-reads')
-      return answers.every(({ read, what }) => {
-        const earlier = answers.filter((each) => sameSession(each.read, read) && before(each.read, read));
+      return results.every(({ read, what }) => {
+        const earlier = results.filter((each) => sameSession(each.read, read) && before(each.read, read));
         const seen = earlier.flatMap((each) =>
           'last' in each.what ? (each.what.last ?? []) : each.what.all,
         );
@@ -103,14 +103,14 @@ export function oracle(operations: readonly Operation[], isList: boolean) {
       if (guarantee === 'nothing') return [];
       return guarantee === 'monotonic-writes'
         ? writes.filter((a) => sameSession(a, each) && before(a, each))
-        : answers
+        : results
             .filter(({ read }) => sameSession(read, each) && before(read, each))
             .flatMap(({ what }) => ('last' in what ? (what.last ?? []) : what.all));
     };
     if (!writes.every((each) => needs(each).every((a) => place(a) < place(each)))) return false;
     // Each session uses one server, whose set of writes only grows.
     const servers = new Map<Json, Set<Write>>();
-    return answers.every(({ read, what }) => {
+    return results.every(({ read, what }) => {
       const has = servers.get(read.process) ?? new Set<Write>();
       servers.set(read.process, has);
       const add = (each: Write) => {
@@ -126,15 +126,15 @@ export function oracle(operations: readonly Operation[], isList: boolean) {
   const places = orders(writes).map((order) => (each: Write) => order.indexOf(each));
   return {
     /**
-     * `senseless` means that the history contradicts itself. For guarantees about servers, it also means that no
+     * `contradictory` means that the history contradicts itself. For guarantees about servers, it also means that no
      * servers with growing sets of writes could have returned these results.
      */
-    verdict(guarantee: GuaranteeName): 'kept' | 'broken' | 'senseless' {
+    verdict(guarantee: GuaranteeName): 'kept' | 'broken' | 'contradictory' {
       const possible = places.filter((place) => known(place));
       if (possible.some((place) => keeps(guarantee, place))) return 'kept';
       const aboutServers = guarantee === 'monotonic-writes' || guarantee === 'writes-follow-reads';
       const sense = aboutServers ? possible.some((place) => keeps('nothing', place)) : possible.length > 0;
-      return sense ? 'broken' : 'senseless';
+      return sense ? 'broken' : 'contradictory';
     },
   };
 }

@@ -20,7 +20,7 @@ import { randomHistory } from './random.js';
 /** Each session uses one server. */
 const server = ({ process }: Operation) => `the server of ${process}`;
 
-const invalid = (operations: readonly Operation[], guarantee: GuaranteeName, object: string) =>
+const fails = (operations: readonly Operation[], guarantee: GuaranteeName, object: string) =>
   checkSessionGuarantee(operations, guarantee, { object, server }).verdict === 'fail';
 
 /**
@@ -56,40 +56,43 @@ describe.each([
   ['registers', 'cas-register', false],
   ['lists', 'list-append', true],
 ] as const)('%s against the definitions', (_, object, isList) => {
-  test.each(['read-your-writes', 'monotonic-reads'] as const)('%s: exactly', (guarantee) => {
-    const { broken, kept } = compare(guarantee);
-    expect({ missed: broken.missed, accused: kept.told }).toEqual({ missed: 0, accused: 0 });
-    expect(broken.told).toBeGreaterThan(200);
-    expect(kept.missed).toBeGreaterThan(200);
-  });
+  test.each(['read-your-writes', 'monotonic-reads'] as const)(
+    '%s: the checker agrees with brute force',
+    (guarantee) => {
+      const { broken, kept } = compare(guarantee);
+      expect({ missed: broken.missed, falseAlarms: kept.reported }).toEqual({ missed: 0, falseAlarms: 0 });
+      expect(broken.reported).toBeGreaterThan(200);
+      expect(kept.missed).toBeGreaterThan(200);
+    },
+  );
 
   test.each(['monotonic-writes', 'writes-follow-reads'] as const)(
     '%s: most violations are found, and there are no false ones',
     (guarantee) => {
       const { broken, kept } = compare(guarantee, weakHistory);
-      expect(kept.told).toBe(0);
+      expect(kept.reported).toBe(0);
       expect(kept.missed).toBeGreaterThan(200);
-      expect(broken.told).toBeGreaterThan(10);
-      expect(broken.told).toBeGreaterThan(3 * broken.missed);
+      expect(broken.reported).toBeGreaterThan(10);
+      expect(broken.reported).toBeGreaterThan(3 * broken.missed);
     },
   );
 
   function compare(guarantee: GuaranteeName, create = randomHistory) {
     const counts = {
-      kept: { told: 0, missed: 0 },
-      broken: { told: 0, missed: 0 },
-      senseless: { told: 0, missed: 0 },
+      kept: { reported: 0, missed: 0 },
+      broken: { reported: 0, missed: 0 },
+      contradictory: { reported: 0, missed: 0 },
     };
     for (let seed = 0; seed < 3000; seed++) {
       const operations = create(randomFrom(seed), isList);
-      const told = invalid(operations, guarantee, object);
-      counts[oracle(operations, isList).verdict(guarantee)][told ? 'told' : 'missed']++;
+      const reported = fails(operations, guarantee, object);
+      counts[oracle(operations, isList).verdict(guarantee)][reported ? 'reported' : 'missed']++;
     }
     return counts;
   }
 });
 
-/** A register whose writes are all different, and whose cas often finds what it expects. */
+/** A register with distinct written values, whose compare-and-sets often succeed. */
 function atomicRegister(): AtomicObject {
   let value: Json = null;
   return {
@@ -103,7 +106,8 @@ function atomicRegister(): AtomicObject {
       value = f === 'cas' ? (input as readonly Json[])[1]! : input;
       return { output: input };
     },
-    answer: (f, random, serial) => (f === 'read' ? (random(6) === 0 ? null : random(serial + 1)) : undefined),
+    randomResult: (f, random, serial) =>
+      f === 'read' ? (random(6) === 0 ? null : random(serial + 1)) : undefined,
   };
 }
 
@@ -133,7 +137,7 @@ describe.each([
       const random = randomFrom(seed);
       const operations = withOneResponseChanged(atomicHistory(shape, random, create), random, create());
       for (const guarantee of GUARANTEE_NAMES)
-        if (invalid(operations, guarantee, object)) broken.set(guarantee, broken.get(guarantee)! + 1);
+        if (fails(operations, guarantee, object)) broken.set(guarantee, broken.get(guarantee)! + 1);
     }
     expect([...broken].filter(([, count]) => count < 10)).toEqual([]);
   });

@@ -17,7 +17,7 @@ export function randomHistory(random: Random, isList: boolean): Operation[] {
     const outcome = random(8) === 0 ? 'info' : 'ok';
     let input: Json = null;
     let output: Json = null;
-    if (wanted === 'read') output = isList ? answer(known, random) : any();
+    if (wanted === 'read') output = isList ? randomList(known, random) : any();
     else {
       writes++;
       input = wanted === 'cas' ? [any(), id + 1] : id + 1;
@@ -39,7 +39,7 @@ export function randomHistory(random: Random, isList: boolean): Operation[] {
 }
 
 /** A random list that contains most of the elements, usually in order. */
-function answer(known: readonly number[], random: Random): Json {
+function randomList(known: readonly number[], random: Random): Json {
   const some = known.filter(() => random(5) > 0);
   return random(6) === 0 ? some.reverse() : some;
 }

@@ -20,7 +20,7 @@ import { found, lists, registers, transactionsOf } from './short-hand.js';
 interface Pair {
   readonly shows: readonly string[];
   readonly nearly: readonly string[];
-  readonly asked?: SearchInput;
+  readonly options?: SearchInput;
   readonly model?: 'register';
   /** The weakest level ruled out. */
   readonly not: readonly string[];
@@ -51,7 +51,7 @@ const ANOMALIES: Readonly<Record<string, Pair>> = {
   },
   // Circular information flow.
   G1c: { shows: ['x+1 y:1', 'y+1 x:1'], nearly: ['x+1 y:1', 'y+1 x:'], not: ['read-committed'] },
-  // Read skew: half of the other transaction.
+  // Read skew: the reader sees only one of the other transaction's two writes.
   'G-single-item': {
     shows: ['x+1 y+1', 'x:1 y:'],
     nearly: ['x+1 y+1', 'x: y:', 'x:1 y:1'],
@@ -89,103 +89,105 @@ const ANOMALIES: Readonly<Record<string, Pair>> = {
     nearly: ['x+1', 'x+2', 'x:2', 'x:2,1'],
     not: ['read-committed'],
   },
-  // The process reads x before and after its own write of it, the wrong way round.
+  // The process reads a value of x that it has already overwritten.
   'cyclic-versions': {
     model: 'register',
     shows: ['p1| x=1', 'p1| x=2', 'p1| x:1'],
     nearly: ['p1| x=1', 'p1| x=2', 'p1| x:2'],
-    asked: { ...PROCESS, assume: ['sequential-keys'] },
+    options: { ...PROCESS, assume: ['sequential-keys'] },
     not: ['read-uncommitted'],
   },
   'G0-process': {
     shows: ['p1| x+2', 'p1| x+1', 'p2| x:1,2'],
     nearly: ['p1| x+2', 'p3| x+1', 'p2| x:1,2'],
-    asked: PROCESS,
+    options: PROCESS,
     not: ['strong-session-read-uncommitted'],
   },
   'G1c-process': {
     shows: ['p1| x:1', 'p1| x+1'],
     nearly: ['p1| x:1', 'p2| x+1'],
-    asked: PROCESS,
+    options: PROCESS,
     not: ['strong-session-read-committed'],
   },
   'G-single-item-process': {
     shows: ['p1| x+1', 'p1| x:'],
     nearly: ['p1| x+1', 'p2| x:'],
-    asked: PROCESS,
+    options: PROCESS,
     not: ['strong-session-snapshot-isolation'],
   },
   'G-nonadjacent-item-process': {
     shows: ['p1| x+1', 'p1| y:', 'p2| y+1', 'p2| x:'],
     nearly: ['p1| x+1', 'p1| y:', 'p2| y+1', 'p3| x:'],
-    asked: PROCESS,
+    options: PROCESS,
     not: ['strong-session-snapshot-isolation'],
   },
-  // Two anti-dependencies in a row, closed by the order of the process.
+  // The cycle has consecutive anti-dependencies, and is closed by process order.
   'G2-item-process': {
     shows: ['p1| z+1', 'p1| x: y:', 'p2| x+1 w:', 'p3| w+1 z:'],
     nearly: ['p1| z+1', 'p4| x: y:', 'p2| x+1 w:', 'p3| w+1 z:'],
-    asked: PROCESS,
+    options: PROCESS,
     not: ['strong-session-serializable'],
   },
   'G0-realtime': {
     shows: ['@0-1| x+2', '@2-3| x+1', '@4-5| x:1,2'],
     nearly: ['@0-3| x+2', '@2-3| x+1', '@4-5| x:1,2'],
-    asked: REALTIME,
+    options: REALTIME,
     not: ['strong-read-uncommitted'],
   },
   'G1c-realtime': {
     shows: ['@0-1| x:1', '@2-3| x+1'],
     nearly: ['@0-2| x:1', '@1-3| x+1'],
-    asked: REALTIME,
+    options: REALTIME,
     not: ['strong-read-committed'],
   },
   'G-single-item-realtime': {
     shows: ['@0-1| x+1', '@2-3| x:'],
     nearly: ['@0-2| x+1', '@1-3| x:'],
-    asked: REALTIME,
+    options: REALTIME,
     not: ['strong-snapshot-isolation'],
   },
   'G-nonadjacent-item-realtime': {
     shows: ['@0-3| x+1', '@4-9| y:', '@0-9| y+1', '@0-9| y:1 x:'],
     nearly: ['@0-5| x+1', '@4-9| y:', '@0-9| y+1', '@0-9| y:1 x:'],
-    asked: REALTIME,
+    options: REALTIME,
     not: ['strong-snapshot-isolation'],
   },
   'G2-item-realtime': {
     shows: ['@0-1| z+1', '@2-9| x:', '@0-9| x+1 w:', '@0-9| w+1 z:'],
     nearly: ['@0-3| z+1', '@2-9| x:', '@0-9| x+1 w:', '@0-9| w+1 z:'],
-    asked: REALTIME,
+    options: REALTIME,
     not: ['strong-serializable'],
   },
 };
 
 describe('each anomaly, and a history that nearly shows it', () => {
-  for (const [type, { shows, nearly, asked = SERIALIZABLE, model, not, also = [] }] of Object.entries(
+  for (const [type, { shows, nearly, options = SERIALIZABLE, model, not, also = [] }] of Object.entries(
     ANOMALIES,
   )) {
     const evaluate = model === 'register' ? registers : lists;
     test(type, () => {
-      const bad = evaluate(shows, asked);
+      const bad = evaluate(shows, options);
       expect(found(bad)).toEqual([type, ...also].sort());
       expect(bad.verdict).toBe('fail');
       expect([...bad.ruledOut].sort()).toEqual([...not].sort());
-      const good = evaluate(nearly, asked);
+      const good = evaluate(nearly, options);
       expect(found(good)).not.toContain(type);
     });
   }
 
   test('near misses pass', () => {
-    const verdicts = Object.entries(ANOMALIES).flatMap(([type, { nearly, asked = SERIALIZABLE, model }]) => {
-      const result = (model === 'register' ? registers : lists)(nearly, asked);
-      return result.verdict === 'pass' ? [] : [[type, found(result)]];
-    });
+    const verdicts = Object.entries(ANOMALIES).flatMap(
+      ([type, { nearly, options = SERIALIZABLE, model }]) => {
+        const result = (model === 'register' ? registers : lists)(nearly, options);
+        return result.verdict === 'pass' ? [] : [[type, found(result)]];
+      },
+    );
     expect(Object.fromEntries(verdicts)).toEqual({});
   });
 });
 
 describe('registers', () => {
-  test('a read shows whose write it saw', () => {
+  test('a read creates a dependency on the writer of its value', () => {
     expect(found(registers(['x=1 y:1', 'y=1 x:1']))).toEqual(['G1c']);
     expect(found(registers(['x=1 y:1', 'y=1 x:']))).toEqual([]);
   });
@@ -246,7 +248,7 @@ describe('verdicts', () => {
     expect(found(lists(['info| x+1 y+1', 'x:1 y:']))).toEqual(['G-single-item']);
     expect(found(lists(['info| x+1 y+1', 'x: y:']))).toEqual([]);
   });
-  test('without a budget a cycle is still known to exist', () => {
+  test('the existence of a cycle is reported even with a search budget of zero', () => {
     const texts = ['x+1 y+1', 'x+2 y+2', 'x:1,2', 'y:2,1'];
     const result = lists(texts, { levels: ['read-uncommitted'], steps: 0 });
     expect([result.verdict, result.types]).toEqual(['fail', ['PL-1-cycle-exists', 'cycle-search-timeout']]);
@@ -262,7 +264,7 @@ describe('verdicts', () => {
       'pass',
     );
   });
-  test('cycles are explained in words', () => {
+  test('cycles are explained in prose', () => {
     const [anomaly] = lists(['x+1 y+1', 'x:1 y:']).anomalies;
     expect(anomaly?.explanation).toBe(
       "T1 < T2, because T1 read y before any write, without T2's append of 1; T2 < T1, because T1 read T2's append of 1 to x. This is a cycle",
@@ -284,12 +286,12 @@ describe('levels', () => {
     }
     expect(weakest(withStronger(['serializable', 'snapshot-isolation']))).toEqual(['snapshot-isolation']);
   });
-  test('names', () => {
+  test('aliases resolve to their levels, and unknown names do not', () => {
     expect([levelOf('Strict-Serializable'), levelOf('PL-2+'), levelOf('none'), levelOf('__proto__')]).toEqual(
       ['strong-serializable', 'consistent-view', undefined, undefined],
     );
   });
-  test('a level is ruled out exactly by what it forbids', () => {
+  test('a level is ruled out exactly by the anomalies that it forbids', () => {
     for (const level of LEVELS) {
       const forbidden = forbiddenBy([level]);
       for (const anomaly of ANOMALY_NAMES)

@@ -1,4 +1,4 @@
-/** Labelled histories of Elle's, read in place; skipped where the folder is absent. */
+/** Checks the labelled histories of Elle. The tests are skipped if the folder is absent. */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { ruledOutBy } from '../../../../src/analysis/check/transactions/anomalies.js';

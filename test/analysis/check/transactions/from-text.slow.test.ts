@@ -22,7 +22,7 @@ const EDN = `
 {:process 0, :type :ok, :f :txn, :value [[:append :x 1] [:r :y []]]}
 {:process 1, :type :ok, :f :txn, :value [[:append :y 1] [:r :x nil]]}`;
 
-const complaints = (text: string, model: TransactionModel = 'list-append') => {
+const errorsOf = (text: string, model: TransactionModel = 'list-append') => {
   const checked = evaluate(text, model);
   return checked.kind === 'rejected' ? checked.problems.map(describeProblem).join('\n') : 'checked';
 };
@@ -98,8 +98,8 @@ describe('text', () => {
     ],
     ['{:process 0, :type :ok, :f :txn, :value [[:append :x nil]]}', /a value for append/],
     ['{:process 0, :type :ok, :f :txn, :value [[', /line 1/],
-  ])('%s is refused', (text, says) => {
-    expect(complaints(text)).toMatch(says);
+  ])('%s is rejected', (text, pattern) => {
+    expect(errorsOf(text)).toMatch(pattern);
   });
 });
 
@@ -143,7 +143,7 @@ describe('implications of levels, and initial values', () => {
     },
   );
 
-  test('the same holds for lists', () => {
+  test('reading a list element that was never appended is a violation', () => {
     const texts = [line(['append', 'x', 1]), line(['r', 'x', [9, 1]])];
     const lists = (options: Partial<TransactionHistoryOptions>) =>
       registers(texts, { model: 'list-append', ...options });
@@ -153,7 +153,7 @@ describe('implications of levels, and initial values', () => {
   });
 });
 
-describe('nothing throws', () => {
+describe('the checker never throws', () => {
   const key = fc.constantFrom<unknown>('x', 'y', 1, null, '__proto__', [1], {});
   const value = fc.oneof(fc.nat(4), key, fc.array(fc.nat(4), { maxLength: 4 }));
   const step = fc.oneof(

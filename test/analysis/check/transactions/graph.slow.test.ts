@@ -28,7 +28,7 @@ function graphOf(nodes: number, arcs: readonly Arc[]): Graph {
   return buildGraph(nodes, edges.finish(), KINDS);
 }
 
-/** Warshall: which node reaches which over edges of these kinds. */
+/** Computes which nodes reach which others over edges of the allowed kinds, by Warshall's algorithm. */
 function reach(nodes: number, { first, target, kinds }: Graph, allowed: number): boolean[][] {
   const reached = Array.from({ length: nodes }, () => Array.from({ length: nodes }, () => false));
   for (let n = 0; n < nodes; n++) {
@@ -53,7 +53,7 @@ const arcs = fc.array(
 );
 
 describe('graphs', () => {
-  test('components are those of mutual reachability, numbered against the edges', () => {
+  test('strongly connected components are found and numbered in reverse topological order', () => {
     fc.assert(
       fc.property(arcs, fc.constantFrom(WW, WW | WR, WW | WR | RW), (some, allowed) => {
         const graph = graphOf(NODES, some);
@@ -78,17 +78,17 @@ describe('graphs', () => {
     fc.assert(
       fc.property(arcs, (list) => {
         const graph = graphOf(NODES, list);
-        const answer = shortestCycle(
+        const result = shortestCycle(
           graph,
           { marks: 'kinds', closing: RW, path: WW | WR, accepts: () => true },
           { steps: 1e6 },
         );
         const reached = reach(NODES, graph, WW | WR);
         const exists = list.some(([a, b, kind]) => kind === RW && reached[b]?.[a] === true);
-        expect(answer.kind).toBe(exists ? 'found' : 'none');
-        if (answer.kind !== 'found') return;
+        expect(result.kind).toBe(exists ? 'found' : 'none');
+        if (result.kind !== 'found') return;
         some++;
-        const ends = answer.cycle.map((e) => graph.target[e] as number);
+        const ends = result.cycle.map((e) => graph.target[e] as number);
         expect(new Set(ends).size).toBe(ends.length);
       }),
       { seed: 2, numRuns: 500 },
@@ -96,7 +96,7 @@ describe('graphs', () => {
     expect(some).toBeGreaterThan(50);
   });
 
-  test('names of cycles', () => {
+  test('a cycle is classified by the kinds of its edges', () => {
     const name = (...kinds: number[]) => typeOf(kinds.map((kind) => ({ kind })));
     expect([name(WW, WW), name(WW, WR), name(WW, RW), name(RW, WW, RW, WR)]).toEqual([
       'G0',
@@ -111,7 +111,7 @@ describe('graphs', () => {
     ]);
   });
 
-  test('order in real time is the same by successors and through instants', () => {
+  test('real-time order is the same with direct edges and with auxiliary nodes', () => {
     for (let seed = 1; seed <= 40; seed++) {
       const load = { transactions: 20, clients: 1 + (seed % 5), keys: 2, lists: true };
       const history = runStore({ reads: 'committed' }, load, numbers(seed));

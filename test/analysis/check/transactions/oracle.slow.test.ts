@@ -15,7 +15,7 @@ const STORES: readonly Store[] = [
   { reads: 'committed', serial: true, bug: 'keeps failed' },
 ];
 
-/** Whether some order of the committed transactions, and of any that may have happened, gives these reads. */
+/** Whether some serial order explains all reads. Transactions of unknown outcome may be included or omitted. */
 function hasSerialOrder(history: readonly Transaction[], lists: boolean, inRealTime: boolean): boolean {
   const rest = history.filter(({ outcome }) => outcome !== 'fail');
   return search(rest, new Map());
@@ -47,15 +47,15 @@ function execute(
     const now = next.get(key as string) ?? [];
     if (f !== 'r') next.set(key as string, [...now, value as number]);
     else if (outcome === 'ok') {
-      const answer: Json = lists ? now : (now.at(-1) ?? null);
-      if (JSON.stringify(answer) !== JSON.stringify(value)) return undefined;
+      const expected: Json = lists ? now : (now.at(-1) ?? null);
+      if (JSON.stringify(expected) !== JSON.stringify(value)) return undefined;
     }
   }
   return next;
 }
 
 function campaign(lists: boolean, inRealTime: boolean, assume: readonly Assumption[] = []) {
-  const counts = { serial: 0, accused: 0, other: 0, found: 0 };
+  const counts = { serial: 0, falseAlarms: 0, other: 0, found: 0 };
   for (let seed = 1; seed <= 1500; seed++) {
     const store = STORES[seed % STORES.length] as Store;
     const load = { transactions: 3 + (seed % 4), clients: 1 + (seed % 3), keys: 1 + (seed % 2), lists };
@@ -67,7 +67,7 @@ function campaign(lists: boolean, inRealTime: boolean, assume: readonly Assumpti
     });
     if (hasSerialOrder(history, lists, inRealTime)) {
       counts.serial++;
-      if (verdict === 'fail') counts.accused++;
+      if (verdict === 'fail') counts.falseAlarms++;
     } else {
       counts.other++;
       if (verdict === 'fail') counts.found++;
@@ -84,10 +84,10 @@ for (const [name, lists, inRealTime, assume, share] of [
   ['registers, strictly serializable', false, true, ['wfr-keys', 'linearizable-keys'], 0.8],
 ] as const) {
   test(`${name}: serializable histories never fail, and most others do`, () => {
-    const { serial, accused, other, found } = campaign(lists, inRealTime, assume);
+    const { serial, falseAlarms, other, found } = campaign(lists, inRealTime, assume);
     expect(serial).toBeGreaterThan(250);
     expect(other).toBeGreaterThan(100);
-    expect(accused).toBe(0);
+    expect(falseAlarms).toBe(0);
     expect(found / other).toBeGreaterThan(share);
   });
 }

@@ -1,6 +1,6 @@
 /**
- * Histories recorded from PostgreSQL 15: five connections, 40 random transactions on arrays at each of its levels. The
- * expected verdicts are those of its manual (§13.2), by which its repeatable read is snapshot isolation.
+ * Checks histories that were recorded from PostgreSQL 15. At each isolation level, five connections ran 40 random
+ * transactions on arrays. The expected verdicts follow its manual (§13.2): repeatable read is snapshot isolation.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -13,7 +13,7 @@ test.each([
   ['repeatable-read', 'strong-snapshot-isolation', []],
   ['repeatable-read', 'repeatable-read', ['G2-item']],
   ['serializable', 'serializable', []],
-] as const)('its %s, judged as %s, shows %j', (name, level, types) => {
+] as const)('PostgreSQL at %s, checked for %s, shows the anomalies %j', (name, level, types) => {
   const history = readHistory(readFileSync(new URL(`postgresql/${name}.jsonl`, import.meta.url), 'utf8'));
   expect(checkTransactionHistory(history, { model: 'list-append', levels: [level] })).toMatchObject({
     result: { verdict: types.length === 0 ? 'pass' : 'fail', types },

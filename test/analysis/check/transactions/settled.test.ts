@@ -1,4 +1,4 @@
-/** Write cycles where reads may be dirty. */
+/** Tests the detection of write cycles (G0) in histories that may contain dirty reads. */
 import { expect, test } from 'vitest';
 import { withSettledReads } from '../../../../src/analysis/check/transactions/settled.js';
 import { checkTransactions } from '../../../../src/analysis/check/transactions.js';

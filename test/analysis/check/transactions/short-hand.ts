@@ -1,6 +1,6 @@
 /**
- * Histories in short hand: `x+1` appends, `x=1` writes, `x:1,2` reads, `x:` reads nothing. Each transaction
- * is one string. Words before a bar are attributes: `fail`, `info`, `p3` (process), `@2-5` (positions).
+ * Parses histories with one string per transaction. `x+1` appends, `x=1` writes, `x:1,2` reads, and `x:` reads an empty
+ * value. Attributes precede a `|`: the outcome (`fail`, `info`), the process (`p3`), and the start and end (`@2-5`).
  */
 import { expect } from 'vitest';
 import type { TransactionOptions, TransactionResult } from '../../../../src/analysis/check/transactions.js';
@@ -11,10 +11,10 @@ import type { MicroOp, Transaction } from '../../../../src/analysis/history/tran
 export function transactionsOf(texts: readonly string[], lists: boolean): Transaction[] {
   return texts.map((text, id) => {
     const [before, after] = text.includes('|') ? text.split('|') : ['', text];
-    const words = (before ?? '').split(' ');
-    const span = words.map((word) => /^@(\d+)-(\d+)$/.exec(word)).find((match) => match !== null);
-    const process = words.map((word) => /^p(\d+)$/.exec(word)?.[1]).find((name) => name !== undefined);
-    const outcome = words.includes('fail') ? 'fail' : words.includes('info') ? 'info' : 'ok';
+    const tokens = (before ?? '').split(' ');
+    const span = tokens.map((token) => /^@(\d+)-(\d+)$/.exec(token)).find((match) => match !== null);
+    const process = tokens.map((token) => /^p(\d+)$/.exec(token)?.[1]).find((name) => name !== undefined);
+    const outcome = tokens.includes('fail') ? 'fail' : tokens.includes('info') ? 'info' : 'ok';
     return {
       id,
       index: id,
@@ -25,15 +25,15 @@ export function transactionsOf(texts: readonly string[], lists: boolean): Transa
       steps: (after ?? '')
         .trim()
         .split(/\s+/)
-        .filter((word) => word !== '')
-        .map((word) => stepOf(word, lists)),
+        .filter((token) => token !== '')
+        .map((token) => stepOf(token, lists)),
     };
   });
 }
 
-function stepOf(word: string, lists: boolean): MicroOp {
-  const match = /^(\w+)([+=:])(.*)$/.exec(word);
-  const [, key = '', sign, value = ''] = match ?? expect.fail(`no step: ${word}`);
+function stepOf(token: string, lists: boolean): MicroOp {
+  const match = /^(\w+)([+=:])(.*)$/.exec(token);
+  const [, key = '', sign, value = ''] = match ?? expect.fail(`no step: ${token}`);
   if (sign === '+') return ['append', key, Number(value)];
   if (sign === '=') return ['w', key, Number(value)];
   const values: Json = value === '' ? null : value.split(',').map(Number);
@@ -42,11 +42,11 @@ function stepOf(word: string, lists: boolean): MicroOp {
 
 export type SearchInput = Omit<TransactionOptions, 'model'>;
 
-export const lists = (texts: readonly string[], asked: SearchInput = {}): TransactionResult =>
-  checkTransactions(transactionsOf(texts, true), { model: 'list-append', ...asked });
+export const lists = (texts: readonly string[], options: SearchInput = {}): TransactionResult =>
+  checkTransactions(transactionsOf(texts, true), { model: 'list-append', ...options });
 
-export const registers = (texts: readonly string[], asked: SearchInput = {}): TransactionResult =>
-  checkTransactions(transactionsOf(texts, false), { model: 'rw-register', ...asked });
+export const registers = (texts: readonly string[], options: SearchInput = {}): TransactionResult =>
+  checkTransactions(transactionsOf(texts, false), { model: 'rw-register', ...options });
 
 /** All anomaly types that were found, whether or not they were requested. */
 export const found = ({ counts }: TransactionResult): string[] => Object.keys(counts).sort();

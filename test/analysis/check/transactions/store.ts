@@ -2,7 +2,7 @@
  * An in-memory store of lists that runs transactions step by step, with configurable isolation and bugs. It generates
  * histories that the checker must pass, and histories that it must fail.
  *
- * Registers are the last elements of the lists. Everything is drawn from one stream of numbers.
+ * A register is modelled as the last element of its list. All random choices come from one generator.
  */
 import type { Json } from '../../../../src/analysis/history/history.js';
 import type { MicroOp, Transaction } from '../../../../src/analysis/history/transaction.js';
@@ -15,15 +15,15 @@ export interface Store {
   readonly reads: 'snapshot' | 'committed' | 'anything';
   /** Whether all steps of a transaction run at one instant. */
   readonly serial?: boolean;
-  /** A transaction that wrote what another committed since its snapshot fails. */
+  /** Whether a transaction fails if it wrote a key that another transaction has committed since its snapshot. */
   readonly firstCommitterWins?: boolean;
-  /** A transaction that would write what another one has written and not yet committed fails. */
+  /** Whether a transaction fails if it writes a key that has an uncommitted write of another transaction. */
   readonly locks?: boolean;
   /** Whether writes are visible immediately, before the commit. */
   readonly inPlace?: boolean;
   /** How many commits a snapshot may lag behind. */
   readonly lag?: number;
-  /** The injected bugs: aborted writes persist, a write is applied twice, or a transaction misses its own write. */
+  /** The injected bug: aborted writes persist, or writes are duplicated, invisible to their writer, or reordered. */
   readonly bug?: 'keeps failed' | 'writes twice' | 'forgets own' | 'loses order';
 }
 
@@ -45,8 +45,8 @@ interface Running {
   readonly id: number;
   readonly process: number;
   readonly start: number;
-  readonly asked: readonly MicroOp[];
-  readonly told: MicroOp[];
+  readonly planned: readonly MicroOp[];
+  readonly executed: MicroOp[];
   readonly own: Map<string, number[]>;
   snapshot: number;
   outcome: 'ok' | 'fail' | undefined;
@@ -68,7 +68,7 @@ export function runStore(store: Store, load: Load, below: (limit: number) => num
   let serialNumber = 0;
 
   function begin(client: number): void {
-    const asked = Array.from({ length: 1 + below(3) }, (): MicroOp => {
+    const planned = Array.from({ length: 1 + below(3) }, (): MicroOp => {
       const key = `k${below(load.keys)}`;
       if (below(2) === 0) return ['r', key, null];
       return [load.lists ? 'append' : 'w', key, ++serialNumber];
@@ -77,8 +77,8 @@ export function runStore(store: Store, load: Load, below: (limit: number) => num
       id: started++,
       process: processes[client] as number,
       start: position++,
-      asked,
-      told: [],
+      planned,
+      executed: [],
       own: new Map(),
       snapshot: Math.max(0, commits - below((store.lag ?? 0) + 1)),
       outcome: undefined,
@@ -86,11 +86,11 @@ export function runStore(store: Store, load: Load, below: (limit: number) => num
   }
 
   function step(one: Running): void {
-    const [f, rawKey, value] = one.asked[one.told.length] as MicroOp;
+    const [f, rawKey, value] = one.planned[one.executed.length] as MicroOp;
     const key = rawKey as string;
     const own = one.own.get(key) ?? [];
     if (f === 'r') {
-      one.told.push([f, key, seen(one, key, store.bug === 'forgets own' ? [] : own)]);
+      one.executed.push([f, key, seen(one, key, store.bug === 'forgets own' ? [] : own)]);
       return;
     }
     const locked = [...of(key)].some(({ owner, committed }) => committed === Infinity && owner !== one.id);
@@ -99,7 +99,7 @@ export function runStore(store: Store, load: Load, below: (limit: number) => num
       end(one, 'fail');
       return;
     }
-    one.told.push([f, key, value]);
+    one.executed.push([f, key, value]);
     one.own.set(key, [...own, value as number]);
     if (store.inPlace === true) write(one, key, value as number, Infinity);
   }
@@ -164,7 +164,7 @@ export function runStore(store: Store, load: Load, below: (limit: number) => num
     }
     if (one.outcome === undefined) {
       do {
-        if (one.told.length < one.asked.length) step(one);
+        if (one.executed.length < one.planned.length) step(one);
         else end(one, below(12) === 0 ? 'fail' : 'ok');
       } while (store.serial === true && one.outcome === undefined);
       continue;
@@ -179,7 +179,7 @@ export function runStore(store: Store, load: Load, below: (limit: number) => num
       outcome: lost ? 'info' : one.outcome,
       start: one.start,
       end: lost ? Infinity : position++,
-      steps: lost || one.outcome === 'fail' ? one.asked : one.told,
+      steps: lost || one.outcome === 'fail' ? one.planned : one.executed,
     });
   }
   return done.sort((a, b) => a.id - b.id);

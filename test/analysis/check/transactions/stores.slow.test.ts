@@ -89,11 +89,11 @@ describe('injected bugs are identified', () => {
   for (const [name, store, type, least] of [
     ['the first committer does not win', { reads: 'snapshot' }, 'lost-update', 20],
     ['writes without locks, in place', { reads: 'anything', inPlace: true }, 'G0', 50],
-    ['what failed stays', { ...SERIAL, bug: 'keeps failed' }, 'G1a', 50],
-    ['what failed stays below what is written later', { ...SERIAL, bug: 'keeps failed' }, 'dirty-update', 50],
+    ['aborted writes persist', { ...SERIAL, bug: 'keeps failed' }, 'G1a', 50],
+    ['aborted writes persist under later writes', { ...SERIAL, bug: 'keeps failed' }, 'dirty-update', 50],
     ['a write happens twice', { ...SERIAL, bug: 'writes twice' }, 'duplicate-elements', 50],
-    ['an own write is not seen', { ...SERIAL, bug: 'forgets own' }, 'internal', 50],
-    ['appends change places', { ...SERIAL, bug: 'loses order' }, 'incompatible-order', 50],
+    ['a transaction misses its own write', { ...SERIAL, bug: 'forgets own' }, 'internal', 50],
+    ['appends are reordered', { ...SERIAL, bug: 'loses order' }, 'incompatible-order', 50],
   ] as const satisfies readonly (readonly [string, Store, string, number])[]) {
     test(`${name}: ${type}`, () => {
       expect(evaluate(store, true, 'strong-serializable').types[type] ?? 0).toBeGreaterThan(least);

@@ -1,6 +1,6 @@
 /**
- * An oracle that knows no queueing formula: continuous-time Markov chains, explored from a start state and
- * solved numerically. Steady states by elimination without subtractions (GTH), transient ones by integration.
+ * Builds continuous-time Markov chains from a start state and solves them numerically, as a reference that uses no
+ * queueing formula. Steady states are found by GTH elimination, and transient probabilities by uniformisation.
  */
 
 /** Returns the transitions from a state, with their rates. A state is any JSON value. */
@@ -77,8 +77,8 @@ export function average<S>(start: S, step: Step<S>, f: (state: S) => number): nu
 }
 
 /**
- * P(not yet in an absorbing state at `t`), from a mixture of states: the steps of the uniformised chain, on
- * doubles with Poisson weights by their recursion (so rate x time must stay below some hundreds).
+ * The probability that the chain has not reached an absorbing state by time `t`, given weighted start states.
+ * It uses uniformisation. The Poisson weights underflow unless rate x time stays below a few hundred.
  */
 export function survival<S>(starts: readonly (readonly [S, number])[], step: Step<S>, t: number): number {
   const root = '*' as S;

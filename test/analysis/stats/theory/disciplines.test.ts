@@ -27,7 +27,7 @@ describe('priorities', () => {
   const fast = { name: 'fast', rate: 0.2, service: exponential(0.5), priority: 1 };
   const slow = { name: 'slow', rate: 0.1, service: exponential(1.5), priority: 2 };
 
-  test('one server, not preemptive: the chain of two classes', () => {
+  test('one server, not preemptive: agrees with a two-class Markov chain', () => {
     // State: the number waiting in each class, and the class in service (0 if the server is idle).
     const start = (a: number, b: number): readonly [number, number, number] =>
       a > 0 ? [a - 1, b, 1] : b > 0 ? [a, b - 1, 2] : [0, 0, 0];
@@ -58,7 +58,7 @@ describe('priorities', () => {
     ).toBeGreaterThan(0.05);
   });
 
-  test('one server, preemptive: the chain of two classes', () => {
+  test('one server, preemptive: agrees with a two-class Markov chain', () => {
     const step: Step<readonly [number, number]> = ([a, b]) => [
       [[Math.min(LONGEST, a + 1), b], fast.rate],
       [[a, Math.min(LONGEST, b + 1)], slow.rate],
@@ -167,7 +167,7 @@ describe('processor sharing and infinitely many servers', () => {
     }
   });
 
-  test('M/E2/2-PS: the chain of phases', () => {
+  test('M/E2/2-PS agrees with a phase-type Markov chain', () => {
     // State: customers in their first and second phase (rate 2 each); all share two servers.
     const LONGEST = 26;
     const step: Step<readonly [number, number]> = ([a, b]) => {
@@ -206,7 +206,7 @@ describe('shortest remaining service first', () => {
     );
   });
 
-  test('M/M/1: the formula of Schrage and Miller by Simpson’s rule, its inner integrals in closed form', () => {
+  test('M/M/1 agrees with the formula of Schrage and Miller, integrated by Simpson’s rule', () => {
     const load = 0.7;
     const below = (x: number) => load * (1 - Math.exp(-x) * (1 + x)); // rho(x)
     const n = 40_000;
@@ -227,7 +227,7 @@ describe('shortest remaining service first', () => {
     );
   });
 
-  test('constant services never overtake', () => {
+  test('equals FIFO for constant service times', () => {
     const theory = srpt({ arrivals: 0.9, service: { kind: 'constant', value: 1 } }) as Steady;
     expectClose(
       statistic(theory, 'sojourn'),
@@ -283,7 +283,7 @@ describe('shortest remaining service first', () => {
 });
 
 describe('approximations', () => {
-  test('are exact where they should be', () => {
+  test('are exact for M/D/1 and M/M/c', () => {
     const station = { arrivals: 8, service: 0.1 };
     expectClose(
       statistic(kingman({ ...station, arrivalScv: 1, serviceScv: 0 }), 'wait'),

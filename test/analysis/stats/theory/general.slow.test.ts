@@ -1,4 +1,4 @@
-/** Queues with general times, against chains of phases, integral equations and closed cases. */
+/** Compares the formulas for general distributions with phase-type Markov chains, integral equations and special cases. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { mdcWait } from '../../../../src/analysis/stats/theory/mdc.js';
@@ -13,7 +13,7 @@ const exponential = (mean: number): Distribution => ({ kind: 'exponential', mean
 describe('M/G/1', () => {
   const LONGEST = 250;
 
-  test('of constant service is M/D/1, of exponential M/M/1, percentiles too', () => {
+  test('equals M/D/1 for constant service and M/M/1 for exponential service, including percentiles', () => {
     const constant = mg1({ arrivals: 0.9, service: { kind: 'constant', value: 1 } }, QUANTILES);
     const crommelin = mdc({ arrivals: 0.9, service: 1, servers: 1 }, QUANTILES);
     expectClose(statistic(constant, 'wait'), statistic(crommelin, 'wait'), 1e-12);
@@ -32,8 +32,8 @@ describe('M/G/1', () => {
     }
   });
 
-  test('M/E2/1: mean and percentiles of its chain of phases', () => {
-    // State: phases of work left, two to a customer, each of rate 2.
+  test('M/E2/1: mean and percentiles agree with a phase-type Markov chain', () => {
+    // The state is the number of remaining phases of work. Each customer brings two phases, each of rate 2.
     const arrivals = 0.7;
     const step: Step<number> = (work) => [
       [work + 2, work < LONGEST ? arrivals : 0],
@@ -58,19 +58,19 @@ describe('M/G/1', () => {
     }
   });
 
-  test('M/H2/1: mean and percentiles of its chain of branches', () => {
+  test('M/H2/1: mean and percentiles agree with a Markov chain', () => {
     const arrivals = 0.5;
     const branches = [
       { weight: 0.8, mean: 0.5 },
       { weight: 0.2, mean: 3 },
     ];
-    // State: customers, and the branch of the one in service.
+    // The state is the number of customers, and the branch of the customer in service.
     const next = (n: number, rate: number): (readonly [readonly [number, number], number])[] =>
       n === 0 ? [[[0, 0], rate]] : branches.map(({ weight }, b) => [[n, b], rate * weight] as const);
     const step: Step<readonly [number, number]> = ([n, b]) => {
-      const comes =
+      const entering =
         n === 0 ? next(1, arrivals) : [[[n + 1, b] as const, n < LONGEST ? arrivals : 0] as const];
-      return n === 0 ? comes : [...comes, ...next(n - 1, 1 / branches[b]!.mean)];
+      return n === 0 ? entering : [...entering, ...next(n - 1, 1 / branches[b]!.mean)];
     };
     const theory = mg1({ arrivals, service: { kind: 'hyperexponential', branches } }, QUANTILES);
     expectClose(
@@ -93,12 +93,12 @@ describe('M/G/1', () => {
     const truth = (arrivals * Math.exp(2)) / (2 * 0.5);
     expectClose(statistic(theory, 'wait'), truth, 1e-12);
     expect(relativeError(statistic(theory, 'wait'), (0.5 / 0.5) * Math.exp(0.5))).toBeGreaterThan(0.1); // as M/M/1
-    expect(() => statistic(theory, 'wait', { quantile: 0.5 })).toThrow(); // none is known
+    expect(() => statistic(theory, 'wait', { quantile: 0.5 })).toThrow(); // there is no formula for percentiles
   });
 });
 
 describe('M/D/c', () => {
-  /** Erlang's P(W <= t) of M/D/1: alternating terms, so that plain doubles do for small t only. */
+  /** Erlang's formula for P(W <= t) in M/D/1. Its terms alternate in sign, so doubles are accurate only for small t. */
   const alternating = (load: number, t: number): number => {
     let sum = 0;
     for (let k = 0; k <= Math.floor(t); k++) {
@@ -134,7 +134,7 @@ describe('M/D/c', () => {
     [5, 3],
     [20, 17],
   ] as const) {
-    test(`${servers} servers at ${load}: the queue is what its recursion leads to`, () => {
+    test(`${servers} servers at ${load}: the queue length is the fixed point of its recursion`, () => {
       // Queue after one service time = (queue + Poisson arrivals - servers)+, iterated from empty.
       const size = 400;
       const arrivals = [Math.exp(-load)];
@@ -173,10 +173,10 @@ describe('M/D/c', () => {
         return value;
       };
       for (const y of [0, 0.3, 1.2, 2.7]) {
-        // Piece by piece between the kinks of F, by Simpson's rule.
+        // Simpson's rule is applied separately between the points where F is not smooth.
         let sum = 0;
         const pieces = 300;
-        const longest = (servers + 6 * Math.sqrt(servers) + 40) / load; // of `servers` times between arrivals
+        const longest = (servers + 6 * Math.sqrt(servers) + 40) / load; // bounds the time for `servers` arrivals
         for (let from = Math.max(0, 1 - y); from < longest; from = Math.floor(from + y + 1e-9) + 1 - y) {
           const to = Math.floor(from + y + 1e-9) + 1 - y;
           const h = (to - from) / pieces;
@@ -193,7 +193,7 @@ describe('M/D/c', () => {
   }
 
   test('published: M/D/c waits about half as long as M/M/c, and less so with more servers', () => {
-    // K. Cosmetatos' approximation (1975) of the ratio, good to some percent.
+    // K. Cosmetatos' approximation (1975) of the ratio is accurate to a few percent.
     for (const [servers, utilisation] of [
       [2, 0.8],
       [5, 0.9],
@@ -246,7 +246,7 @@ describe('GI/M/1', () => {
     }
   });
 
-  test('E3/M/1: its chain of phases', () => {
+  test('E3/M/1 agrees with a phase-type Markov chain', () => {
     const phases = 3;
     const rate = 0.8 * phases;
     const LONGEST = 200;
@@ -303,12 +303,12 @@ describe('Laplace transforms', () => {
     [{ kind: 'empirical', values: [1, 2, 4] }, (x) => (x < 2 ? 0.5 : 0.25), 1, 4],
   ];
   for (const [d, density, low, high] of CASES)
-    test(`${d.kind}`, () => {
+    test(`of ${d.kind} agree with numerical integration`, () => {
       for (const s of [1e-4, 0.3, 2])
         expectClose(laplaceComplement(d)(s), byDensity(density, low, high, s), 1e-8);
     });
 
-  test('lognormal, over its logarithm', () => {
+  test('of lognormal agree with integration over the logarithm', () => {
     // Substituting x = e^y, where the density is normal.
     for (const s of [1e-6, 0.1, 1, 30]) {
       const truth = byDensity((y) => lognormal(Math.exp(y)) * Math.exp(y), -12, 12, 0);

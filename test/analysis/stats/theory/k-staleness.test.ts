@@ -22,7 +22,7 @@ test('matches the values in the paper', () => {
   expect(missProbability({ replicas: 100, r: 30, w: 30 })).toBeCloseTo(1.88e-6, 8);
 });
 
-describe('by counting', () => {
+describe('the miss probability matches an enumeration of all quorums', () => {
   const subsets = (n: number, size: number): number[] =>
     Array.from({ length: 1 << n }, (_, bits) => bits).filter(
       (bits) => bits.toString(2).replaceAll('0', '').length === size,
@@ -52,7 +52,7 @@ test('overlapping quorums miss no write, and zero versions give probability zero
 });
 
 // §3.2: monotonic reads are k-staleness with k = 1 + the writes between two reads.
-test('monotonic reads', () => {
+test('the probability of monotonic reads follows from k-staleness', () => {
   const quorum = { replicas: 3, r: 1, w: 1 };
   expect(monotonicReads({ ...quorum, writes: 2 })).toBeCloseTo(kStaleness({ ...quorum, k: 3 }), 12);
   expect(monotonicReads({ ...quorum, writes: 0.5 })).toBeLessThan(kStaleness({ ...quorum, k: 2 }));

@@ -1,4 +1,4 @@
-/** Laws without a queue: Little's, and the Universal Scalability Law with its fit. */
+/** Tests Little's law, and the Universal Scalability Law with its fitting procedure. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -13,7 +13,7 @@ import {
 import { createStreams } from '../../../../src/kernel/random.js';
 import { expectClose, statistic } from './metrics.js';
 
-test('Little’s law gives the third of any two', () => {
+test('Little’s law computes each quantity from the other two', () => {
   expectClose(statistic(little({ arrivals: 50, sojourn: 0.2 }), 'in system'), 10, 1e-15);
   expectClose(statistic(little({ arrivals: 50, inSystem: 10 }), 'sojourn'), 0.2, 1e-15);
   expectClose(statistic(little({ inSystem: 10, sojourn: 0.2 }), 'throughput'), 50, 1e-15);
@@ -32,7 +32,7 @@ describe('Universal Scalability Law', () => {
       throughput: uslThroughput({ lambda, sigma, kappa }, concurrency) * (1 + noise()),
     }));
 
-  test('its value and its peak', () => {
+  test('throughput and peak match the formula', () => {
     // Gunther (2007): C(N) = N / (1 + sigma (N-1) + kappa N (N-1)).
     expectClose(uslThroughput({ lambda: 100, sigma: 0.1, kappa: 0.01 }, 10), 1000 / 2.8, 1e-14);
     const coefficients = { lambda: 100, sigma: 0.1, kappa: 0.01 };

@@ -1,4 +1,4 @@
-/** Queues that are Markov chains, against those chains solved numerically. */
+/** Compares the formulas for Markovian queues with numerical solutions of their Markov chains. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -17,7 +17,7 @@ import { expectClose, relativeError, statistic } from './metrics.js';
 
 const QUANTILES = [0.5, 0.9, 0.99];
 
-/** A customer at place k of the queue (0: in service, -1: gone) of a FIFO station whose servers are all busy. */
+/** The transitions of one customer's position in a FIFO queue. Position 0 is in service, and -1 has left. */
 const follow =
   (service: number, servers: number, until: 'served' | 'gone'): Step<number> =>
   (place) => {
@@ -84,7 +84,7 @@ describe('M/M/c/K', () => {
       expectClose(statistic(roomy, metric), statistic(open, metric));
     for (const quantile of QUANTILES)
       expectClose(statistic(roomy, 'sojourn', { quantile }), statistic(open, 'sojourn', { quantile }));
-    const wrong = mmck({ ...station, capacity: 11 }, []); // room for 10 behind one of the two servers
+    const wrong = mmck({ ...station, capacity: 11 }, []); // one more than the correct capacity
     const right = mmck({ ...station, capacity: 10 }, []);
     expect(relativeError(statistic(wrong, 'wait'), statistic(right, 'wait'))).toBeGreaterThan(0.01);
   });
@@ -210,7 +210,7 @@ describe('M/M/c+M', () => {
     );
   });
 
-  test('ten thousand servers', () => {
+  test('ten thousand servers approach the fluid limit', () => {
     const theory = erlangA(
       { arrivals: 10_100, service: 1, servers: 10_000, patience: 10, capacity: Infinity },
       [0.99],
@@ -229,7 +229,7 @@ describe('retrials', () => {
       [0.3, 4],
       [0.8, 0.1],
     ] as const)
-      test(`${orbit} tries, ${arrivals}/s, ${retry} s between tries`, () => {
+      test(`orbit ${orbit} at ${arrivals}/s with ${retry} s between retries agrees with its Markov chain`, () => {
         const step: Step<readonly [boolean, number]> = ([busy, n]) => {
           const tries = (orbit === 'each' ? n : Math.min(n, 1)) / retry;
           if (busy)
@@ -270,7 +270,7 @@ describe('batches', () => {
     ];
   const exponential = { kind: 'exponential', mean: 1 } as const;
 
-  test('of three: means, and percentiles over the first, second and third customer', () => {
+  test('of three agree with a Markov chain in means and percentiles', () => {
     const theory = batches({ arrivals: 0.2, service: exponential, sizes: equalBatches(3) }, QUANTILES);
     const chain = chainOf(0.2, [0, 0, 0, 1]);
     expectClose(
@@ -291,7 +291,7 @@ describe('batches', () => {
     }
   });
 
-  test('of geometric size', () => {
+  test('of geometric size agree with a Markov chain', () => {
     const theory = batches({ arrivals: 0.3, service: exponential, sizes: geometricBatches(2) }, QUANTILES);
     const sizes = Array.from({ length: 60 }, (_, n) => (n === 0 ? 0 : 0.5 * 0.5 ** (n - 1)));
     expectClose(
@@ -315,7 +315,7 @@ describe('batches', () => {
   });
 });
 
-test('properties: Little’s law holds in every one of them', () => {
+test('properties: Little’s law holds for M/M/c/K and M/M/c+M', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 30 }),

@@ -21,5 +21,5 @@ export const relativeError = (value: number, truth: number): number =>
 
 export function expectClose(value: number, truth: number, tolerance = 1e-9): void {
   const error = relativeError(value, truth);
-  if (!(error <= tolerance)) expect(value).toBe(truth); // shows both
+  if (!(error <= tolerance)) expect(value).toBe(truth); // fails, and prints both values
 }

@@ -47,7 +47,7 @@ for (const station of STATIONS) {
   });
 
   test(`M/M/${servers} at ${arrivals}/s: percentiles agree with a customer followed through the chain`, () => {
-    // An arrival finds n there with the steady state's probability; then it waits, is served and leaves.
+    // An arrival sees the steady-state distribution (PASTA). The chain follows it until it leaves.
     const chain = explore(0, step(arrivals, 1 / service, servers));
     const found = steady(chain);
     const starts = chain.states.map((n, i) => [Math.max(0, n - servers + 1), found[i]!] as const);

@@ -1,4 +1,4 @@
-/** Networks, many servers and fan-out, against their chains. */
+/** Compares the formulas for queueing networks, load balancing and fan-out with their Markov chains. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -23,7 +23,7 @@ describe('Jackson networks', () => {
     expectClose(statistic(again, 'sojourn'), 2 * statistic(markov, 'sojourn'), 1e-13);
   });
 
-  test('two stations with routes both ways: their chain', () => {
+  test('two stations with routes both ways agree with a Markov chain', () => {
     const LONGEST = 24;
     const step: Step<readonly [number, number]> = ([a, b]) => [
       [[Math.min(LONGEST, a + 1), b], 0.3],
@@ -63,15 +63,15 @@ describe('Jackson networks', () => {
     const there = { from: 'a', to: 'b', probability: 1 };
     const half = jackson(stations, [there, { from: 'b', to: 'a', probability: 0.5 }]);
     expect(half).toMatchObject({ unstable: expect.stringMatching(/^at b, .*1\.8/) });
-    const circle = jackson(stations, [there, { from: 'b', to: 'a', probability: 1 }]);
-    expect(circle).toMatchObject({ unstable: expect.stringMatching(/never leave/) });
+    const cycle = jackson(stations, [there, { from: 'b', to: 'a', probability: 1 }]);
+    expect(cycle).toMatchObject({ unstable: expect.stringMatching(/never leave/) });
   });
 });
 
 describe('closed networks', () => {
-  test('three stations and a delay: their chain', () => {
+  test('three stations and a delay agree with a Markov chain', () => {
     const customers = 6;
-    // State: how many are at cpu (2 servers), disk (1) and link (3); the others think.
+    // The state is the number of customers at cpu (2 servers), disk (1) and link (3). The others are thinking.
     const step: Step<readonly [number, number, number]> = ([cpu, disk, link]) => [
       [[cpu + 1, disk, link], (customers - cpu - disk - link) / 2],
       [[cpu - 1, disk + 1, link], (0.7 * Math.min(cpu, 2)) / 0.4],
@@ -79,7 +79,7 @@ describe('closed networks', () => {
       [[cpu + 1, disk - 1, link], Math.min(disk, 1) / 0.5],
       [[cpu, disk, link - 1], Math.min(link, 3) / 1.5],
     ];
-    // Per round: disk returns to cpu, link ends the round; cpu is visited 1 / 0.3 times, disk 0.7 / 0.3.
+    // A customer returns from disk to cpu, and ends its cycle at link. Each cycle visits cpu 1 / 0.3 times.
     const stations = [
       { name: 'cpu', service: 0.4, servers: 2, visits: 1 / 0.3 },
       { name: 'disk', service: 0.5, servers: 1, visits: 0.7 / 0.3 },
@@ -110,7 +110,7 @@ describe('closed networks', () => {
     );
   });
 
-  /** Reiser and Lavenberg's recursion for single servers, as textbooks have it. */
+  /** The textbook recursion of mean value analysis for single servers (Reiser and Lavenberg). */
   const textbook = (demands: readonly number[], customers: number, think: number): number => {
     let queues = demands.map(() => 0);
     let throughput = 0;
@@ -155,12 +155,12 @@ describe('closed networks', () => {
 });
 
 describe('load balancing', () => {
-  test('the power of one choice is M/M/1, of two the steady state of its differential equations', () => {
+  test('one choice gives M/M/1, and more choices give the fixed point of the mean-field equations', () => {
     const one = powerOfChoices({ arrivals: 0.9, service: 1, choices: 1 }, []);
     expectClose(statistic(one, 'sojourn'), 10, 1e-12);
     const load = 0.9;
     for (const d of [2, 3]) {
-      // s(k)' = load (s(k-1)^d - s(k)^d) - (s(k) - s(k+1)), integrated until nothing moves.
+      // s(k)' = load (s(k-1)^d - s(k)^d) - (s(k) - s(k+1)), integrated until it converges.
       const s = Array.from({ length: 40 }, (_, k): number => (k === 0 ? 1 : 0));
       for (let i = 0; i < 60_000; i++)
         for (let k = 1; k < 39; k++)
@@ -179,22 +179,22 @@ describe('load balancing', () => {
     expectClose(mean, statistic(theory, 'sojourn'), 1e-3);
   });
 
-  test('redundancy: two copies over three servers, the chain of all orders', () => {
-    // State: jobs in order of arrival, each a pair of servers; a server works on the first that has it.
+  test('redundancy: two copies over three servers agree with a Markov chain', () => {
+    // The state lists the jobs in arrival order. Each job has a pair of servers, and a server works on its oldest job.
     const pairs = [
       [0, 1],
       [0, 2],
       [1, 2],
     ];
     const step: Step<readonly number[]> = (jobs) => {
-      const comes = jobs.length < 6 ? pairs.map((_, p) => [[...jobs, p], 0.15 / 3] as const) : [];
+      const arrivals = jobs.length < 6 ? pairs.map((_, p) => [[...jobs, p], 0.15 / 3] as const) : [];
       const busy = new Set<number>();
-      const goes = jobs.map((job, i) => {
+      const departures = jobs.map((job, i) => {
         const mine = pairs[job]!.filter((server) => !busy.has(server));
         for (const server of mine) busy.add(server);
         return [jobs.filter((_, j) => j !== i), mine.length] as const;
       });
-      return [...comes, ...goes];
+      return [...arrivals, ...departures];
     };
     const theory = redundancy({ arrivals: 0.15, service: 1, servers: 3, copies: 2 });
     expectClose(
@@ -204,7 +204,7 @@ describe('load balancing', () => {
     );
   });
 
-  test('redundancy: one copy is M/M/1 each, copies to all are one server as fast as all', () => {
+  test('redundancy: one copy gives independent M/M/1 queues, and full replication one pooled server', () => {
     const one = redundancy({ arrivals: 6, service: 1, servers: 10, copies: 1 });
     expectClose(statistic(one, 'sojourn'), 1 / 0.4, 1e-12);
     const all = redundancy({ arrivals: 6, service: 1, servers: 10, copies: 10 });
@@ -254,7 +254,7 @@ describe('fan-out', () => {
     expectClose(statistic(theory, 'sojourn', { of: 'all leaves' }), harmonic, 1e-13);
   });
 
-  test('the mean of the slowest, by the midpoint rule over its percentiles', () => {
+  test('the mean time of the slowest leaf agrees with integration of its quantiles', () => {
     const n = 200_000;
     const grid = Array.from({ length: n }, (_, i) => (i + 0.5) / n);
     for (const [service, at] of [

@@ -1,4 +1,4 @@
-/** Times through several queues against distributions that are known in closed form. */
+/** Compares the sojourn time through several queues in series with closed-form distributions. */
 import { describe, expect, test } from 'vitest';
 import { mmc, quantilesThrough } from '../../../../src/analysis/stats/theory.js';
 import { quantile } from '../../../../src/language/distributions/index.js';

@@ -44,7 +44,7 @@ function model(config: string, r: number, w: number): WarsResult {
   return result;
 }
 
-/** Config, R, W; p99.9 of reads and of writes; t; the step between the t that were tried. All in ms. */
+/** The columns are configuration, R, W, read p99.9, write p99.9, t-visibility and the step size of t. Times are in ms. */
 const ENTRIES = [
   ['LNKD-SSD', 1, 1, 0.66, 0.66, 1.85, 0.01],
   ['LNKD-DISK', 1, 1, 0.66, 10.99, 45.5, 0.1],
@@ -65,12 +65,16 @@ function passes(stale: number): number {
 }
 
 /** The range of the first passing step, with this error probability on either side. */
-function firstStep(stale: (t: number) => number, step: number, doubt: number): readonly [number, number] {
+function firstStep(
+  stale: (t: number) => number,
+  step: number,
+  tailProbability: number,
+): readonly [number, number] {
   let [none, low] = [1, 0];
   for (let t = 0; ; t += step) {
     none *= 1 - passes(stale(t));
-    if (low === 0 && 1 - none >= doubt) low = t;
-    if (none <= doubt) return [low, t];
+    if (low === 0 && 1 - none >= tailProbability) low = t;
+    if (none <= tailProbability) return [low, t];
   }
 }
 
@@ -106,7 +110,7 @@ describe.skipIf(!existsSync(TABLE))('table 4', () => {
     expect(45.5 < low || 45.5 > high).toBe(true);
   });
 
-  // §5.5 of the paper, immediately and 10 ms after a write; their shares are those of 10,000 writes or more.
+  // §5.5 of the paper gives the consistent share 0 and 10 ms after a write, each from at least 10,000 writes.
   test.each([
     ['LNKD-SSD', 0.975, 1],
     ['LNKD-DISK', 0.439, 0.925],

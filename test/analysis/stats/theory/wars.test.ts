@@ -1,7 +1,7 @@
 /**
  * Tests the WARS model against closed forms, the values of the paper's formula, and general properties.
  *
- * Trials are drawn with fixed seeds; a share is compared at four standard errors (6 in 100,000 by chance).
+ * The seeds are fixed. The tolerance for a share is four standard errors, which chance exceeds in 6 of 100,000 cases.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -27,8 +27,8 @@ const far = (observed: number, truth: number, trials: number): boolean =>
   Math.abs(observed - truth) > 4 * Math.sqrt((truth * (1 - truth)) / trials);
 
 describe('closed forms', () => {
-  // Only W takes time, and all reads go to the first replica: it misses the write at t if it is not the first to
-  // have it and has it more than t later than the first, which by lack of memory is (n - 1) / n * exp(-t).
+  // Only writes take time, and all reads go to one replica. That replica misses a write at time t if it receives the
+  // write more than t after the fastest replica. By memorylessness, the probability is (n - 1) / n * exp(-t).
   test.each([2, 3])('exponential writes to %i replicas', (replicas) => {
     const { consistentAt, trials } = wars({ ...base, replicas });
     const truth = (t: number) => 1 - ((replicas - 1) / replicas) * exp(-t);
@@ -43,7 +43,7 @@ describe('closed forms', () => {
     expect(Math.abs(wars({ ...base, w: 2 }).writeLatency(0.9).value - 3.366)).toBeGreaterThan(0.5);
   });
 
-  test('delays that do not vary', () => {
+  test('constant delays add up exactly', () => {
     const legs = { write: constant(5), ack: constant(1), read: constant(2), response: constant(3) };
     const fixed = wars({ ...base, ...legs, trials: 100 });
     const { readLatency, writeLatency, visibility } = fixed;
