@@ -13,9 +13,9 @@
 
 import { CURVE_QUANTILES } from '../dist/src/experiment/aggregate/statistics.js';
 import { createAggregate } from '../dist/src/experiment/aggregate.js';
-import { watchPrecision } from '../dist/src/experiment/precision.js';
+import { trackPrecision } from '../dist/src/experiment/precision.js';
 import { runOne } from '../dist/src/experiment/run-one.js';
-import { watchSteadiness } from '../dist/src/experiment/steadiness.js';
+import { trackSteadiness } from '../dist/src/experiment/steadiness.js';
 import { theoryOf } from '../dist/src/experiment/theory.js';
 import { builtinModels, parseScenario } from '../dist/src/index.js';
 
@@ -63,7 +63,7 @@ function resultsOf(aggregate) {
   const { rows, steadiness } = aggregate.result();
   const row = (metric, quantile) =>
     rows.find((each) => each.of === 'users' && each.metric === metric && each.quantile === quantile);
-  return { figures: [row('latency', 0.5), row('latency', 0.99), row('latency mean')], steadiness };
+  return { metrics: [row('latency', 0.5), row('latency', 0.99), row('latency mean')], steadiness };
 }
 
 const aggregateOf = (scenario) =>
@@ -71,7 +71,7 @@ const aggregateOf = (scenario) =>
     scenario,
     '0',
     theoryOf(scenario, models, CURVE_QUANTILES),
-    watchSteadiness(scenario, loadsOf(scenario)),
+    trackSteadiness(scenario, loadsOf(scenario)),
   );
 
 function measure(scenario, seconds, seed) {
@@ -98,7 +98,7 @@ function truthOf(scenario, { load, stations }) {
 
 function report(label, runs, truth) {
   const cells = METRICS.map((name, i) => {
-    const shown = runs.map(({ figures: metrics }) => metrics[i]).filter(({ ciLow }) => ciLow !== null);
+    const shown = runs.map(({ metrics }) => metrics[i]).filter(({ ciLow }) => ciLow !== null);
     const held = shown.filter(({ ciLow, ciHigh }) => ciLow <= truth[i] && truth[i] <= ciHigh).length;
     const share = Math.round((100 * shown.length) / runs.length);
     const hold = shown.length === 0 ? '' : `${((100 * held) / shown.length).toFixed(0)} % cover`;
@@ -111,7 +111,7 @@ function report(label, runs, truth) {
 function reportLengths(runs) {
   const lengths = runs.map(({ seconds }) => seconds).sort((a, b) => a - b);
   const median = lengths[Math.floor(runs.length / 2)];
-  const p99 = runs.flatMap(({ figures: metrics }) => metrics[1].value ?? []);
+  const p99 = runs.flatMap(({ metrics }) => metrics[1].value ?? []);
   const centre = p99.reduce((sum, x) => sum + x, 0) / p99.length;
   const deviation = Math.sqrt(p99.reduce((sum, x) => sum + (x - centre) ** 2, 0) / (p99.length - 1));
   const ten = median * ((1.96 * deviation) / centre / 0.1) ** 2;
@@ -149,7 +149,7 @@ function untilKnown(scenario, ratio, first) {
   for (let times = 0; ; times++) {
     const one = lasting(scenario, seconds);
     const aggregate = aggregateOf(one);
-    const watch = watchPrecision(one, ratio, loadsOf(one));
+    const watch = trackPrecision(one, ratio, loadsOf(one));
     let runs = 0;
     for (; runs < RUNS_MAX && !watch.over; runs++) {
       const { summary } = runOne(one, models, String(first + runs));

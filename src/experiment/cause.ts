@@ -42,7 +42,7 @@ export interface Explained {
   readonly record: RunRecord;
   /** The run's evaluations with unchanged verdicts, but with reasons that no longer blame the incidental faults. */
   readonly evaluations: readonly Evaluation[];
-  /** The test results for the timeline. The first call takes one more run. */
+  /** Returns the findings in the form that the timeline needs. The first call simulates one more run. */
   tested(): Tested;
 }
 
@@ -84,7 +84,7 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
       : indexed.map((fault) => ({ text: fault.text, occurrences: [fault] }));
   const indicesOf = (some: Suspects) =>
     new Set(some.flatMap((i) => suspects[i]!.occurrences.map(({ index }) => index)));
-  const isOfTimeline = symptom.kind === 'story';
+  const isOfTimeline = symptom.kind === 'timeline';
   const trial = (removed: Suspects, follow: boolean) =>
     trialOf(setup, run.record, indicesOf(removed), follow);
   const expectations = expect.flatMap((each, i) =>
@@ -135,12 +135,12 @@ function explain(setup: Setup, run: ShownRun, symptom: Symptom): Explained {
   };
 }
 
-/** Repeats the run without some faults. Its timeline uses the same fault-free baseline period as the original. */
+/** Repeats the run without the `removed` faults. The timeline keeps the baseline period of the original run. */
 function trialOf(setup: Setup, original: RunRecord, removed: ReadonlySet<number>, follow: boolean): Findings {
   const { models, options } = setup;
   const scenario = { ...setup.scenario, faults: withoutFaults(setup.scenario.faults, removed) };
   const { seed, faults } = original;
-  const { record, retell } = simulateAndFollow(
+  const { record, withFocus } = simulateAndFollow(
     scenario,
     models,
     { ...options, seed },
@@ -149,7 +149,7 @@ function trialOf(setup: Setup, original: RunRecord, removed: ReadonlySet<number>
   return {
     record,
     evaluation: evaluationsOf({ ...setup, scenario }, record),
-    timeline: () => retell?.({ tested: { faults, isConclusive: false, without: [] } }).timeline ?? [],
+    timeline: () => withFocus?.({ tested: { faults, isConclusive: false, without: [] } }).timeline ?? [],
   };
 }
 
@@ -171,7 +171,7 @@ function describe(
   const named = (texts: readonly string[]) => firstFew(texts, NAMED_MAX);
   if (faults.length === 0)
     return complete
-      ? `No fault is the cause: with seed ${seed}, ${symptom.kind === 'story' ? 'the symptom' : 'this failure'} also occurs without faults.`
+      ? `No fault is the cause: with seed ${seed}, ${symptom.kind === 'timeline' ? 'the symptom' : 'this failure'} also occurs without faults.`
       : `The cause is unknown: with seed ${seed}, the run without faults was stopped before its end.`;
   const them = faults.length === 1 ? 'it' : 'them';
   const others =
@@ -181,7 +181,8 @@ function describe(
   const cut = complete
     ? ''
     : ` The search stopped after ${formatCount(runs, 'run')}; fewer faults may be enough.`;
-  return `Cause: ${named(faults)}. Without ${them}, ${symptom.absent} (seed ${seed}).${others}${cut}`;
+  const lead = symptom.kind === 'timeline' ? 'The main symptom in this run is caused by' : 'Cause:';
+  return `${lead} ${named(faults)}. Without ${them}, ${symptom.absent} (seed ${seed}).${others}${cut}`;
 }
 
 /** Adds the cause to the result, and rewrites the shown run's reasons so that they blame only the causing faults. */

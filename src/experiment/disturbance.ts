@@ -1,9 +1,9 @@
 /**
- * Finds the last fault or load peak of a run, and provides a baseline run without any, for the expectation
- * `recovers`.
+ * Supplies what the expectation `recovers` needs: the time of the last fault or load peak, and a baseline run without
+ * faults and peaks.
  *
- * A fault that lasts until the end of the run counts from its start. The baseline load is the load at the end of the
- * run: the last rate of a profile, without clients that stop early.
+ * If a fault lasts until the end of the run, recovery is measured from the start of that fault. The baseline run uses
+ * the load that applies at the end of the scenario.
  */
 
 import type { Disturbance } from '../analysis/check/recovery.js';
@@ -46,7 +46,7 @@ function lastOfFault({ text, from, to, settledAt = to }: FaultRecord, end: Insta
   return { what: `the last fault (${text}, ended at ${formatInstant(settledAt)})`, over: settledAt };
 }
 
-/** The end of the group's last peak; 0 if its load is constant. */
+/** The end of the group's last peak, or 0 if its load is constant. */
 function lastOfPeak(group: ClientGroup, { clients, duration }: Scenario): Last {
   const changes = group.arrivals.kind === 'profile' ? lastOfLoad(group.arrivals, duration) : 0;
   const over = stopsEarly(group, clients) ? group.until : changes;

@@ -15,7 +15,7 @@ describe('values', () => {
     ['1, 2,4', ['1', '2', '4']],
     ['1..16:6', ['1', '4', '7', '10', '13', '16']],
     ['10..1:4', ['10', '7', '4', '1']],
-    ['1..4:10', ['1', '2', '3', '4']], // whole numbers stay whole, and count once
+    ['1..4:10', ['1', '2', '3', '4']], // integers are rounded, and duplicates are removed
     ['1..100:5log', ['1', '3', '10', '32', '100']],
     ['1..1000:4 log', ['1', '10', '100', '1000']],
     ['1, 2, 4..16:4', ['1', '2', '4', '8', '12', '16']],
@@ -37,9 +37,9 @@ describe('values', () => {
   });
 
   test.each([
-    ['1..16', 0, 'a number of values'],
-    ['2, 1..16:1', 3, 'a number of values'],
-    ['1..16:x', 0, 'a number of values'],
+    ['1..16', 0, 'at least 2 values'],
+    ['2, 1..16:1', 3, 'at least 2 values'],
+    ['1..16:x', 0, 'at least 2 values'],
     ['1..16:2000', 0, `at most ${MOST_VALUES}`],
     ['1..600:600, 1001..1600:600', 12, `at most ${MOST_VALUES}`],
     ['1..', 1, 'both ends'],

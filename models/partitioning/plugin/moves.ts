@@ -1,4 +1,7 @@
-/** Costs of a membership change by variant: data moved, duration, and effect on requests. */
+/**
+ * A chart that compares the variants of a sweep by the data that a membership change moves, its duration, and its
+ * effect on requests.
+ */
 
 import {
   axisOf,
@@ -31,7 +34,7 @@ export const moves: Chart<SweepResult> = {
   question: 'How much data does a membership change move, and how long does it take?',
   howToRead: () =>
     'Each row is one design. Further left is better: fewer keys move, the change finishes sooner, and fewer requests must be forwarded by a key’s previous owner. Bars show 95 % confidence intervals if there are enough runs.',
-  needs: 'membership changes in named variants',
+  needs: 'named variants in which the membership changes',
   applies: (result) => movedOf(result).length > 1,
   finding,
   spec,
@@ -43,19 +46,19 @@ const rowOf = ({ rows }: SweepPoint, measure: string): Row | undefined =>
 /** The share of moved keys for each variant that measured it, in ascending order. */
 const movedOf = (result: SweepResult) =>
   variantsAlone(result)
-    .flatMap(({ told, points }) =>
+    .flatMap(({ fullName, points }) =>
       points.flatMap(({ point }) => {
         const value = rowOf(point, MOVED)?.value;
-        return value == null ? [] : [{ told, value }];
+        return value == null ? [] : [{ fullName, value }];
       }),
     )
-    .sort((a, b) => a.value - b.value || (a.told < b.told ? -1 : 1));
+    .sort((a, b) => a.value - b.value || (a.fullName < b.fullName ? -1 : 1));
 
 /** Summarises the extremes, as in `9.8 % of the keys move with partitioner rendezvous, 83 % with partitioner modulo`. */
 function finding(result: SweepResult): string {
   const moved = movedOf(result);
   const [least, most] = [moved[0]!, moved.at(-1)!];
-  return `${number(100 * least.value)} % of the keys move with ${least.told}, ${number(100 * most.value)} % with ${most.told}`;
+  return `${number(100 * least.value)} % of the keys move with ${least.fullName}, ${number(100 * most.value)} % with ${most.fullName}`;
 }
 
 function spec(result: SweepResult): Spec {

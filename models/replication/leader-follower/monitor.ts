@@ -10,7 +10,7 @@
  * - acknowledged-is-kept: the leader of a later epoch has every write acknowledged before; checked where copies,
  *   majority and fencing guarantee it, otherwise lost writes are measured.
  */
-import type { Instant, Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
+import type { Instant, Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
 import { epochAt } from '../durable-log.js';
 import { checkSamePast } from '../same-past.js';
 import { createLedger } from './monitor/ledger.js';
@@ -28,7 +28,12 @@ interface Seen {
   commitIndex: number;
 }
 
-export function monitor({ members, name, check, measure }: Watched<LeaderFollower>): Monitor<LeaderFollower> {
+export function monitor({
+  members,
+  name,
+  check,
+  measure,
+}: MonitoredGroup<LeaderFollower>): Monitor<LeaderFollower> {
   const seen = new Map<NodeId, Seen>(
     members.map((id) => [id, { state: undefined, epoch: 0, last: undefined, commitIndex: 0 }]),
   );
@@ -101,9 +106,11 @@ export function monitor({ members, name, check, measure }: Watched<LeaderFollowe
       other.durableIndex >= index &&
       epochAt(other.log, index) === epochAt(state.log, index);
     const holders = members.filter((id) => holds(seen.get(id)!.state));
-    const news = state.log.slice(was.commitIndex, index).filter(({ command }) => command.kind !== 'begin');
-    if (news.length > 0) failovers.acknowledged(state.epoch, now);
-    const missing = ledger.acknowledged(news);
+    const newlyCommitted = state.log
+      .slice(was.commitIndex, index)
+      .filter(({ command }) => command.kind !== 'begin');
+    if (newlyCommitted.length > 0) failovers.acknowledged(state.epoch, now);
+    const missing = ledger.acknowledged(newlyCommitted);
     return (
       check(
         'enough-copies',
@@ -119,7 +126,7 @@ export function monitor({ members, name, check, measure }: Watched<LeaderFollowe
     crashed(node, now) {
       const was = seen.get(node)!;
       failovers.crashed(node, now);
-      // The durable part of the node's log still counts as a copy.
+      // Keep `was.state`, because the durable part of a crashed node's log still counts as a copy.
       was.commitIndex = 0;
       was.last = undefined;
     },

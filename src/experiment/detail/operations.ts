@@ -5,7 +5,7 @@ import type { OperationRow } from '../../analysis/results/result.js';
 import type { RunRecord } from '../../analysis/run-record.js';
 import type { Instant } from '../../kernel/time.js';
 
-/** Maximum number of operations on a page. */
+/** The maximum number of operations in a report. */
 export const OPERATIONS_MAX = 3000;
 /** Share of the selected operations that come before the first fault. */
 const LEAD = 1 / 3;
@@ -65,7 +65,7 @@ function sample(all: readonly Owned[], { faults }: RunRecord): readonly Owned[] 
   return all.filter((owned) => near.has(owned));
 }
 
-/** Index of the first operation that began with or after the first fault; 0 without faults. */
+/** Index of the first operation that began with or after the first fault, or 0 without faults. */
 function firstAt(all: readonly Owned[], faults: RunRecord['faults']): number {
   const from = faults.reduce((least, fault) => Math.min(least, fault.from), Infinity);
   const found = all.findIndex(({ operation }) => operation.invokedAt >= from);

@@ -5,7 +5,7 @@ import type { TheoryStation } from './stations.js';
 const ROUNDS_MAX = 100_000;
 const WAYS_MAX = 1000;
 
-/** Mean visits to each station by a request that starts at `first`; `undefined` if it may never leave. */
+/** Returns how often, on average, a request from `first` passes each station, or `undefined` if it may loop forever. */
 export function visitsOf(
   stations: readonly TheoryStation[],
   first: string,
@@ -33,7 +33,7 @@ export interface Way {
   readonly stations: readonly TheoryStation[];
 }
 
-/** All routes from `first` to the end; `undefined` if two of them join, or one is a cycle. */
+/** All routes from `first` to the end, or `undefined` if two of them join, or one is a cycle. */
 export function waysFrom(stations: readonly TheoryStation[], first: string): readonly Way[] | undefined {
   const seen = new Set<string>();
   const ways: Way[] = [];

@@ -17,7 +17,7 @@ const byLogarithm = { mu: { is: 'number', above: -Infinity }, sigma: { is: 'numb
 export const lognormal: DistributionKeyword<Lognormal> = {
   name: 'lognormal',
   about:
-    'A long-tailed distribution that fits most latencies. Specify p50= and p99=, mean= and sd=, or mu= and sigma= of the logarithm.',
+    'The lognormal distribution, whose long tail fits most latencies. Specify it by the percentiles p50 and p99, by mean and sd (standard deviation), or by mu and sigma of the logarithm.',
   example: EXAMPLE,
   read(call, context) {
     const names = call.args.map(({ name }) => name);
@@ -30,9 +30,11 @@ export const lognormal: DistributionKeyword<Lognormal> = {
         ok({ kind: 'lognormal', ...of }),
       );
     if (names.length > 0 && names.every((name) => name === undefined))
-      return fail(call, 'names for the arguments', show(call), `${EXAMPLE} or ${OTHER_EXAMPLE}`);
+      return fail(call, 'named arguments', show(call), `${EXAMPLE} or ${OTHER_EXAMPLE}`);
     return andThen(readArguments(call, byPercentiles, EXAMPLE, context.of), (of) =>
-      of.p99 >= of.p50 ? ok(lognormalFromPercentiles(of)) : fail(call, 'p99 no less than p50', show(call)),
+      of.p99 >= of.p50
+        ? ok(lognormalFromPercentiles(of))
+        : fail(call, 'a p99 that is at least p50', show(call)),
     );
   },
   print,
@@ -43,7 +45,7 @@ export const lognormal: DistributionKeyword<Lognormal> = {
   divided: ({ mu, ...rest }, by) => ({ ...rest, mu: mu - log(by) }),
 };
 
-/** Prints percentiles if they read back as the same numbers, else `mu` and `sigma`. */
+/** Prints the distribution by its percentiles if that is exact, and otherwise by `mu` and `sigma`. */
 function print({ mu, sigma }: Lognormal, amount: Amount): string {
   const p50 = Math.round(exp(mu));
   const p99 = Math.round(exp(mu + sigma * normalQuantile(0.99)));
@@ -54,13 +56,13 @@ function print({ mu, sigma }: Lognormal, amount: Amount): string {
   return `lognormal(mu=${mu}, sigma=${sigma})`;
 }
 
-/** The lognormal whose median is `p50` and whose 99th percentile is `p99`; 0 < p50 <= p99. */
+/** Builds the lognormal distribution with the given median and 99th percentile. Requires 0 < p50 <= p99. */
 export function lognormalFromPercentiles(of: { readonly p50: number; readonly p99: number }): Lognormal {
   const mu = log(of.p50);
   return { kind: 'lognormal', mu, sigma: log(of.p99 / of.p50) / normalQuantile(0.99) };
 }
 
-/** The lognormal of this mean and standard deviation; mean > 0, sd >= 0. */
+/** Builds the lognormal distribution with the given mean and standard deviation. Requires mean > 0 and sd >= 0. */
 export function lognormalFromMoments(of: { readonly mean: number; readonly sd: number }): Lognormal {
   const ratio = of.sd / of.mean;
   const sigmaSquared = log1p(ratio * ratio);

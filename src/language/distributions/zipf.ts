@@ -1,5 +1,5 @@
 /**
- * Zipf: ranks 0 .. count - 1, rank i with probability proportional to (i + 1)^-exponent. For the popularity of keys.
+ * The Zipf distribution, which models the popularity of keys. Rank i has a probability proportional to (i + 1)^-exponent.
  */
 import { pow } from '../../kernel/math.js';
 import type { Law } from './law.js';
@@ -41,7 +41,7 @@ export function zipfLaw(count: number, exponent: number): Law {
   };
 }
 
-/** P(rank <= i) at index i; the last is exactly 1. */
+/** Builds the cumulative table, which holds P(rank <= i) at index i. Its last entry is exactly 1. */
 function cumulativeZipf(count: number, exponent: number): Float64Array {
   const cumulative = new Float64Array(count);
   let sum = 0;

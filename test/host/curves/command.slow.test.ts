@@ -140,7 +140,7 @@ test.each([
   ['keys.txt --like redis', '--rate'],
   ['keys.txt --warm-up 12', 'no reads remain'],
   ['keys.txt --columns size=2', 'must include key'],
-  ['- --eviction belady --sizes 1', 'belady needs a file'],
+  ['- --eviction belady --sizes 1', 'save the trace to a file'],
 ])('a usage error: %s', (line, message) => {
   expect(foretell('cache', ...line.split(' '))).toEqual({
     status: 64,

@@ -117,7 +117,7 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     while ((await Promise.race([ended, worker().ended])).code === null);
     const { verdict, reasons, seeds } = JSON.parse((await ended).stdout);
     expect(verdict).toBe('inconclusive');
-    expect(reasons.join()).toMatch(/its worker died each time \(seeds? \d/);
+    expect(reasons.join()).toMatch(/its worker died on every attempt \(seeds? \d/);
     expect(seeds.length).toBeGreaterThan(0);
   });
 

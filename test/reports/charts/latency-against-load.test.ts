@@ -31,7 +31,7 @@ test('the title says at which load the latency doubles and how high it gets', ()
       ]),
     ),
   ).toBe(
-    'The p99 latency of users doubles by arrivals ≈ 25 per s and reaches 500 ms, 10 times its minimum, at 40 per s',
+    'The p99 latency of users doubles at arrivals ≈ 25 per s and reaches 500 ms, 10 times its minimum, at 40 per s',
   );
 });
 
@@ -48,7 +48,7 @@ test('with the number of servers on the axis, the knee is in the opposite direct
         'count',
       ),
     ),
-  ).toBe('The p99 latency of users doubles by servers ≈ 3 and reaches 900 ms, 18 times its minimum, at 1');
+  ).toBe('The p99 latency of users doubles at servers ≈ 3 and reaches 900 ms, 18 times its minimum, at 1');
 });
 
 test('a latency that never doubles is described as steady, and a single point by its value', () => {
@@ -57,7 +57,7 @@ test('a latency that never doubles is described as steady, and a single point by
     [20, 60],
   ] as const;
   expect(title(curve(flat))).toBe(
-    'The p99 latency of users stays between 50 and 60 ms, less than twice its minimum, from arrivals = 10 per s to 20 per s',
+    'The p99 latency of users stays between 50 and 60 ms over the whole sweep, from arrivals = 10 per s to 20 per s',
   );
   expect(title(curve(flat.slice(0, 1)))).toBe('The p99 latency of users is 50 ms at arrivals = 10 per s');
 });
@@ -70,17 +70,19 @@ test('two designs are compared at a load at which neither is saturated', () => {
 
 test('omitted data is mentioned', () => {
   const spec = latencyAgainstLoad.spec(grid());
-  expect(subtitleOf(spec)).toContain('Lost: 1 run. Not run: 1 of 72 points.');
+  expect(subtitleOf(spec)).toContain('1 run produced no result. Not run: 1 of 72 points.');
   expect(subtitleOf(spec)).toContain('Hollow points: servers were saturated.');
   expect(subtitleOf(latencyAgainstLoad.spec(small()))).toContain(
-    'Too few operations to show: p99.9 at 1 of 3 points.',
+    'There were too few operations to measure p99.9 at 1 of 3 points.',
   );
   const none = curve([
     [1, 0],
     [2, 1],
     [3, 100],
   ]);
-  expect(texts(latencyAgainstLoad.spec(none))).toContainEqual(expect.stringContaining('0 at the edge'));
+  expect(texts(latencyAgainstLoad.spec(none))).toContainEqual(
+    expect.stringContaining('zero drawn at the edge'),
+  );
   const calm = subtitleOf(
     latencyAgainstLoad.spec(
       curve([
@@ -134,7 +136,7 @@ test('the limit of an expectation is drawn, and the title says where it is excee
   const limits = [{ client: 'users', limit_ms: 150 }];
   const spec = latencyAgainstLoad.spec({ ...rising, limits });
   expect(titleOf(spec)).toBe(
-    'The p99 latency of users stays between 80 and 155 ms, less than twice its minimum, from arrivals = 10 per s to 30 per s; it exceeds the limit of 150 ms at 30 per s',
+    'The p99 latency of users stays between 80 and 155 ms over the whole sweep, from arrivals = 10 per s to 30 per s; it exceeds the limit of 150 ms at 30 per s',
   );
   expect(texts(spec)).toContain('limit of p99: 150 ms');
   expect(texts(latencyAgainstLoad.spec(rising))).not.toContain('limit of p99: 150 ms');
@@ -155,7 +157,7 @@ test('points whose runs are too short may hide a knee', () => {
     rows: each.rows.map((row) => (row.value === null ? { ...row, missing: 'too short' as const } : row)),
   }));
   expect(title({ ...result, points: short })).toMatch(
-    /; at 1 of 3 values runs were too short to measure it$/,
+    /; at 1 of 3 values, the runs were too short to measure it$/,
   );
 });
 

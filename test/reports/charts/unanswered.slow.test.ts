@@ -6,9 +6,9 @@ import { latencyAgainstLoad } from '../../../reports/charts/latency-against-load
 import { latencyDistribution } from '../../../reports/charts/latency-distribution.js';
 import { latencyOverTime } from '../../../reports/charts/latency-over-time.js';
 import { latencyPercentiles } from '../../../reports/charts/latency-percentiles.js';
+import { ARROWS_LEGEND, raised } from '../../../reports/charts/lower-bounds.js';
 import { operations } from '../../../reports/charts/operations.js';
 import { sizing as sizingChart } from '../../../reports/charts/sizing.js';
-import { ARROWS_LEGEND, raised } from '../../../reports/charts/unanswered.js';
 import type { ReportData, Row } from '../../../src/analysis/results/result.js';
 import type { SweepResult } from '../../../src/analysis/results/sweep.js';
 import type { Json } from '../../../src/kernel/json.js';
@@ -139,7 +139,9 @@ describe('of a sweep', () => {
       heatMap,
       overloaded(grid(), ([a, b]) => a === 0 && b === 0),
     );
-    expect(title).toContain('at 1 of 72 combinations too many operations fail to measure it');
+    expect(title).toContain(
+      'at 1 of 72 combinations it cannot be measured, because too many operations fail',
+    );
     expect(subtitle).toContain('more than 1 % of the operations failed (1 cell)');
     expect(JSON.stringify(spec)).toContain('"kind":"unanswered"');
   });

@@ -56,14 +56,14 @@ mutants:
     source: Raft §8
     file: src/sim/calls/calls.ts
     find: if (status === 'redirect') this.redirected(attempt, reply);
-    replace: "if (status === 'redirect') this.answered(attempt, { ...reply, status: 'ok' });"
+    replace: "if (status === 'redirect') this.succeeded(attempt, { ...reply, status: 'ok' });"
     foundBy: [linearizable(app)]
   - name: what is unknown counts as done
     source: Raft §8
     file: src/sim/calls/calls.ts
     find: "else if (status === 'fail' || status === 'unknown')"
     replace: |-
-      else if (status === 'unknown') this.answered(attempt, { ...reply, status: 'ok' });
+      else if (status === 'unknown') this.succeeded(attempt, { ...reply, status: 'ok' });
           else if (status === 'fail')
     foundBy: [linearizable(app)]
   - name: what is unknown counts as failed
@@ -88,8 +88,8 @@ mutants:
     source: Raft §8
     file: models/kit/raft/apply.ts
     scenario: scenarios/consensus/raft-hunt-once.yaml
-    find: ctx.unknown(request, 'overwritten by another leader');
-    replace: ctx.fail(request, 'overwritten by another leader');
+    find: ctx.unknown(request, 'the log entry was overwritten by another leader');
+    replace: ctx.fail(request, 'the log entry was overwritten by another leader');
     foundBy: [linearizable(app)]
     seeds: 5000
   - name: a write is answered when it is logged, not when it is applied

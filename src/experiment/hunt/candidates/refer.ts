@@ -6,9 +6,9 @@ import type { Policy } from '../../../model/policy.js';
 import type { NodeGroup, ParamSetting, Scenario } from '../../../scenario/scenario.js';
 import type { Fault, FaultAction } from '../../../sim/faults/index.js';
 import { faultText, selectorsOf as selectorsOfFault, withSelectors } from '../../../sim/faults/index.js';
-import { asking } from '../../../sim/steps/parts.js';
+import { withCallees } from '../../../sim/steps/parts.js';
 
-/** Numbers of the group's nodes that faults or links name, sorted. */
+/** Lists, in ascending order, the numbers of the group's nodes that a fault or link refers to. */
 export function numbersNamed({ faults, network }: Scenario, group: string): readonly number[] {
   const numbers = selectorsOf({ faults, network }).flatMap((selector) => numbersIn(selector, group));
   return [...new Set(numbers)].sort((a, b) => a - b);
@@ -33,7 +33,7 @@ export function rerouted(group: NodeGroup, other: (name: string) => string | und
       return [key, { routes }];
     }
     if (!('steps' in setting)) return [key, setting];
-    const steps = setting.steps.map((each) => ({ ...each, steps: asking(each.steps, other) }));
+    const steps = setting.steps.map((each) => ({ ...each, steps: withCallees(each.steps, other) }));
     return [key, { steps }];
   });
   const calls = Object.entries(group.calls).flatMap(([name, policy]) => {
@@ -50,8 +50,8 @@ function withFallback<P extends Partial<Policy>>(policy: P, other: (name: string
   return { ...policy, fallback: group === undefined ? { kind: 'none' } : { kind: 'call', group } };
 }
 
-/** The scenario with faults and links of some groups redirected to another group. */
-export const aimedAt = (
+/** Redirects the faults and links that refer to a group in `gone` to the given group. */
+export const retargetFaults = (
   scenario: Scenario,
   gone: ReadonlySet<string>,
   { name, count }: NodeGroup,

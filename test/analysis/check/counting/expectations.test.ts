@@ -124,6 +124,6 @@ describe('expectations with counting checkers', () => {
       { app: [...changes.slice(2), ...sequential([['add', 1, 1]], 20)] },
       'app',
     );
-    expect(early.reason).toContain('nothing was checked');
+    expect(early).toMatchObject({ verdict: 'fail', checked: 0 });
   });
 });
