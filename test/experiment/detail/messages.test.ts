@@ -1,7 +1,7 @@
 /** Which messages of a window are shown, and how their contents are summarised. */
 import { expect, test } from 'vitest';
 import { arrows, type Grid } from '../../../reports/charts/space-time-arrows.js';
-import { placeMarks, placeSaid } from '../../../reports/charts/space-time-labels.js';
+import { placeMarks, placeMessageLabels } from '../../../reports/charts/space-time-labels.js';
 import { messageText } from '../../../src/experiment/detail/message-text.js';
 import { type Span, windowRows } from '../../../src/experiment/detail/window.js';
 import type { Message } from '../../../src/model/message.js';
@@ -63,11 +63,11 @@ test('labels are placed next to arrows where there is room, and never overlap', 
       grid,
     );
   const marks = placeMarks([{ node: 'db/2', time_s: 0.5, text: 'leader' }], grid);
-  expect(placeSaid(drawn([0.2, 0.5]), marks, grid).map(({ text }) => text)).toEqual([
+  expect(placeMessageLabels(drawn([0.2, 0.5]), marks, grid).map(({ text }) => text)).toEqual([
     'vote: term 2',
     'vote: term 2',
   ]);
-  const crowded = placeSaid(drawn(Array.from({ length: 30 }, (_, i) => 0.3 + i / 1000)), [], grid);
+  const crowded = placeMessageLabels(drawn(Array.from({ length: 30 }, (_, i) => 0.3 + i / 1000)), [], grid);
   expect(crowded.length).toBeGreaterThan(1);
   expect(crowded.length).toBeLessThan(10);
 });

@@ -12,7 +12,7 @@ const died = (why: string): Died => ({ kind: 'died', why });
 /** Fake threads that respond as instructed. Counts how many were started and terminated. */
 function poolOf(
   atOnce: number,
-  answer: (seed: string, thread: number) => Awaited<ReturnType<Thread['ask']>>,
+  answer: (seed: string, thread: number) => Awaited<ReturnType<Thread['run']>>,
 ) {
   const threads = { started: 0, ended: 0 };
   const start = async (): Promise<Thread> => {
