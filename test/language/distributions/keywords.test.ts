@@ -50,7 +50,7 @@ test.each<Distribution>([
 
 test('a distribution whose draws would overflow is rejected', () => {
   expect(() => read('pareto(min=1ms, shape=0.01)')).toThrow('a distribution whose samples are finite');
-  expect(() => read('mixture(50% 1ms, 50% pareto(min=1ms, shape=0.01))')).toThrow('within the range');
+  expect(() => read('mixture(50% 1ms, 50% pareto(min=1ms, shape=0.01))')).toThrow('samples are finite');
 });
 
 test('a custom distribution is parsed, printed and sampled like the built-in ones', () => {
