@@ -1,17 +1,17 @@
 /**
- * The owner executes each request once, and responds when the result is committed.
+ * Executes requests at the owner of a slot, and responds when the result is committed.
  *
- * A retried request is recognised by its session. Sessions are stored per slot, because a retry has the same key and so
- * the same slot (as RIFL's completion records migrate with the objects: Lee et al., SOSP 2015).
+ * A retried request is recognised by its client session and is not executed again. Sessions are stored per slot and
+ * move with it, because a retry has the same key and therefore the same slot (as in RIFL: Lee et al., SOSP 2015).
  */
 import type { Request } from '../../../src/model/index.js';
-import { answer, answered, operationOf } from '../../kit/key-value.js';
+import { operationOf, recordedOutcome, respondWithOutcome } from '../../kit/key-value.js';
 import { read } from './reads.js';
 import { propose } from './replication.js';
 import type { Slot, State } from './state.js';
 import type { Ctx } from './types.js';
 
-export function carryOut(state: State, number: number, slot: Slot, request: Request, ctx: Ctx): void {
+export function execute(state: State, number: number, slot: Slot, request: Request, ctx: Ctx): void {
   state.served += 1;
   if (request.f === 'read') {
     read(state, number, slot, request, ctx);
@@ -22,12 +22,12 @@ export function carryOut(state: State, number: number, slot: Slot, request: Requ
     ctx.fail(request, operation);
     return;
   }
-  const outcome = answered(slot.machine, operation);
+  const outcome = recordedOutcome(slot.machine, operation);
   if (outcome === undefined) propose(state, number, slot, { operation, request }, ctx);
   else {
-    ctx.sometimes('a retried request is answered from its session');
+    ctx.sometimes('a retried request gets the response stored in its session');
     if (slot.copiedSessions.has(operation.client))
       ctx.sometimes('a retried request is deduplicated after its slot has moved');
-    answer(request, outcome, ctx);
+    respondWithOutcome(request, outcome, ctx);
   }
 }

@@ -170,7 +170,7 @@ test('compare checks both designs against a bound on a measure that only one sta
   const { said, b, rows, status } = compareWith(slower.replace('count: 2', 'count: 8'));
   expect(said).toMatch(/Answer - p90\(jobs.done\) < 300ms passes in A and fails in B\. B, .* has the higher/);
   expect(rows.find(({ metric }) => metric === 'p90(jobs.done)')?.pairs).toHaveLength(3);
-  expect(said).toContain('B does not expect p90(jobs.done) < 300ms');
+  expect(said).toContain('p90(jobs.done) < 300ms is not among the expectations of B');
   expect(said).not.toContain('Not evaluated');
   expect([b.verdict, status]).toEqual(['pass', 0]);
 });
@@ -290,7 +290,7 @@ test('the chart of the backlog shows the bound on the lag, and names it in the t
 test('the chart of a comparison shows the bound', async () => {
   const { json } = ask('compare', queue(15, 'lag(worker) < 700ms'), '--set', 'nodes.worker.count=1');
   const chart = (await renderComparison(comparisonResult.parse(json))).files.get('charts/comparison.svg');
-  expect(chart).toContain('the bound of 700 ms');
+  expect(chart).toContain('the expected bound of 700 ms');
   expect(chart).toContain('mark-rect');
 });
 

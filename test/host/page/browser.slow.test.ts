@@ -172,7 +172,7 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   });
 
   test.each([
-    ['a model', linkTo(SHOP.replace('service', './mine.js')), '#problems', 'runs no code'],
+    ['a model', linkTo(SHOP.replace('service', './mine.js')), '#problems', 'cannot load custom code'],
     ['words', linkTo(`${SHOP}plugins: [./mine.js]`), '#status', 'plugins ./mine.js cannot be loaded'],
     ['many nodes', linkTo(SHOP.replace('db: {', 'db: { count: 2001,')), '#status', 'has 2,003 nodes'],
     ['a long run', linkTo(SHOP.replace('4s', '10h')), '#status', 'events in a run'],

@@ -94,7 +94,10 @@ describe.each(['orchestrated', 'choreographed'])('%s', (style) => {
 
 test('the orchestrator abandons an unresponsive step, unless it is the pivot', () => {
   const faults = '[{ at: 50ms, for: 3s, crash: ship }]';
-  expect(shop({ faults })).toMatchObject({ verdicts: BOTH_PASS, order: { error: 'gave up on ship/1' } });
+  expect(shop({ faults })).toMatchObject({
+    verdicts: BOTH_PASS,
+    order: { error: 'the step at ship/1 did not succeed within stepDeadline' },
+  });
   expect(shop({ faults, 'nodes.orders.params.pivot': 'ship' }).order.outcome).toBe('ok');
 });
 
@@ -116,10 +119,10 @@ test('a store behind a service executes a step once, although the orchestrator c
 });
 
 test.each([
-  ['nodes.orders.params.pivot', 'orders', 'one of the steps'],
-  ['nodes.orders.params.steps', '[stock, stock]', 'each node group once'],
-  ['expect', '[every-saga-ends(stock)]', 'nodes that begin sagas'],
-  ['expect', '[never-oversold(ledger)]', 'or a transactions/stock'],
+  ['nodes.orders.params.pivot', 'orders', 'listed in steps'],
+  ['nodes.orders.params.steps', '[stock, stock]', 'no node group appears twice'],
+  ['expect', '[every-saga-ends(stock)]', 'that coordinates sagas'],
+  ['expect', '[never-oversold(ledger)]', 'the model transactions/stock'],
 ])('%s=%s is refused', (path, value, message) => {
   expect(JSON.stringify(parsed(SHOP, { [path]: value }))).toContain(message);
 });

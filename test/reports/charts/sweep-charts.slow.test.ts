@@ -198,9 +198,9 @@ test('the heat map marks saturated cells, and shows why cells are empty', () => 
   expect(titleOf(spec)).toMatch(
     /^Without saturation, the p99 latency of users is [\d.]+ ms \(users arrivals 80\/s, desk servers 6\) to 246 ms \(.*\); 26 of 72 combinations saturate$/,
   );
-  expect(subtitleOf(spec)).toContain('Black, with a dot: servers were saturated (26 cells).');
+  expect(subtitleOf(spec)).toContain('In black cells with a dot, servers were saturated (26 cells).');
   expect(subtitleOf(spec)).toContain(
-    'Pale grey: no value. Reasons: too few (2 cells), lost (1 cell) and not run (1 cell).',
+    'Pale grey cells have no value. Reasons: too few (2 cells), lost (1 cell) and not run (1 cell).',
   );
   const written = texts(spec);
   for (const text of ['too few', 'lost', 'not run']) expect(written).toContain(text);
@@ -220,7 +220,7 @@ test('the colour scale of a heat map covers only unsaturated cells, and is logar
 test('if cells are too small for numbers, cells without a value keep their mark', () => {
   const spec = heatMap.spec(grid(range(10, 10, 50), range(1, 1, 20)));
   expect(texts(spec)).toContain('×');
-  expect(subtitleOf(spec)).toContain('Pale grey, with ×: no value');
+  expect(subtitleOf(spec)).toContain('Pale grey cells with × have no value');
 });
 
 test('the scalability chart states the serial fraction, the coherency cost and the peak', () => {
@@ -235,7 +235,7 @@ test('the scalability chart states the serial fraction, the coherency cost and t
     'Throughput of workers still grows at workers = 96; the fitted curve peaks at workers ≈ 311',
   );
   expect(subtitleOf(scalability.spec(threads()))).toContain(
-    '3.1 % of the work is serial (sigma 0.031); coherency adds 0.04 % per pair (kappa 0.0004).',
+    '3.1 % of the work is serial (sigma 0.031); coherency adds 0.04 % per pair of clients (kappa 0.0004).',
   );
   expect(scalability.applies(hockeyStick())).toBe(false);
 });

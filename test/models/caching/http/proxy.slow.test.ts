@@ -108,7 +108,7 @@ test.each([
   [{ fault: 'respond: origin, headers: [private=1]' }, 'private without a value'],
   [{ fault: 'respond: lb, status: 503' }, 'nodes of the model caching/http-origin'],
   [{ proxy: 'upstream: cdn' }, 'other than the proxy itself'],
-  [{ proxy: '' }, 'a node group'],
+  [{ proxy: '' }, 'the node group that the proxy fetches from'],
 ])('%o is rejected', (parts, message) => {
   expect(() => parsed(site(parts))).toThrow(message);
 });
