@@ -48,9 +48,9 @@ test.each<Distribution>([
   expect(() => lawOf(d)).toThrow();
 });
 
-test('draws past the range of a number are refused', () => {
+test('a distribution whose draws would overflow is rejected', () => {
   expect(() => read('pareto(min=1ms, shape=0.01)')).toThrow('a distribution whose samples are finite');
-  expect(() => read('mixture(50% 1ms, 50% pareto(min=1ms, shape=0.01))')).toThrow('within the range');
+  expect(() => read('mixture(50% 1ms, 50% pareto(min=1ms, shape=0.01))')).toThrow('samples are finite');
 });
 
 test('a custom distribution is parsed, printed and sampled like the built-in ones', () => {
