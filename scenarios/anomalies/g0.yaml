@@ -2,7 +2,7 @@
 #
 # The script below provokes the anomaly. `foretell run` tries one isolation level, and `foretell sweep` tries all of them.
 name: Dirty write (G0)
-question: Can two transactions overwrite each other, so that each wins one row?
+question: Can two transactions write the same two rows, so that each row ends up with the value of a different transaction?
 duration: 5s
 nodes:
   db: { model: transactions/store, params: { isolation: read-uncommitted } }

@@ -2,7 +2,7 @@
 #
 # The script below provokes the anomaly. `foretell run` tries one isolation level, and `foretell sweep` tries all of them.
 name: Write skew on a predicate (G2)
-question: Can two transactions both find no such row, and both insert one?
+question: Can two transactions both see that no matching row exists, and both insert one?
 duration: 5s
 nodes:
   db: { model: transactions/store, params: { isolation: snapshot-isolation } }

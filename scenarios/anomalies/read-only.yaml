@@ -2,7 +2,7 @@
 #
 # The script below provokes the anomaly. `foretell run` tries one isolation level, and `foretell sweep` tries all of them.
 name: The read-only anomaly (Fekete, O’Neil and O’Neil 2004)
-question: Can a transaction that only reads see a state that no serial order has?
+question: Can a read-only transaction see a state that no serial order produces?
 duration: 5s
 nodes:
   db: { model: transactions/store, params: { isolation: snapshot-isolation } }

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The service fetches and fills; the cache grants leases. The system is small and runs are short, for hunts.
+# The service fetches missing keys from the store and fills the cache. The cache grants a lease for each fill. The
+# system is small and runs are short, so that a hunt can try many seeds.
 name: Cache-aside with leases in front of Raft, hunted
 question: Does any read through the cache miss an acknowledged write?
 duration: 2s
@@ -39,7 +40,7 @@ expect:
   - staleness(app) <= 0 versions
   - read-your-writes(app)
 hunt:
-  # The races need concurrent clients and a few slow messages.
+  # Cache races occur only with concurrent clients and a few slow messages.
   network: as-is
   workload: as-is
   kinds: [partition, hold, hold-next, drop-next, crash, restart, pause, slow, fail, delay, degrade, clock]

@@ -4,8 +4,9 @@
 # cache nodes restarts empty. The wait in the database's queue grows beyond the fetch timeout. From then on every response
 # arrives too late to be cached, so the cache stays cold and the database never recovers.
 #
-# A limit on fetches, or a short queue at the database, rejects some users and lets the cache fill. A warm replica
-# spares the database altogether, for twice the memory. The load rises slowly at first, to warm the cache.
+# A limit on fetches, or a short queue at the database, rejects some requests and lets the cache fill again. A second
+# cache replica avoids the extra load altogether, but needs twice the memory. The load rises slowly at first, to warm
+# the cache.
 #
 #     foretell sweep scenarios/caching/cold-restart.yaml
 name: A cache restarts at peak load

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A service starts, and caches its 200 keys within a second. They have the same TTL, so they expire together, again and
-# again. By then the database has other work, which queues behind each wave. Single flight is on, but the keys differ.
-# Refresh-ahead hides the wave from users, but not from the database. Jitter spreads it.
+# A service starts, and caches its 200 keys within a second. The keys have the same TTL, so they keep expiring together.
+# Each expiry sends a wave of fetches to the database, which delays the database's other work. Single flight does not
+# help, because the keys are all different. Refresh-ahead hides the wave from users, but the database still receives it.
+# Jitter spreads the fetches over time.
 #
 #     foretell sweep scenarios/caching/expire-together.yaml
 name: TTLs that expire together

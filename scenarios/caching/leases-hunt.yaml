@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Leases with invalidation before the acknowledgement, in a sharded and replicated server. The system is small and runs are short, for hunts.
+# The cache is sharded and replicated. It uses leases, and invalidates a key before it acknowledges a write. The system
+# is small and runs are short, so that a hunt can try many seeds.
 name: A cache with leases in front of Raft, hunted
 question: Does any read through the cache miss an acknowledged write?
 duration: 2s
@@ -29,7 +30,7 @@ expect:
   - staleness(app) <= 0 versions
   - read-your-writes(app)
 hunt:
-  # The races need concurrent clients and a few slow messages.
+  # Cache races occur only with concurrent clients and a few slow messages.
   network: as-is
   workload: as-is
   kinds: [partition, hold, hold-next, drop-next, crash, restart, pause, slow, fail, delay, degrade, clock]

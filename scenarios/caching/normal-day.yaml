@@ -1,15 +1,16 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A day, with one second for each hour: a quiet night, a busy noon and a peak of 1,500 requests per second in the evening.
-# The database can serve 400, so the cache must serve three in four reads at the peak. With a small cache, the wait at the
-# database exceeds the fetch timeout, late responses are not cached, and requests fail.
+# Each simulated second represents one hour of a day. The load is low at night, higher at noon, and peaks at 1,500
+# requests per second in the evening. The database can serve 400 per second, so the cache must serve three in four reads
+# at the peak. If the cache is too small, the wait at the database exceeds the fetch timeout. Late responses are not
+# cached, and requests fail.
 #
 #     foretell sweep scenarios/caching/normal-day.yaml
 #     foretell size scenarios/caching/normal-day.yaml --vary nodes.cache.params.capacity=100..5000 \
 #       --slo "p99(users) < 100ms" --runs 10
 name: The cache that a normal day needs
 question: How many entries must the cache hold, so that the database survives the evening peak?
-duration: 28s # four more hours of night, so that the backlog of the evening can drain
+duration: 28s # 24 hours, plus four hours in which the evening backlog can drain
 warmUp: 0s
 runs: 2
 nodes:

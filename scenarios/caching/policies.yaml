@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A cache gets three kinds of traffic over 500 keys. With steady popularity, policies that count uses beat LRU. When
-# popularity shifts, LFU keeps formerly popular keys and does worse. A loop that is larger than the cache gives LRU no hit at
-# all, since each key is evicted just before its next use; LIRS keeps a part of the loop.
+# A cache gets three kinds of traffic over 500 keys. With steady popularity, frequency-based policies beat LRU. When
+# popularity shifts, LFU keeps formerly popular keys and does worse. If clients loop over more keys than the cache
+# holds, LRU has no hits, because each key is evicted just before its next use. LIRS keeps a part of the loop cached.
 #
 #     foretell sweep scenarios/caching/policies.yaml
 #

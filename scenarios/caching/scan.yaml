@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The keys of the users fit into the cache. At 20 s an export reads 4,000 rows through it in one second. LRU stores
-# each of them and evicts the users' keys, so users get misses for long after the export has ended. ARC, SIEVE and S3-FIFO
-# evict the rows that were read only once. So does admission at the second miss, in front of LRU. The hit ratio in
-# the chart includes the export's own misses.
+# The users' keys fit into the cache. At 20 s, an export reads 4,000 rows through the cache in one second. LRU stores
+# every row and evicts the users' keys, so users get misses long after the export has ended. ARC, SIEVE and S3-FIFO
+# instead evict the rows that were read only once. LRU also keeps the users' keys if it stores a key only at its second
+# miss. The hit ratio in the chart includes the export's own misses.
 #
 #     foretell sweep scenarios/caching/scan.yaml
 name: A scan wipes the cache

@@ -9,7 +9,7 @@
 #
 #     foretell run scenarios/caching/stale-for-ever.yaml
 #     foretell sweep scenarios/caching/stale-for-ever.yaml
-name: The race that leaves an old value for ever
+name: A race that caches an old value permanently
 question: A slow fill arrives after the invalidation of its key. For how long do readers get the old value?
 duration: 10s
 nodes:

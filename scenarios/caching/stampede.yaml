@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# One key gets 300 reads per second, expires after 3 s, and takes 100 ms to compute. Until the first fetch returns, each
-# read starts another. A lock and single flight save the fetches, but reads still wait. XFetch and refresh-ahead fetch
-# while the entry is still valid. Jitter does nothing for a single key: see expire-together.yaml.
+# One key gets 300 reads per second, expires after 3 s, and takes 100 ms to compute. After each expiry, every read
+# starts its own fetch until the first fetch returns. A lock or single flight avoids the extra fetches, but the reads
+# still wait. XFetch and refresh-ahead fetch the key before it expires. Jitter does not help with a single key; see
+# expire-together.yaml.
 #
 #     foretell sweep scenarios/caching/stampede.yaml
 name: A stampede on one key

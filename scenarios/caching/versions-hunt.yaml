@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Each node of a service has its own cache, and writes do not invalidate any of them. The system is small and runs are short, for hunts.
+# Each node of the service has its own cache. A write invalidates nothing, but gives the key a new version. The system
+# is small and runs are short, so that a hunt can try many seeds.
 name: Versioned keys in front of Raft, hunted
 question: Does any read through the caches miss an acknowledged write?
 duration: 2s
@@ -29,7 +30,7 @@ expect:
   - staleness(app) <= 0 versions
   - read-your-writes(app)
 hunt:
-  # The races need concurrent clients and a few slow messages.
+  # Cache races occur only with concurrent clients and a few slow messages.
   network: as-is
   workload: as-is
   kinds: [partition, hold, hold-next, drop-next, crash, restart, pause, slow, fail, delay, degrade, clock]

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Three workers finish 30 requests per second at most. For ten minutes 30.9 arrive, so the backlog grows to about
-# 0.9 × 600 = 540 requests, and the last of them waits 18 s. Back at 27 per second only 3 per second are spare, and the
-# backlog takes another three minutes to drain. A short queue rejects a few percent, and leaves no backlog:
+# Three workers can finish at most 30 requests per second. For ten minutes, 30.9 requests per second arrive. The backlog
+# grows to about 0.9 × 600 = 540 requests, and the last request waits 18 s. The load then returns to 27 per second. With
+# a spare capacity of only 3 per second, the backlog takes another three minutes to drain. A short queue rejects a few
+# percent of the requests, but leaves no backlog:
 #
 #     foretell run scenarios/capacity/above-the-limit.yaml --set nodes.api.params.queueLimit=30
 name: Ten minutes at 3 % above the limit

@@ -16,7 +16,7 @@
 #     foretell run scenarios/capacity/ad-serving.yaml
 #     foretell run scenarios/capacity/ad-serving.yaml --set nodes.auction.params.quorum=0
 name: An ad within 60 ms
-question: Which parts make up the 60 ms of an ad, and are they enough for 99 % of the requests?
+question: Are 99 % of the ads delivered within 60 ms, and where is the time spent?
 duration: 60s
 warmUp: 5s
 runs: 5

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# 500 requests per second with 18 ms of work each keep nine servers busy. How many are needed to serve 99 % of them
-# within 100 ms? According to theory (M/M/c: Erlang 1917; Kleinrock, Queueing Systems, volume 1, 1975, §3.5) the queue
-# grows without bound with 9, and p99 is 112 ms with 10 and 89 ms with 11, at 82 % load.
+# 500 requests per second with 18 ms of work each keep nine servers busy. How many servers are needed to serve 99 % of
+# the requests within 100 ms? According to theory, the queue grows without bound with 9 servers. The p99 is 112 ms with
+# 10 servers, and 89 ms with 11 servers, which are then 82 % busy (M/M/c: Erlang 1917; Kleinrock, Queueing Systems,
+# volume 1, 1975, §3.5).
 #
 #     foretell size scenarios/capacity/api-servers.yaml --vary nodes.api.params.servers --slo "p99(users) < 100ms" --set "expect=[]"
 #
-# A map of p99 over load and servers:
+# To chart the p99 for each combination of load and number of servers:
 #
 #     foretell sweep scenarios/capacity/api-servers.yaml --set 'clients.users.arrivals=poisson(300/s..800/s:6)' \
 #       --set 'nodes.api.params.servers=6..18:13'

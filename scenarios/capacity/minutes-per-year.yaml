@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Each fault states how often it happens. It occurs once per run, and the report multiplies its cost by its frequency.
-# The weekly slow database costs most, although few requests fail: responses are late until its backlog has drained.
-# A crashed API server costs almost nothing, because clients retry on another server.
+# Each fault specifies how often it happens in reality. It is simulated once per run, and the report multiplies its
+# downtime by its frequency. The weekly database slowdown causes the most downtime. Few requests fail, but responses are
+# late until the backlog has drained. A crashed API server causes almost no downtime, because clients retry on another
+# server.
 name: Minutes lost per year
 question: Which fault costs the most minutes per year?
 duration: 4min

@@ -1,13 +1,14 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Pages have max-age=5 and stale-if-error=600, and the origin returns 503 for 20 s. By RFC 5861 no user would notice.
-# Varnish ignores stale-if-error, and the first 503 replaces the page that grace would have served. nginx obeys the header
-# only when the connection fails. Both then send every request to the origin. Each has settings that help.
+# Pages have max-age=5 and stale-if-error=600, and the origin returns 503 for 20 s. With a proxy that follows RFC 5861,
+# no user would notice. Varnish ignores stale-if-error, and the first 503 replaces the stale page in its cache. nginx
+# obeys the header only when the connection fails. Both proxies then send every request to the origin. Both can be
+# configured to serve stale pages instead.
 #
 #     foretell sweep scenarios/cdn/origin-503.yaml
 #
 # EXPECTED: fail
-name: A CDN whose origin answers 503
+name: A CDN whose origin returns 503
 question: The origin returns 503 from 20 s to 40 s. Does stale-if-error keep the site up?
 duration: 60s
 warmUp: 5s

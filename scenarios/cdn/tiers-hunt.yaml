@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Two tiers that follow RFC 9111 count the age of a page together, including its time on the network. So no fault makes
-# a read more stale than max-age, except for the drift of clocks.
+# Under RFC 9111, the age of a page includes its time in both cache tiers and on the network. No fault can therefore
+# make a read more stale than max-age, apart from a small error caused by clock drift.
 #
 #     foretell hunt scenarios/cdn/tiers-hunt.yaml
 name: Two tiers of proxies under random faults

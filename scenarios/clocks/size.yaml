@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A number takes eight bytes. A Lamport time is one number, a hybrid timestamp two, for any number of nodes. A vector
-# has 16 bytes for each node that it includes. With many nodes the mean is smaller, because updates take longer to
-# reach all of them. In return vectors detect concurrent writes, which become more frequent with more nodes.
+# A number takes eight bytes. A Lamport timestamp is one number and a hybrid timestamp is two, for any number of nodes.
+# A vector clock takes 16 bytes for each node that it has an entry for. In a large cluster, the average vector does not
+# cover all nodes, because updates take longer to spread. In return for their size, vector clocks detect concurrent
+# writes, which become more frequent with more nodes.
 #
 #     foretell sweep scenarios/clocks/size.yaml
-name: The size of stamps
+name: The size of timestamps
 question: How does the size of timestamps grow with the number of nodes?
 duration: 5s
 runs: 5

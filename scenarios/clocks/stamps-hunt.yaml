@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Clocks are up to 50 ms off from the start, which is within TrueTime's uncertainty. Hunts let clocks jump and drift as
-# well, except with TrueTime, which assumes that they do not.
-name: Stamps, hunted
+# Clocks start with an error of up to 50 ms, which is within TrueTime's uncertainty. The hunt also makes clocks jump and
+# drift. It does not do so with TrueTime, which assumes that the clock error is bounded.
+name: Timestamps, hunted
 question: Do timestamps keep the guarantees of their clocks under all faults?
 duration: 3s
 nodes:

@@ -5,16 +5,16 @@
 #
 #     foretell sweep scenarios/clocks/stamps.yaml
 #
-# - Wall clocks are correct while they agree. With 10 ms, several times the latency of a message, nearly half of all
-#   effects have an earlier timestamp than their cause.
-# - Lamport, hybrid and vector clocks never have this problem, whatever the clocks do, and no operation waits. But they
-#   only order causally related events: a third of the pairs of writes in which one completed before the other began
-#   have Lamport times in the wrong order. Vectors report two thirds of these pairs as concurrent, which is correct.
-# - Hybrid timestamps take a second number and are as close to true time as the clocks, slightly ahead because they
-#   follow the fastest clock. While clocks agree they also give the order in time.
-# - Only TrueTime always gives the order in time, but every write waits for twice the uncertainty (dashed). Effects are
-#   ordered without reading the timestamps of messages.
-name: What clocks keep and cost
+# - Wall clocks order events correctly only while the clocks agree. An error of 10 ms is several times the message
+#   latency, and gives nearly half of all effects an earlier timestamp than their cause.
+# - Lamport, hybrid and vector clocks never have this problem, and no operation has to wait. However, they order only
+#   causally related events. Among the pairs of writes where one ended before the other began, a third have Lamport
+#   timestamps in the wrong order. Vector clocks correctly report two thirds of these pairs as causally unrelated.
+# - Hybrid timestamps need a second number, and stay as close to true time as the wall clocks do. They run slightly
+#   ahead, because they follow the fastest clock. While the clocks agree, they also reflect real-time order.
+# - Only TrueTime always reflects real-time order, but every write waits for twice the uncertainty (the dashed line in
+#   the chart). TrueTime orders effects after their causes without using the timestamps in messages.
+name: Guarantees and costs of clocks
 question: What does each kind of clock guarantee if clocks differ, and at what cost?
 duration: 10s
 runs: 10

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Crashes that lose or tear unsynced writes, partitions of all kinds, held messages, pauses, slow disks, drifting
-# clocks, loss, duplication and reordering, together with snapshots every hundred entries, membership changes and
-# leadership transfers. If any one rule of the protocol is removed, the run fails.
+# This scenario combines crashes that lose or tear unsynced writes, partitions, pauses, slow disks and drifting clocks.
+# Messages are delayed, lost, duplicated and reordered. The cluster also takes a snapshot every hundred entries, changes
+# its membership and transfers leadership. If any one rule of the protocol is removed, the run fails.
 name: Raft under everything at once
 question: Does Raft stay correct when all kinds of faults occur together?
 duration: 23s
@@ -15,7 +15,7 @@ nodes:
     clock: { drift: 'uniform(0%, 0.2%)' }
     disk: { sync: 'uniform(0.2ms, 2ms)' }
 network:
-  # A few messages arrive seconds late, from earlier terms.
+  # A few messages are delayed by seconds, so they arrive in a later term.
   latency: 'mixture(98% lognormal(p50=1ms, p99=8ms), 2% uniform(10ms, 3s))'
   loss: 1%
   duplicate: 1%
@@ -33,7 +33,7 @@ clients:
     balance: random
     until: 21s
 faults:
-  # The leader is cut off, a follower crashes with torn records, then all followers crash.
+  # The leader is cut off. One follower crashes and tears its unsynced records, and then all followers crash.
   - { at: 1s, for: 1s, partition: isolate(leader(db)) }
   - { at: 1.5s, for: 500ms, crash: random(db), disk: tear }
   - { at: 2.2s, for: 100ms, crash: others(leader(db)), disk: lose }
@@ -54,7 +54,7 @@ faults:
   - { at: 9.2s, for: 800ms, disk: '[leader(db), random(db)]', sync: 'uniform(0ms, 30ms)' }
   - { at: 9.5s, for: 300ms, crash: majority(db), disk: tear }
   - { at: 10.5s, request: leader(db), f: change-membership, nodes: db }
-  # The leader receives messages, but its own are lost: its new log entries must be removed later.
+  # The leader receives messages but cannot send any, so its new log entries must be removed later.
   - { at: 11s, for: 1s, partition: 'one-way(leader(db), db)' }
   - { at: 11.02s, request: leader(db), f: change-membership, nodes: [db/1, db/2, db/3, db/4, db/5] }
   - { at: 12.5s, for: 1s, partition: 'one-way(db, leader(db))' }
@@ -66,7 +66,7 @@ faults:
   - { at: 17s, request: leader(db), f: change-membership, nodes: [db/2, db/4, db/5] }
   - { at: 17.003s, for: 300ms, crash: '[leader(db), random(db)]', disk: tear }
   - { at: 18s, for: 700ms, partition: isolate(leader(db)) }
-  # The leader is cut off from the others but not from its clients; after its replacement all nodes restart.
+  # The leader is cut off from the other nodes but not from its clients. After a new leader is elected, all nodes restart.
   - { at: 19.5s, for: 350ms, partition: 'split(leader(db), others(leader(db)))' }
   - { at: 19.72s, for: 200ms, crash: db, disk: lose }
   - { at: 19.9s, for: 900ms, partition: 'isolate(random([db/2, db/4, db/5]))' }

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Fig. 16 of the Raft paper (§9.3): clusters with different ranges of election timeouts lose their leader repeatedly,
-# without pre-vote. Paper: a median of 287 ms with a range of 5 ms, and a maximum of 513 ms in 1,000 elections with 50
-# ms. The result depends on the time to persist and send a request for votes; 1 ms and 1 to 2 ms give the paper's
-# results. (The paper's broadcast time of 15 ms consists mostly of disk writes after the vote is decided.) With a
-# smaller range votes are split for seconds, as in the paper.
+# This scenario reproduces Fig. 16 of the Raft paper (§9.3). Clusters with different ranges of election timeouts lose
+# their leader repeatedly, and pre-vote is off. The paper reports a median downtime of 287 ms with a range of 5 ms. With
+# a range of 50 ms, it reports a maximum of 513 ms in 1,000 elections. The simulation matches these results if a vote
+# request takes 1 ms to persist and 1 to 2 ms to send. (The paper's broadcast time of 15 ms consists mostly of disk
+# writes after the vote is decided.) With a smaller range, split votes delay the election for seconds, as in the paper.
 name: Time to elect a leader against timeout spread
 question: How large must the range of election timeouts be to replace a crashed leader quickly?
 duration: 500s

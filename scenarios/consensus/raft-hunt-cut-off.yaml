@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# There are no writes, so all logs are equally up to date. Other nodes have just restarted and do not know their leader.
-name: Disturbance in Raft, hunted
+# One node is cut off from the leader, and could start an unnecessary election. There are no writes, so its log is up to
+# date. The other nodes have just restarted, so they do not yet know the leader.
+name: Unnecessary elections in Raft, hunted
 question: Does a node that is cut off only from its leader cause unnecessary elections?
 duration: 3s
-# The limit on events stops a broken protocol that sends messages endlessly.
+# maxEvents ends the run if a bug makes the protocol send messages endlessly.
 maxEvents: 40000
 nodes:
   db:

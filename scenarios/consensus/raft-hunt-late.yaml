@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Three nodes that often lose their leader and elect the same one again, a network that delivers some messages a second
-# late, and disks on which crashes tear most writes.
+# Three nodes often lose their leader and then elect the same node again. The network delivers some messages a second
+# late, and a crash tears most unsynced disk writes.
 name: Raft with late messages, hunted
 question: Does Raft stay correct with messages from earlier terms and slow disks?
 duration: 4s
-# The limit on events stops a broken protocol that sends messages endlessly.
+# maxEvents ends the run if a bug makes the protocol send messages endlessly.
 maxEvents: 40000
 nodes:
   db:

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A leader repeatedly loses the other nodes, but not its clients; after its replacement all nodes lose power.
+# The leader is repeatedly cut off from the other nodes, but not from its clients. After a new leader is elected, all
+# nodes lose power.
 name: Logs of Raft, hunted
 question: Do logs converge when leaders have entries that no other node has?
 duration: 3s
-# The limit on events stops a broken protocol that sends messages endlessly.
+# maxEvents ends the run if a bug makes the protocol send messages endlessly.
 maxEvents: 40000
 nodes:
   db:

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Members change repeatedly, usually without the current leader, and leadership is transferred during the changes.
-name: Members of Raft, hunted
+# The membership changes repeatedly, and most changes remove the current leader. Leadership is also transferred during
+# the changes.
+name: Membership changes in Raft, hunted
 question: Is the store available again after concurrent membership changes and leadership transfers?
 duration: 4s
-# The limit on events stops a broken protocol that sends messages endlessly.
+# maxEvents ends the run if a bug makes the protocol send messages endlessly.
 maxEvents: 40000
 nodes:
   db:

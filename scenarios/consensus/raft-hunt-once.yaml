@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# These clients do not retry, so they record every failure as reported.
+# These clients do not retry, so the history records each outcome exactly as the server reported it.
 name: Raft with clients that do not retry, hunted
 question: Are the outcomes that Raft reports correct for clients that do not retry?
 duration: 4s
-# The limit on events stops a broken protocol that sends messages endlessly.
+# maxEvents ends the run if a bug makes the protocol send messages endlessly.
 maxEvents: 40000
 nodes:
   db:

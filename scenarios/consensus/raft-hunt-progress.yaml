@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# After a phase with faults, at most a minority stays down. The limit is far longer than an election, including several
-# split votes.
+# After a phase with faults, at most a minority of the nodes stays down. The time limit for progress is far longer than
+# an election takes, even with several split votes.
 name: Progress of Raft, hunted
 question: Is the store available again soon after a majority is up and connected?
 duration: 5s
-# The limit on events stops a broken protocol that sends messages endlessly.
+# maxEvents ends the run if a bug makes the protocol send messages endlessly.
 maxEvents: 40000
 nodes:
   db:
@@ -30,7 +30,7 @@ expect:
   - invariant(db)
 hunt:
   faults: 3..10
-  # No permanently slow links: elections need timely messages.
+  # The hunt adds no permanently slow links, because elections need timely messages.
   kinds: [partition, hold, crash, restart, pause, request]
   network: as-is
   progress: 2s

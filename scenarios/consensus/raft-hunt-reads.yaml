@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Clocks drift almost as far as leases allow, and leaders lose the other nodes, but not their clients.
+# Clocks drift almost as far as leases allow. Leaders are cut off from the other nodes, but not from their clients.
 name: Reads of Raft, hunted
-question: Do replaced leaders serve reads, under any faults of clocks and links?
+question: Can clock and network faults make a former leader serve a stale read?
 duration: 2500ms
-# The limit on events stops a broken protocol that sends messages endlessly.
+# maxEvents ends the run if a bug makes the protocol send messages endlessly.
 maxEvents: 40000
 nodes:
   db:

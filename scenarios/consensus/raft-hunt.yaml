@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Small and short, so that hunts run hundreds of seeds per second: snapshots every few entries, small batches, two spare
-# nodes for membership changes.
+# The system is small and runs are short, so that a hunt can try hundreds of seeds per second. Nodes take a snapshot
+# every few entries and send small batches. Two spare nodes are available for membership changes.
 name: Raft, hunted
 question: Does Raft stay correct under all faults?
 duration: 4s
-# The limit on events stops a broken protocol that sends messages endlessly.
+# maxEvents ends the run if a bug makes the protocol send messages endlessly.
 maxEvents: 40000
 nodes:
   db:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # The leader's clock is slow and those of the others are fast, each by slightly less than driftBound (2%), and the
-# leader is repeatedly cut off from the others but not from its clients. Its lease still expires in time, because it is
+# leader is repeatedly cut off from the others but not from its clients. Its lease still expires in time, because the lease is
 # shortened by the bound. A long lease makes the difference large: 4% of 2 s are 80 ms.
 name: Raft leases with clocks at their bound
 question: Are reads under a lease linearizable when clocks drift as far apart as the lease allows for?

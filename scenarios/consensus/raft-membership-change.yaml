@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Three voters and three spare servers. The spare ones join, and the old ones leave in the next change, among them the
-# leader, which steps down when the new members are committed. In the second half a change begins just before the leader
-# is cut off; the next leader must complete or undo it.
+# The cluster has three voters and three spare servers. The first change adds the spare servers, and the second removes
+# the original ones, including the leader. The leader steps down when the new configuration is committed. Later in the
+# run, another change begins just before the leader is cut off. The next leader must complete or undo that change.
 name: Raft moves to new servers
 question: Can a Raft store move to new servers during operation, and at what cost?
 duration: 40s
@@ -22,7 +22,7 @@ clients:
     timeout: 300ms
     attempts: unlimited
     deadline: 1s
-  # Clients that do not remember the leader: some still call the old one when it is cut off.
+  # These clients do not remember the leader, so some of their calls reach the old leader while it is cut off.
   anybody:
     count: 10
     target: db

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The Raft dissertation (§9.2) examines how often the first vote after a crash is split. This depends only on the ratio
-# of one-way latency to the range of election timeouts. Latency is 5 ms here, and the groups are named after the ratio
-# in percent. With four of five servers left and three votes needed, the probability that two more servers time out
-# before the request of the first one arrives is 6x^2 - 8x^3 + 3x^4 (spacing of uniform order statistics): 0.06 %, 1.4
-# %, 5.2 %, 18 %, 35 % and 69 %. A test compares the simulation with these values.
+# The Raft dissertation (§9.2) examines how often the first vote after a crash is split. This depends only on x, the
+# ratio of the one-way latency to the range of election timeouts. The latency is 5 ms here, and each node group is named
+# after its x in percent. After the crash, four servers remain and three votes are needed. The vote is split if two more
+# servers time out before the first candidate's request arrives. The probability is 6x^2 - 8x^3 + 3x^4 (spacing of
+# uniform order statistics). For the six groups, this gives 0.06 %, 1.4 %, 5.2 %, 18 %, 35 % and 69 %. A test compares
+# the simulation with these values.
 name: Chance of a split vote against latency over timeout range
 question: How large must the range of election timeouts be, relative to latency, to avoid split votes?
 duration: 1000s

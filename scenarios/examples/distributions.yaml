@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# One station per distribution of service times, all at the same mean of 4 ms and the same load.
+# Each station has a different distribution of service times. All have the same mean of 4 ms and the same load.
 name: Service times of every shape
 question: How much does the shape of service times matter at the same mean and load?
 duration: 60s

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The simplest queue: one server at 80 % load. Theory (M/M/1) predicts 1 / (mu - lambda) = 5 ms in the station on
-# average, and ln(100) * 5 ms = 23 ms for the 99th percentile.
+# This is the simplest queue: one server at 80 % load. Theory (M/M/1) predicts a mean response time of 1 / (mu - lambda)
+# = 5 ms, and a 99th percentile of ln(100) * 5 ms = 23 ms.
 name: One server at 80 % load
 question: How long do requests wait for a server at 80 % load?
 duration: 200s

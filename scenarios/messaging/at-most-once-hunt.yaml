@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The system is small and runs are short, for hunts: producers retry, the queue deduplicates, and it deletes each message before it sends it.
+# Producers retry, and the queue deduplicates their messages. The queue deletes each message before sending it. The
+# system is small and runs are short, so that a hunt can try many seeds.
 name: At most once, hunted
-question: Does no consumer ever get a message twice?
+question: Is every message delivered at most once?
 duration: 3s
 nodes:
   metrics:

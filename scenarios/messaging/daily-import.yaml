@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# An import puts 3,000 jobs into the queue at once, and every mail waits behind them. Priorities help only as far as the
-# prefetch allows, because no message can overtake those that a worker already holds. A separate queue bounds the import's
-# share of each worker. jobs.done is the time from the publish of a mail to its acknowledgement.
+# An import puts 3,000 jobs into the queue at once, and every mail waits behind them. Priorities help only if the
+# prefetch is small, because a mail cannot overtake jobs that a worker has already prefetched. A separate queue for the
+# import limits its share of each worker. jobs.done is the time from the publish of a mail to its acknowledgement.
 #
 #     foretell sweep scenarios/messaging/daily-import.yaml
 name: A daily import starves all other jobs

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The system is small and runs are short, for hunts: messages expire, overflow, fail too often and are rejected.
+# Messages become dead letters in every possible way: they expire, overflow, fail too often or are rejected. The system
+# is small and runs are short, so that a hunt can try many seeds.
 name: Dead letters, hunted
-question: Is every confirmed message either processed or parked, under all faults?
+question: Is every confirmed message either processed or dead-lettered, under all faults?
 duration: 3s
 nodes:
   jobs:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The outbox delivers every write, in order, and sometimes twice. The consumer's inbox turns that into one effect.
-# Without the inbox, the first seeds find a double charge:
+# The outbox delivers every write in order, but sometimes twice. The consumer's inbox ensures that each write takes
+# effect only once. Without the inbox, the hunt finds a double charge within the first few seeds:
 #
 #     foretell hunt scenarios/messaging/outbox-hunt.yaml
 #     foretell hunt scenarios/messaging/outbox-hunt.yaml --set nodes.ledger.params.inbox=false

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The faults of dual-writes.yaml, and no order is lost: the database stores the message in the transaction of the order,
-# and a relay publishes it. The price is lag, and duplicates when the relay starts again from its last saved position.
-# The inbox of the ledger recognises those.
+# This scenario has the same faults as dual-writes.yaml, but loses no order. The database stores the message in the same
+# transaction as the order, and a relay publishes it. The relay adds lag, and publishes duplicates when it restarts from
+# its last saved position. The ledger's inbox discards these duplicates.
 #
 #     foretell sweep scenarios/messaging/outbox.yaml
 #     foretell run scenarios/messaging/outbox.yaml --set nodes.ledger.params.inbox=false

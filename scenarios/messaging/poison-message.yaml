@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# One message crashes every worker that processes it. Without a delivery limit it always returns to the front of the queue,
-# and the workers keep restarting. With a prefetch of 10, the messages behind the poison message also count as failed.
-# Without a dead-letter queue, the limit then discards them too.
+# One message crashes every worker that processes it. Without a delivery limit, it always returns to the front of the
+# queue, and the workers keep restarting. With a prefetch of 10, each crash also counts as a failed delivery of the
+# other prefetched messages. If there is a delivery limit but no dead-letter queue, those messages are then discarded
+# too.
 #
 #     foretell sweep scenarios/messaging/poison-message.yaml
 name: One poison message

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Prefetched messages are reserved for their consumer. With a prefetch of 50, the slow consumer holds half of the 100 messages
-# while the fast one is idle. RabbitMQ 3.10.8 took 2.6 s for this, 0.5 s with a prefetch of 10, and 0.05 to 0.24 s with 1.
+# Prefetched messages are reserved for their consumer. With a prefetch of 50, the slow consumer holds half of the 100
+# messages while the fast consumer is idle. In the same experiment, RabbitMQ 3.10.8 took 2.6 s with a prefetch of 50,
+# 0.5 s with a prefetch of 10, and 0.05 to 0.24 s with a prefetch of 1.
 #
 #     foretell sweep scenarios/messaging/prefetch.yaml
 #     foretell run scenarios/messaging/prefetch.yaml --set nodes.jobs.params.prefetch=50

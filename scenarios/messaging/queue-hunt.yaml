@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The system is small and runs are short, for hunts: a topic with FIFO groups, on one node.
+# The broker is a topic with FIFO groups on one node. The system is small and runs are short, so that a hunt can try
+# many seeds.
 name: A queue, hunted
 question: Does every subscriber get every confirmed message, in order and with repetitions flagged, under all faults?
 duration: 3s

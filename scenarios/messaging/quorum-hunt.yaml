@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The system is small and runs are short, for hunts: a topic with FIFO groups, on three nodes with Raft. Repetitions need not be flagged: a
-# node that was paused sends the first copy after another has sent the second.
+# The broker is a topic with FIFO groups, replicated on three nodes with Raft. The hunt does not require duplicates to
+# be flagged, because a paused node can send the original delivery after another node has sent the redelivery. The
+# system is small and runs are short, so that a hunt can try many seeds.
 name: A replicated queue, hunted
 question: Does every subscriber get every confirmed message in order, under all faults?
 duration: 3s

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Writes go to the database; reads go to a copy that a poller and a queue update about 100 ms later. Users who read
-# right after a write miss it, unless the copy compares their version with its own. Then it can wait, which makes those
-# reads slow, or read from the database, which then carries part of the read load.
+# Writes go to the database. Reads go to a read model, which is updated through a queue about 100 ms later. A user who
+# reads right after a write therefore gets the old value. To prevent this, the read model can compare its version with
+# that of the user's session. If it is behind, it either waits, which slows down the read, or forwards the read, which
+# adds load to the database.
 #
 #     foretell sweep scenarios/messaging/read-model.yaml
 name: A read model that lags

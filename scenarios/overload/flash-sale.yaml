@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# 2,000 buyers arrive within five seconds at a shop that can serve 100 per second. A waiting room is a leaky bucket: it admits
-# them evenly and in order. A rate limit that rejects them also protects the shop, but then retries decide who gets to buy.
-# Retry-After sends all rejected buyers back at the time of the next token, so they need many attempts.
+# 2,000 buyers arrive within five seconds at a shop that can serve 100 per second. A waiting room is a leaky bucket: it
+# admits the buyers evenly and in order. A rate limit that rejects buyers also protects the shop, but then the timing of
+# retries decides who gets to buy. With Retry-After, all rejected buyers return at the same moment, so they need many
+# attempts.
 #
 #     foretell sweep scenarios/overload/flash-sale.yaml
 name: A flash sale with a waiting room

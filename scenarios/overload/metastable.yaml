@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The API can serve 200 requests per second and gets 140, but 300 for five seconds. Then every request waits longer than
-# its timeout and is sent three times, so the overload sustains itself (Bronson et al., Metastable Failures in
-# Distributed Systems, HotOS 2021). Each of three settings ends it: a short queue, adaptive LIFO, or a retry budget.
+# The API can serve 200 requests per second. It normally gets 140, with a peak of 300 for five seconds. After the peak,
+# every request waits longer than its timeout and is sent three times, so the overload sustains itself (Bronson et al.,
+# Metastable Failures in Distributed Systems, HotOS 2021). A short queue, adaptive LIFO or a retry budget each ends the
+# overload.
 #
 #     foretell sweep scenarios/overload/metastable.yaml
 #

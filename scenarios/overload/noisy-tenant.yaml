@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The API can serve 200 requests per second. For 15 s one tenant sends 400. One shared limit protects the API, but the
-# noisy tenant takes most of it. With a limit for each tenant, the quiet one loses nothing. A long window allows a long burst.
+# The API can serve 200 requests per second. For 15 s, one tenant sends 400 per second. A shared rate limit protects the
+# API, but the noisy tenant uses most of the limit. With a separate limit for each tenant, no request of the quiet
+# tenant is rejected. A limit with a long window lets a long burst through.
 #
 #     foretell sweep scenarios/overload/noisy-tenant.yaml
 name: A noisy tenant

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Checkout and recommendations share an API that can serve 200 requests per second. Recommendations grow to 400. Serving
-# checkout first does not help, because a full queue rejects it like any other request. Shedding by priority helps.
+# Checkout and recommendations share an API that can serve 200 requests per second. Recommendation requests grow to 400
+# per second. Serving checkout requests first does not help, because a full queue rejects them like any other request.
+# Shedding by priority keeps checkout available.
 #
 #     foretell sweep scenarios/overload/priority-shedding.yaml
 name: Shedding by priority

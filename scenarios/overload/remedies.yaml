@@ -1,11 +1,13 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The same overload with each remedy alone. The API can serve 200 requests per second. It gets 120, but 400 from 10 s to
-# 25 s, so no remedy can serve more than about 69 % of all requests. Users time out after half a second.
+# Each variant applies one remedy to the same overload. The API can serve 200 requests per second. It normally gets 120,
+# with a peak of 400 from 10 s to 25 s, so no remedy can serve more than about 69 % of all requests. Users time out
+# after half a second.
 #
-# CoDel drops slowly at first, because it expects senders to slow down. With deadlines alone, most requests start just before
-# they expire. Client-side throttling needs a server that rejects requests; timeouts come too late. After a whole window without
-# an accepted request, its formula admits about one request per window, so recovery takes many windows.
+# CoDel drops few requests at first, because it expects senders to slow down. With deadlines alone, the API starts most
+# requests just before they expire. Client-side throttling needs a server that rejects requests early, because timeouts
+# are detected too late. After a whole window without an accepted request, the client sends only about one request per
+# window, so recovery takes many windows.
 #
 #     foretell sweep scenarios/overload/remedies.yaml
 name: One overload, each remedy

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A customer may send 100 requests per second, and sends 300. If each of ten nodes allows 100, all get through. If each
-# allows a tenth, the total is right only while the requests are spread evenly: over three connections, 30 get through.
+# A customer is allowed 100 requests per second, but sends 300. If each of ten gateway nodes allows 100, all requests
+# get through. If each node allows 10, the total is right only while the requests are spread evenly over the nodes. A
+# customer with only three connections then gets just 30 requests per second through.
 #
 #     foretell sweep scenarios/overload/ten-nodes.yaml
 name: One limit on ten nodes

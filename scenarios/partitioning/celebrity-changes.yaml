@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# After 4 s all clients switch from key 0 to key 999, with 800 of 2,000 requests per second, mostly writes. The new hot
-# key is detected after 0.1 s, in which p99 doubles, and is split into four parts. Counts are halved every second, so
-# the share of the old key falls from 40 % to below 2.5 % within five seconds. Then its parts are merged, without an
-# effect on clients. The threshold for merging is half of that for splitting, so that keys near it are not split and
-# merged repeatedly. Every read returns the latest write.
+# One hot key receives 800 of 2,000 requests per second, mostly writes. After 4 s, the hot key changes from 0 to 999.
+# Detecting the new hot key takes 0.1 s, during which the p99 doubles. The key is then split into four parts. Request
+# counts are halved every second, so the old key's share falls from 40 % to below 2.5 % within five seconds. Its parts
+# are then merged, which does not affect clients. The threshold for merging is half the threshold for splitting, so that
+# a borderline key is not split and merged repeatedly. Every read returns the latest write.
 #
 #     foretell run scenarios/partitioning/celebrity-changes.yaml
 name: The celebrity changes

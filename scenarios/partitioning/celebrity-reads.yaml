@@ -3,15 +3,15 @@
 # Eight shards can serve 1,000 requests per second each. 4,000 per second arrive, and by Zipf's law a quarter of them
 # read the same key: its shard is overloaded while others are idle, and one request in nine is rejected.
 #
-# - Copies on four shards divide the reads of the key by four. Coalescing serves concurrent reads with a single
+# - Copying the key to four shards spreads its reads over them. Coalescing serves concurrent reads with a single
 #   request.
-# - A cache in each of four client processes saves more than a third of the work, but its values are up to 100 ms old:
-#   one read in nine misses a write.
+# - A cache in each of four client processes saves more than a third of the work, but its values are up to 100 ms old.
+#   One read in nine then misses a write.
 # - A cache of 20 keys in front of each shard's storage serves three in four reads in a tenth of the time, and is never
 #   stale. The shard gets as many requests as before, so this helps only if cache hits are cheap.
 # - Splitting does not help, because every read has to query all parts.
-# - Reading only clean copies may not help either: during a write all reads go to the owner, and if the owner has a long
-#   queue there is always a write in progress.
+# - Copies may not help if they are read only when no write is in progress. During a write, all reads go to the key's
+#   owner. If the owner has a long queue, some write is always in progress.
 #
 #     foretell sweep scenarios/partitioning/celebrity-reads.yaml
 name: A celebrity, read

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Twelve workers in racks of two. If a rack is a cell, 1/6 of the tenants are in it and lose all workers. With shuffle
-# shards of two workers, 1 in C(12, 2) = 66 tenants has exactly these two, and 21 in 66 lose one worker and use the
-# other. Vertical ticks in the chart mark these probabilities.
+# There are twelve workers, in racks of two, and one rack fails. If each rack is a cell, 1/6 of the tenants lose all
+# their workers. With shuffle shards of two workers, only 1 in C(12, 2) = 66 tenants loses both workers. Another 20 in
+# 66 lose one worker and use the other, so 21 in 66 are affected. Vertical ticks in the chart mark these probabilities.
 #
 #     foretell sweep scenarios/partitioning/cell-failure.yaml
 name: A cell fails

@@ -1,15 +1,17 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Keys moved relative to the minimum, which is 1/N of all keys if one of N members leaves, 1/(N + 1) if one joins, and
-# 2/(N + 1) - 1/N if one doubles its weight.
+# The chart shows how many keys move, relative to the minimum. The minimum is 1/N of all keys if one of N members
+# leaves, 1/(N + 1) if a member joins, and 2/(N + 1) - 1/N if a member doubles its weight.
 #
-# - Consistent hashing moves only the minimum (dashed). Modulo moves N - 1 and N times as much, nearly all keys.
-# - Maglev moves slightly more, depending on the entries of its table (10,007) per member: 7 % with 10 members, 2.7
-#   times as much with 100.
-# - Ketama changes the points of all members if one doubles its weight: 1.8 times as much with 10 members, 5 times with
-#   100.
-# - Range splits one member's range for a new one. It moves half as much, and does not relieve the other members.
-# - Algorithms without weights are missing in the last panel.
+# - Consistent hashing moves only the minimum (the dashed line). Modulo moves nearly all keys, which is N - 1 or N times
+#   the minimum.
+# - Maglev moves more than the minimum, because its table has only 10,007 entries. It moves 7 % more with 10 members,
+#   and 2.7 times the minimum with 100 members.
+# - Ketama changes the ring points of all members if one member doubles its weight. It moves 1.8 times the minimum with
+#   10 members, and 5 times the minimum with 100 members.
+# - Range partitioning gives a new member half of one existing range. It moves only half the minimum, because it does
+#   not reduce the load of the other members.
+# - The last panel omits the algorithms that do not support weights.
 #
 #     foretell sweep scenarios/partitioning/disruption.yaml
 name: One of them leaves

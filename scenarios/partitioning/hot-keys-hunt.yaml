@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A write of a split key goes to one part, and a read queries all parts, however late messages are and however long
-# nodes pause. From 600 ms on clients use all keys, so the share of the hot keys falls, and their parts are merged while
-# they are still in use. Copies are linearizable too if only clean ones are read; with cleanReads=false a read returns
-# all acknowledged writes, but may miss one that another client has already seen.
+# A write of a split key goes to one part, and a read queries all parts. This must work even if messages are late or
+# nodes pause. From 600 ms on, clients use all keys. The hot keys then cool down, and their parts are merged while they
+# are still in use. Copied keys are also linearizable, provided that a copy is read only when no write is in progress.
+# With cleanReads=false, a read sees all acknowledged writes, but may miss a write that another client has already seen.
 #
 #     foretell hunt scenarios/partitioning/hot-keys-hunt.yaml
 name: Hot keys, hunted

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Eight servers have one range each, but all keys are in the first: 3,000 requests per second for a server that can
-# serve 1,000. Every second, ranges with more than 300 requests are split at the median of their requests, and the new
-# half moves to the least busy server. After a few seconds the load is balanced. At 12 s most of the load ends, and
-# neighbouring ranges are merged.
+# Eight servers have one key range each, but all requested keys are in the first range. Its server gets 3,000 requests
+# per second, and can serve 1,000. Every second, each range with more than 300 requests is split at its median requested
+# key, and one half moves to the least busy server. After a few seconds, the load is balanced. At 12 s most of the load
+# ends, and neighbouring ranges are merged.
 name: Ranges that split and merge
 question: How soon is a hot range distributed over all servers, and is it merged again when it cools down?
 duration: 20s

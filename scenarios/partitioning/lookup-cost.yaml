@@ -1,9 +1,12 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Operations are counted, not timed: points compared, members hashed, entries read, jumps made. Binary search on a ring
-# with 100 points per member takes log2(100 N) steps: 17 for 1,000 members. Jump takes 1 + 1/2 + … + 1/N jumps (dashed):
-# 7.5. Rendezvous hashes every member. AnchorHash repeats until it finds a bucket in use; it has at least 64 buckets, so
-# more members mean fewer hashes: 1 + 1/(N + 1) + … + 1/(2 N), or 1.7. Maglev, a directory and modulo read one entry.
+# The cost of a lookup is the number of basic steps, such as comparisons, hashes or table reads. It is not a time.
+# - Binary search on a ring with 100 points per member takes log2(100 N) steps, which is 17 for 1,000 members.
+# - Jump hashing takes 1 + 1/2 + … + 1/N jumps (the dashed line), which is 7.5 for 1,000 members.
+# - Rendezvous hashing computes one hash for every member.
+# - AnchorHash rehashes until it finds a bucket in use. It has at least 64 buckets, so small clusters need more hashes.
+#   Large clusters need 1 + 1/(N + 1) + … + 1/(2 N), or 1.7 hashes.
+# - Maglev, a directory and modulo read one table entry.
 #
 #     foretell sweep scenarios/partitioning/lookup-cost.yaml
 name: The cost of a lookup

@@ -1,19 +1,19 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Nine nodes in three zones, with one copy of each slot in each zone.
+# There are nine nodes in three zones. Each slot (a partition of the keys) has one copy in each zone.
 #
-# A node fails permanently at 15 s. For one second, until it is declared dead (`nodeTimeout`), its slots are not served,
-# and neither are those of which it held a copy, because an operation needs all copies. These are a third of all slots,
-# whose requests wait for up to 1.2 s. Then they continue with two copies. The third copy is restored 0.7 s later, with
-# 3 MiB from all other nodes.
+# A node fails permanently at 15 s, and is declared dead one second later (`nodeTimeout`). An operation needs all copies
+# of its slot, so until then every slot with a copy on that node is unavailable. This affects a third of all slots, and
+# their requests wait for up to 1.2 s. The slots then continue with two copies. Restoring the third copy takes another
+# 0.7 s, and transfers 3 MiB from the other nodes.
 #
-# At 35 s a zone fails, and with it a copy of every slot, so no request succeeds for one second. After another 4 s
-# and 15 MiB all slots have three copies, in two zones. When the third zone returns at 50 s, 17 MiB distribute every
-# slot over three zones within 4 s, without an effect on clients. No acknowledged write is lost.
+# At 35 s a whole zone fails. Every slot loses a copy, so no request succeeds for one second. Restoring three copies in
+# the two remaining zones takes 4 s, and transfers 15 MiB. The zone returns at 50 s. Spreading the copies over three
+# zones again takes 4 s and transfers 17 MiB, but does not affect clients. No acknowledged write is lost.
 #
-# With one copy (`--set nodes.store.params.replicas=1`) the requests for one key in eight never succeed again. A
-# smaller `nodeTimeout` shortens the outages, but slow nodes are then more often declared dead, each of which costs a
-# copy.
+# With one copy (`--set nodes.store.params.replicas=1`), one key in eight becomes permanently unavailable. A smaller
+# `nodeTimeout` shortens the outages. However, slow nodes are then declared dead more often, and their data has to be
+# copied each time.
 name: A node is lost, and then a zone
 question: How do the failures of a node and of a zone affect clients, and when does every slot have three copies again?
 duration: 60s

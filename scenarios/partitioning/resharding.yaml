@@ -2,14 +2,15 @@
 #
 #     foretell sweep scenarios/partitioning/resharding.yaml
 #
-# Ideally a sixth of the keys moves (17 %), all to the new node. With `modulo` five in six keys move (83 %), between all
-# nodes: at 40 KiB per second from each node, 1.0 MiB takes seven seconds. With a ring 140 KiB take less than one.
-# Clients look up owners themselves, and call the old owner until it redirects them: 400 times with modulo, 45 times
-# with a ring. All responses are correct, and slots are rarely without an owner for more than 3 ms.
+# When the new node joins, ideally a sixth of the keys (17 %) move, all of them to the new node. With `modulo`, five in
+# six keys (83 %) move, between all nodes. Each node sends 40 KiB per second, so moving this 1.0 MiB takes seven
+# seconds. A hash ring moves 140 KiB in less than one second. Clients keep calling a key's old owner until it redirects
+# them. This happens 400 times with modulo, and 45 times with a ring. All responses are correct, and a slot is rarely
+# without an owner for more than 3 ms.
 #
-# The algorithm that moves the least does not always have the shortest tail. 256 slots are few for an even distribution:
-# with rendezvous hashing the new node gets a tenth of the slots instead of a sixth, and the members with too many slots
-# determine the tail latency.
+# The algorithm that moves the fewest keys does not always have the lowest tail latency, because 256 slots are too few
+# for an even distribution. With rendezvous hashing, the new node gets a tenth of the slots instead of a sixth. The
+# nodes with the most slots then determine the tail latency.
 name: Resharding under load
 question: How many keys move when a node joins, and how are clients affected, by modulo and by consistent hashing?
 duration: 16s

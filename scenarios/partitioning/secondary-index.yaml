@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# One in a hundred responses of a shard is slow. A query of a local index waits for all shards, and is slow with
-# probability 1 - 0.99^n: 1 % for one shard, 9.6 % for 10, 63 % for 100 (dashed). A global index queries a single shard,
-# but each write goes to two.
+# One in a hundred responses of a shard is slow. A query of a local index waits for all n shards, so it is slow with
+# probability 1 - 0.99^n. That is 1 % for one shard, 9.6 % for 10 and 63 % for 100 (the dashed line). A query of a
+# global index needs only one shard, but each write then goes to two shards.
 #
 #     foretell sweep scenarios/partitioning/secondary-index.yaml
 name: A secondary index, local or global
-question: How slow do queries get with the number of shards, where each shard indexes its own rows?
+question: If each shard indexes its own rows, how does query latency grow with the number of shards?
 duration: 12s
 runs: 5
 nodes:

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Two nodes join. During the change a node that sends copies crashes, then one that receives some, then the coordinator.
-# No acknowledged write is lost, and no operation is executed twice: an interrupted copy starts again in another view,
-# and a view becomes valid only when its holders are complete. There is a single copy of each key, so clients wait for
-# its owner: for 1 s if the owner crashed, which is as long as it is down, and for 2 ms if the slot moves. The whole
-# change takes 5 s. Then two nodes leave, after handing over their slots.
+# Two nodes join the store. While slots move to them, three nodes crash in turn: a node that sends slots, a node that
+# receives slots, and the coordinator. No acknowledged write is lost, and no operation is executed twice. An interrupted
+# move starts again, and a new owner takes over only when its copy is complete. Each key has a single copy, so clients
+# must wait for its owner. They wait 1 s for a crashed owner to restart, and 2 ms for a slot to change owners. The whole
+# change takes 5 s. Afterwards, two nodes hand over their slots and leave.
 name: A node dies during a move
-question: What does a crash in the middle of a move cost, at the old owner, the new one and the coordinator?
+question: What happens if the old owner, the new owner or the coordinator crashes while data is moving?
 duration: 30s
 runs: 5
 nodes:

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# As `sharded-hunt.yaml`, but all faults end, and then an operation must succeed within 1.5 s. There is a single slot,
-# so that a stuck slot is not hidden by others. No node fails permanently: nodes that are only cut off are replaced too,
-# and the last copy of a slot could be lost.
+# This is like `sharded-hunt.yaml`, but all faults end, and an operation must then succeed within 1.5 s. There is a
+# single slot, so that working slots cannot hide a stuck one. No node fails permanently. The store also replaces nodes
+# that are merely cut off, so a permanent failure could destroy the last copy of the slot.
 name: A sharded store recovers, hunted
 question: Does a sharded store become available again after faults?
 duration: 5s
-# The limit on events stops a broken protocol that sends messages endlessly.
+# maxEvents ends the run if a bug makes the protocol send messages endlessly.
 maxEvents: 80000
 nodes:
   db:
@@ -19,7 +19,7 @@ nodes:
       virtualNodes: 8
       chunk: 2
       moveRate: 100KiB/s
-      # Short service times, so that abandoned requests do not keep a server busy.
+      # Service times are short, so that abandoned requests do not keep a server busy.
       service: exponential(100us)
       heartbeat: 100ms
       nodeTimeout: 350ms
@@ -46,7 +46,7 @@ expect:
   - invariant(db)
 hunt:
   faults: 3..10
-  # No slow disks: a sync that has begun may take longer than the limit.
+  # The hunt does not slow down disks, because a slow sync could outlast the time limit for progress.
   kinds: [partition, hold, crash, restart, pause, degrade]
   progress: 1500ms
   vary:

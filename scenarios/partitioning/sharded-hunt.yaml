@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The system is small and runs are short, for hunts: a coordinator, three members and a spare node, with one, two or three copies of each slot.
-# Members change continuously, so that slots are nearly always moving, a few keys at a time. A node that is silent
-# for a third of a second is declared dead, often wrongly; towards the end a node fails permanently.
+# The store has a coordinator, three members and a spare node, and keeps one, two or three copies of each slot. The
+# membership changes continuously, so that slots are nearly always moving, a few keys at a time. A node that is silent
+# for a third of a second is declared dead, often wrongly. Towards the end of the run, a node fails permanently. The
+# system is small and runs are short, so that a hunt can try many seeds.
 name: A sharded store, hunted
 question: Is a sharded store linearizable under all faults while its slots move?
 duration: 4s
-# The limit on events stops a broken protocol that sends messages endlessly.
+# maxEvents ends the run if a bug makes the protocol send messages endlessly.
 maxEvents: 60000
 nodes:
   db:

@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# MacCárthaigh, Workload Isolation Using Shuffle-Sharding, Amazon Builders' Library, 2019. One tenant's requests crash
-# every worker that they reach. There are eight workers, and each tenant has two. If all tenants share all workers, all
-# are affected. With four cells of two workers, it is the tenants of one cell: 1/4. With shuffle shards, it is those
-# with the same two workers: 1 in C(8, 2) = 28; 13 in 28 lose one worker and use the other. Vertical ticks in the chart mark
-# these probabilities.
+# This example follows MacCárthaigh, Workload Isolation Using Shuffle-Sharding, Amazon Builders' Library, 2019. There
+# are eight workers, and one tenant's requests crash every worker that they reach. If all tenants share all workers,
+# every tenant loses service. With four cells of two workers, 1/4 of the tenants lose service. With shuffle shards of
+# two workers, only tenants with the same two workers lose service, which is 1 in C(8, 2) = 28. In total, 13 in 28
+# tenants lose at least one worker. Vertical ticks in the chart mark these probabilities.
 #
 #     foretell sweep scenarios/partitioning/shuffle-sharding.yaml
 name: A poisonous tenant
-question: How many tenants are affected by one whose requests crash every worker that they reach?
+question: If one tenant's requests crash every worker that they reach, how many other tenants are affected?
 duration: 12s
 runs: 10
 nodes:

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Fan et al., "Small cache, big effect", SoCC 2011: a cache of O(n log n) entries in front of n members is sufficient
-# for any number of keys. An attacker who does not know the assignment of keys requests some number of keys equally
-# often, so that the cache serves some and the others are distributed at random. Of 100 members one gets all requests
-# for a single key. With a cache of 100 entries the busiest member still gets more than twice the mean; with n ln n =
-# 460 entries at most 1.3 times the mean, and twice as many entries help little. To the left of the beginning of a curve
-# the cache contains all requested keys.
+# Fan et al., "Small cache, big effect", SoCC 2011, show that a cache of O(n log n) entries can balance the load of n
+# members for any number of keys. Here an attacker requests a set of keys equally often, without knowing which member
+# holds each key. The cache serves some of these keys, and the rest are spread randomly over 100 members. Without a
+# cache, an attack on a single key sends all requests to one member. With a cache of 100 entries, the busiest member
+# still gets more than twice the mean load. With n ln n = 460 entries, it gets at most 1.3 times the mean, and doubling
+# the cache again helps little. Each curve in the chart begins where the requested keys no longer fit into the cache.
 #
 #     foretell sweep scenarios/partitioning/small-cache.yaml
 name: A small cache, a big effect

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # Eight servers can serve 1,000 writes per second each, and 2,000 per second arrive. With timestamps as keys, all writes
-# go to the newest range, and one server is overloaded while seven are idle. Splitting the hot range only moves the
-# problem, because all later keys belong to the newer half. A hash of the key balances the load, but loses the order
-# needed for scans. Sixteen prefixes balance it as well, and a scan reads sixteen ranges. With timestamps more than half
-# of the writes are rejected, and three in ten if hot ranges are split, as each split moves the load to a server with an
-# empty queue.
+# go to the newest range. One server is overloaded while seven are idle, and more than half of the writes are rejected.
+# Splitting the hot range only moves the problem, because all later keys belong to the newer half. It still reduces the
+# rejections to three in ten, because each split moves the load to a server with an empty queue. Hashing the key
+# balances the load, but loses the order that scans need. Adding one of sixteen prefixes to each key also balances the
+# load, and a scan then reads sixteen ranges.
 #
 #     foretell sweep scenarios/partitioning/timestamp-keys.yaml
 name: Keys that begin with the time

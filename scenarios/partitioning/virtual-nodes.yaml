@@ -1,11 +1,15 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Ten members, 10,000 keys. With V points for each of N members, the shares have a standard error of √((N - 1) / (N V +
-# 1)), about 1/√V (dashed, including the random error of the keys). With 4 points each it is 47 %, and the largest share
-# is nearly twice the mean; with 100 points 10 %, and 1.2 times the mean; with 1,000 points 4 %, and 1.07 times.
-# Ketama's points come in fours and have the same effect. Bounded loads limit shares to 1.25 times the mean. Below the
-# curves: algorithms without points. They are as even as the keys allow (3 %, vertical ticks), except for multi-probe,
-# where some members get very few keys and the largest share is 1.09 times the mean.
+# 10,000 keys are distributed over ten members. With V ring points for each of N members, the members' shares have a
+# relative standard error of √((N - 1) / (N V + 1)), or about 1/√V. The dashed line shows this error together with the
+# sampling error of the keys.
+# - With 4 points per member, the error is 47 %, and the largest share is nearly twice the mean.
+# - With 100 points, the error is 10 %, and the largest share is 1.2 times the mean.
+# - With 1,000 points, the error is 4 %, and the largest share is 1.07 times the mean.
+# Ketama creates its points in groups of four, with the same effect. Bounded loads limit each share to 1.25 times the
+# mean. The algorithms without ring points appear below the curves. Their only error is the sampling error of the keys
+# (3 %, marked by vertical ticks). The exception is multi-probe hashing, where some members get very few keys and the
+# largest share is 1.09 times the mean.
 #
 #     foretell sweep scenarios/partitioning/virtual-nodes.yaml
 name: How many virtual nodes

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# One server, exponential service times of 10 ms on average (M/M/1). Kleinrock, Queueing Systems, volume 1 (1975),
-# §3.2: the time in the system is exponential with mean 10 ms / (1 - load), so its 99th percentile is ln(100) =
-# 4.605 times that: 51 ms at 10 % load, 92 ms at 50 %, 230 ms at 80 %, 461 ms at 90 %, 921 ms at 95 %. The last
-# 5 % of load add as much latency as the first 90 %.
+# One server has exponential service times of 10 ms on average (M/M/1). The response time is exponential with mean 10 ms
+# / (1 - load), so its 99th percentile is ln(100) = 4.605 times that mean (Kleinrock, Queueing Systems, volume 1, 1975,
+# §3.2). The p99 is 51 ms at 10 % load, 92 ms at 50 %, 230 ms at 80 %, 461 ms at 90 % and 921 ms at 95 %. Raising the
+# load from 90 % to 95 % therefore doubles the latency.
 #
 #     foretell sweep scenarios/queueing/hockey-stick.yaml
 name: The hockey stick

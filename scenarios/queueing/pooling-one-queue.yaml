@@ -1,9 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Eight servers behind one queue, at 80 % load: M/M/8. Erlang (1917); Kleinrock, Queueing Systems, volume 1 (1975),
-# §3.5: the probability of waiting is 46 %, the mean wait 2.9 ms, and the 99th percentile of the time in the system 51
-# ms. With a queue at each server it is 230 ms (pooling-queue-each.yaml), because customers wait behind one server while
-# another is idle.
+# Eight servers share one queue, at 80 % load (M/M/8: Erlang 1917; Kleinrock, Queueing Systems, volume 1, 1975, §3.5).
+# The probability of waiting is 46 %, the mean wait is 2.9 ms, and the p99 response time is 51 ms. With a queue at each
+# server, the p99 is 230 ms (pooling-queue-each.yaml), because customers wait for one server while another is idle.
 #
 #     foretell compare scenarios/queueing/pooling-queue-each.yaml scenarios/queueing/pooling-one-queue.yaml
 name: Eight servers, one queue

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Eight servers with a queue each, at 80 % load; every customer chooses one at random: eight times M/M/1 (Kleinrock,
-# Queueing Systems, volume 1, 1975, §3.2). 80 % wait, for 40 ms on average, and the 99th percentile of the time in the
-# system is ln(100) * 50 ms = 230 ms. With the same eight servers behind one queue it is 51 ms (pooling-one-queue.yaml).
+# Eight servers at 80 % load have one queue each, and every customer chooses a queue at random. Each server is an M/M/1
+# queue (Kleinrock, Queueing Systems, volume 1, 1975, §3.2). 80 % of the customers have to wait, and the mean wait is
+# 40 ms. The p99 response time is ln(100) * 50 ms = 230 ms. If the servers share one queue, the p99 is 51 ms
+# (pooling-one-queue.yaml).
 #
 #     foretell compare scenarios/queueing/pooling-queue-each.yaml scenarios/queueing/pooling-one-queue.yaml
 name: Eight servers, eight queues

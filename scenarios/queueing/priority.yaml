@@ -4,8 +4,9 @@
 # Cobham, Operations Research 2 (1954): users wait 9 ms / (1 - 0.3) = 12.9 ms, batch jobs 9 ms / ((1 - 0.3) (1 - 0.9)) =
 # 129 ms; with FIFO both would wait 90 ms. The mean over all is 90 ms in both cases.
 #
-# From 70 batch jobs per second on the server is overloaded and batch jobs starve, but users wait at most for the job in
-# service: load * 10 ms / (1 - 0.3) <= 14.3 ms. Those points fail, because the backlog grows without end.
+# At 70 or more batch jobs per second, the server is overloaded and batch jobs starve. Users still wait only briefly,
+# because no waiting batch job is served before them: their mean wait is load * 10 ms / (1 - 0.3) <= 14.3 ms. These
+# points of the sweep fail, because the backlog keeps growing.
 #
 #     foretell sweep scenarios/queueing/priority.yaml
 #     foretell compare scenarios/queueing/priority.yaml --set nodes.server.params.discipline=fifo

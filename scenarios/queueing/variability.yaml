@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# One server, 10 ms of work per request on average, and three distributions: constant (M/D/1), exponential (M/M/1), and
-# nine short requests for each one of 55 ms (M/H2/1). Pollaczek (1930) and Khinchine (1932): the mean wait is
-# load / (1 - load) * (1 + scv) / 2 * 10 ms, where scv, variance over squared mean, is 0, 1 and 5.5. At 80 % load
-# that is 20, 40 and 130 ms. So the wait depends on variability as well as on load and mean.
+# One server needs 10 ms per request on average. The service times are constant (M/D/1), exponential (M/M/1), or a mix
+# of nine short requests for each one of 55 ms (M/H2/1). By the formula of Pollaczek (1930) and Khinchine (1932), the
+# mean wait is load / (1 - load) * (1 + scv) / 2 * 10 ms. Here scv is the variance divided by the squared mean, which is
+# 0, 1 and 5.5 for the three distributions. At 80 % load, the mean waits are 20, 40 and 130 ms. The wait therefore
+# depends on variability as well as on the load and the mean.
 #
 #     foretell sweep scenarios/queueing/variability.yaml
 name: Variable service times

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A delayed primary still reported two mirrors after they had left it. The new primary gave way to it, and dropped a
-# confirmed message. Found by
+# A late message from the old primary claimed that it still had two mirrors, although they had left it. The new primary
+# stepped down in its favour, and dropped a confirmed message. The bug was found by
 #     foretell hunt scenarios/messaging/mirrors-hunt.yaml
 # with seed 6225.
 name: A delayed primary must give way

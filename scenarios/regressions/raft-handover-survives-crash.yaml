@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Raft's monitor, like the node, forgot a leadership transfer after a crash, and reported votes for that node as errors
-# because the voters had just heard from their leader. Found by
+# When the target of a leadership transfer crashed, Raft's monitor forgot the transfer. The monitor then wrongly
+# reported the votes for that node as violations, because the voters had just heard from their leader. The bug was found
+# by
 #     foretell hunt scenarios/consensus/raft-hunt-late.yaml
-# with seed 5984; 10 faults and 104 operations became 3 faults and 69 operations.
-name: Whoever was asked to take over may crash
+# with seed 5984. Shrinking reduced 10 faults and 104 operations to 3 faults and 69 operations.
+name: The target of a leadership transfer crashes
 question: Does a leadership transfer survive a crash of its target?
 duration: 5s
 seed: "5984"

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# No leader was elected: db/2, which was about to leave, had the longest log, so no other node could win, and it did not
-# become a candidate itself (dissertation, section 4.2.2 and Fig. 4.6). Found by
+# No leader was elected. db/2 had the longest log, so no other node could win. However, db/2 was about to leave the
+# cluster, and so did not become a candidate (dissertation, section 4.2.2 and Fig. 4.6). The bug was found by
 #     foretell hunt scenarios/consensus/raft-hunt-progress.yaml
-# with seed 1029; 5 faults and 179 operations became 3 faults and 136 operations.
-name: A node that is to leave stands for election
-question: Is a leader elected if the only node that knows the new members is not one of them?
+# with seed 1029. Shrinking reduced 5 faults and 179 operations to 3 faults and 136 operations.
+name: A departing node stands for election
+question: Is a leader elected if only a departing node has the new configuration?
 duration: 5s
 seed: "1029"
 runs: 1

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The system is small and runs are short, for hunts: a master and a chain of three. Clocks drift within the bound of the leases.
+# The store has a master and a chain of three nodes. Clocks drift no further than the leases allow. The system is small
+# and runs are short, so that a hunt can try many seeds.
 name: A chain, hunted
 question: Is a replicated chain linearizable under all faults, with reads from any node?
 duration: 4s

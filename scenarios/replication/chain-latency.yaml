@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Two stores with three copies on the same network, whose links preserve order; both are linearizable. In the chain a
-# write passes three disks and three links in sequence. The leader writes and sends in parallel, and waits for the
-# slower of its followers. A read is one request to the tail under a lease, while the leader first contacts a majority.
+# Two linearizable stores keep three copies each, on the same order-preserving network. In the chain, a write passes
+# three disks and three links in sequence. In the other store, the leader writes to its disk and its followers in
+# parallel, and waits for the slower follower. The chain serves a read directly from its tail, which holds a lease. The
+# leader must contact a majority before it serves a read.
 name: A chain and a leader, side by side
 question: How long does a write take in a chain, and how long with a leader and followers?
 duration: 20s

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A PN-counter has a total per member, so no addition is lost. With last-write-wins each write contains the whole sum,
-# so concurrent additions, and those made during the partition, are lost although they were acknowledged (see `lost`).
+# A PN-counter keeps a separate total for each member, so no addition is lost. With last-write-wins, each write replaces
+# the whole sum. Acknowledged additions are then lost if they are concurrent or made during the partition. The measure
+# `lost` counts them.
 name: Counters in three regions
 question: Are counters correct after a partition if all regions add to them?
 duration: 25s

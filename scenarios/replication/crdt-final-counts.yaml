@@ -3,7 +3,7 @@
 # Converged replicas (`converges`) are not necessarily correct. Here clients read every counter and every set after all
 # other operations: a counter must equal the sum of acknowledged additions (`pn-counter`), and no acknowledged element
 # may be missing (`set-full`). With `conflicts: lww` replicas converge as well, and both expectations are violated.
-name: What CRDTs hold in the end
+name: Final values of CRDTs
 question: After a partition, is every addition in the counters, and every element in the sets?
 duration: 20s
 nodes:

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Strong eventual consistency (Shapiro et al., INRIA RR-7687, 2011): checked whenever two members have applied the same
-# operations, and at the end. Hunts vary faults and the network, but not the workload.
+# This hunt checks strong eventual consistency (Shapiro et al., INRIA RR-7687, 2011). Two members must have the same
+# state whenever they have applied the same operations, and at the end of the run. The hunt varies the faults and the
+# network, but not the workload.
 name: CRDTs, hunted
 question: Are replicas of a counter, a set and a list equal after the same operations?
 duration: 12s

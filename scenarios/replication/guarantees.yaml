@@ -1,33 +1,37 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Five nodes 5 ms apart, and four clients next to them that call any node, with half reads and half writes of five keys.
-# Only availability is required; the conditions under `observe` are reported.
+# Five nodes are 5 ms apart. Four clients are located next to the nodes, and call any of them. The workload is half
+# reads and half writes, on five keys. Only availability is required. The conditions under `observe` are reported, but
+# do not affect the verdict.
 #
 #     foretell sweep scenarios/replication/guarantees.yaml
 #
-# partition: two of five nodes are cut off, among them the first leader; later two others. Clients reach both sides.
-# crash: a node loses its connections, and 100 ms later its power; later another one. skew: one clock is 500 ms ahead.
+# The sweep tries three kinds of fault:
+# - partition: Two of the five nodes, including the first leader, are cut off. Later, two other nodes are cut off.
+#   Clients can reach both sides.
+# - crash: A node is cut off, and crashes 100 ms later. The same then happens to another node.
+# - skew: One clock is 500 ms ahead.
 #
-# Methods that contact a majority before they respond (Raft, synchronous followers, the chain, R + W > N with version
-# vectors) are always linearizable, and reject clients in the minority. Methods that respond from one node are fast and available,
-# but their clients see each other's writes late or never. Details:
+# Methods that contact a majority before they respond are always linearizable, but reject requests on the minority side
+# of a partition. These are Raft, synchronous followers, the chain, and R + W > N with version vectors. Methods that
+# respond from one node are fast and available, but their clients see each other's writes late or never. In detail:
 #
-# - A crash alone costs an asynchronous leader nothing: acknowledged writes have been sent, and messages in transit
-#   arrive. It only loses writes acknowledged while it is cut off, hence the 100 ms.
-# - Few sessions notice these losses, because the keys have usually been overwritten before the next read. But a client
-#   that is rejected by the failed leader soon calls the next one, and may then miss its own write (seed 6).
-# - R + W > N with last-write-wins is linearizable while clocks agree, as they do here except for `skew`: there two in
-#   three acknowledged writes are lost, because a timestamp 500 ms ahead wins for 500 ms. Reads remain monotonic,
-#   because timestamps only grow at every node.
-# - With several leaders, sessions that stay with one of them read their own writes during a partition; only clock skew
-#   breaks this. With a merge function or a CRDT they always do, and every key converges.
-# - The chain's master is not replicated, and it is cut off or crashes in both cases. This costs more than the failure
-#   of any other node. Synchronous followers that fail delay writes for 500 ms.
-# - Without repair, replicas of keys that are not written again stay different. Later writes hide this, so the last
-#   fault ends with the last write.
-# - Without fencing a member may stay different permanently (seed 3 of the partition), because two leaders send it their
-#   logs.
-# - Sloppy quorums store each key on three of five nodes, so `converges` does not apply.
+# - A crash alone loses no writes of an asynchronous leader, because its acknowledged writes have already been sent. It
+#   loses only the writes that it acknowledges while it is cut off. This is why the node is cut off 100 ms before it
+#   crashes.
+# - Few sessions notice these losses, because the keys have usually been overwritten before the next read. However, a
+#   client that is rejected by the failed leader soon calls the new leader, and may then miss its own write (seed 6).
+# - R + W > N with last-write-wins is linearizable while the clocks agree. With `skew`, two in three acknowledged writes
+#   are lost, because a timestamp that is 500 ms ahead beats all writes of the next 500 ms. Reads remain monotonic,
+#   because the stored timestamps only grow.
+# - With several leaders, a session that stays with one leader reads its own writes even during a partition. Only clock
+#   skew breaks this guarantee. With a merge function or a CRDT, the guarantee always holds, and every key converges.
+# - The chain's master is not replicated, and both the partition and the crash affect it. Losing the master reduces
+#   availability more than losing any other node. A failed synchronous follower delays writes for 500 ms.
+# - Without repair, the replicas of a key stay different until the key is written again. To make this visible, the
+#   writes stop when the last fault ends.
+# - Without fencing, a member may diverge permanently (seed 3 of the partition), because two leaders send it their logs.
+# - Sloppy quorums store each key on only three of the five nodes, so `converges` does not apply.
 name: What replication promises, and what it costs
 question: Which guarantees does each mode of replication keep, and what do they cost in latency and availability?
 duration: 11s

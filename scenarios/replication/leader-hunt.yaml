@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The system is small and runs are short, for hunts. Reads at the leader are linearizable, and no failover loses a write.
+# The system is small and runs are short, so that a hunt can try many seeds. Reads at the leader are linearizable, and
+# no failover loses a write.
 name: Leader and followers, hunted
 question: Is a store with fencing and semi-synchronous followers linearizable under all faults?
 duration: 4s

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The same as leader-stale-reads.yaml, but a follower forwards a read if it lacks what the session has seen. The network
-# is partitioned and a failover loses writes, but sessions do not read stale values: those whose writes were lost get an
-# error and start again.
+# This is leader-stale-reads.yaml with session tokens. A follower forwards a read if it does not yet have all writes
+# that the session has seen. The network is partitioned and a failover loses writes, but no session reads a stale value.
+# A session whose writes were lost gets an error, and starts again.
 name: Reads from any follower, with tokens
 question: Does a session read its own writes if it carries a token of what it has seen?
 duration: 15s

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The same faults as in leader-async-failover.yaml. A leader that is cut off acknowledges no more writes. Of any two
-# nodes that grant an epoch, one has all acknowledged writes, and it is promoted.
+# This scenario has the same faults as leader-async-failover.yaml. A leader that is cut off cannot acknowledge any more
+# writes. A failover needs the votes of two nodes. At least one of the two has all acknowledged writes, and that node
+# becomes the leader.
 name: A semi-synchronous failover loses nothing
 question: Are acknowledged writes kept in a failover if one follower has each of them on disk?
 duration: 20s

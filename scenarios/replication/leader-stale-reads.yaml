@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: fail. A follower learns which writes are acknowledged one heartbeat later, and does not return what it
-# has not applied. leader-read-tokens.yaml is the same with tokens, and passes.
+# EXPECTED: fail. A follower applies a write only at the next heartbeat after the write was acknowledged. Until then, it
+# returns the old value. leader-read-tokens.yaml adds session tokens, and passes.
 name: Reads from any follower
 question: Does a session read its own writes if any follower may serve them?
 duration: 15s

@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The system is small and runs are short, for hunts. Any node may serve reads. Failovers lose acknowledged writes, but no session reads values that
+# The system is small and runs are short, so that a hunt can try many seeds. Any node may serve reads. Failovers lose
+# acknowledged writes, but no session reads values that
 # are older than what it has seen.
 name: Tokens, hunted
 question: Do tokens keep the session guarantees over asynchronous followers when failovers lose writes?

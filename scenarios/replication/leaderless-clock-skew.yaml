@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: fail. One node's clock is 200 ms ahead. Its writes win over all others of the next 200 ms, which are
-# acknowledged and lost, so their sessions do not read their own writes. Overlapping quorums do not help; there are no
-# faults. With conflicts: version-vector the run passes with any clocks.
+# EXPECTED: fail. One node's clock is 200 ms ahead, so each of its writes beats all other writes of the next 200 ms.
+# Those other writes are acknowledged but lost, and their sessions do not read their own writes. This happens without
+# any fault, and despite overlapping quorums. With conflicts: version-vector, the run passes regardless of the clocks.
 name: The last write does not win
 question: What happens to writes with last-write-wins if clocks differ?
 duration: 20s

@@ -26,6 +26,7 @@ clients:
 expect:
   - invariant(db)
   - converges(db) within 2.5s
-# After a bandwidth fault, queued messages arrive long after the fault, which would delay convergence beyond any limit.
+# The hunt does not limit bandwidth. Queued messages would arrive long after such a fault, and delay convergence
+# indefinitely.
 hunt:
   kinds: [partition, hold, crash, restart, pause, slow, delay, clock, disk]

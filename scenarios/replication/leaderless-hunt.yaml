@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Attiya, Bar-Noy and Dolev, "Sharing memory robustly in message-passing systems", JACM 1995, with R + W > N: a write
-# reads the versions of a quorum before it stores its own, and a read waits until a quorum has the version that it
-# returns. The store is then linearizable under all faults, and all replicas converge. The system is small and runs are short, for hunts.
+# The store follows Attiya, Bar-Noy and Dolev, "Sharing memory robustly in message-passing systems", JACM 1995, with R +
+# W > N. A write reads the versions of a quorum before it stores its own version. A read waits until a quorum has the
+# version that it returns. The store is then linearizable under all faults, and all replicas converge. The system is
+# small and runs are short, so that a hunt can try many seeds.
 name: A leaderless store, hunted
 question: Is a leaderless store with overlapping quorums linearizable under all faults?
 duration: 7s
@@ -28,6 +29,7 @@ expect:
   - linearizable(app)
   - invariant(db)
   - converges(db) within 2.5s
-# After a bandwidth fault, queued messages arrive long after the fault, which would delay convergence beyond any limit.
+# The hunt does not limit bandwidth. Queued messages would arrive long after such a fault, and delay convergence
+# indefinitely.
 hunt:
   kinds: [partition, hold, crash, restart, pause, slow, delay, clock, disk]

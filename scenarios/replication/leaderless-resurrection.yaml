@@ -3,7 +3,7 @@
 # EXPECTED: fail. A replica is cut off while keys are deleted. With `tombstoneTtl: none` the others keep no tombstones. When
 # the replica is back, read repair copies its old values to the others, and deleted keys reappear. With tombstones that
 # outlive the partition (tombstoneTtl: unlimited, for example) the run passes.
-name: Read repair raises the dead
+name: Read repair restores deleted keys
 question: What happens to deletes without tombstones?
 duration: 12s
 runs: 3

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: fail. Both sides of the partition remain available: the two nodes that are cut off stand in for
-# unreachable replicas, and deliver the writes afterwards. Without them (sloppy: false) one operation in twenty fails,
-# all of them in these six seconds. But a read on one side does not return writes acknowledged on the other: R + W > N
-# no longer guarantees an overlap, and sessions that change sides do not read their own writes.
+# EXPECTED: fail. With sloppy quorums, both sides of the partition remain available. The two nodes that are cut off
+# accept writes for unreachable replicas, and deliver the writes afterwards. With sloppy: false, one operation in twenty
+# fails, all during the six seconds of the partition. The drawback of sloppy quorums is that R + W > N no longer
+# guarantees an overlap. A read on one side misses writes that were acknowledged on the other side, so sessions that
+# change sides do not read their own writes.
 #
 #     foretell run scenarios/replication/leaderless-sloppy.yaml --set nodes.db.params.sloppy=false
 name: Sloppy quorums

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Registers with timestamps that follow causality, and clients that stay with one member: all four session guarantees
-# hold, although the store is not linearizable. Hunts vary faults and the network, but not the workload.
+# Timestamps respect causality, and each client stays with one member. All four session guarantees therefore hold,
+# although the store is not linearizable. The hunt varies the faults and the network, but not the workload.
 name: Multi-leader replication, hunted
 question: Do members that accept writes independently converge under all faults?
 duration: 9s

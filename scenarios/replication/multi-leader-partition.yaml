@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Both regions remain available, each with its own copy. After the partition the later timestamp wins for each key, and
-# the other region's writes to that key are lost: a third of the writes during the partition, more for keys that are
-# written more often. Without a partition nearly nothing is lost as long as clocks agree. If a region's clock is behind,
-# its writes lose even to writes that it had seen: one second of skew costs as much as the partition. Timestamps that
-# follow causality (`hybrid`) lose none of those, but during the partition the region with the slow clock still loses
-# more. The groups do not differ in anything else.
+# Both regions remain available during the partition, each with its own copy. Afterwards, the later timestamp wins for
+# each key, and the other region's writes to that key are lost. This affects a third of the writes made during the
+# partition, and more for frequently written keys. Without a partition, almost no write is lost while the clocks agree.
+# If a region's clock is behind, its writes lose even to earlier writes that the region had already seen. One second of
+# skew loses as many writes as the partition does. Hybrid timestamps (`hybrid`) prevent these losses, but during the
+# partition the region with the slow clock still loses more writes. The node groups are otherwise identical.
 name: Two regions write while cut off
 question: How many acknowledged writes does last-write-wins lose in a partition, and how many more with skewed clocks?
 duration: 40s

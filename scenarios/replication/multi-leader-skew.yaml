@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# EXPECTED: fail. There are no faults, and every client stays with one member. Still clients read an older value
-# right after their own write was acknowledged, because that value came from a clock that is ahead. The members
-# converge, but to the wrong value. With `timestamps: hybrid` the run passes.
+# EXPECTED: fail. There are no faults, and every client stays with one member. Even so, a client can read an older value
+# right after its own write was acknowledged, because the older value has a timestamp from a fast clock. The members
+# converge, but to the wrong value. With `timestamps: hybrid`, the run passes.
 name: Last write wins by wall clocks that differ
 question: What do clients observe if timestamps come from wall clocks that differ by half a second?
 duration: 15s

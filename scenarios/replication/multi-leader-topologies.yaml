@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Five members each, 20 ms apart. All-to-all needs one step, a star two, a ring up to four. From 10 s to 20 s one member
-# is down. This does not affect all-to-all, but interrupts the ring, and the star at its centre, so that writes wait
-# until the member is back. With anti-entropy between neighbours every second (`antiEntropy`), writes in a ring arrive
-# the other way round, step by step; a star has no other way.
+# Each topology has five members that are 20 ms apart. A write needs one hop with all-to-all, two hops in a star, and up
+# to four hops in a ring. From 10 s to 20 s, one member is down. This does not affect all-to-all. It breaks the ring,
+# and it breaks the star because the member is the centre, so writes wait until the member is back. If neighbours run
+# anti-entropy every second (`antiEntropy`), writes travel round the ring in the other direction. A star has no
+# alternative path.
 name: Ring, star and all-to-all with a member down
-question: How soon do most members have a write in a ring, a star or all-to-all, and if one of them is down?
+question: How fast does a write spread in a ring, a star and an all-to-all topology, and what happens if one member is down?
 duration: 30s
 nodes:
   all-to-all: { model: replication/multi-leader, count: 5, params: { topology: all-to-all, antiEntropy: none } }

@@ -1,12 +1,13 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Three replicas, which all get each request; the first R or W responses count. The delays are those of LNKD-DISK, a fit
-# to a production system with spinning disks (Bailis et al., PVLDB 5(8), 2012, table 3): W is slow, the others are fast.
-# At several times after each acknowledgement its coordinator reads the key, and returns the write or not.
+# Every request goes to all three replicas, and waits for the first R or W responses. The delays follow LNKD-DISK, a
+# model of a production system with spinning disks (Bailis et al., PVLDB 5(8), 2012, table 3). Storing a write is slow,
+# and all other steps are fast. After each acknowledged write, the coordinator reads the key several times, to measure
+# when the write becomes visible.
 #
-# With R + W > N every read returns the write at once. The price is the latency of the slower of two or three replicas:
-# with R = 2 reads take 1.6 instead of 0.65 ms (p99.9), with W = 2 writes take 21 instead of 11 ms. R = 2 alone already
-# helps: 99.9 % of reads return the write after 14 ms, instead of 50 ms.
+# With R + W > N, every read returns the write immediately. The cost is that a request waits for the slowest of two or
+# three replicas. With R = 2, the p99.9 of reads rises from 0.65 to 1.6 ms. With W = 2, that of writes rises from 11 to
+# 21 ms. R = 2 helps even with W = 1: 99.9 % of reads return the write after 14 ms instead of 50 ms.
 #
 #     foretell sweep scenarios/replication/quorum-price.yaml
 name: What quorums cost
@@ -31,7 +32,7 @@ nodes:
       ackDelay: mixture(91.22% pareto(min=0.235ms, shape=10), 8.78% exponential(0.6024ms))
       readDelay: mixture(91.22% pareto(min=0.235ms, shape=10), 8.78% exponential(0.6024ms))
       responseDelay: mixture(91.22% pareto(min=0.235ms, shape=10), 8.78% exponential(0.6024ms))
-    disk: { sync: 0ms } # it is part of writeDelay
+    disk: { sync: 0ms } # writeDelay already includes the disk sync
 network:
   latency: 0ms
 clients:

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# k-staleness (Bailis et al., PVLDB 5(8), 2012, §3.1). A write reaches W of three replicas, chosen at random, and is not
-# propagated; a read queries R of them. With R = W = 1 it misses the last version with probability 2/3, and all of the last
-# k with probability (2/3)^k: 56 % of reads return one of the last two, 87 % one of the last five, 98 % one of the last
-# ten. The simulation agrees with `foretell theory k-staleness --n 3 --r 1 --w 1 --k 10`.
+# This scenario measures k-staleness (Bailis et al., PVLDB 5(8), 2012, §3.1). A write reaches W of three replicas,
+# chosen at random, and is not propagated. A read queries R replicas. With R = W = 1, a read misses the latest version
+# with probability 2/3, and misses all of the latest k versions with probability (2/3)^k. So 56 % of reads return one of
+# the last two versions, 87 % one of the last five, and 98 % one of the last ten. The simulation agrees with
+# `foretell theory k-staleness --n 3 --r 1 --w 1 --k 10`.
 #
 #     foretell run scenarios/replication/quorum-versions.yaml
 #     foretell run scenarios/replication/quorum-versions.yaml --set nodes.db.params.sendTo=all    (all replicas get writes)

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# t-visibility (Bailis et al., PVLDB 5(8), 2012, §3.3), with the delays of LNKD-DISK. At several times after each
-# acknowledgement the coordinator reads the key. 40 % of these reads return the write at once, 90 % after 8 ms, 99 %
-# after 22 ms, and the last 0.1 % after some 50 ms, because few writes take long on one disk. If writes are as fast as
-# reads (LNKD-SSD), 97 % return it at once, and 99.9 % after 2 ms.
+# This scenario measures t-visibility (Bailis et al., PVLDB 5(8), 2012, §3.3), with the paper's delays for spinning
+# disks (LNKD-DISK). After each acknowledged write, the coordinator reads the key several times. The share of reads that
+# return the write is 40 % immediately, 90 % after 8 ms, 99 % after 22 ms, and 99.9 % after about 50 ms. The long tail
+# comes from a few slow disk writes. If writes are as fast as reads (LNKD-SSD), the share is 97 % immediately, and
+# 99.9 % after 2 ms.
 #
 #     foretell run scenarios/replication/quorum-visibility.yaml
 name: When a write becomes visible
@@ -28,7 +29,7 @@ nodes:
       ackDelay: mixture(91.22% pareto(min=0.235ms, shape=10), 8.78% exponential(0.6024ms))
       readDelay: mixture(91.22% pareto(min=0.235ms, shape=10), 8.78% exponential(0.6024ms))
       responseDelay: mixture(91.22% pareto(min=0.235ms, shape=10), 8.78% exponential(0.6024ms))
-    disk: { sync: 0ms } # it is part of writeDelay
+    disk: { sync: 0ms } # writeDelay already includes the disk sync
 network:
   latency: 0ms
 clients:

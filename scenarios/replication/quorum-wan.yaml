@@ -4,10 +4,11 @@
 # regions, 92, 156 and 232 ms (a table published with relab/hotstuff; rounded), with some jitter. All replicas get each
 # request; clients call the replica in their region.
 #
-# R = W = 1 responds locally within a few ms, and one read in twenty is stale, by up to 116 ms (writes are rare here).
-# With W = 2 writes take 97 ms (p50; p99 164) and 3 reads in 1000 are stale; with R = 2 reads take as long and 12 are
-# stale. Only R + W > N avoids stale reads. R = W = 2 takes 96 ms for reads and 97 ms for writes. With quorums of three and one,
-# one kind of operation takes 234 ms and the other is local, which pays off if nearly all operations are of the local kind.
+# With R = W = 1, the local replica responds within a few ms. One read in twenty is stale, by up to 116 ms (writes are
+# rare here). With W = 2, writes take 97 ms (p99 164 ms), and 3 reads in 1000 are stale. With R = 2, reads take equally
+# long, and 12 reads in 1000 are stale. Only R + W > N avoids stale reads. With R = W = 2, reads take 96 ms and writes
+# take 97 ms. With quorums of three and one, one kind of operation takes 234 ms and the other is local. This pays off if
+# nearly all operations are of the local kind.
 #
 #     foretell sweep scenarios/replication/quorum-wan.yaml
 name: Quorums across continents

@@ -2,8 +2,8 @@
 #
 # Is a customer charged twice if the response to a payment is lost and the shop retries?
 #
-# No. The second attempt carries the idempotency key of the first, so that the accounts recognise it. Without the key a shopper
-# who had paid 6, and now pays 4, reads 14:
+# No. The second attempt carries the idempotency key of the first, so the accounts recognise it. Without the key, a
+# payment of 4 can be applied twice, which raises a shopper's total from 6 to 14:
 #
 #     foretell run scenarios/services/charged-twice.yaml --set nodes.shop.calls.accounts.idempotencyKeys=false
 name: Charged twice

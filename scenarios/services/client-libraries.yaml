@@ -1,9 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The library decides how long the outage is. undici retries for 15 s and loses no call, nor does cockatiel with eight
-# retries. got retries for 3 s, and loses the calls of the other 3 s. The AWS SDK and axios-retry use up their attempts
-# within 0.2 s, and lose all 6 s. grpc-js loses about 9 s, because it waits longer before each reconnect. opossum opens
-# just before the server is back, and loses 35 s.
+# The server is down for 6 s, but the client library determines how long calls fail.
+# - undici retries for 15 s, so no call fails. The same is true of cockatiel with eight retries.
+# - got retries for 3 s, so calls fail for 3 s.
+# - The AWS SDK and axios-retry use up their attempts within 0.2 s, so calls fail for all 6 s.
+# - With grpc-js, calls fail for about 9 s, because it waits longer before each reconnect.
+# - opossum opens its breaker just before the server is back, so calls fail for 35 s.
 #
 #     foretell sweep scenarios/services/client-libraries.yaml
 name: Client libraries in one outage

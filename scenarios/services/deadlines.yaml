@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The search service can serve 100 requests per second, and for ten seconds it gets 160. Users time out after half a second.
-# Without their deadline, it works through a queue of abandoned requests, so no request succeeds until long after the peak.
-# If the deadline is propagated, it skips those requests and recovers when the peak ends. During
-# the peak it still starts many requests just before their deadlines; a short queue prevents that too.
+# The search service can serve 100 requests per second, and for ten seconds it gets 160. Users time out after half a
+# second. If the service does not know their deadline, it works through a queue of abandoned requests, and no request
+# succeeds until long after the peak. If the deadline is propagated, the service skips those requests, and recovers when
+# the peak ends. During the peak, it still starts many requests just before their deadlines. A short queue prevents that
+# too.
 #
 #     foretell run scenarios/services/deadlines.yaml
 #     foretell sweep scenarios/services/deadlines.yaml

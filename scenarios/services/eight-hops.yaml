@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A quote passes eight services, two of them in parallel. Pricing takes the most time on average, so it looks like the
-# one to tune. But the critical path of the slowest 1 % shows the stock service, which is usually quick and sometimes
-# very slow. Making pricing a third faster leaves the p99 over budget; a hedged request to the stock meets it.
+# A request for a quote passes through eight services, two of them in parallel. Pricing takes the most time on average,
+# so it looks like the service to tune. However, the slowest 1 % of the requests spend their time in the stock service,
+# which is usually quick but sometimes very slow. Making pricing a third faster leaves the p99 over budget. Hedging the
+# request to the stock service meets the budget.
 #
 #     foretell run scenarios/services/eight-hops.yaml
 #     foretell sweep scenarios/services/eight-hops.yaml

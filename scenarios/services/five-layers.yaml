@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The database gets 243 requests for each user request, because attempts multiply: 3 × 3 × 3 × 3 × 3. Ten requests per second keep the
-# database 0.3 % busy. While its disk fails, they become 2,430 per second and keep it about 80 % busy, and hardly any
-# more user requests succeed. With retries in one layer it gets three times the load. With a retry budget in each layer it
-# gets a short burst, then less than twice the load.
+# Retries multiply across layers, so one user request can cause 3 × 3 × 3 × 3 × 3 = 243 database requests. Normally, ten
+# requests per second keep the database 0.3 % busy. While its disk is failing, it gets 2,430 requests per second and is
+# about 80 % busy, yet hardly any more user requests succeed. With retries in only one layer, the database gets three
+# times the normal load. With a retry budget in each layer, it gets a short burst, and then less than twice the normal
+# load.
 #
 #     foretell sweep scenarios/services/five-layers.yaml
 #

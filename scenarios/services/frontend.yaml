@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A third of the visitors get a page without recommendations, as fast as usual. This is due to the fallback; without it
-# no page is served during the fault.
+# Because of the fallback, a third of the visitors get a page without recommendations, as fast as usual. Without the
+# fallback, no page is served during the fault.
 #
 #     foretell sweep scenarios/services/frontend.yaml
 name: A page that can do without one of its parts

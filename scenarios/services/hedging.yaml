@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A second request after the p95 cuts the p99 from about 100 ms to 60 ms, and the replicas are 57 % busy instead of
-# 54 %. If the slower request is cancelled, the p99 is 52 ms and the replicas have less work than without hedging. A
-# second request after the median adds half as much load again, and makes everything slower. Hedging helps here because
-# responses are slow at random. It does nothing for a request that is slow on every replica.
+# Sending a hedged request after the p95 latency cuts the p99 from about 100 ms to 60 ms. The replicas are then 57 %
+# busy instead of 54 %. If the slower request is cancelled, the p99 is 52 ms, and the replicas have less work than
+# without hedging. Hedging after the median latency adds 50 % more load, and makes all requests slower. Hedging helps
+# here because responses are slow at random. It does not help a request that is slow on every replica.
 #
 #     foretell sweep scenarios/services/hedging.yaml
 name: Hedging after p95
-question: How much does a second request after the p95 shorten the tail, and what does it cost?
+question: How much does hedging after the p95 reduce tail latency, and what does it cost?
 duration: 60s
 warmUp: 2s
 runs: 5

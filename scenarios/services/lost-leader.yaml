@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# No order is lost, and a new leader is elected after 0.3 s. Whether customers notice depends on the shop: a node that
-# is down rejects calls at once, so ten attempts without pauses fail before the election is over.
+# No order is lost, and a new leader is elected after 0.3 s. Whether customers notice depends on the shop's retry
+# policy. A crashed node refuses calls immediately, so without a backoff, all ten attempts fail before the election is
+# over.
 #
 #     foretell sweep scenarios/services/lost-leader.yaml
 name: A checkout whose database loses its leader

@@ -1,15 +1,16 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A request keeps its thread for 133 ms on average: 250 a second need 34 threads, and 750 need 100. There are 96, so three servers
-# sustain the normal load today and next year, but neither peak:
+# A request occupies a thread for 133 ms on average. 250 requests per second therefore need 34 threads, and 750 need
+# 100. Three servers have 96 threads. They sustain the normal load today and next year, but not the peak load of either
+# year:
 #
 #     foretell sweep scenarios/services/orders.yaml
 #
-# The capacity of three servers, their bottleneck, and the time to recover from an overload:
+# To find the capacity of three servers, their bottleneck, and the time to recover from an overload:
 #
 #     foretell limit scenarios/services/orders.yaml
 #
-# Today's peak needs 4 servers, next year's 7 (poisson(1500/s)):
+# Today's peak needs 4 servers, and next year's peak (poisson(1500/s)) needs 7:
 #
 #     foretell size scenarios/services/orders.yaml --vary nodes.api.count --slo "p99(shoppers) < 900ms" --slo "availability(shoppers) > 99.9%" --set "clients.shoppers.arrivals=poisson(750/s)"
 #

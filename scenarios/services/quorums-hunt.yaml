@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Reads, and operations that certainly did not happen, can be retried. A write that may have happened is reported as
-# unknown. With `retry: any` the same hunt finds a write that took effect twice. The system is small and runs are short, for hunts.
+# The services retry reads, and writes that certainly had no effect. If a write may have taken effect, they report its
+# outcome as unknown. With `retry: any`, the same hunt finds a write that took effect twice. The system is small and
+# runs are short, so that a hunt can try many seeds.
 name: Quorums behind careful services, hunted
 question: Can services retry if the store does not recognise repeated requests?
 duration: 4s

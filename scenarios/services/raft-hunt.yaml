@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Clients and services retry, and services send a second request to another node if the first is slow. All of these are
-# attempts of the same operation, and the store executes it once. The system is small and runs are short, for hunts.
+# Clients and services retry, and services send a hedged request to another node if the first is slow. All these
+# attempts belong to the same operation, so the store must execute it only once. The system is small and runs are short,
+# so that a hunt can try many seeds.
 name: Raft behind services, hunted
 question: Is a store linearizable if clients use it through services that retry?
 duration: 4s
@@ -35,6 +36,7 @@ expect:
   - linearizable(app)
   - invariant(db)
 hunt:
-  # No disk faults: Raft's own hunts have them, and a full disk prevents votes for longer than this run.
+  # The hunt adds no disk faults. Raft's own hunts cover them, and a full disk would prevent votes for longer than this
+  # run lasts.
   kinds: [partition, hold, crash, restart, pause, slow, delay, degrade, clock, request]
   vary: { clients.app.attempts: [1, unlimited], nodes.api.calls.db.attempts: [1, 4] }

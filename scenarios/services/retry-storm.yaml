@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The service does not recover. Before the fault 240 requests per second keep the service 60 % busy. While it is slow, each
-# request is sent four times, which is more than its capacity. It remains busy with requests whose clients have given
-# up, its queue grows until the end of the run, and no request succeeds in time. It recovers with a retry budget,
-# with a circuit breaker, or without retries:
+# The service does not recover. Before the fault, 240 requests per second keep it 60 % busy. While the service is slow,
+# each request is sent four times, which exceeds its capacity. Afterwards, it stays busy with requests whose clients
+# have already timed out. Its queue grows until the end of the run, and no request succeeds in time. The service does
+# recover with a retry budget, with a circuit breaker, or without retries:
 #
 #     foretell sweep scenarios/services/retry-storm.yaml
 #

@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A page is as slow as the slowest of fifty shards: half of the responses of a shard take less than 5 ms, but half of the
-# pages more than 45 ms, and their p99 is 182 ms. Three methods reduce it to between 50 and 55 ms:
+# A page is as slow as the slowest of fifty shards. The median response of a shard takes 5 ms, but the median page takes
+# 45 ms, and the p99 of pages is 182 ms. Three methods reduce the p99 to between 50 and 55 ms:
 #
 # - Waiting for only 48 shards. The median is then 26 ms, but every page lacks the results of two shards.
-# - A second request to a shard that takes longer than its p95 (standing for another copy of it). Pages are complete,
-#   but shards get 13 % more requests.
+# - Hedging a request that takes longer than the shard's p95. (A real system would send it to another replica.) Pages
+#   are complete, but shards get 13 % more requests.
 # - A timeout of 50 ms for each shard. The median is unchanged, and four pages in ten lack results.
 #
 #     foretell sweep scenarios/services/scatter-gather.yaml

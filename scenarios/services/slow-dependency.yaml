@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # Three in ten requests are for a product page, which shows reviews. When reviews take 20 times as long, those requests
-# hold all 40 threads of the site, and searches fail although they need no reviews. A timeout frees the threads, but each
-# product page waits for it. A breaker avoids that wait. A bulkhead of 10 connections protects the searches without
-# any short timeout, and is the only one that still shows some reviews. In all three, pages without reviews are a fallback.
+# hold all 40 threads of the site, and searches fail although they need no reviews. A timeout frees the threads, but
+# each product page waits until the timeout expires. A circuit breaker avoids that wait. A bulkhead of 10 connections
+# protects the searches without a short timeout, and is the only remedy that still shows some reviews. With all three
+# remedies, the fallback is a page without reviews.
 #
 #     foretell run scenarios/services/slow-dependency.yaml
 #     foretell sweep scenarios/services/slow-dependency.yaml

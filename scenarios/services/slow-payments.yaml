@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# An order occupies a thread of the shop until it is paid. If a payment takes 580 ms instead of 116 ms, a hundred orders
-# per second need 58 threads, but there are 50, so customers who only browse wait too. Retries make it worse. A short
-# timeout keeps browsing fast, but some orders fail even without a fault. So does a circuit breaker, only during the
-# fault, but then nearly all orders fail.
+# An order occupies one of the shop's 50 threads until it is paid. If a payment takes 580 ms instead of 116 ms, a
+# hundred orders per second need 58 threads. Customers who only browse then have to wait too. Retries make this worse. A
+# short timeout keeps browsing fast, but some orders then fail even without a fault. A circuit breaker also keeps
+# browsing fast. It rejects orders only during the fault, but then it rejects nearly all of them.
 #
 #     foretell sweep scenarios/services/slow-payments.yaml
 #

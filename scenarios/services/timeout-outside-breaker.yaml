@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# The breaker does not help. Slow responses are not failures, and the breaker does not see a timeout that wraps it. It stays closed, and every
-# page waits 500 ms for as long as the fault lasts. With the timeout inside, it opens after five calls, and pages are served
-# immediately without reviews. Even then the p99 stays high, because cockatiel makes all calls wait for each probe. A
-# breaker that rejects them (wait=false) has a p99 of about 35 ms.
+# The breaker does not help. It does not count slow responses as failures, and it cannot see a timeout that is applied
+# outside it. It therefore stays closed, and every page waits 500 ms for as long as the fault lasts. If the timeout is
+# inside the breaker, the breaker opens after five calls, and pages are served immediately without reviews. Even then
+# the p99 stays high, because cockatiel makes all calls wait for each half-open probe. If the breaker rejects those
+# calls instead (wait=false), the p99 is about 35 ms.
 #
 #     foretell sweep scenarios/services/timeout-outside-breaker.yaml
 #

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # Followers lag behind, and each request goes to any of them. The session's token passes through the services in both
-# directions. The system is small and runs are short, for hunts.
+# directions. The system is small and runs are short, so that a hunt can try many seeds.
 name: Tokens through services, hunted
 question: Does a session read its own writes if it uses the store only through services?
 duration: 4s

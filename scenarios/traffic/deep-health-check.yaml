@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Only one request in ten needs the database, but the health check queries it too. When the database is down, all servers
-# fail their checks, and the balancer refuses every request, even for some seconds after the database is back. A shallow
-# check loses only the orders. So does a panic threshold, which ignores checks when most servers fail them.
+# Only one request in ten needs the database, but the health check queries it too. When the database is down, all
+# servers fail their checks. The balancer then refuses every request, even for some seconds after the database is back.
+# With a shallow health check, only the orders fail. A panic threshold has the same effect, because it ignores the
+# checks when most servers fail them.
 #
 #     foretell run scenarios/traffic/deep-health-check.yaml
 #     foretell sweep scenarios/traffic/deep-health-check.yaml

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A dead server refuses connections immediately, so it always has the fewest. Without health checks it attracts most
-# requests, not a third. Health checks every 2 s remove it after 4 to 6 s, and passive ejection after five requests. A retry
-# hides the remaining errors.
+# A crashed server refuses connections immediately, so it always has the fewest open connections. Without health checks,
+# least-connections balancing therefore sends it most of the requests instead of a third. Health checks every 2 s remove
+# the server after 4 to 6 s. Passive ejection removes it after five failed requests. A retry hides the remaining errors.
 #
 #     foretell sweep scenarios/traffic/one-server-dies.yaml
 name: One of three servers dies

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A server is disabled, restarted and enabled again. Its caches are cold: it is four times as slow for 10 s, and twice as
-# slow for 10 s more. With its full share of requests it builds a queue at once. A slow start helps only if the weight
-# rises more slowly than the server warms up. Here the server warms with time; a real one also needs requests for that.
+# A server is disabled, restarted and enabled again. Its caches are cold, so it is four times as slow for 10 s, and
+# twice as slow for another 10 s. If it gets its full share of requests, its queue grows immediately. A slow start helps
+# only if the weight rises more slowly than the server warms up. Here the server warms up as time passes, whereas a real
+# server needs requests to warm up.
 #
 #     foretell sweep scenarios/traffic/slow-start.yaml
 name: Slow start after a deploy

@@ -6,7 +6,7 @@
 #
 #     foretell sweep scenarios/transactions/bank.yaml
 name: A bank at each isolation level
-question: Which isolation levels keep the total of all accounts?
+question: Which isolation levels preserve the total of all accounts?
 duration: 10s
 runs: 3
 nodes:

@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# An order changes stock, payment and shipping; that is 15 ms of work. Two-phase commit holds its locks for all of it,
-# so orders wait for each other, since all want one item. Then the node that takes orders crashes for 3 s.
-# Two-phase commit leaves participants in doubt: they keep their locks, and visitors who look at the item wait. A
-# saga leaves orders half done: visitors get an immediate response, but it omits stock that may still be returned.
-# Both finish their work when the node is back.
+# An order updates stock, payment and shipping, which takes 15 ms. Two-phase commit holds its locks for all that time.
+# All orders are for the same item, so they wait for each other. Then the node that takes orders crashes for 3 s. With
+# two-phase commit, in-doubt participants keep their locks, so visitors who view the item must wait. With a saga,
+# visitors get an immediate response, but the stock count reflects unfinished orders that may still be undone. Both
+# designs finish their orders when the node is back.
 #
 #     foretell sweep scenarios/transactions/checkout.yaml
 name: Checkout as a saga and as two-phase commit
@@ -31,7 +31,7 @@ sweep:
     orchestrated saga: {}
     choreographed saga: { nodes.orders.params.style: choreographed }
     two-phase commit:
-      # The four shards are orders, which coordinates, stock, payment and shipping.
+      # The four shards hold orders, stock, payment and shipping. The orders shard is the coordinator.
       nodes: { orders: { model: transactions/store, count: 4, params: { roundTrip: 3650us } } }
       clients.shoppers.transactions: { checkout: increment-all(4) }
       clients.shoppers.balance: by-key

@@ -1,10 +1,12 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Orders write key 0 on the first shard, which coordinates, and key 1 on the second. The clients `neighbours` need only key 1,
-# and `strangers` only key 3, both on the second shard. The coordinator is down for three seconds.
+# Each order writes key 0 on the first shard and key 1 on the second shard. The first shard is the coordinator, and is
+# down for three seconds. Two other client groups use only the second shard: `neighbours` need key 1, and `strangers`
+# need key 3.
 #
-# Before the prepare, the second shard gives up after its timeout. After it, the shard is in doubt, and blocks the
-# neighbours until the coordinator is back. With replicas, they wait for an election. Strangers are not affected.
+# If the coordinator crashes before the prepare, the second shard aborts after its timeout. If it crashes after the
+# prepare, the second shard is in doubt, and blocks `neighbours` until the coordinator is back. With replicas, they are
+# blocked only until a new leader is elected. `strangers` are never affected.
 #
 #     foretell sweep scenarios/transactions/coordinator-dies.yaml
 name: A coordinator dies between prepare and commit
@@ -29,7 +31,7 @@ expect:
   - strict-serializable(orders)
   - availability(strangers) > 99%
   - max(db.in-doubt) < 3.5s
-  - max(db.blocked) < 1s # a neighbour gives up after the timeout
+  - max(db.blocked) < 1s # a blocked transaction fails after its lock timeout
   - max(db.victims) < 250
 sweep:
   crash:

@@ -5,7 +5,7 @@
 # level.
 #
 #     foretell sweep scenarios/transactions/doctors.yaml
-name: Two doctors leave
+name: Two doctors go off call
 question: Which isolation levels keep one doctor on call?
 duration: 5s
 nodes:

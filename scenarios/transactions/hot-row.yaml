@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Each like adds one to a counter, and holds the lock of its row until the commit is on disk. One row therefore sustains
-# one like per lock time, however many cores there are. A counter that is split over several rows sustains more; the price
-# is that a reader has to sum them.
+# Each "like" increments a counter, and holds the row's lock until the commit is on disk. One row therefore handles only
+# one increment at a time, however many cores there are. Splitting the counter over several rows raises the throughput,
+# but a reader then has to sum the rows.
 #
 #     foretell sweep scenarios/transactions/hot-row.yaml
 name: A hot row against split counters

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# Small and short, with slow disks and statements, so that faults hit transactions in every phase.
+# The system is small and runs are short. Disks and statements are slow, so that faults hit transactions in every phase.
 name: The store at read-committed, hunted
 question: Does the store provide this isolation level under all faults, on one node, with shards and with replicas?
 duration: 2s

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# No node directs this saga. Each participant commits its step together with an event, which a queue delivers to the
-# others. The queue redelivers after a crash, so participants receive some events twice.
+# This saga has no orchestrator. Each participant commits its step together with an event, which a queue delivers to the
+# other participants. The queue redelivers after a crash, so participants receive some events twice.
 #
 #     foretell hunt scenarios/transactions/saga-events.yaml --runs 10000
 name: A saga choreographed through a queue

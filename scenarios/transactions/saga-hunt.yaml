@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# A small checkout: stock is reserved, the customer is charged, the parcel is shipped, a mail is sent. Shipping cannot
-# be undone. Stock is scarce, reservations expire soon, and many steps are refused, so that sagas take every path.
+# This small checkout reserves stock, charges the customer, ships the parcel and sends a mail. Shipping cannot be
+# undone. Stock is scarce, reservations expire quickly, and many steps are refused, so that the sagas cover every code
+# path.
 #
 #     foretell hunt scenarios/transactions/saga-hunt.yaml --runs 10000
 name: Sagas, hunted
-question: Does every saga end with all its steps or none, whatever crashes and whichever message is lost?
+question: Does every saga end with the effects of all its steps or of none, despite crashes and lost messages?
 duration: 7.5s
 nodes:
   orders:

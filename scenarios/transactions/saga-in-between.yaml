@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
 # Sagas are not isolated. While a payment is in progress, visitors see a stock count that may still be compensated. A
-# compensation that restores the old count erases the sales of others. One that adds the unit back commutes with them.
-# A semantic lock makes restoring safe and hides unfinished sagas, but buyers wait and visitors are rejected.
+# compensation that restores the old count erases the sales of other sagas. A compensation that adds the unit back
+# preserves those sales. A semantic lock makes restoring safe and hides unfinished sagas, but buyers must wait and
+# visitors' reads are rejected.
 #
 #     foretell sweep scenarios/transactions/saga-in-between.yaml
 name: What others see during a saga

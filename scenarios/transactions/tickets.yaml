@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=../foretell.schema.json
 #
-# 100 blocks of 50 seats, and a purchase that takes 100 ms. A reservation takes a seat at once and then waits for the
-# payment alone. A lock makes all buyers of a block wait for each other, even when it is sold out. Optimistic buyers
-# work at the same time, and all but one start again. With none of these, sales overwrite each other.
+# There are 100 blocks of 50 seats, and a purchase takes 100 ms. With reservations, a buyer takes a seat immediately and
+# then waits only for the payment. With a lock, all buyers of a block wait for each other, even when the block is sold
+# out. With optimistic retries, buyers work concurrently, and all but one of them must start again. Without any of these
+# methods, sales overwrite each other.
 #
 #     foretell sweep scenarios/transactions/tickets.yaml
 name: 50,000 buyers for 5,000 tickets

@@ -51,7 +51,7 @@ for (const [i, file] of files.entries())
   results.push(await hunt(file, (until - performance.now()) / (files.length - i)));
 
 const table = [
-  `Raft as it is, hunted from seed 1 on by \`npm run zoo:raft\` with version ${results[0].version}.`,
+  `\`npm run zoo:raft\` ran these hunts on the unmodified Raft model, starting at seed 1. The version of Foretell was ${results[0].version}.`,
   '',
   '| hunt | clean seeds | failed | inconclusive | operations | faults |',
   '| --- | ---: | ---: | ---: | ---: | ---: |',

@@ -228,7 +228,7 @@ function huntFor(models: Models, seedsMax: number): { scenario: Scenario; failur
 /** Raft with an injected bug, and the maximum number of faults needed to expose it. */
 const BROKEN: readonly (readonly [name: string, faultsMax: number, model: AnyModel])[] = [
   [
-    'two votes in one term',
+    'a node votes twice in one term',
     0,
     {
       ...raft,
@@ -242,7 +242,7 @@ const BROKEN: readonly (readonly [name: string, faultsMax: number, model: AnyMod
     } satisfies typeof raft,
   ],
   [
-    'a restart forgets the vote',
+    'a node loses its vote when it restarts',
     1,
     {
       ...raft,
@@ -254,7 +254,7 @@ const BROKEN: readonly (readonly [name: string, faultsMax: number, model: AnyMod
     } satisfies typeof raft,
   ],
   [
-    'entries of a past leader are taken',
+    'a follower accepts entries from the leader of an earlier term',
     1,
     {
       ...raft,

@@ -1,4 +1,4 @@
-about: "The load balancer: each algorithm and rule of health has a test that fails without it."
+about: Mutants of the load balancer. Each breaks a balancing algorithm or a health-check rule, and must make a test fail.
 mutants:
   - name: round robin ignores weights
     source: docs/how-to/load-balancers.md
@@ -14,21 +14,21 @@ mutants:
     find: "! > scores[best"
     replace: "! >= scores[best"
     foundBy: ["smooth round robin"]
-  - name: HAProxy's round robin forgets remainders
+  - name: HAProxy's round robin discards the remainders of its weight calculation
     source: HAProxy 2.6.12, measured
     file: models/traffic/load-balancer/pick/haproxy-round-robin.ts
     test: test/models/traffic/recorded.test.ts
     find: "total + turn.remainder"
     replace: total
     foundBy: ["true, balance: round-robin"]
-  - name: the table of static round robin compares exact scores
+  - name: static round robin builds its table from unrounded scores
     source: HAProxy 2.6.12, measured
     file: models/traffic/load-balancer/pick/table.ts
     test: test/models/traffic/haproxy.slow.test.ts
     find: "Math.trunc("
     replace: "("
     foundBy: ["static-round-robin with"]
-  - name: first takes the last server
+  - name: the algorithm `first` picks the last server
     source: docs/how-to/load-balancers.md
     file: models/traffic/load-balancer/pick.ts
     test: test/models/traffic/load-balancer.slow.test.ts
@@ -42,14 +42,14 @@ mutants:
     find: "0 : (load + 1) / weight"
     replace: "0 : load + 1"
     foundBy: ["leastconn heeds"]
-  - name: nginx's least connections gives every tie to the first
+  - name: nginx's least connections always gives a tie to the first server
     source: nginx 1.22.1, measured
     file: models/traffic/load-balancer/pick/nginx-least-connections.ts
     test: test/models/traffic/nginx.slow.test.ts
     find: "best && ties"
     replace: "best ?? ties"
     foundBy: ["least_conn breaks"]
-  - name: peak EWMA has no peak
+  - name: peak EWMA does not react to latency peaks
     source: Finagle, peak EWMA
     file: src/model/balancing/least.ts
     test: test/models/traffic/load-balancer.slow.test.ts
@@ -63,28 +63,28 @@ mutants:
     find: "total += weight"
     replace: "total += Math.sign(weight)"
     foundBy: ["random follows"]
-  - name: two choices may be the same server
+  - name: power of two choices can pick the same server twice
     source: Mitzenmacher 2001
     file: src/model/balancing/random.ts
     test: test/models/traffic/load-balancer.slow.test.ts
     find: 'drawnIn[next.index] = picks;'
     replace: ''
     foundBy: ["two choices are"]
-  - name: HAProxy's random draws once
+  - name: HAProxy's random algorithm samples only one server
     source: HAProxy 2.6.12, measured
     file: models/traffic/load-balancer/pick/ring.ts
     test: test/models/traffic/haproxy.slow.test.ts
     find: "i < draws"
     replace: "i < 1"
     foundBy: ["random draws"]
-  - name: a hash keeps its table when a server leaves
+  - name: the hash table is not rebuilt when a server leaves
     source: HAProxy 2.6.12, measured
     file: models/traffic/load-balancer/pick/table.ts
     test: test/models/traffic/haproxy.slow.test.ts
     find: "table = undefined;"
     replace: "table ??= undefined;"
     foundBy: ["when one of ten"]
-  - name: nginx's hash does not hash anew
+  - name: nginx's hash does not rehash when the chosen server is down
     source: the manual of nginx, ip_hash
     file: models/traffic/load-balancer/pick/table.ts
     test: test/models/traffic/nginx.slow.test.ts
@@ -112,21 +112,21 @@ mutants:
     find: "/ ctx.params.spillBelow"
     replace: "/ 0"
     foundBy: ["a level spills"]
-  - name: a passed check does not reset the count
+  - name: a successful health check does not reset the failure count
     source: docs/how-to/load-balancers.md
     file: models/traffic/load-balancer/checks.ts
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "? 0 : server.streak + 1"
     replace: "? server.streak : server.streak + 1"
     foundBy: ["rise and fall"]
-  - name: any success makes nginx forget failures
+  - name: any successful request resets nginx's failure count
     source: nginx 1.22.1, measured
     file: models/traffic/load-balancer/nginx-failures.ts
     test: test/models/traffic/nginx.slow.test.ts
     find: "failedAt < server"
     replace: "failedAt <= server"
     foundBy: ["failures add up"]
-  - name: a balancer reports the outcome of its last attempt
+  - name: the balancer reports only the outcome of its last attempt
     source: Herlihy and Wing 1990
     file: models/traffic/load-balancer/proxy.ts
     test: test/models/traffic/load-balancer.slow.test.ts

@@ -1,4 +1,4 @@
-about: 'Caches with leases or versioned keys: no read misses an acknowledged write.'
+about: Mutants of caches with leases or versioned keys. In a correct cache, no read misses an acknowledged write.
 mutants:
   - name: a fill is accepted without its lease
     source: 'Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, §3.2.1'
@@ -35,21 +35,21 @@ mutants:
     replace: "results.some("
     scenario: scenarios/caching/leases-hunt.yaml
     foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
-  - name: a replica of the cache that answers with an error counts as empty
+  - name: a cache replica that responds with an error is assumed to be empty
     source: 'Gray and Cheriton, "Leases", SOSP 1989, §2'
     file: models/caching/cache/replicas.ts
     find: "each.code === 'refused'"
     replace: "each.status === 'failed'"
     scenario: scenarios/caching/leases-hunt.yaml
     foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
-  - name: a replica of the cache takes a copy without a lease
+  - name: a cache replica accepts a copy without a lease
     source: 'Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, §3.2.1'
     file: models/caching/cache/node.ts
     find: "=> fill(state, name, item, lease, ctx)"
     replace: "=> fill(state, name, item, state.leases.get(name) ?? lease, ctx)"
     scenario: scenarios/caching/leases-hunt.yaml
     foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
-  - name: write-through caches its own value although writes race
+  - name: write-through caches the written value despite a concurrent write
     source: 'Nishtala et al., "Scaling Memcache at Facebook", NSDI 2013, §2: deletes are idempotent, updates are not'
     file: models/caching/cache/write.ts
     find: "(leases || invalidation"
@@ -63,14 +63,14 @@ mutants:
     replace: "value"
     scenario: scenarios/caching/versions-hunt.yaml
     foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
-  - name: versions of a cached key repeat
+  - name: version numbers of a cached key are reused
     source: 'memcached wiki, "Programming Tricks": namespacing'
     file: models/caching/cache/versions.ts
     find: "2 ** 48"
     replace: "16"
     scenario: scenarios/caching/versions-hunt.yaml
     foundBy: [staleness(app) <= 0 versions, read-your-writes(app)]
-  - name: a read that gets no version uses the plain key
+  - name: a read whose version lookup fails uses the unversioned key
     source: 'memcached wiki, "Programming Tricks": namespacing'
     file: models/caching/cache/versions.ts
     find: "if (!result.ok) return undefined;"

@@ -1,27 +1,27 @@
-about: "Calls between services: one operation however often it is tried, no more told than is known, and no more load than agreed."
+about: Mutants of calls between services. A retried call must remain one operation, an unknown outcome must be reported as unknown, and retries must stay within their limits.
 mutants:
-  - name: a service asks for a request under an id of its own
+  - name: a service forwards a request under a new id
     source: 'Lee et al., "Implementing Linearizability at Large Scale and Low Latency" (RIFL), SOSP 2015, §3'
     file: src/sim/world/callers.ts
     scenario: scenarios/services/raft-hunt.yaml
     find: this.question(node, edge, request, request, request)
     replace: 'this.question(node, edge, request, { ...request, session: 1e9 + request.id }, request)'
     foundBy: [linearizable(app)]
-  - name: a service tells as failed what may have happened
-    source: 'Herlihy and Wing 1990: what was not answered may have happened'
+  - name: a service reports an unknown outcome as a failure
+    source: 'Herlihy and Wing 1990: an operation without a response may have taken effect'
     file: src/sim/world/callers.ts
     scenario: scenarios/services/raft-hunt.yaml
     find: this.answer(node, request, status, value, error, undefined, degraded,
     replace: "this.answer(node, request, status === 'unknown' ? 'fail' : status, value, error, undefined, degraded,"
     foundBy: [linearizable(app)]
-  - name: of several attempts the last outcome stands, not the weakest
-    source: 'Herlihy and Wing 1990: what was not answered may have happened'
+  - name: a call reports the outcome of its last attempt, although an earlier attempt may have succeeded
+    source: 'Herlihy and Wing 1990: an operation without a response may have taken effect'
     file: src/sim/calls/fallback.ts
     test: test/sim/calls/outcomes.test.ts
     find: unknownOutcome === undefined
     replace: unknownOutcome !== null
     foundBy: ["the outcome is unknown if one attempt may have taken effect and the last was refused"]
-  - name: a redirect begins a new operation
+  - name: a redirected request is treated as a new operation
     source: Raft §8
     file: src/sim/calls/calls.ts
     scenario: scenarios/services/raft-hunt.yaml
@@ -31,49 +31,49 @@ mutants:
             attempt.operation.question = { ...question, session: 1e9 + attempt.id };
             this.transmit(attempt, to);
     foundBy: [linearizable(app)]
-  - name: the token of an answer does not get through a service
+  - name: a service drops the session token of a response
     source: 'Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994'
     file: src/sim/world/callers.ts
     scenario: scenarios/services/tokens-hunt.yaml
     find: tokens = this.seen.get(id);
     replace: tokens = undefined;
     foundBy: [read-your-writes(app), monotonic-reads(app), monotonic-writes(app), writes-follow-reads(app)]
-  - name: the token of a request does not get through a service
+  - name: a service drops the session token of a request
     source: 'Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", PDIS 1994'
     file: src/sim/world/callers.ts
     scenario: scenarios/services/tokens-hunt.yaml
     find: 'tokens: joinTokens(request?.tokens, seen)'
     replace: 'tokens: seen'
     foundBy: [read-your-writes(app), monotonic-reads(app), monotonic-writes(app), writes-follow-reads(app)]
-  - name: a write that may have happened counts as safe to try again
-    source: 'RFC 9110, §9.2.2: what is not idempotent is not tried again'
+  - name: a write with an unknown outcome is considered safe to retry
+    source: 'RFC 9110, §9.2.2: non-idempotent requests must not be retried'
     file: src/sim/calls/retry-rule.ts
     scenario: scenarios/services/quorums-hunt.yaml
     find: (retry === 'safe' && READS.includes(f))
     replace: retry === 'safe'
     foundBy: [linearizable(app)]
-  - name: the deadline is not handed down
+  - name: the deadline is not propagated to downstream calls
     source: 'Beyer et al., "Site Reliability Engineering", 2016, chapter 22: deadline propagation'
     file: src/sim/calls/calls.ts
     test: test/sim/calls/outcomes.test.ts
     find: until !== Infinity && policy.passDeadline
     replace: until === 0 && policy.passDeadline
     foundBy: ["the remaining time is propagated, and no call is made when none is left"]
-  - name: a breaker counts what began before it opened
+  - name: a circuit breaker counts calls that began before it opened
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
     file: src/sim/calls/breaker.ts
     test: test/sim/calls/breaker.slow.test.ts
     find: if (of !== period && late === 'ignored') return;
     replace: if (of > period) return;
     foundBy: ["ignores results of calls that began before it opened"]
-  - name: a half-open breaker lets everybody through
+  - name: a half-open circuit breaker admits all calls
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
     file: src/sim/calls/breaker.ts
     test: test/sim/calls/breaker.slow.test.ts
     find: if (state === 'open' || hasAllProbes())
     replace: if (state === 'open')
     foundBy: ["when half-open, admits the configured number of probes and closes if all succeed"]
-  - name: failures refill the budget of retries
+  - name: failures refill the retry budget
     source: the standard retry mode of the AWS SDKs
     file: src/sim/calls/calls.ts
     test: test/sim/calls/retries.slow.test.ts
@@ -83,15 +83,15 @@ mutants:
           edge.budget?.succeeded(operation.paid);
           edge.balancer.avoid?.(to);
     foundBy: ["tokens run out at a high failure rate, but not at a low one"]
-  - name: jitter is the same for everybody
+  - name: all callers use the same jitter
     source: 'Brooker, "Exponential Backoff And Jitter", AWS Architecture Blog, 2015'
     file: src/sim/calls/backoff.ts
     test: test/sim/calls/retries.slow.test.ts
     find: random.uniform() * grown(growth, before)
     replace: 0.5 * grown(growth, before)
     foundBy: ['full-jitter(10ms, 2s)']
-  - name: who is answered after the operation is over answers it again
-    source: 'Dean and Barroso, "The Tail at Scale", CACM 56(2), 2013: the first answer counts'
+  - name: a late response completes an operation a second time
+    source: 'Dean and Barroso, "The Tail at Scale", CACM 56(2), 2013: the first response is used'
     file: src/sim/calls/calls.ts
     test: test/sim/calls/together.test.ts
     find: |2-
@@ -102,14 +102,14 @@ mutants:
           operation.over = true;
           operation.answered(answer, operation);
     foundBy: ["an operation gets exactly one response"]
-  - name: waiting in vain for a connection counts as a failure of the callee
+  - name: a timeout in the connection pool counts as a failure of the callee
     source: 'Nygard, "Release It!", 2nd ed., 2018, chapter 5'
     file: src/sim/calls/calls.ts
     test: test/sim/calls/together.test.ts
     find: operation.edge.breaker?.withdrawn(period);
     replace: operation.edge.breaker?.ended(period, false, this.port.kernel.now);
     foundBy: ["a call that never got a connection does not count against the callee"]
-  - name: an attempt that is not needed any more keeps its connection
+  - name: an abandoned attempt does not release its connection
     source: 'Dean and Barroso, "The Tail at Scale", CACM 56(2), 2013'
     file: src/sim/calls/calls.ts
     test: test/sim/calls/together.test.ts

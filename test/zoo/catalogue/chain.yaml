@@ -1,48 +1,48 @@
-about: "Chains: each node has what its successor has, the tail answers under a lease, and who joins has it all first."
+about: Mutants of chain replication. Each node must have all writes that its successor has, the tail must hold a lease to serve reads, and a new node must catch up before it serves requests.
 mutants:
-  - name: a tail that was dropped goes on answering
+  - name: a tail that was removed from the chain keeps serving requests
     source: 'Gray and Cheriton, "Leases", SOSP 1989'
     file: models/replication/chain/node.ts
     scenario: scenarios/replication/chain-hunt.yaml
     find: const mayRespond = hasLease(state, ctx) && isMember(state);
     replace: const mayRespond = isMember(state);
     foundBy: [linearizable(app)]
-  - name: the master drops a node before its lease is over
+  - name: the master removes a node before the node's lease has expired
     source: 'Gray and Cheriton, "Leases", SOSP 1989'
     file: models/replication/chain/master.ts
     scenario: scenarios/replication/chain-hunt.yaml
     find: Math.ceil((lease * (1 + driftBound)) / (1 - driftBound))
     replace: Math.ceil((lease * (1 + driftBound)) / 4)
     foundBy: [linearizable(app), committed-by-all]
-  - name: a read of a dirty key is answered before the tail has the write
+  - name: a read of a dirty key is served before the tail has the write
     source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3'
     file: models/replication/chain/node.ts
     scenario: scenarios/replication/chain-hunt.yaml
     find: if (JSON.stringify(log[at]!.operation.key) === text) return false;
     replace: if (JSON.stringify(log[at]!.operation.key) === '') return text === '';
     foundBy: [linearizable(app)]
-  - name: a node that joins answers before it has caught up
+  - name: a joining node serves requests before it has caught up
     source: 'van Renesse and Schneider, OSDI 2004, §3'
     file: models/replication/chain/state.ts
     scenario: scenarios/replication/chain-hunt.yaml
     find: "return config.joining === undefined ? config.chain[config.chain.length - 1] : undefined;"
     replace: "return config.chain[config.chain.length - 1];"
     foundBy: [committed-by-all, applied-is-committed, linearizable(app)]
-  - name: a write is passed on before it is on disk
+  - name: a write is forwarded before it is on disk
     source: 'van Renesse and Schneider, OSDI 2004, §2: the Update Propagation Invariant'
     file: models/replication/chain/links.ts
     scenario: scenarios/replication/chain-hunt.yaml
     find: log.slice(from, durableIndex)
     replace: log.slice(from, Math.max(log.length, durableIndex))
     foundBy: [predecessor-has-more, committed-by-all, same-entry-same-past]
-  - name: the tail answers before the write is on its disk
+  - name: the tail acknowledges a write before it is on its disk
     source: 'van Renesse and Schneider, OSDI 2004, §2'
     file: models/replication/chain/links.ts
     scenario: scenarios/replication/chain-hunt.yaml
     find: const index = Math.min(state.matched, state.durableIndex);
     replace: const index = state.matched;
     foundBy: [committed-by-all]
-  - name: a node that joins keeps what the chain never had
+  - name: a joining node keeps writes that the chain never committed
     source: 'van Renesse and Schneider, OSDI 2004, §3'
     file: models/replication/chain/links.ts
     scenario: scenarios/replication/chain-hunt.yaml

@@ -1,4 +1,4 @@
-about: "The client protocol, on both sides: each operation once, and no answer that says more than is known."
+about: Mutants of the client protocol, in both clients and servers. Each operation must be applied at most once, and its reported outcome must be true.
 mutants:
   - name: a retried request is applied twice
     source: Raft §8
@@ -7,14 +7,14 @@ mutants:
     find: if (known !== undefined) return
     replace: if (known === 'superseded') return
     foundBy: [state-machine-safety, linearizable(app)]
-  - name: a retry under a new sequence number
+  - name: a retry uses a new sequence number
     source: Raft §8
     seen: 'jetcd 0.8.2 (Jepsen), etcd-io/etcd issue 18424'
     file: src/sim/calls/request.ts
     find: '= keyless ? stepOf'
     replace: '= policy !== undefined ? stepOf'
     foundBy: [linearizable(app)]
-  - name: an operation gets the answer of an earlier one of its session
+  - name: an operation receives the stored response of an earlier operation in its session
     source: Raft §8
     file: models/kit/key-value.ts
     find: |-
@@ -23,7 +23,7 @@ mutants:
         return isSameOperation(session.operation, operation) ? session.outcome : 'reused';
     replace: return session?.outcome;
     foundBy: [state-machine-safety, linearizable(app)]
-  - name: one session answers for all
+  - name: all clients share one entry in the session table
     source: Ongaro, dissertation, §6.3
     file: models/kit/key-value.ts
     find: sessions.get(operation.client)
@@ -38,27 +38,27 @@ mutants:
       if (state.role !== 'leader') state.machine.sessions.delete(entry.command.client);
           if (state.pending.length > 0) respondToPending
     foundBy: [snapshot-complete, state-machine-safety, linearizable(app)]
-  - name: an answer to an earlier operation is taken for this one's
-    source: 'Raft §8: an answer is to one request'
+  - name: a client accepts a late response to an earlier operation as the current response
+    source: 'Raft §8: each response belongs to one request'
     seen: 'redis/redis-py issue 2624, behind an outage of ChatGPT in March 2023; apache/cassandra-python-driver pull request 1114'
     file: src/sim/calls/calls.ts
     find: const attempt = this.waiting.find(id);
     replace: const attempt = this.waiting.all().findLast((each) => each.operation.edge.caller === caller);
     foundBy: [linearizable(app)]
-  - name: a timeout is taken for a failure
-    source: 'Herlihy and Wing 1990: what was not answered may have happened'
+  - name: a timeout is treated as a definite failure
+    source: 'Herlihy and Wing 1990: an operation without a response may have taken effect'
     seen: 'scylladb/scylladb issue 7258'
     file: src/sim/calls/calls.ts
     find: nothing('unknown', TIMEOUT, 'timeout')
     replace: nothing('fail', TIMEOUT, 'timeout')
     foundBy: [linearizable(app)]
-  - name: a redirect counts as done
+  - name: a redirect is treated as a success
     source: Raft §8
     file: src/sim/calls/calls.ts
     find: if (status === 'redirect') this.redirected(attempt, reply);
     replace: "if (status === 'redirect') this.answered(attempt, { ...reply, status: 'ok' });"
     foundBy: [linearizable(app)]
-  - name: what is unknown counts as done
+  - name: an unknown outcome is treated as a success
     source: Raft §8
     file: src/sim/calls/calls.ts
     find: "else if (status === 'fail' || status === 'unknown')"
@@ -66,15 +66,15 @@ mutants:
       else if (status === 'unknown') this.answered(attempt, { ...reply, status: 'ok' });
           else if (status === 'fail')
     foundBy: [linearizable(app)]
-  - name: what is unknown counts as failed
+  - name: an unknown outcome is treated as a definite failure
     source: Raft §8
-    seen: 'hashicorp/raft pull request 561 (how it is meant)'
+    seen: 'hashicorp/raft pull request 561 (documents the intended behaviour)'
     file: src/sim/calls/calls.ts
     find: this.failed(attempt, reply as Response,
     replace: "this.failed(attempt, { ...reply, status: 'fail' } as Response,"
     foundBy: [linearizable(app)]
     scenario: scenarios/services/raft-hunt.yaml
-  - name: a deposed leader says that what it has logged has failed
+  - name: a deposed leader reports its uncommitted entries as failed
     source: Raft §8
     seen: 'allengeorge/libraft issue 5, on purpose'
     file: models/kit/raft/role.ts
@@ -84,7 +84,7 @@ mutants:
         while (state.pending.length > 0) ctx.fail(state.pending.shift().request, 'deposed');
         for (const read of state.reads) ctx.redirect(read.request, state.leader);
     foundBy: [linearizable(app)]
-  - name: an overwritten entry is told as failed to a client that tries elsewhere
+  - name: an overwritten entry is reported as failed while the client retries it on another node
     source: Raft §8
     file: models/kit/raft/apply.ts
     scenario: scenarios/consensus/raft-hunt-once.yaml
@@ -92,7 +92,7 @@ mutants:
     replace: ctx.fail(request, 'overwritten by another leader');
     foundBy: [linearizable(app)]
     seeds: 5000
-  - name: a write is answered when it is logged, not when it is applied
+  - name: a write is acknowledged when it is logged, not when it is applied
     source: Raft §5.3 and §8
     seen: 'MongoDB with write concern 1 (Kingsbury, Jepsen, 2013)'
     file: models/kit/raft/client.ts
@@ -101,20 +101,20 @@ mutants:
       if (operation.f === 'write') ctx.ok(request, null);
         else state.pending.push({ index: entry.index, request });
     foundBy: [linearizable(app)]
-  - name: a client is answered with what became of another entry at its index
+  - name: a client receives the result of a different entry at the same log index
     source: Raft §8
-    seen: Hoverbear/old-raft-rs issue 115 (how to tell)
+    seen: Hoverbear/old-raft-rs issue 115 (discusses how to detect it)
     file: models/kit/raft/replication.ts
     find: forgetPending(state, entry.index, ctx);
     replace: ''
     foundBy: [linearizable(app)]
-  - name: few sessions are remembered
+  - name: the session table keeps too few sessions
     source: Ongaro, dissertation, §6.3
     file: models/kit/key-value.ts
     find: '100_000'
     replace: '3'
     foundBy: [snapshot-complete, state-machine-safety, linearizable(app)]
-  - name: a refused request counts as done
+  - name: a refused request is treated as a success
     source: Raft §8
     file: src/sim/workload/clients.ts
     find: "status === 'unknown' ? 'info' : status;"

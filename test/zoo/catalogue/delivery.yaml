@@ -1,4 +1,4 @@
-about: "Outbox, inbox and read model: every write is delivered in order and takes effect once, and users read their own writes."
+about: Mutants of the outbox, the inbox and the read model. Every write must be delivered in order and take effect once, and users must read their own writes.
 mutants:
   - name: the relay skips a message that was not confirmed
     source: 'Richardson, Microservices Patterns, 2018, §3.3'
@@ -14,14 +14,14 @@ mutants:
     find: "state.version - state.outbox.length"
     replace: "state.version"
     foundBy: [at-least-once(billing) within 1.5s, in-order(billing)]
-  - name: the relay publishes two messages of one key at once
+  - name: the relay publishes two messages with the same key concurrently
     source: 'Richardson, Microservices Patterns, 2018, §3.3'
     file: models/messaging/database/relay.ts
     scenario: scenarios/messaging/outbox-hunt.yaml
     find: "repeat < 0 ? rows : rows.slice(0, repeat)"
     replace: "rows"
     foundBy: [in-order(billing)]
-  - name: change data capture never wakes again
+  - name: change data capture does not resume after it becomes idle
     source: 'Richardson, Microservices Patterns, 2018, §3.3'
     file: models/messaging/database/relay.ts
     scenario: scenarios/messaging/outbox-hunt.yaml
@@ -35,7 +35,7 @@ mutants:
     find: "attempted: state.version"
     replace: "attempted: 0"
     foundBy: [duplicates-flagged(billing)]
-  - name: a snapshot without the outbox
+  - name: a snapshot omits the outbox
     source: 'Richardson, Microservices Patterns, 2018, §3.3'
     file: models/messaging/database/storage.ts
     scenario: scenarios/messaging/outbox-hunt.yaml
@@ -63,7 +63,7 @@ mutants:
     find: "change.version >= rowOf(request, ctx).version"
     replace: "true"
     foundBy: [read-your-writes(users), monotonic-reads(users)]
-  - name: the position of a read model jumps over gaps
+  - name: a read model advances its position past missing messages
     source: 'Terry et al., Session Guarantees, PDIS 1994, §4'
     file: models/messaging/read-model.ts
     scenario: scenarios/messaging/read-model-hunt.yaml

@@ -1,4 +1,4 @@
-about: "Elections: one vote per term, on disk, for candidates that are up to date, and no more of them than needed."
+about: Mutants of Raft's elections. A node must vote at most once per term, persist its vote, and vote only for an up-to-date candidate. It must not start unnecessary elections.
 mutants:
   - name: the vote is not written to disk
     source: Raft §5.2 and figure 2
@@ -7,14 +7,14 @@ mutants:
     find: 'storeVote(state, ctx); // figure 2: before the response is sent'
     replace: ''
     foundBy: [one-vote-per-term, election-safety]
-  - name: the vote leaves before it is on disk
+  - name: the vote is sent before it is on disk
     source: Raft figure 2
     seen: 'robustmq/robustmq pull request 2039'
     file: models/kit/raft/election.ts
     find: sendDurably(state, ask.from, reply, ctx)
     replace: ctx.send(ask.from, reply)
     foundBy: [one-vote-per-term]
-  - name: a restart forgets the vote
+  - name: a node loses its vote when it restarts
     source: Raft §5.2 and figure 2
     file: models/kit/raft/storage.ts
     find: 'votedFor: hard?.votedFor ?? undefined'
@@ -22,7 +22,7 @@ mutants:
     foundBy: [one-vote-per-term, election-safety]
   - name: the term is not written to disk
     source: Raft §5.1 and figure 2
-    seen: 'cockroachdb/cockroach issue 1131 (in passing)'
+    seen: 'cockroachdb/cockroach issue 1131 (mentioned briefly)'
     file: models/kit/raft/role.ts
     find: "    storeVote(state, ctx);\n"
     replace: ''
@@ -34,7 +34,7 @@ mutants:
     find: "  storeVote(state, ctx);\n  ctx.track('term'"
     replace: "  ctx.track('term'"
     foundBy: [one-vote-per-term, election-safety]
-  - name: two votes in one term
+  - name: a node votes twice in one term
     source: Raft §5.2
     seen: vesoft-inc/nebula issue 2405
     file: models/kit/raft/election.ts
@@ -57,14 +57,14 @@ mutants:
     replace: "if (state.role !== 'candidate') return;"
     foundBy: [one-vote-per-term, election-safety]
     scenario: scenarios/consensus/raft-hunt-late.yaml
-  - name: elections without the up-to-date check
+  - name: voters do not check that the candidate's log is up to date
     source: Raft §5.4.1
     seen: markwylde/liferaft issue 8
     file: models/kit/raft/log.ts
     find: return candidateTerm > ownTerm || (candidateTerm === ownTerm && candidateIndex >= lastIndex(log));
     replace: return candidateTerm >= 0 * ownTerm;
     foundBy: [votes-up-to-date, leader-completeness]
-  - name: only the lengths of logs are compared
+  - name: voters compare only the lengths of the logs
     source: Raft §5.4.1
     seen: sile/noraft pull request 22
     file: models/kit/raft/log.ts
@@ -72,19 +72,19 @@ mutants:
     replace: return candidateIndex >= lastIndex(log) + 0 * (ownTerm + candidateTerm);
     foundBy: [votes-up-to-date, leader-completeness]
     scenario: scenarios/consensus/raft-hunt-logs.yaml
-  - name: only the last terms of logs are compared
+  - name: voters compare only the last terms of the logs
     source: Raft §5.4.1
     file: models/kit/raft/log.ts
     find: candidateTerm === ownTerm && candidateIndex >= lastIndex(log)
     replace: candidateTerm === ownTerm && candidateIndex >= 0
     foundBy: [votes-up-to-date, leader-completeness]
-  - name: pre-votes although the leader is heard, so that a node that was cut off disturbs
+  - name: a node grants a pre-vote although it is in contact with a leader
     source: Ongaro, dissertation, §9.6
     file: models/kit/raft/election.ts
     find: '!hearsLeader(state, ctx) && // §9.6'
     replace: //
     foundBy: [pre-vote]
-  - name: campaigns before the pre-vote is won
+  - name: a node starts an election before it has won the pre-vote
     source: Ongaro, dissertation, §9.6
     seen: 'valkey-io/valkey issue 3860, tarantool/tarantool issue 6654 (without pre-votes)'
     file: models/kit/raft/election.ts
@@ -95,27 +95,27 @@ mutants:
         const result = voteResult(configOf(state), state.preVotes);
         if (result !== 'lost')
     foundBy: [pre-vote]
-  - name: votes although the leader is heard
+  - name: a node grants a vote although it is in contact with a leader
     source: Ongaro, dissertation, §4.2.3
     file: models/kit/raft/election.ts
     find: 'if (!ask.transfer && hearsLeader(state, ctx)) return;'
     replace: ''
     foundBy: [undisturbed-leader]
-  - name: a restart forgets that a leader was heard
+  - name: a restarted node ignores its recent contact with a leader
     source: Ongaro, dissertation, §4.2.3
     file: models/kit/raft/start.ts
     find: 'state.heardAt = ctx.monotonicClock();'
     replace: 'state.heardAt = -1e15;'
     foundBy: [pre-vote, undisturbed-leader]
     scenario: scenarios/consensus/raft-hunt-cut-off.yaml
-  - name: a leader goes on without a quorum
+  - name: a leader does not step down when it loses its quorum
     source: Ongaro, dissertation, §6.2
     seen: 'Howard and Abraham, "Raft does not guarantee liveness in the face of network faults", 2020'
     file: models/kit/raft/rounds.ts
     find: ctx.monotonicClock() - state.quorumAt > state.quorumTimeout
     replace: ctx.monotonicClock() < 0 * state.quorumTimeout
     foundBy: [check-quorum]
-  - name: half of an even number of voters is a majority
+  - name: exactly half of the voters counts as a majority
     source: Raft §5.2
     file: models/kit/raft/quorum.ts
     find: const needed = majorityOf(voters.length);
@@ -136,13 +136,13 @@ mutants:
     find: if (state.role !== 'candidate' || state.durableWrites !== state.writes) return;
     replace: if (state.role !== 'candidate') return;
     foundBy: [one-vote-per-term]
-  - name: nobody notes that it heard its leader
+  - name: followers do not record their last contact with the leader
     source: Ongaro, dissertation, §4.2.3
     file: models/kit/raft/replication.ts
     find: state.heardAt = ctx.monotonicClock();
     replace: ''
     foundBy: [undisturbed-leader, pre-vote]
-  - name: a request to take over counts in later terms too
+  - name: a leadership transfer request stays valid in later terms
     source: Ongaro, dissertation, §3.10
     file: models/kit/raft/election.ts
     find: if (message.term !== state.term || state.role === 'leader') return;

@@ -1,4 +1,4 @@
-about: "Eviction policies and expiry: each has a test that fails if it is broken."
+about: Mutants of the eviction policies and of expiry. Each must make a test fail.
 mutants:
   - name: SIEVE's hand starts at the oldest entry each time
     source: Zhang et al. 2024

@@ -1,44 +1,44 @@
-about: 'Hot keys that are split or copied, and merged again: nothing acknowledged is missed, nothing seen is unseen.'
+about: Mutants of hot keys that are split or copied and later merged. A read must see every acknowledged write, and must not return an older value than an earlier read.
 mutants:
-  - name: "a split key is merged while a write to one of its parts is under way"
-    source: 'Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6: a read has to ask all parts'
+  - name: a split key is merged while a write to one of its parts is in progress
+    source: 'Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6: a read must query all parts'
     file: models/partitioning/hot-keys/cool.ts
     find: 'heat.merging || heat.writes > 0'
     replace: heat.merging
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     seeds: 8000
     foundBy: [linearizable(app), 'invariant(router): reads-see-what-was-acknowledged']
-  - name: "a split key is given back to its owner without what its parts have"
-    source: 'Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6: a read has to ask all parts'
+  - name: a split key is merged without the data in its parts
+    source: 'Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6: a read must query all parts'
     file: models/partitioning/hot-keys/cool.ts
     find: if (versionOf(newest) === versionOf(each[0]!)) return true;
     replace: if (each.length > 0) return true;
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     foundBy: [linearizable(app), 'invariant(router): reads-see-what-was-acknowledged']
-  - name: "a part is emptied while a read is under way that saw its owner before the merge"
-    source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: an old version stays until nobody may ask for it'
+  - name: a part is cleared while a read that began before the merge still needs it
+    source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: an old version is kept while reads may need it'
     file: models/partitioning/hot-keys/cool.ts
     find: if (heat.reads > 0) return;
     replace: ''
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     foundBy: [linearizable(app), 'invariant(router): reads-see-what-was-acknowledged']
-  - name: "a copy is read while a write of its key is under way"
+  - name: a copy is read while a write to its key is in progress
     source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3'
     file: models/partitioning/hot-keys/read.ts
     find: if (ctx.params.cleanReads && !isClean(state, key))
     replace: if (ctx.params.cleanReads && state.version < 0)
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     foundBy: [linearizable(app)]
-  - name: "copies are written together with their owner, not after it"
-    source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: who is asked about dirty copies has every version first'
+  - name: copies are written concurrently with the owner, not after it
+    source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: the node that resolves dirty reads must receive each version first'
     file: models/partitioning/hot-keys/write.ts
     find: if (waitForCopies && !cleanReads)
     replace: if (waitForCopies)
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     seeds: 8000
     foundBy: [linearizable(app)]
-  - name: "copies count as clean after a write that may have reached some of them"
-    source: 'Herlihy and Wing, "Linearizability", TOPLAS 12(3), 1990: what was not answered may have happened'
+  - name: copies are marked clean after a write that may have reached only some of them
+    source: 'Herlihy and Wing, "Linearizability", TOPLAS 12(3), 1990: an operation without a response may have taken effect'
     file: models/partitioning/hot-keys/state.ts
     find: "!writing.has(key) && !doubtful.has(key)"
     replace: "!writing.has(key)"

@@ -1,4 +1,4 @@
-about: "The HTTP proxy: age, purges and private responses."
+about: Mutants of the HTTP proxy, which break its handling of response age, purges and private responses.
 mutants:
   - name: a proxy ignores the age that a response already has
     source: RFC 9111 §4.2.3

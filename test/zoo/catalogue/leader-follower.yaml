@@ -1,6 +1,6 @@
-about: "Leader and followers: copies before acknowledgements, epochs that hold, the longest log, and tokens."
+about: Mutants of leader-follower replication. They break the rules for acknowledgements, fencing by epoch, the choice of a new leader, and session tokens.
 mutants:
-  - name: failover without fencing
+  - name: a failover does not fence the old leader
     source: 'Kleppmann, "How to do distributed locking", 2016'
     file: models/replication/leader-follower/follower.ts
     scenario: scenarios/replication/leader-hunt.yaml
@@ -21,28 +21,28 @@ mutants:
     find: 'isBehind(grants.get(best)!, grants.get(id)!) ? id : best'
     replace: 'isBehind(grants.get(best)!, grants.get(id)!) ? best : best'
     foundBy: [acknowledged-is-kept, linearizable(app)]
-  - name: an acknowledgement before a follower has the write
+  - name: a write is acknowledged before any follower has it
     source: 'MySQL manual, rpl_semi_sync_source_wait_for_replica_count'
     file: models/replication/leader-follower/leader.ts
     scenario: scenarios/replication/leader-hunt.yaml
     find: if (copies === 1) return state.durableIndex;
     replace: if (copies >= 1) return state.durableIndex;
     foundBy: [enough-copies, acknowledged-is-kept]
-  - name: a follower acknowledges what is not on its disk
-    source: 'Raft figure 2, of the same rule'
+  - name: a follower acknowledges a write that is not on its disk
+    source: 'Raft figure 2, which has the same rule'
     file: models/replication/leader-follower/follower.ts
     scenario: scenarios/replication/leader-hunt.yaml
     find: const index = Math.min(matched, durableIndex);
     replace: const index = Math.max(matched, Math.min(matched, durableIndex));
     foundBy: [enough-copies]
-  - name: a leader reads without asking whether it still leads
+  - name: a leader serves a read without confirming that it is still the leader
     source: Ongaro, dissertation, §6.4
     file: models/replication/leader-follower/reads.ts
     scenario: scenarios/replication/leader-hunt.yaml
     find: const isChecked = fencing &&
     replace: const isChecked = !fencing &&
     foundBy: [linearizable(app)]
-  - name: a leader reads before it knows what was acknowledged
+  - name: a new leader serves a read before it knows which writes were acknowledged
     source: Raft §8
     file: models/replication/leader-follower/reads.ts
     scenario: scenarios/replication/leader-hunt.yaml
@@ -56,7 +56,7 @@ mutants:
     find: "    storeEpochs(state, ctx);\n"
     replace: ''
     foundBy: [epochs-only-grow, one-leader-per-epoch, same-entry-same-past, acknowledged-is-kept]
-  - name: an old leader keeps what its successor does not have
+  - name: a former leader keeps entries that the new leader does not have
     source: 'Kafka, KIP-101: Alter replication protocol to use leader epoch'
     file: models/replication/leader-follower/follower.ts
     scenario: scenarios/replication/leader-hunt.yaml
@@ -70,21 +70,21 @@ mutants:
     find: if (known !== undefined) return
     replace: if (known === 'superseded') return
     foundBy: [linearizable(app)]
-  - name: a follower serves before it has applied
+  - name: a follower serves a read before it has applied the session's writes
     source: 'Terry et al., "Session guarantees for weakly consistent replicated data", PDIS 1994, §4'
     file: models/replication/leader-follower/client.ts
     scenario: scenarios/replication/leader-tokens-hunt.yaml
     find: "return index <= state.lastApplied ? 'applied' : 'not yet';"
     replace: return 'applied';
     foundBy: [read-your-writes(app), monotonic-reads(app)]
-  - name: a token that does not say of which epoch it is
+  - name: a session token omits the epoch
     source: 'Kafka, KIP-101: an offset alone does not name an entry'
     file: models/replication/leader-follower/client.ts
     scenario: scenarios/replication/leader-tokens-hunt.yaml
     find: if (held === epoch) return index
     replace: if (held >= Math.min(0, epoch)) return index
     foundBy: [read-your-writes(app), monotonic-reads(app)]
-  - name: a follower ignores what the session saw
+  - name: a follower ignores the session token
     source: 'Terry et al., PDIS 1994'
     file: models/replication/leader-follower/client.ts
     scenario: scenarios/replication/leader-tokens-hunt.yaml

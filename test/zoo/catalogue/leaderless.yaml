@@ -1,55 +1,55 @@
-about: 'Leaderless replication: quorums that meet, versions that are merged, replicas that catch up.'
+about: Mutants of leaderless replication. Read and write quorums must overlap, concurrent versions must be merged, and stale replicas must catch up.
 mutants:
-  - name: R + W = N, as a write is acknowledged one replica early
+  - name: a write is acknowledged one replica too early, so that R + W = N
     source: DeCandia et al., SOSP 2007, §4.5
     file: models/replication/leaderless/coordinator.ts
     find: if (stored.length >= ctx.params.w && !operation.answered)
     replace: if (stored.length >= ctx.params.w - 1 && !operation.answered)
     scenario: scenarios/replication/leaderless-hunt.yaml
     foundBy: [acknowledged-is-stored, linearizable(app)]
-  - name: a read that leaves replicas behind before it answers
+  - name: a read returns before it has repaired stale replicas
     source: Attiya, Bar-Noy and Dolev, JACM 1995
     file: models/replication/leaderless/repair.ts
     find: holders.length >= ctx.params.w
     replace: holders.length >= 1
     scenario: scenarios/replication/leaderless-hunt.yaml
     foundBy: [linearizable(app)]
-  - name: a write that does not ask what is there
+  - name: a write does not read the existing versions first
     source: DeCandia et al., SOSP 2007, §4.3
     file: models/replication/leaderless/coordinator.ts
     find: if (asksFirst) ask(operation, 'context', ctx);
     replace: if (asksFirst && ctx.params.r === 0) ask(operation, 'context', ctx);
     scenario: scenarios/replication/leaderless-hunt.yaml
     foundBy: [linearizable(app)]
-  - name: a replica acknowledges what is not durable
+  - name: a replica acknowledges a write that is not durable
     source: DeCandia et al., SOSP 2007, §4.5
     file: models/replication/leaderless/replica.ts
     find: "keep(state, { slot, owner }, versions, from, { kind: 'stored', id }, ctx);"
     replace: "keep(state, { slot, owner }, versions, from, undefined, ctx); ctx.send(from, { kind: 'stored', id });"
     scenario: scenarios/replication/leaderless-hunt.yaml
     foundBy: [acknowledged-is-stored, linearizable(app)]
-  - name: repair overwrites what came after it was read
+  - name: read repair overwrites a newer write
     source: DeCandia et al., SOSP 2007, §5
     file: models/replication/leaderless/store.ts
     find: 'if (!sameVersions(before, after)) show(state, name, { place, versions: after, since }, after, ctx);'
     replace: 'show(state, name, { place, versions: after, since }, [...versions], ctx);'
     scenario: scenarios/replication/leaderless-hunt.yaml
     foundBy: [linearizable(app), reconciled, converges(db) within 2.5s]
-  - name: numbers of versions begin again after a crash
+  - name: version numbers restart after a crash
     source: DeCandia et al., SOSP 2007, §4.4
     file: models/replication/leaderless/store.ts
     find: 'ctx.persist({ reserved: state.reserved });'
     replace: ''
     scenario: scenarios/replication/leaderless-hunt.yaml
     foundBy: [only-what-was-written, acknowledged-is-stored, linearizable(app), converges(db) within 2.5s]
-  - name: a hint is delivered as if it were new
+  - name: a hinted write is delivered as a new version
     source: DeCandia et al., SOSP 2007, §4.6
     file: models/replication/leaderless/hints.ts
     find: "keep(state, { slot, owner: ctx.self }, versions, from,"
     replace: "keep(state, { slot, owner: ctx.self }, versions.map((each) => ({ ...each, time: ++state.time, node: ctx.self })), from,"
     scenario: scenarios/replication/leaderless-hunt.yaml
     foundBy: [only-what-was-written, linearizable(app), converges(db) within 2.5s]
-  - name: Merkle trees of keys without their versions
+  - name: Merkle trees hash the keys but not their versions
     source: DeCandia et al., SOSP 2007, §4.7
     file: models/replication/leaderless/merkle.ts
     find: "hashOf(`${slot} ${versions.map(idOf).join(' ')}`)"
@@ -57,14 +57,14 @@ mutants:
     seeds: 6000
     scenario: scenarios/replication/leaderless-hunt.yaml
     foundBy: [converges(db) within 2.5s]
-  - name: read repair resurrects deletes, as they leave no tombstones
+  - name: deletes leave no tombstones, so read repair restores deleted keys
     source: DeCandia et al., SOSP 2007, §4.4
     file: models/replication/leaderless/store.ts
     find: if (tombstoneTtl === Infinity || !versions.some(({ deleted }) => deleted)) return versions;
     replace: 'if (tombstoneTtl === Infinity) return versions.filter(({ deleted }) => !deleted);'
     scenario: scenarios/replication/leaderless-deletes.yaml
     foundBy: [deleted-stays-deleted]
-  - name: a coordinator counts a replica for each of its answers
+  - name: a coordinator counts duplicate responses from one replica towards the quorum
     source: DeCandia et al., SOSP 2007, §4.5
     file: models/replication/leaderless/coordinator.ts
     find: 'operation.stored.push(from);'

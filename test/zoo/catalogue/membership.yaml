@@ -1,4 +1,4 @@
-about: "Membership: two majorities while the members change, one change at a time."
+about: Mutants of Raft's membership changes. During a change, decisions need majorities of both the old and the new members. Only one change may be in progress at a time.
 mutants:
   - name: members change without a joint configuration
     source: Raft §6 and figure 10
@@ -7,13 +7,13 @@ mutants:
     find: 'outgoing: configOf(state).voters'
     replace: 'outgoing: []'
     foundBy: [membership-by-joint]
-  - name: the new majority alone commits
+  - name: during a change, a majority of the new members alone can commit
     source: Raft §6
     file: models/kit/raft/quorum.ts
     find: majorityReached(config.outgoing, source, reached),
     replace: ''
     foundBy: [commit-by-majority, check-quorum]
-  - name: the new majority alone elects
+  - name: during a change, a majority of the new members alone can elect a leader
     source: Raft §6
     file: models/kit/raft/quorum.ts
     find: const outgoing = majorityVote(config.outgoing, votes);
@@ -26,20 +26,20 @@ mutants:
     find: state.configs.pop();
     replace: break;
     foundBy: [membership-by-joint]
-  - name: a leader that is not among the new members stays
+  - name: a leader that was removed from the cluster does not step down
     source: Raft §6
     seen: 'etcd-io/etcd issue 11038, tikv/raft-rs pull request 584'
     file: models/kit/raft/membership.ts
     find: becomeFollower(state, state.term, undefined, ctx); // §6
     replace: //
     foundBy: [membership-by-joint]
-  - name: two changes of membership at once
+  - name: two membership changes run concurrently
     source: Raft §6
     file: models/kit/raft/membership.ts
     find: 'if (state.change !== undefined || config.outgoing.length > 0) {'
     replace: 'if (config.outgoing.length < 0) {'
     foundBy: [membership-by-joint]
-  - name: the new members follow before the joint configuration is committed
+  - name: the new configuration is appended before the joint configuration is committed
     source: Raft §6
     file: models/kit/raft/membership.ts
     find: |-
@@ -47,8 +47,8 @@ mutants:
         if (config.outgoing
     replace: if (config.outgoing
     foundBy: [membership-by-joint]
-  - name: one member at a time, without a joint configuration or an entry of the term before it
-    source: 'Ongaro, dissertation, §4.1 as it was; "bug in single-server membership changes", raft-dev, 2015'
+  - name: a new leader makes a single-server change before it has committed an entry of its term
+    source: 'Ongaro, dissertation, §4.1 before its correction; "bug in single-server membership changes", raft-dev, 2015'
     file: models/kit/raft/membership.ts
     find: |-
       if (state.commitIndex < state.noopIndex) return; // an entry of this term must commit first, as for reads
@@ -64,7 +64,7 @@ mutants:
         const differing = ctx.members.filter((id) => voters.includes(id) !== change.voters.includes(id));
         appendConfig(state, { voters: change.voters, outgoing: differing.length === 1 ? [] : voters }, ctx);
     foundBy: [membership-by-joint]
-  - name: a restart forgets the members that the log has
+  - name: a restarted node ignores the configuration in its log
     source: Raft §6
     seen: andy-yx-chen/jraft issue 1
     file: models/kit/raft/start.ts

@@ -1,6 +1,6 @@
-about: "Members that each take writes: what is merged, in which order, and what is passed on."
+about: Mutants of multi-leader replication. They break the rules for merging, ordering and forwarding writes.
 mutants:
-  - name: of two writes at the same time the one that comes later stays
+  - name: of two writes with the same timestamp, the last to arrive wins
     source: Shapiro et al., INRIA RR-7506, 2011, specification 8
     file: models/replication/crdt/lww-register.ts
     find: |2-
@@ -11,7 +11,7 @@ mutants:
         return Math.floor(a.time / 1e9) >= Math.floor(b.time / 1e9);
     foundBy: [strong-eventual-consistency, converges(db) within 4s, read-your-writes(app), monotonic-reads(app), monotonic-writes(app)]
     scenario: scenarios/replication/multi-leader-hunt.yaml
-  - name: last write wins by clocks that differ
+  - name: last-write-wins relies on skewed clocks
     source: DeCandia et al., SOSP 2007, §4.4; Kleppmann, Designing Data-Intensive Applications, 2017, ch. 8
     seen: 'Jepsen: Cassandra, 2013'
     file: models/replication/multi-leader/client.ts
@@ -19,28 +19,28 @@ mutants:
     replace: 'time: ctx.wallClock(),'
     foundBy: [read-your-writes(app), monotonic-reads(app), monotonic-writes(app), writes-follow-reads(app)]
     scenario: scenarios/replication/multi-leader-hunt.yaml
-  - name: a removal takes away additions that it had not seen
+  - name: a removal from a set also removes concurrent additions
     source: Shapiro et al., INRIA RR-7506, 2011, specification 15
     file: models/replication/crdt/or-set.ts
     find: '.filter((dot) => !includes(seen, dot))'
     replace: '.filter((dot) => add !== null && !includes(seen, dot))'
     foundBy: ['invariant(set): strong-eventual-consistency', converges(set) within 8s]
     scenario: scenarios/replication/crdt-hunt.yaml
-  - name: an element goes right behind the one that it follows, whoever is there
+  - name: a list insertion ignores concurrent insertions at the same position
     source: Roh et al., JPDC 71(3), 2011, §5
     file: models/replication/crdt/rga.ts
     find: 'while (at < list.length && isLater(list[at]!.id, id)) at += 1;'
     replace: ''
     foundBy: ['invariant(list): strong-eventual-consistency', converges(list) within 8s]
     scenario: scenarios/replication/crdt-hunt.yaml
-  - name: an operation takes effect before those that its writer had seen
+  - name: an operation is applied before its causal dependencies
     source: Ahamad et al., Distributed Computing 9, 1995
     file: models/replication/multi-leader/deliver.ts
     find: "(delivery === 'fifo' || covers(seen, deps))"
     replace: "(delivery === 'fifo' || covers(seen, deps) || deps.length > 0)"
     foundBy: [causal-order]
     scenario: scenarios/replication/multi-leader-hunt.yaml
-  - name: a client is answered before the disk has its write
+  - name: a write is acknowledged before it is on disk
     source: Mohan et al., ARIES, TODS 17(1), 1992
     file: models/replication/multi-leader/storage.ts
     find: 'if (state.durableWrites === state.log.length) ctx.ok(request, value);'
@@ -48,14 +48,14 @@ mutants:
     foundBy: [read-your-writes(app), monotonic-reads(app), monotonic-writes(app), writes-follow-reads(app)]
     scenario: scenarios/replication/multi-leader-hunt.yaml
     seeds: 10000
-  - name: what is not on disk is sent to the others, and its number is given again after a crash
+  - name: a write is replicated before it is on disk, and its sequence number is reused after a crash
     source: Shapiro et al., INRIA RR-7687, 2011
     file: models/replication/multi-leader/exchange.ts
     find: 'seenOf(state.durableSeen, origin)))'
     replace: 'seenOf(state.seen, origin)))'
     foundBy: [strong-eventual-consistency, converges(db) within 4s, read-your-writes(app), monotonic-reads(app)]
     scenario: scenarios/replication/multi-leader-hunt.yaml
-  - name: what was sent counts as arrived
+  - name: a sent write is assumed to have arrived
     source: Demers et al., PODC 1987, §1.3
     file: models/replication/multi-leader/exchange.ts
     find: 'peer.sent = join(from, state.durableSeen);'

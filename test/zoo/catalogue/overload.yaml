@@ -1,13 +1,13 @@
-about: "Rate limits and overload control: each algorithm has a test that fails if it is broken."
+about: Mutants of rate limits and overload control. Each must make a test fail.
 mutants:
-  - name: a token bucket saves without bound
+  - name: a token bucket accumulates tokens without limit
     source: Turner 1986
     file: models/kit/limiters/buckets.ts
     test: test/models/kit/limiters.test.ts
     find: "Math.max(0, cells[at]! - Math.max"
     replace: "(cells[at]! - Math.max"
     foundBy: ["a token bucket"]
-  - name: a leaky bucket holds nobody
+  - name: a leaky bucket never delays a request
     source: Turner 1986
     file: models/kit/limiters/buckets.ts
     test: test/models/kit/limiters.test.ts
@@ -42,21 +42,21 @@ mutants:
     find: "! <= now"
     replace: "! < now"
     foundBy: ["a sliding log"]
-  - name: a sliding counter weighs by the time gone
+  - name: a sliding counter weights the previous window by the elapsed time, not the remaining time
     source: Cloudflare 2017
     file: models/kit/limiters/windows.ts
     test: test/models/kit/limiters.test.ts
     find: "Math.min(left, period)"
     replace: "(period - left)"
     foundBy: ["a sliding counter"]
-  - name: a stick table aligns its windows
+  - name: a stick table aligns its windows to the clock
     source: HAProxy 2.6.12, measured
     file: models/kit/limiters/windows.ts
     test: test/models/kit/limiters.test.ts
     find: "isHaproxy ? now"
     replace: "false ? now"
     foundBy: ["the rate of HAProxy"]
-  - name: shares of a limit lose the remainder
+  - name: dividing a limit among nodes discards the remainder
     source: docs/how-to/overload.md
     file: models/traffic/gateway/rule.ts
     test: test/models/traffic/gateway.test.ts
@@ -70,14 +70,14 @@ mutants:
     find: "onStoreFailure === 'open'"
     replace: "true"
     foundBy: ["a store that fails"]
-  - name: CoDel speeds up linearly
+  - name: CoDel increases its drop rate linearly
     source: RFC 8289 §5.6
     file: src/sim/world/resource/codel.ts
     test: test/sim/world/resource/overload.test.ts
     find: "Math.sqrt(this.count)"
     replace: "this.count"
     foundBy: ["CoDel tolerates"]
-  - name: CoDel forgets its last rate
+  - name: CoDel does not resume from its previous drop rate
     source: RFC 8289 §5.5
     file: src/sim/world/resource/codel.ts
     test: test/sim/world/resource/overload.test.ts
@@ -91,14 +91,14 @@ mutants:
     find: "this.overload.lifoAfter ?? Infinity"
     replace: "0"
     foundBy: ["adaptive LIFO"]
-  - name: a job displaces one of its own priority
+  - name: a job displaces another job of the same priority
     source: docs/how-to/overload.md
     file: src/sim/world/resource/overload.ts
     test: test/sim/world/resource/overload.test.ts
     find: "<= priority"
     replace: "< priority"
     foundBy: ["a more urgent job"]
-  - name: AIMD grows while it is unused
+  - name: AIMD raises the limit although the limit is not being used
     source: Netflix concurrency-limits
     file: src/sim/calls/limit/adaptive.ts
     test: test/sim/calls/adaptive.test.ts
@@ -112,14 +112,14 @@ mutants:
     find: "dropped || queue > beta"
     replace: "dropped"
     foundBy: ["Vegas"]
-  - name: the gradient falls below a half
+  - name: the gradient is allowed to fall below 0.5
     source: Netflix concurrency-limits
     file: src/sim/calls/limit/adaptive.ts
     test: test/sim/calls/adaptive.test.ts
     find: "Math.max(0.5,"
     replace: "Math.max(0,"
     foundBy: ["the gradient"]
-  - name: throttling leaves out its own rejections
+  - name: client-side throttling does not count the requests that it rejects itself
     source: Site Reliability Engineering, chapter 21
     file: src/sim/calls/throttle.ts
     test: test/sim/calls/adaptive.test.ts

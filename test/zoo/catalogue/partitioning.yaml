@@ -1,55 +1,55 @@
-about: 'A replicated, sharded store: whoever answers has asked, whoever holds has everything, and views are taken one after the other.'
+about: Mutants of the replicated, sharded store. A slot is a partition of the keys, and its view lists its replicas. An owner must confirm its view before it serves a read. Every replica must have all committed writes, and views must change one at a time.
 mutants:
-  - name: "a slot's write is acknowledged before all holders have it"
+  - name: a write is acknowledged before all replicas of the slot have it
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: the commit invariant'
     file: models/partitioning/sharded-store/replication.ts
     find: "leastOf(peers, durableLength(slot, state), ({ acked }) => acked);"
     replace: "durableLength(slot, state);"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot's write is acknowledged before it is durable at the owner"
+  - name: a write is acknowledged before it is durable at the slot's owner
     source: 'Gray and Reuter, "Transaction Processing", 1993: no message before the log is forced'
     file: models/partitioning/sharded-store/replication.ts
     find: "leastOf(peers, durableLength(slot, state),"
     replace: "leastOf(peers, lengthOf(slot),"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot's log is confirmed by a holder before it is durable"
+  - name: a replica confirms log entries before they are durable
     source: 'Gray and Reuter, "Transaction Processing", 1993: no message before the log is forced'
     file: models/partitioning/sharded-store/following.ts
     find: "view, length, round }, slot.lastRecord, ctx);"
     replace: "view, length, round }, 0, ctx);"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot is read without asking whether the view still holds"
+  - name: an owner serves a read without confirming that its view is current
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: reads at the primary need its lease'
     file: models/partitioning/sharded-store/reads.ts
     find: "leastOf(peers, round, (peer) => peer.round);"
     replace: "(peers.size === 0 ? 0 : round);"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app)]
-  - name: "a slot is read by a new owner before what it inherited is committed"
-    source: 'Ongaro and Ousterhout, USENIX ATC 2014, §8: a leader has to know which entries are committed'
+  - name: a new owner serves a read before it has committed the inherited entries
+    source: 'Ongaro and Ousterhout, USENIX ATC 2014, §8: a leader must know which entries are committed'
     file: models/partitioning/sharded-store/reads.ts
     find: "if (slot.applied < inherited) return;"
     replace: "void inherited;"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app)]
-  - name: "a slot's owner that starts again goes on in its view"
+  - name: a restarted owner continues in its old view
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: a recovered replica starts as a candidate'
     file: models/partitioning/sharded-store/views.ts
     find: "view.number <= slot.view) return;"
     replace: "(view.number < slot.view || (view.number === slot.view && (slot.tenure !== undefined || view.owner !== state.id)))) return;"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot's newcomer is proposed, and not waited for"
+  - name: commits do not wait for a replica that has been proposed for the view
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: the new configuration has the committed list'
     file: models/partitioning/sharded-store/replication.ts
     find: "const { peers, requests, inherited } = tenure;"
     replace: "const { requests, inherited } = tenure; const peers = new Map([...tenure.peers].filter(([id]) => tenure.view.holders.includes(id)));"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot's newcomer that is gone is no longer waited for, in the same view"
+  - name: commits stop waiting for a failed new replica without a view change
     source: 'Lamport et al., "Vertical Paxos", PODC 2009: a ballot has one set of acceptors'
     file: models/partitioning/sharded-store/views.ts
     find: |2-
@@ -62,42 +62,42 @@ mutants:
     scenario: scenarios/partitioning/sharded-hunt.yaml
     seeds: 4000
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot's newcomer is a holder before its copy is whole"
+  - name: a new replica joins the view before its copy is complete
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: a candidate catches up before it is added'
     file: models/partitioning/sharded-store/copying.ts
     find: "round: 0, whole: false });"
     replace: "round: 0, whole: true });"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot is copied before its owner knows what is committed"
-    source: 'found here, by the monitor of this store'
+  - name: a slot is copied before its owner knows which entries are committed
+    source: 'a bug in this model that its monitor found'
     file: models/partitioning/sharded-store/copying.ts
     find: "if (tenure === undefined || applied < tenure.inherited) continue;"
     replace: "if (tenure === undefined || applied < 0) continue;"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot's writes during the copy are not copied"
-    source: 'Clark et al., "Live Migration of Virtual Machines", NSDI 2005, §3: pages dirtied meanwhile go again'
+  - name: writes that arrive while a slot is being copied are not copied
+    source: 'Clark et al., "Live Migration of Virtual Machines", NSDI 2005, §3: pages modified during the copy are sent again'
     file: models/partitioning/sharded-store/copying.ts
     find: "copy.keys.add(keyInData(key));"
     replace: ""
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot is copied without its sessions, and a retried request is carried out twice"
+  - name: a slot is copied without its sessions, so a retried request is executed twice
     source: 'Lee et al., "RIFL", SOSP 2015: completion records move with the objects'
     file: models/partitioning/sharded-store/copying.ts
     find: "sessions: new Set(sessions.keys()),"
     replace: "sessions: new Set(sessions.size < 0 ? sessions.keys() : []),"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot's chunk is confirmed before it is durable"
+  - name: a chunk of a slot's copy is confirmed before it is durable
     source: 'Gray and Reuter, "Transaction Processing", 1993: no message before the log is forced'
     file: models/partitioning/sharded-store/taking.ts
     find: "    state.slots.get(slot)!.lastRecord,\n"
     replace: "    0,\n"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot's chunks of an earlier attempt count for the next"
+  - name: chunks from an abandoned copy count towards the next copy
     source: 'Adya et al., "Slicer", OSDI 2016: assignments carry generations'
     seen: doyoubi/undermoon issue 162
     file: models/partitioning/sharded-store/taking.ts
@@ -106,21 +106,21 @@ mutants:
     scenario: scenarios/partitioning/sharded-hunt.yaml
     seeds: 10000
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot's holder answers to an owner that was replaced"
+  - name: a replica responds to an owner that has been replaced
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: messages of another configuration are ignored'
     file: models/partitioning/sharded-store/following.ts
     find: "if (view < slot.view) {"
     replace: "if (view < 0) {"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot's new owner drops what it inherited"
+  - name: a new owner discards the entries that it inherited
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: a new primary commits its prepared list'
     file: models/partitioning/sharded-store/views.ts
     find: "const after = lengthOf(slot);"
     replace: "const after = Math.min(slot.applied, lengthOf(slot));"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot's log keeps in a new view what was never committed"
+  - name: a replica keeps uncommitted entries after a view change
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: replicas truncate their prepared lists'
     file: models/partitioning/sharded-store/records.ts
     find: |2
@@ -128,7 +128,7 @@ mutants:
     replace: ""
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a slot is deleted by a node that is taken for gone"
+  - name: a node that is wrongly considered dead deletes its slots
     source: 'Redis Cluster specification: a node that is marked FAIL keeps its slots'
     file: models/partitioning/sharded-store/views.ts
     find: "const isHolder = view.holders.includes(state.id);"
@@ -136,28 +136,28 @@ mutants:
     scenario: scenarios/partitioning/sharded-hunt.yaml
     seeds: 4000
     foundBy: [linearizable(app), one-owner, one-log, copies-whole, deleted-when-left]
-  - name: "the views of slots are told before they are written down"
-    source: 'Adya et al., "Slicer", OSDI 2016: assignments are written to a durable store before they are told'
+  - name: the coordinator announces a view before it is durable
+    source: 'Adya et al., "Slicer", OSDI 2016: assignments are written to a durable store before they are announced'
     file: models/partitioning/sharded-store/coordinator.ts
     find: "ctx.persist(lead.durable);"
     replace: "if (complete) ctx.persist(lead.durable);"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole, one-view-per-number]
-  - name: "a slot's view is decided on by a proposal that is out of date"
+  - name: the coordinator accepts an outdated proposal for a view
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: a reconfiguration request has the current version'
     file: models/partitioning/sharded-store/coordinator.ts
     find: "view.number === views[slot]!.number + 1);"
     replace: "view.number <= views[slot]!.number + 1);"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole, one-view-per-number, deleted-when-left]
-  - name: "a slot's view changes without a new number when its owner is gone"
-    source: 'Lamport et al., "Vertical Paxos", PODC 2009: each configuration has a ballot of its own'
+  - name: a view keeps its number when its failed owner is replaced
+    source: 'Lamport et al., "Vertical Paxos", PODC 2009: each configuration has its own ballot'
     file: models/partitioning/sharded-store/coordinator.ts
     find: "return { number: view.number + 1, owner: isOwnerGone"
     replace: "return { number: view.number, owner: isOwnerGone"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole, one-view-per-number]
-  - name: "a slot is given to its next holders before they have a copy"
+  - name: a slot is assigned to new replicas before they have a copy
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: a candidate catches up before it is added'
     seen: valkey-io/valkey issue 2724
     file: models/partitioning/sharded-store/views.ts
@@ -165,14 +165,14 @@ mutants:
     replace: "const isReached = target.length > 0 && have.length > 0;"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: "a change of members is complete when the first slot is held as it is to be"
-    source: 'Redis, redis-cli --cluster rebalance: one slot at a time, each to its end'
+  - name: a membership change is reported as complete when only the first slot has moved
+    source: 'Redis, redis-cli --cluster rebalance: slots are moved one at a time'
     file: models/partitioning/sharded-store/coordinator.ts
     find: "const complete = views.every("
     replace: "const complete = views.some("
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [complete-means-held]
-  - name: "a slot's owner that starts again asks for no new view"
+  - name: a restarted owner does not request a new view
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: a primary that recovers has to be reconfigured'
     file: models/partitioning/sharded-store/views.ts
     find: "if (tenure === undefined) return { number, owner, holders };"

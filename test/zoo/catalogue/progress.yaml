@@ -1,6 +1,6 @@
-about: "Progress: when a majority is up and connected, somebody is answered again, soon."
+about: Mutants that break Raft's liveness. When a majority is running and connected, requests must soon succeed again.
 mutants:
-  - name: a sticky client never moves on
+  - name: a sticky client never switches to another node
     source: Raft §8
     file: src/sim/calls/balance.ts
     find: members.indexOf(member) + 1
@@ -15,7 +15,7 @@ mutants:
     scenario: scenarios/consensus/raft-hunt-progress.yaml
     foundBy: [progress(app) within 2s]
     seeds: 8000
-  - name: entries before the follower's snapshot are refused
+  - name: a follower rejects entries that precede its snapshot
     source: Raft §7
     seen: scylladb/scylladb issue 9552
     file: models/kit/raft/replication.ts
@@ -23,7 +23,7 @@ mutants:
     replace: ''
     scenario: scenarios/consensus/raft-hunt-progress.yaml
     foundBy: [back-up, progress(app) within 2s]
-  - name: a deposed leader does not wait for the next
+  - name: a deposed leader does not start its election timer
     source: Raft §5.2
     file: models/kit/raft/role.ts
     find: |2-
@@ -33,7 +33,7 @@ mutants:
           ctx.cancelTimer('heartbeat');
     scenario: scenarios/consensus/raft-hunt-progress.yaml
     foundBy: [progress(app) within 2s]
-  - name: an election that nobody wins is not tried again
+  - name: an election without a winner is not repeated
     source: Raft §5.2
     file: models/kit/raft/election.ts
     find: |2-
@@ -45,14 +45,14 @@ mutants:
         if (!mayStand
     scenario: scenarios/consensus/raft-hunt-progress.yaml
     foundBy: [progress(app) within 2s]
-  - name: a leader waits for ever for the one that it handed over to
+  - name: a leader waits indefinitely for a leadership transfer to complete
     source: Ongaro, dissertation, §3.10
     file: models/kit/raft/leader.ts
     find: expireTransfer(state, ctx);
     replace: ''
     scenario: scenarios/consensus/raft-hunt-progress.yaml
     foundBy: [progress(app) within 2s]
-  - name: a node that is to leave does not stand for election while that is not committed
+  - name: a node does not stand for election while its own removal is uncommitted
     source: Ongaro, dissertation, §4.2.2 and figure 4.6
     seen: this model, until this hunt found it (scenarios/regressions/raft-leaving-node-stands.yaml)
     file: models/kit/raft/election.ts

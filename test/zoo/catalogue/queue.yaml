@@ -1,4 +1,4 @@
-about: "Queues: a confirmed message survives crashes, snapshots and failovers, in order, and a repetition is recognised or flagged."
+about: Mutants of the message queue. A confirmed message must survive crashes, snapshots and failovers, and must stay in order. Duplicates must be removed or flagged.
 mutants:
   - name: a publish is confirmed before it is on the disk
     source: docs/how-to/queues.md
@@ -42,7 +42,7 @@ mutants:
     find: "(item) => ({ ...item }))"
     replace: "(item) => ({ ...item })).filter(({ status }) => status !== 'blocked')"
     foundBy: [at-least-once(orders), in-order(orders)]
-  - name: a dead letter loses the original before its target has it
+  - name: a dead letter is deleted from its queue before the dead-letter queue has it
     source: docs/how-to/queues.md
     file: models/messaging/queue/dead-letters.ts
     scenario: scenarios/messaging/dead-letters-hunt.yaml
@@ -56,14 +56,14 @@ mutants:
     find: "dead: [...dead]"
     replace: "dead: []"
     foundBy: [at-least-once(jobs)]
-  - name: a full queue confirms what it refuses
+  - name: a full queue confirms a message that it rejects
     source: docs/how-to/queues.md
     file: models/messaging/queue/effects.ts
     scenario: scenarios/messaging/dead-letters-hunt.yaml
     find: "isRefused = true"
     replace: "isRefused = false"
     foundBy: [at-least-once(jobs)]
-  - name: the deduplication window forgets too early
+  - name: the deduplication window discards ids too early
     source: docs/how-to/queues.md
     file: models/messaging/queue/machine/publish.ts
     scenario: scenarios/messaging/at-most-once-hunt.yaml

@@ -1,6 +1,6 @@
-about: "Reads that do not go through the log: by a leader that knows it still leads, of a state that is new enough."
+about: Mutants of Raft reads that bypass the log. The leader must confirm that it is still the leader, and must have applied all committed entries.
 mutants:
-  - name: ReadIndex without the round of heartbeats
+  - name: ReadIndex skips the round of heartbeats
     source: Ongaro, dissertation, §6.4
     seen: 'deventlab/d-engine issue 381'
     file: models/kit/raft/reads.ts
@@ -8,13 +8,13 @@ mutants:
     replace: ''
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: a read waits for a round that had begun before it came
+  - name: a read relies on a heartbeat round that began before the read arrived
     source: Ongaro, dissertation, §6.4
     file: models/kit/raft/reads.ts
     find: 'round: state.round + 1 });'
     replace: 'round: state.round });'
     foundBy: [read-round, linearizable(app)]
-  - name: ReadIndex before an entry of the term is committed
+  - name: ReadIndex is used before an entry of the current term is committed
     source: Raft §8
     seen: etcd-io/etcd issue 7331
     file: models/kit/raft/reads.ts
@@ -22,14 +22,14 @@ mutants:
     replace: state.commitIndex
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: a read before its index is applied
+  - name: a read is served before its read index is applied
     source: Ongaro, dissertation, §6.4
     file: models/kit/raft/reads.ts
     find: if (read.index > state.lastApplied) break;
     replace: ''
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: a deposed leader answers reads
+  - name: a deposed leader serves reads
     source: Raft §8
     seen: 'hashicorp/consul issue 54, etcd (Kingsbury, Jepsen, 2014)'
     file: models/kit/raft/reads.ts
@@ -42,28 +42,28 @@ mutants:
         if (leaseHolds(state, ctx) && knowsCommits(state)) {
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: any node answers reads
+  - name: any node serves reads
     source: Raft §8
     seen: 'Redis-Raft (Kingsbury, Jepsen, 2020), databendlabs/openraft issue 157'
     file: models/kit/raft/client.ts
     find: "if (request.f === 'read' && ctx.params.reads === 'stale') {"
     replace: "if (request.f === 'read' && ctx.params.reads !== 'log') {"
     foundBy: [linearizable(app)]
-  - name: lease reads without a lease
+  - name: lease reads are served without a valid lease
     source: Ongaro, dissertation, §6.4.1
     file: models/kit/raft/reads.ts
     find: ' && leaseHolds(state, ctx)'
     replace: ''
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: a lease that does not allow for clocks that drift
+  - name: a lease does not allow for clock drift
     source: Ongaro, dissertation, §6.4.1
     file: models/kit/raft/rounds.ts
     find: (lease * (1 - driftBound)) / (1 + driftBound)
     replace: lease + 0 * driftBound
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: a lease counts from the answer instead of the question
+  - name: a lease starts when the heartbeat is acknowledged, not when it is sent
     source: Ongaro, dissertation, §6.4.1
     file: models/kit/raft/rounds.ts
     find: 'state.quorumAt = state.roundBegan[newer - 1]!;'
@@ -78,7 +78,7 @@ mutants:
     replace: ''
     foundBy: [undisturbed-leader, linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: a refusal of a past term answers a round
+  - name: a rejection from an earlier term counts as a heartbeat acknowledgement
     source: Ongaro, dissertation, §6.4
     seen: 'willemt/raft pull request 97 (in its discussion, for appends)'
     file: models/kit/raft/replication.ts
@@ -86,13 +86,13 @@ mutants:
     replace: sendDurably(state, from, reply(state, false, 0, 0, 0, 1e9), ctx);
     foundBy: [check-quorum]
     scenario: scenarios/consensus/raft-hunt-late.yaml
-  - name: servers without a vote answer rounds
+  - name: non-voting servers count towards a heartbeat quorum
     source: Ongaro, dissertation, §6.4
     file: models/kit/raft/state.ts
     find: quorumReached(configOf(state), state, roundOf);
     replace: 'quorumReached({ voters: [state.id, ...state.peers.keys()].slice(-3), outgoing: [] }, state, roundOf);'
     foundBy: [check-quorum]
-  - name: lease reads before an entry of the term is committed
+  - name: lease reads are served before an entry of the current term is committed
     source: Raft §8
     seen: jmsadair/raft pull request 65
     file: models/kit/raft/reads.ts
@@ -100,7 +100,7 @@ mutants:
     replace: state.lastApplied >= 0;
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: rounds of an earlier term count in the next
+  - name: heartbeat rounds of an earlier term count in the next term
     source: Ongaro, dissertation, §6.4
     file: models/kit/raft/leader.ts
     find: state.confirmedRound = 0;

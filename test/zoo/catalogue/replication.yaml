@@ -1,6 +1,6 @@
-about: "Replication: logs that agree, entries on disk before anybody counts on them, commitment by a majority."
+about: Mutants of Raft's log replication. Logs must match, entries must be on disk before they are acknowledged, and a commit needs a majority.
 mutants:
-  - name: an entry of an earlier term is committed by counting
+  - name: an entry of an earlier term is committed by counting its replicas
     source: Raft §5.4.2 and figure 8
     seen: logcabin/logcabin issue 44, canonical/raft issue 220, bakwc/PySyncObj issue 169, nats-io/nats-server pull request 7955
     file: models/kit/raft/leader.ts
@@ -14,26 +14,26 @@ mutants:
     find: 'truncateFrom(state, entry.index, ctx); // §5.3: removes a conflicting entry and all that follow it'
     replace: continue;
     foundBy: [log-matching, acknowledged-is-stored, commit-by-majority, state-machine-safety]
-  - name: appends without the consistency check
+  - name: a follower appends entries without the consistency check
     source: Raft §5.3
     file: models/kit/raft/replication.ts
     find: if (prevIndex >= log.snapshotIndex && termAt(log, prevIndex) !== prevTerm) return -1;
     replace: if (prevIndex > lastIndex(log) + 0 * prevTerm) return -1;
     foundBy: [log-matching, acknowledged-is-stored, commit-by-majority, state-machine-safety]
-  - name: back-up one entry too far ahead after a short log
+  - name: after a follower reports a short log, the leader backtracks one entry too little
     source: Raft §5.3
     seen: cubefs/cubefs pull request 2428
     file: models/kit/raft/replication.ts
     find: prevIndex, last + 1, 0
     replace: prevIndex, last + 2, 0
     foundBy: [back-up]
-  - name: back-up one entry too far ahead after a conflict
+  - name: after a follower reports a conflict, the leader backtracks one entry too little
     source: Raft §5.3
     file: models/kit/raft/replication.ts
     find: 'shared + 1 : refusal.conflictIndex;'
     replace: 'shared + 2 : refusal.conflictIndex + 1;'
     foundBy: [back-up]
-  - name: entries of a past leader are taken
+  - name: a follower accepts entries from the leader of an earlier term
     source: Raft §5.1
     file: models/kit/raft/follower.ts
     find: |-
@@ -43,7 +43,7 @@ mutants:
       export function onAppend(state: State, message: Received<Append>, ctx: Ctx): void {
         if (message.term < 0) {
     foundBy: [election-safety, log-matching, acknowledged-is-stored]
-  - name: a follower commits beyond what it knows to agree
+  - name: a follower commits entries that it has not matched with the leader's log
     source: Raft figure 2
     seen: atomix/copycat issue 265, rabbitmq/ra pull request 508, etcd-io/etcd pull request 1203
     file: models/kit/raft/follower.ts
@@ -65,13 +65,13 @@ mutants:
     find: return state.durableIndex;
     replace: return state.log.snapshotIndex + state.log.entries.length;
     foundBy: [commit-by-majority]
-  - name: what replaced an entry counts as on disk
+  - name: an entry that overwrites a synced entry is assumed to be synced too
     source: Raft figure 2
     file: models/kit/raft/storage.ts
     find: state.durableIndex = Math.min(state.durableIndex, index - 1);
     replace: ''
     foundBy: [acknowledged-is-stored, commit-by-majority]
-  - name: committed by less than a majority
+  - name: an entry is committed by less than a majority
     source: Raft §5.3
     file: models/kit/raft/quorum.ts
     find: Math.floor(voters / 2) + 1
@@ -91,32 +91,32 @@ mutants:
     find: "appendCommand(state, { kind: 'noop' }, ctx); // §8"
     replace: ''
     foundBy: [no-op-first]
-  - name: a follower acknowledges its whole log
+  - name: a follower acknowledges its whole log, including unmatched entries
     source: Raft §5.3 and figure 2
     file: models/kit/raft/replication.ts
     find: return prevIndex + entries.length;
     replace: return lastIndex(log);
     foundBy: [acknowledged-is-stored, commit-by-majority, leader-completeness, state-machine-safety]
-  - name: a leader tells its followers to commit all that it has
+  - name: a leader sends its last index as the commit index
     source: Raft §5.3
     file: models/kit/raft/replication.ts
     find: 'commit: state.commitIndex,'
     replace: 'commit: lastIndex(state.log),'
     foundBy: [acknowledged-is-stored, state-machine-safety, leader-completeness, back-up]
-  - name: a sync counts for what was written after it began
-    source: Raft figure 2; Pillai et al., OSDI 2014, for its kind
+  - name: a disk sync is assumed to cover writes made after it began
+    source: Raft figure 2; Pillai et al., OSDI 2014, for similar bugs
     file: models/kit/raft/storage.ts
     find: Math.max(state.durableIndex, state.syncingIndex)
     replace: lastIndex(state.log)
     foundBy: [acknowledged-is-stored]
-  - name: a late answer takes back what a follower is known to have
+  - name: a late response lowers a follower's match index
     source: Raft figure 2
     seen: ongardie/raft.tla issue 18
     file: models/kit/raft/replication.ts
     find: 'if (index > peer.match) peer.match = index;'
     replace: peer.match = index;
     foundBy: [back-up]
-  - name: the log is cut at the end of every message, late ones included
+  - name: a follower truncates its log after every append message, including late messages
     source: Raft §5.3 and figure 2
     file: models/kit/raft/replication.ts
     find: if (own.term === entry.term) continue;

@@ -1,4 +1,4 @@
-about: 'Sagas: each ends with all its steps or none, money is kept, and nothing is oversold.'
+about: Mutants of sagas. Each saga must end with the effects of all its steps or of none. Money must be conserved, and no item may be oversold.
 mutants:
   - name: "a compensation is not idempotent"
     source: 'Helland, "Idempotence is not a medical condition", ACM Queue 10(4), 2012'
@@ -21,7 +21,7 @@ mutants:
     replace: "return { result: DONE };"
     scenario: scenarios/transactions/saga-hunt.yaml
     foundBy: [every-saga-ends(orders), money-conserved(ledger)]
-  - name: "a step without an answer is not compensated"
+  - name: a step that timed out is not compensated
     source: 'Garcia-Molina and Salem, "Sagas", SIGMOD 1987'
     file: models/transactions/saga/flow.ts
     find: "result.kind === 'silent' ? step : step - 1"
@@ -70,7 +70,7 @@ mutants:
     replace: "known"
     scenario: scenarios/transactions/saga-hunt.yaml
     foundBy: [every-saga-ends(orders), never-oversold(stock)]
-  - name: "an idempotency key with another amount gets the first answer"
+  - name: an idempotency key that is reused with a different amount gets the original response
     source: 'IETF draft, "The Idempotency-Key HTTP Header Field"'
     file: models/transactions/saga/orders.ts
     find: "known.amount !== amount || "

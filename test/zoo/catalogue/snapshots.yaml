@@ -1,13 +1,13 @@
-about: "Snapshots: the state with all that is needed to go on from it."
+about: Mutants of Raft's snapshots. A snapshot must contain everything that a node needs to continue from it.
 mutants:
-  - name: a snapshot without its last term
+  - name: a snapshot omits its last term
     source: Raft §7 and figure 12
     seen: RedisLabs/raft pull request 2
     file: models/kit/raft/apply.ts
     find: 'term: termAt(state.log, index),'
     replace: 'term: 0,'
     foundBy: [snapshot-complete, log-matching]
-  - name: a snapshot without the sessions
+  - name: a snapshot omits the client sessions
     source: Raft §7 and §8
     file: models/kit/raft/apply.ts
     find: 'sessions: [...state.machine.sessions],'
@@ -19,7 +19,7 @@ mutants:
     find: sessions.set(client, session);
     replace: void client;
     foundBy: [snapshot-complete]
-  - name: a snapshot of a past leader is taken
+  - name: a follower accepts a snapshot from the leader of an earlier term
     source: Raft figure 13
     file: models/kit/raft/follower.ts
     find: |-
@@ -30,21 +30,21 @@ mutants:
         if (message.term < 0) {
     foundBy: [election-safety, check-quorum]
     scenario: scenarios/consensus/raft-hunt-late.yaml
-  - name: entries stay after a snapshot that contradicts them
+  - name: a follower keeps log entries that conflict with an installed snapshot
     source: Raft figure 13
     seen: hashicorp/raft pull request 704
     file: models/kit/raft/follower.ts
     find: if (termAt(state.log, snapshot.index) === snapshot.term) storeSnapshot
     replace: if (termAt(state.log, snapshot.index) >= 0) storeSnapshot
     foundBy: [log-matching, snapshot-complete]
-  - name: a snapshot goes back behind what is committed
+  - name: a follower installs a snapshot that is older than its committed entries
     source: Raft §7 and figure 13
     file: models/kit/raft/follower.ts
     find: 'if (snapshot.index > state.commitIndex) {'
     replace: 'if (snapshot.index > state.log.snapshotIndex) {'
     foundBy: [state-machine-safety, acknowledged-is-stored]
     seeds: 5000
-  - name: a snapshot holds members that are not committed
+  - name: a snapshot includes an uncommitted configuration
     source: Raft §7
     seen: canonical/raft issue 250
     file: models/kit/raft/apply.ts

@@ -1,4 +1,4 @@
-about: "Transactions: locks, snapshots and validation keep each level, and all shards of a transaction decide alike."
+about: Mutants of the transactional store. Locks, snapshots and validation must enforce each isolation level, and all shards of a transaction must reach the same decision.
 mutants:
   - name: a participant votes before its prepare is synced
     source: 'Mohan, Lindsay and Obermarck 1986'
@@ -49,7 +49,7 @@ mutants:
     find: "own.phase = 'committing';"
     replace: "close(leader, id, ctx);"
     foundBy: [strict-serializable(app)]
-  - name: a shard that lost its locks goes on with the transaction
+  - name: a shard continues a transaction after losing its locks
     source: 'Gray and Reuter 1993'
     file: models/transactions/store/branch.ts
     scenario: scenarios/transactions/hunt-two-phase-locking.yaml
@@ -63,7 +63,7 @@ mutants:
     find: "startSync(this.commit, this.ctx);"
     replace: "startSync(this.commit, { self: this.ctx.self, monotonicClock: () => this.ctx.monotonicClock(), disk: { sync: (done) => this.ctx.after(0, done) } });"
     foundBy: [strict-serializable(app), atomic-commit]
-  - name: a shared lock is upgraded beside other readers
+  - name: a shared lock is upgraded while other readers hold it
     source: 'Gray and Reuter 1993'
     file: models/transactions/store/locks.ts
     scenario: scenarios/transactions/hunt-two-phase-locking.yaml
@@ -77,7 +77,7 @@ mutants:
     find: "else remember(data, record.answer);"
     replace: "else if (record.kind === 'abort') remember(data, record.answer);"
     foundBy: [strict-serializable(app)]
-  - name: read uncommitted writes at once and without locks
+  - name: read uncommitted applies writes immediately and without locks
     source: 'Berenson et al. 1995'
     file: models/transactions/store/statements.ts
     scenario: scenarios/transactions/hunt-read-uncommitted.yaml
@@ -98,7 +98,7 @@ mutants:
     find: "if (step === 0 &&"
     replace: "if (step <= 1 &&"
     foundBy: [strong-session-snapshot-isolation(app)]
-  - name: the last committer wins too
+  - name: both of two conflicting writers commit
     source: 'Berenson et al. 1995'
     file: models/transactions/store/statements.ts
     scenario: scenarios/transactions/hunt-snapshot-isolation.yaml
@@ -112,14 +112,14 @@ mutants:
     find: "writer.at <= snapshot"
     replace: "writer.at <= snapshot && !isInDoubt(writer)"
     foundBy: [strong-session-snapshot-isolation(app)]
-  - name: a slow clock commits into a snapshot that was read
+  - name: a node with a slow clock commits a write into a snapshot that has already been read
     source: 'Du, Elnikety and Zwaenepoel, "Clock-SI", 2013'
     file: models/transactions/store/statements.ts
     scenario: scenarios/transactions/hunt-snapshot-isolation.yaml
     find: "witness(leader, snapshot);"
     replace: ""
     foundBy: [strong-session-snapshot-isolation(app)]
-  - name: a pivot is looked for in each shard alone
+  - name: serializable snapshot isolation detects conflicts only within each shard
     source: 'Ports and Grittner 2012, §3.3'
     file: models/transactions/store/coordinator.ts
     scenario: scenarios/transactions/hunt-serializable-snapshot.yaml
@@ -133,7 +133,7 @@ mutants:
     find: "readOnly ? next.overwrittenAt <= branch.snapshot :"
     replace: "!readOnly &&"
     foundBy: [strong-session-serializable(app)]
-  - name: a prepared reader is overlooked
+  - name: conflict detection ignores a reader that has prepared
     source: 'Ports and Grittner 2012, §3.3'
     file: models/transactions/store/ssi.ts
     scenario: scenarios/transactions/hunt-serializable-snapshot.yaml
