@@ -3,16 +3,16 @@
  * real time does not matter (L. Lamport, "How to make a multiprocessor computer that correctly executes multiprocess
  * programs", 1979).
  *
- * All keys must be checked together, because the property is not local: two keys may have no common order. Deciding
- * it is NP-complete (P. Gibbons and E. Korach, 1997), so:
+ * All keys must be checked together, because two keys may each have a valid order but no common one. The problem is
+ * NP-complete (P. Gibbons and E. Korach, 1997), so the checker tries three methods in turn:
  *
- * 1. linearizable histories are sequentially consistent;
- * 2. if values are unique, constraints that follow from the reads are added until there is a contradiction or nothing
- * new (ibid. §4.2; for lists this is a decision);
- * 3. otherwise an order is searched within a budget; beyond it, the result is `inconclusive`.
+ * 1. It checks linearizability, which implies sequential consistency.
+ * 2. If values are unique, it derives ordering constraints from the reads and looks for a contradiction (Gibbons and
+ *    Korach, §4.2). For lists, this step always decides the result.
+ * 3. It searches for an order. If the search exceeds its budget, the result is `inconclusive`.
  *
- * Works for all objects. An operation with an unknown outcome may have taken effect at any time after its invocation, or not
- * at all; a failed one did not.
+ * The checker supports all object types. An operation with an unknown outcome may have taken effect at any time after
+ * its invocation, or not at all. A failed operation had no effect.
  */
 import { InvariantViolation } from '../../kernel/invariant.js';
 import type { Operation } from '../history/history.js';
@@ -20,10 +20,10 @@ import { isObjectName, type ObjectName } from '../history/object-names.js';
 import { explainFinding } from './causes/explain.js';
 import { type Link, lanesOf } from './causes/lanes.js';
 import { listResponsesOf, wrongElements } from './causes/lists.js';
-import { circleIn, pastOf } from './causes/past.js';
+import { findCycle, pastOf } from './causes/past.js';
 import { findInRegisters, forcedBy, type Registers, registersOf } from './causes/registers.js';
 import type { Explanation } from './evaluation.js';
-import { broken, type GuaranteeOptions, type SessionResult, undecided } from './guarantee.js';
+import { type GuaranteeOptions, type SessionResult, undecided, violated } from './guarantee.js';
 import { checkLinearizable } from './linearizability.js';
 import { specificationOf } from './objects/index.js';
 import { ILLEGAL, type Specification } from './objects/specification.js';
@@ -78,21 +78,21 @@ function evaluate(
   if (first === ILLEGAL)
     return undecided(`${showJson(initial ?? null)} cannot be the initial value of a ${object}`);
   const isList = object === 'list-append';
-  const stranger = operations.find(({ f }) => !spec.functions.includes(f));
-  if (stranger !== undefined)
-    return undecided(`a ${object} has no operation ${stranger.f}, only ${spec.functions.join(', ')}`);
+  const unsupported = operations.find(({ f }) => !spec.functions.includes(f));
+  if (unsupported !== undefined)
+    return undecided(`a ${object} has no operation ${unsupported.f}, only ${spec.functions.join(', ')}`);
   const history = readHistory(operations, options);
   if (history.overlap !== undefined) return undecided(overlapping(history, history.overlap));
   const seen = isList && initial === undefined ? evaluateLists(history) : undefined;
   if (seen === 'pass') return { verdict: 'pass', checked };
-  if (seen !== undefined) return broken(checked, seen);
+  if (seen !== undefined) return violated(checked, seen);
   const linearizable = checkLinearizable(operations, spec, {
     budget: { steps: LINEARIZABLE_STEPS },
     ...(initial === undefined ? {} : { initial }),
   });
   if (linearizable.verdict === 'pass') return { verdict: 'pass', checked };
   const known = REGISTERS.includes(object) ? evaluateRegisters(history, object) : [];
-  if ('explanation' in known) return broken(checked, known);
+  if ('explanation' in known) return violated(checked, known);
   const ordering = {
     ...{ operations, spec, initial: first, key: history.key, keys: history.keys, links: known },
     lanes: lanesOf(history, wantedIn(operations, spec)),
@@ -101,10 +101,10 @@ function evaluate(
   const found = searchOrder(ordering, options.stepsMax ?? STEPS_MAX);
   if (found.kind === 'found') return { verdict: 'pass', checked };
   const { deadEnd } = found;
-  if (found.kind === 'none') return broken(checked, explainDeadEnd(deadEnd, ordering));
+  if (found.kind === 'none') return violated(checked, explainDeadEnd(deadEnd, ordering));
   const what = known.length > 0 ? ', and the observed dependencies contain no contradiction' : '';
   return undecided(
-    `the budget of ${options.stepsMax ?? STEPS_MAX} steps ran out: the longest order explains ${deadEnd.explained} of ${deadEnd.of} operations${what}`,
+    `the search budget of ${options.stepsMax ?? STEPS_MAX} steps ran out. The longest order found explains ${deadEnd.explained} of ${deadEnd.of} operations${what}`,
   );
 }
 
@@ -136,20 +136,20 @@ function evaluateLists(history: SessionHistory): 'pass' | Explanation | undefine
   const { lists, lanes } = responses;
   const wrong = wrongElements(responses, () => true);
   if (wrong !== undefined) return explainFinding({ history, object, lanes, links: [] }, wrong);
-  const [odd] = lists.odd;
-  if (odd !== undefined) {
-    const other = lists.longest[history.key[odd.operation]!]!.operation;
+  const [divergent] = lists.divergent;
+  if (divergent !== undefined) {
+    const other = lists.longest[history.key[divergent.operation]!]!.operation;
     return explainFinding(
       { history, object, lanes, links: [] },
-      { kind: 'apart', read: odd.operation, other },
+      { kind: 'apart', read: divergent.operation, other },
     );
   }
   const known = linksOfLists(responses);
   if (known === undefined) return undefined;
-  const circle = circleIn(known.lanes, known.links);
-  if (circle === undefined) return 'pass';
-  const nodes = circle.filter((node) => node < history.operations.length);
-  return explainFinding({ history, object, ...known }, { kind: 'circle', nodes });
+  const cycle = findCycle(known.lanes, known.links);
+  if (cycle === undefined) return 'pass';
+  const nodes = cycle.filter((node) => node < history.operations.length);
+  return explainFinding({ history, object, ...known }, { kind: 'cycle', nodes });
 }
 
 /**

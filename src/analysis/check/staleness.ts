@@ -1,15 +1,14 @@
 /**
  * Measures the staleness of reads, in time and in versions.
  *
- * A read is stale by every version that is newer than its result and was acknowledged before it began (P. Bailis et
- * al., "Probabilistically bounded staleness", VLDB 2012, §2: k-staleness and t-visibility; bounded staleness: D. Terry,
- * "Replicated data consistency explained through baseball", 2013). The time counts from the first of those
- * acknowledgements to the start of the read.
+ * A read misses a version if that version is newer than the read's result and was acknowledged before the read began.
+ * Staleness in versions is the number of missed versions. Staleness in time runs from the first missed acknowledgement
+ * to the start of the read. See P. Bailis et al., "Probabilistically bounded staleness", VLDB 2012, §2.
  *
  * The order of versions is known if it was recorded (`order`), and for lists each read shows it. Otherwise it is
- * inferred from real time: a write that began after a version was in place is newer. Recorded histories therefore give
- * a lower bound, and linearizable histories have no stale reads. The check applies to registers and lists whose written
- * values are unique, and takes O(operations × log(operations per key)) time.
+ * inferred from real time: a write is newer than every version that took effect before it began. The inferred order
+ * gives a lower bound on staleness. The check applies to registers and lists whose written
+ * values are unique. It takes O(operations × log(operations per key)) time.
  */
 import type { Duration } from '../../kernel/time.js';
 import type { Operation } from '../history/history.js';
@@ -17,7 +16,7 @@ import type { GuaranteeOptions } from './guarantee.js';
 import { NONE, readHistory, type SessionHistory } from './sessions/history.js';
 import { readLists } from './sessions/lists.js';
 import type { KnownOrder } from './sessions/order.js';
-import { countLater, createLater, type Later } from './staleness/later.js';
+import { countMissed, indexByPosition, type WritesByPosition } from './staleness/later.js';
 import { placesOf } from './staleness/places.js';
 
 export interface StalenessOptions extends GuaranteeOptions {
@@ -48,7 +47,7 @@ export function measureStaleness(operations: readonly Operation[], options: Stal
   const isList = object === 'list-append';
   const history = readHistory(operations, options);
   const places = placesOf(history, isList ? readLists(history) : undefined, order);
-  const later = laterOf(history, places.write);
+  const later = indexWritesByKey(history, places.write);
   const late: { read: number; missed: number; after: number }[] = [];
   let checked = 0;
   let couldBeStale = false;
@@ -62,7 +61,7 @@ export function measureStaleness(operations: readonly Operation[], options: Stal
     const missed = own.firstAfter(after);
     if (missed !== NONE && operations[missed]!.end < operation.start) late.push({ read, missed, after });
   });
-  const versions = countLater(late, history, later);
+  const versions = countMissed(late, history, later);
   const stale = late.map(({ read, missed }, i): StaleRead => {
     const [one, other] = [operations[read]!, operations[missed]!];
     const time = Math.max(0, one.invokedAt - (other.completedAt ?? one.invokedAt));
@@ -71,13 +70,13 @@ export function measureStaleness(operations: readonly Operation[], options: Stal
   return { checked, couldBeStale, stale };
 }
 
-/** By key: its acknowledged writes with known positions. */
-function laterOf(
+/** For each key, indexes the acknowledged writes whose position in the version order is known. */
+function indexWritesByKey(
   { operations, key, keys, writes }: SessionHistory,
   place: Float64Array,
-): readonly (Later | undefined)[] {
+): readonly (WritesByPosition | undefined)[] {
   const own: number[][] = Array.from({ length: keys }, () => []);
   for (let i = 0; i < operations.length; i++)
     if (writes[i] === 1 && operations[i]!.outcome === 'ok' && !Number.isNaN(place[i]!)) own[key[i]!]!.push(i);
-  return own.map((each) => (each.length === 0 ? undefined : createLater(each, place, operations)));
+  return own.map((each) => (each.length === 0 ? undefined : indexByPosition(each, place, operations)));
 }

@@ -6,7 +6,7 @@
  */
 
 import type { What } from '../../analysis/metrics/measure.js';
-import { BUSIEST, ENDINGS, NO_ROOM, statsOf } from '../../analysis/metrics/metrics.js';
+import { BUSIEST, ENDINGS, QUEUE_FULL, statsOf } from '../../analysis/metrics/metrics.js';
 import type { Row } from '../../analysis/results/result.js';
 import { mean, meanInterval } from '../../analysis/stats/interval.js';
 import { groupedBy, sumOf } from '../../kernel/collect.js';
@@ -49,8 +49,8 @@ export function rowsOf(estimates: readonly Estimate[], runs: readonly RunMetrics
     if (missing !== undefined) {
       const least = 'atLeast' in missing ? { at_least_ms: missing.atLeast / NS_PER_MS } : {};
       const successful = 'successful' in missing ? missing.successful : undefined;
-      const beside = successful === undefined ? {} : { successful_ms: successful / NS_PER_MS };
-      return [{ ...row, missing: missing.why, ...least, ...beside }];
+      const successfulField = successful === undefined ? {} : { successful_ms: successful / NS_PER_MS };
+      return [{ ...row, missing: missing.why, ...least, ...successfulField }];
     }
     const succeeded = shares.get(operationOf(statistic.what)) ?? 1;
     const partly =
@@ -77,11 +77,11 @@ export function countsOf(scenario: Pick<Scenario, 'clients'>, run: RunSummary): 
   return [...outcomes, ...customers(run), events, ...counters(run)];
 }
 
-/** The number of nodes of each station, its arrivals, and customers that left unserved, by reason. */
+/** Counts, for each station, its nodes, its arrivals and the customers that it dropped. */
 function customers({ metrics }: RunSummary): readonly Count[] {
   const stations = [...metrics.stations.values()];
   return stations.flatMap((station): Count[] => {
-    const { arrivals, dropped, noRoom, nodes, busiest, time } = station;
+    const { arrivals, dropped, queueFull, nodes, busiest, time } = station;
     const count = (metric: string, value: number) => ({
       metric,
       of: nameOfStation(station, stations),
@@ -92,7 +92,7 @@ function customers({ metrics }: RunSummary): readonly Count[] {
       count('nodes', nodes),
       ...(nodes > 1 && time > 0 ? [count(BUSIEST, busiest / time)] : []),
       count('arrivals', arrivals),
-      ...(noRoom > 0 ? [count(NO_ROOM, noRoom)] : []),
+      ...(queueFull > 0 ? [count(QUEUE_FULL, queueFull)] : []),
       ...[...dropped].map(([why, value]) => count(`dropped: ${why}`, value)),
     ];
   });

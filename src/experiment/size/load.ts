@@ -1,4 +1,4 @@
-/** The load of the bottleneck at one value of a sizing. */
+/** Computes the load on the bottleneck for one candidate value of a sizing search. */
 import type { Metrics } from '../../analysis/metrics/metrics.js';
 import { resourcesIn, utilisationOf } from '../../analysis/metrics/resource.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -6,7 +6,7 @@ import { reachedFrom } from '../hunt/called-groups.js';
 import { resourcesOf } from '../limit/resources.js';
 
 export interface Busiest {
-  /** Offered load of the bottleneck, relative to its capacity; `null` if no resource is limited. */
+  /** Offered load of the bottleneck, relative to its capacity, or `null` if no resource is limited. */
   readonly load: number | null;
   /** The name of the bottleneck, such as `api threads`. */
   readonly resource: string | undefined;

@@ -1,4 +1,4 @@
-/** What `size` and `limit` require of a candidate: the SLO, and the other expectations of the file. */
+/** Selects the expectations that a candidate value must meet in `size` and `limit`. */
 import { boundedBy, isBounded, isLowerBetter } from '../../scenario/expectations/bounded.js';
 import type { Expectation } from '../../scenario/expectations/index.js';
 import type { Scenario } from '../../scenario/scenario.js';
@@ -12,7 +12,7 @@ export interface Required {
 }
 
 export interface Search {
-  /** The SLO of the command line; by default, the bounds that the file expects. */
+  /** The SLO from the command line. If it is `undefined`, the bounds in the scenario file are used. */
   readonly slo: readonly string[] | undefined;
   /** Whether the load is varied. */
   readonly ofLoad: boolean;

@@ -6,7 +6,7 @@ import type { Known } from './known.js';
 import type { TheoryStation } from './stations.js';
 import { visitsOf, waysFrom } from './visits.js';
 
-/** Times in ms, without the network. */
+/** The predicted response times of a station in ms, excluding network delays. */
 export interface TheoryResults {
   /** Share of requests that are refused or leave the queue. */
   readonly refused: number;
@@ -14,7 +14,7 @@ export interface TheoryResults {
   readonly mean: number | undefined;
   /** Quantiles over successful requests, in the order requested. */
   readonly quantiles: (quantiles: readonly number[]) => readonly (number | undefined)[];
-  /** Mean number of messages between request and response; each adds the network's latency. */
+  /** The mean number of network messages from request to response. Each message adds one network latency. */
   readonly messages: number;
   /**
    * Whether all requests need the same number of messages. If so, network latency shifts the quantiles as much as the
@@ -30,7 +30,7 @@ export function theoryResultsOf(
   known: Known,
   at: (quantiles: readonly number[]) => Known,
 ): TheoryResults | undefined {
-  if (!target.answers || known.get('sojourn', target.name) === undefined) return undefined;
+  if (!target.responds || known.get('sojourn', target.name) === undefined) return undefined;
   return target.next.length === 0 ? ofOne(target.name, known, at) : ofSeveral(target, stations, known);
 }
 
@@ -56,7 +56,7 @@ export function ofOne(
   };
 }
 
-/** The mean covers all visits. Quantiles are known only if requests cannot overtake each other. */
+/** Predicts response times through several stations. Quantiles are known only if requests cannot overtake each other. */
 function ofSeveral(
   { name }: TheoryStation,
   stations: readonly TheoryStation[],
@@ -92,7 +92,7 @@ function ofSeveral(
   };
 }
 
-/** Mean service time; in a network it is exponential and the same for all operations. */
+/** Returns the mean service time. In a supported network, service times are exponential and equal for all operations. */
 function meanService({ service }: TheoryStation): number {
   const each = service('');
   return each.kind === 'exponential' ? each.mean : Number.NaN;

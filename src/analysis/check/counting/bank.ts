@@ -8,7 +8,13 @@ import type { Json, Operation } from '../../history/history.js';
 import { isList } from '../objects/value.js';
 import { balancesOf, type Expected, expectedOf, totalOf } from './bank/expected.js';
 import { type BankError, explainError } from './bank/explain.js';
-import { type CountingChecker, type CountingMap, type CountingResult, eventOf, someOf } from './checker.js';
+import {
+  type CountingChecker,
+  type CountingMap,
+  type CountingResult,
+  eventOf,
+  sampleFailures,
+} from './checker.js';
 
 export const bank: CountingChecker = {
   malformed({ f, outcome, output }) {
@@ -28,10 +34,10 @@ export const bank: CountingChecker = {
     const expected = expectedOf(reads, options);
     const errors = reads.flatMap((read) => errorOf(read, expected, options.negativeBalances ?? false) ?? []);
     const groups = [...groupedBy(errors, ({ type }) => type).values()];
-    const unsure = errors.length === 0 && expected.guessed;
+    const isTotalUnknown = errors.length === 0 && expected.guessed;
     return {
-      verdict: errors.length > 0 ? 'fail' : unsure || reads.length === 0 ? 'inconclusive' : 'pass',
-      ...(unsure && { reason: unsureOf(expected, reads) }),
+      verdict: errors.length > 0 ? 'fail' : isTotalUnknown || reads.length === 0 ? 'inconclusive' : 'pass',
+      ...(isTotalUnknown && { reason: explainUnknownTotal(expected, reads) }),
       ...(reads.length === 0 && { reason: 'no read succeeded' }),
       checked: reads.length,
       map: {
@@ -40,13 +46,13 @@ export const bank: CountingChecker = {
         'first-error': errors[0] === undefined ? null : shown(errors[0]),
         errors: Object.fromEntries(groups.map((group) => [group[0]!.type, summaryOf(group, expected)])),
       },
-      failures: someOf(groups.map((group) => explainError(group, expected, operations))),
+      failures: sampleFailures(groups.map((group) => explainError(group, expected, operations))),
     };
   },
 };
 
-const unsureOf = ({ total }: Expected, { length }: readonly Operation[]): string =>
-  `${length === 1 ? 'the only read shows' : `each of ${length} reads shows`} a total of ${total}; if that is the initial total, pass --total-amount ${total}`;
+const explainUnknownTotal = ({ total }: Expected, { length }: readonly Operation[]): string =>
+  `${length === 1 ? 'the only read shows' : `each of ${length} reads shows`} a total of ${total}, but the initial total is unknown. If that total is correct, pass --total-amount ${total}`;
 
 /** The first problem of a read. */
 function errorOf(op: Operation, { accounts, total }: Expected, negative: boolean): BankError | undefined {

@@ -30,7 +30,7 @@ import { weightOfSteps } from './steps.js';
 
 export type Measure = readonly number[];
 
-/** Default parameters of a group; `undefined` if unknown. */
+/** Default parameters of a group, or `undefined` if unknown. */
 export type DefaultsOf = (group: NodeGroup) => Readonly<Record<string, ParamSetting>> | undefined;
 
 /** Whether measure `a` is smaller than `b`. `a` is evaluated only as far as necessary. */
@@ -97,7 +97,7 @@ export function changedParams(
   );
 }
 
-/** The steps of a group by operation; empty if they are the default. */
+/** The steps of a group by operation, or empty if they are the default. */
 const stepsIn = (
   group: NodeGroup,
   defaults: Readonly<Record<string, ParamSetting>> | undefined,
@@ -108,7 +108,8 @@ const stepsIn = (
   });
 
 /**
- * Number of operations, and how long clients are active. If load matters, clients that are always active are simplest.
+ * Measures the size of the workload: the number of operations and the time during which clients are active. If the
+ * failure depends on load, it counts the client groups that do not send for the whole run.
  */
 function operationsOf(scenario: Scenario): Measure {
   const { clients, duration } = scenario;
@@ -144,7 +145,7 @@ function lengthOf({ at, duration = Infinity, action }: Fault, end: Instant): num
 
 const weightOfSkew = (skew: Distribution): number => (skew.kind === 'constant' && skew.value === 0 ? 0 : 1);
 
-/** Number of special features of a link. Reordering counts only if latencies vary. */
+/** Scores the complexity of a link by its enabled features. Message reordering counts only if latencies vary. */
 function weightOfLink({ latency, loss, duplicate, corrupt, checksum, order, bandwidth }: Link): number {
   const overtaking = latency.kind === 'constant' ? Number(order === 'fifo') : order === 'any' ? 2 : 1;
   const off = [loss > 0, duplicate > 0, corrupt > 0, !checksum, bandwidth !== Infinity];

@@ -1,10 +1,10 @@
 /**
- * Customers who found the queue full and will retry. They do not occupy the queue.
+ * The orbit of a retrial queue: the customers who found the queue full and will try again later.
  *
- * Their waiting time continues. A retry has its own event, unless the customer's queue timeout expires first.
+ * These customers do not occupy the queue, but their time in the orbit counts as waiting time.
  */
 import type { Instant } from '../../../kernel/time.js';
-import type { ComesBack } from '../../../model/job.js';
+import type { JobRetry } from '../../../model/job.js';
 import type { Message } from '../../../model/message.js';
 import type { Node } from '../node.js';
 import { AWAY, type Job } from './job.js';
@@ -12,7 +12,7 @@ import type { StationPort } from './port.js';
 
 /** The state of a retrying customer. */
 interface Plan {
-  readonly comesBack: ComesBack<Message>;
+  readonly retry: JobRetry<Message>;
   /** Number of remaining retries. */
   left: number;
   /** When the queue timeout expires. */
@@ -35,37 +35,39 @@ export class Orbit {
     return [...this.plans.keys()];
   }
 
-  enter(job: Job, comesBack: ComesBack<Message>, until: Instant): void {
+  enter(job: Job, retry: JobRetry<Message>, until: Instant): void {
     job.phase = AWAY;
-    const plan = { comesBack, left: comesBack.times, until };
+    const plan = { retry, left: retry.times, until };
     this.plans.set(job, plan);
-    this.stayAway(job, plan);
+    this.scheduleRetry(job, plan);
   }
 
-  /** A retry failed. Returns false if it was the last one. */
+  /** Schedules another retry after a failed one. Returns false if no retries are left. */
   again(job: Job): boolean {
     const plan = this.plans.get(job)!;
     if (plan.left === 0) return false;
-    this.stayAway(job, plan);
+    this.scheduleRetry(job, plan);
     return true;
   }
 
-  /** Removes a customer; returns its queue deadline, and the message for a final refusal. */
+  /**
+   * Removes a customer. Returns when its queue timeout expires, and the message to deliver if it is finally rejected.
+   */
   leave(job: Job): { readonly until: Instant; readonly refused: Message | undefined } {
-    const { until, comesBack } = this.plans.get(job)!;
+    const { until, retry } = this.plans.get(job)!;
     this.plans.delete(job);
-    return { until, refused: comesBack.refused };
+    return { until, refused: retry.refused };
   }
 
   hasTimedOut(job: Job): boolean {
     return this.plans.get(job)!.until <= this.port.kernel.now;
   }
 
-  private stayAway(job: Job, plan: Plan): void {
+  private scheduleRetry(job: Job, plan: Plan): void {
     const { kernel, event, asNode } = this.port;
     const { id, incarnation } = this.node;
     plan.left--;
-    const after = asNode(this.node, () => plan.comesBack.after());
+    const after = asNode(this.node, () => plan.retry.after());
     if (!(after >= 0))
       throw new Error(`the retry delay of a job at ${this.node.name} is ${after} ns; it must be at least 0`);
     const at = Math.min(kernel.now + Math.round(after), plan.until);

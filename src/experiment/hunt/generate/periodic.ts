@@ -2,13 +2,12 @@
  * Generates periodic fault plans, which repeat one type of fault. Each fault lasts about as long as one of the models'
  * timeouts, and the pauses between faults have a similar length.
  *
- * Bugs in leases, sessions and timeouts show only if faults begin and end at certain moments. Many faults in a row find
- * these moments sooner than single ones.
+ * Bugs in leases, sessions and timeouts appear only if a fault begins and ends at particular moments. A series of
+ * faults hits such a moment sooner than a single fault does.
  */
 
 import { type Choose, chance, oneOf, spread, weighted } from '../../../kernel/choose.js';
 import { filtered, mapped, numbersFrom } from '../../../kernel/collect.js';
-import { ask } from '../../../sim/faults/ask.js';
 import { crash } from '../../../sim/faults/crash.js';
 import { degrade } from '../../../sim/faults/degrade.js';
 import { delay } from '../../../sim/faults/delay.js';
@@ -21,6 +20,7 @@ import {
   toStep,
 } from '../../../sim/faults/generate/times.js';
 import { type AnyFault, type Fault, generateAction, type HuntedCluster } from '../../../sim/faults/index.js';
+import { request as requestFault } from '../../../sim/faults/request.js';
 import { slow } from '../../../sim/faults/slow.js';
 import { generateGroup, isJump } from './groups.js';
 
@@ -29,20 +29,20 @@ type Drawn = Omit<Fault, 'text'>;
 /** Probability that two kinds of faults alternate. */
 const TWO_KINDS = 0.3;
 
-/** Faults that only degrade nodes and links; few protocols fail because of them. */
+/** Faults that only degrade nodes or links. They are chosen less often, because they rarely break a protocol. */
 const HAMPERING: ReadonlySet<AnyFault> = new Set([slow, delay, degrade, disk]);
 
 /** Share of these plans that also contain requests of administrators, such as membership changes. */
 const REQUEST_ANCHOR_CHANCE = 0.8;
 
 /**
- * Share of crashes that end before other nodes detect them. Such crashes test the loss of memory rather than the
- * downtime.
+ * The share of crashes that are too short for other nodes to detect. They test how a node copes with losing its
+ * volatile state.
  */
 const SHORT_CRASH = 0.7;
 
 /** Generates as many periodic faults as fit into the run, up to `count`. */
-export function generateRhythm(
+export function generatePeriodic(
   choose: Choose,
   cluster: HuntedCluster,
   possible: readonly AnyFault[],
@@ -55,7 +55,7 @@ export function generateRhythm(
     const able = filtered(cluster.groups, (each) => kind.canDraw(cluster, each));
     return { kind, group: generateGroup(choose, kind, able) };
   });
-  const requestAnchors = cluster.kinds.includes(ask)
+  const requestAnchors = cluster.kinds.includes(requestFault)
     ? filtered(cluster.groups, ({ admin }) => admin.length > 0)
     : [];
   const anchorsOnRequest =
@@ -73,7 +73,7 @@ export function generateRhythm(
         nodes: undefined,
         others: [],
       };
-      const action = generateAction(choose, ask, cluster, anchorsOnRequest, moment);
+      const action = generateAction(choose, requestFault, cluster, anchorsOnRequest, moment);
       if (action !== undefined) plan.push({ at: moment.at, duration: undefined, action });
     }
     const { kind, group } = oneOf(choose, kinds);
