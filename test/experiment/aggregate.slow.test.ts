@@ -43,7 +43,7 @@ describe('verdict', () => {
     expect(result.expectations.map(({ verdict }) => verdict)).toEqual(['pass', 'pass']);
   });
 
-  test('a broken rule fails even if no expectation names it', () => {
+  test('a violated invariant fails the run even if no expectation names it', () => {
     const bad = { ...good('2'), violations: [violation(), violation({ at: 300 * MS })] };
     const result = aggregated(scenario([p99]), [good('1'), bad, { ...bad, seed: '3' }]).result();
     expect(result.verdict).toBe('fail');
@@ -52,7 +52,7 @@ describe('verdict', () => {
     ]);
   });
 
-  test('a broken rule that an expectation names is reported once', () => {
+  test('a violated invariant that an expectation names is reported once', () => {
     const rules = [{ group: 'db', rule: 'log matching', checked: 9 }];
     const bad = { ...good('1'), violations: [violation()], rules };
     const result = aggregated(scenario([invariantOf(undefined)]), [bad]).result();
@@ -144,7 +144,7 @@ describe('expectations over runs', () => {
     ]);
   });
 
-  test('a history with no operation in one run fails, though others had some', () => {
+  test('an empty history in one run fails, even if other runs have operations', () => {
     const result = aggregated(scenario([linearizable]), [record('1', many(10)), record('2', [])]).result();
     expect(result.expectations[0]).toMatchObject({ verdict: 'fail', seeds: ['2'] });
     expect(result.reasons[0]).toContain('nothing was checked: app performed no operations');
@@ -165,7 +165,7 @@ describe('expectations over runs', () => {
   });
 
   test('negative control: pooled quantiles differ from averaged ones', () => {
-    // 2 % of one run's operations take 1 s, none of the other nine do: 0.2 % in all, so the pooled p99 is 1 ms.
+    // In one run 2 % of the operations take 1 s. That is 0.2 % over all ten runs, so the pooled p99 is 1 ms.
     const slow = record(
       '1',
       many(1000, (i) => ({ took: i % 50 === 0 ? 1000 : 1 })),
@@ -176,11 +176,11 @@ describe('expectations over runs', () => {
     const each = runs.map(
       (run) => row(aggregated(scenario(), [run]).result(), 'latency', { quantile: 0.99 }).value!,
     );
-    expect(mean(each)).toBeGreaterThan(50); // what averaging percentiles would have judged: broken
+    expect(mean(each)).toBeGreaterThan(50); // averaging the percentiles would violate the bound
   });
 
   test('a violated bound names the runs that violate it alone, and shows its confidence interval', () => {
-    // 2 % of each run's operations are slow; over all runs, 60 ms is what 1 % exceed, in four runs of eight.
+    // In each run, 2 % of the operations are slow. The pooled p99 is 60 ms, which four of the eight runs exceed.
     const runs = [40, 58, 59, 60, 61, 62, 63, 64].map((took, i) =>
       record(
         `${i + 1}`,
@@ -282,15 +282,17 @@ describe('rows', () => {
     expect(row(result, 'ok')).toMatchObject({ value: 500, unit: 'count' });
     expect(row(result, 'ok').ciHigh!).toBeGreaterThan(600);
     expect(row(result, 'events', { of: 'run' })).toMatchObject({ value: 150 });
-    // 3 in the first run, none in the second.
+    // The first run has 3 elections and the second has none.
     expect(row(result, 'elections', { of: 'db' })).toMatchObject({ value: 1.5, ciLow: 0 });
   });
 
   test('report the latency of errors, if there were any', () => {
     const failing = many(1000, (i) => (i < 600 ? { took: i < 590 ? 20 : 80, outcome: 'fail' } : {}));
     const { rows } = aggregated(scenario(), [record('1', failing)]).result();
-    const told = rows.filter(({ metric, operation }) => metric === 'failure latency' && operation === 'all');
-    expect(told).toMatchObject([
+    const failureRows = rows.filter(
+      ({ metric, operation }) => metric === 'failure latency' && operation === 'all',
+    );
+    expect(failureRows).toMatchObject([
       { quantile: 0.5, value: expect.closeTo(20, 0), unit: 'ms' },
       { quantile: 0.99, value: expect.closeTo(80, 0) },
     ]);
@@ -313,7 +315,7 @@ describe('rows', () => {
       expect(each).toMatchObject({ ciLow: null, ciHigh: null, runs: 1 });
   });
 
-  test('hold their value within their interval, and ratios within 0..1', () => {
+  test('have intervals that contain the value, and ratios between 0 and 1', () => {
     const load = fc.array(
       fc.record({
         n: fc.integer({ min: 20, max: 200 }),
@@ -364,12 +366,12 @@ describe('the run to show', () => {
       seed: '2',
       why: 'the one with the longest outage',
     });
-    // Negative control: without a fault, such a gap is random.
-    const calm = [waits('1', 20, []), waits('2', 90, [])];
-    expect(aggregated(unbounded, calm).runToShow()).toEqual({ seed: '1', why: 'the first' });
+    // Negative control: without a fault, an outage is due to chance and does not select the run.
+    const faultFree = [waits('1', 20, []), waits('2', 90, [])];
+    expect(aggregated(unbounded, faultFree).runToShow()).toEqual({ seed: '1', why: 'the first' });
   });
 
-  test('is the first that failed, else the first of all', () => {
+  test('is the first failed run, or the first run if none failed', () => {
     const runs = ['1', '2', '3'].map((seed) => record(seed, many(600)));
     expect(aggregated(of, runs).runToShow().seed).toBe('1');
     const broken = [

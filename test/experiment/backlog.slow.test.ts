@@ -59,7 +59,7 @@ ${more}`;
 }
 
 describe('a resource that completes 10 jobs a second', () => {
-  test('fails under 15 a second although every expectation holds, and both rates are given', () => {
+  test('fails at 15 jobs a second although every expectation passes, and reports both rates', () => {
     const { verdict, reasons, expectations, resources } = resultOf('constant(15/s)');
     expect([verdict, expectations[0]!.verdict]).toEqual(['fail', 'pass']);
     expect(reasons).toEqual([
@@ -76,7 +76,7 @@ describe('a resource that completes 10 jobs a second', () => {
     expect(resultOf('constant(10.2/s)').verdict).toBe('fail');
   });
 
-  test('fails if an unrelated fault ends too late to examine the time after it', () => {
+  test('fails even if an unrelated fault ends just before the run does', () => {
     expect(resultOf('constant(15/s)', 'faults: [{ at: 50s, for: 8s, crash: spare }]').verdict).toBe('fail');
   });
 
@@ -92,7 +92,7 @@ describe('a resource that completes 10 jobs a second', () => {
     ['a rising load', 'profile(0s: 15/s, 60s: 20/s)', ''],
     ['a repeated fault', 'constant(15/s)', 'faults: [{ at: 1s, for: 1s, every: 5s, crash: spare }]'],
     [
-      'a repeated fault, by 3 %',
+      'a repeated fault with an overload of 3 %',
       'constant(10.3/s)',
       'faults: [{ at: 1s, for: 1s, every: 5s, crash: spare }]',
     ],

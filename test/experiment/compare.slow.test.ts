@@ -14,16 +14,16 @@ import { clientGroup, content, many, record, scenario } from './runs.js';
 
 type Side = 0 | 1;
 const base = scenario();
-const luckOf = (seed: string, more = '') => normalQuantile(createStreams(`luck${more}`).named(seed)());
+const noiseOf = (seed: string, more = '') => normalQuantile(createStreams(`luck${more}`).named(seed)());
 
 interface Sides {
-  /** Mean latency in ms of a run. */
+  /** The mean latency of a run, in ms. */
   readonly took: (side: Side, seed: string) => number;
   readonly lost?: readonly string[];
   readonly runs?: number;
   readonly untilCi?: number;
   readonly second?: typeof base;
-  /** Every n-th operation of a side is refused. 0 refuses none. */
+  /** For each side, n means that every n-th operation fails, and 0 means that none fails. */
   readonly refused?: readonly [number, number];
   /** The number of operations per run, 50 by default. */
   readonly sizes?: number;
@@ -64,52 +64,52 @@ const rowOf = (sides: Sides, metric = 'latency mean') =>
 const widthOf = ({ ciLow, ciHigh }: ReturnType<typeof rowOf>) => ciHigh! - ciLow!;
 
 const shared: Sides = {
-  took: (side, seed) => 20 + 4 * luckOf(seed) + 0.5 * side + 0.3 * luckOf(seed, side ? 'b' : 'a'),
+  took: (side, seed) => 20 + 4 * noiseOf(seed) + 0.5 * side + 0.3 * noiseOf(seed, side ? 'b' : 'a'),
 };
-const apart: Sides = { took: (side, seed) => 20 + 4 * luckOf(seed, side ? 'b' : 'a') + 0.5 * side };
+const independent: Sides = { took: (side, seed) => 20 + 4 * noiseOf(seed, side ? 'b' : 'a') + 0.5 * side };
 
 test('common random numbers reveal a small difference that independent runs do not', () => {
-  const [paired, unpaired] = [rowOf(shared), rowOf(apart)];
+  const [paired, unpaired] = [rowOf(shared), rowOf(independent)];
   expect(paired).toMatchObject({ verdict: 'higher', unit: 'ms' });
   expect(paired.difference).toBeCloseTo(0.5, 0);
   expect(unpaired.verdict).toBe('no difference shown');
   expect(widthOf(paired)).toBeLessThan(widthOf(unpaired) / 4);
 });
 
-/** 95 % intervals of the difference, over 200 experiments: within 2.6 standard errors, 91 % to 99 %. */
+/** The observed coverage of 200 intervals must be within 2.6 standard errors of 95 %, that is, from 91 % to 99 %. */
 test('the interval contains the true difference at its stated confidence level', () => {
-  let held = 0;
+  let covered = 0;
   for (let i = 0; i < 200; i++) {
     const took: Sides['took'] = (side, seed) =>
-      20 + 2 * luckOf(`${i}/${seed}`) + 0.5 * side + luckOf(`${i}/${seed}`, side ? 'b' : 'a');
+      20 + 2 * noiseOf(`${i}/${seed}`) + 0.5 * side + noiseOf(`${i}/${seed}`, side ? 'b' : 'a');
     const { ciLow, ciHigh } = rowOf({ took, runs: 5, sizes: 5 });
     const truth = 0.5 * 1.04; // operations of a run take up to 8 % longer, 4 % on average
-    if (ciLow! <= truth && truth <= ciHigh!) held += 1;
+    if (ciLow! <= truth && truth <= ciHigh!) covered += 1;
   }
-  expect(held / 200).toBeGreaterThan(0.91);
-  expect(held / 200).toBeLessThan(0.99);
+  expect(covered / 200).toBeGreaterThan(0.91);
+  expect(covered / 200).toBeLessThan(0.99);
 });
 
 test('identical variants do not differ in any row', () => {
-  const { rows, results } = compare({ took: (_, seed) => 20 + luckOf(seed) }).result();
+  const { rows, results } = compare({ took: (_, seed) => 20 + noiseOf(seed) }).result();
   expect(results[0].rows).toEqual(results[1].rows);
   for (const row of rows) expect(row.verdict).toMatch(/no difference shown|too few/);
   for (const row of rows) expect(row.difference ?? 0).toBe(0);
 });
 
-test('rows are those of the results, with pairs where charts draw them', () => {
+test('rows match the individual results, and charted rows include the paired values', () => {
   const comparison = compare(shared);
   const { rows, results } = comparison.result();
   expect(rows.map(({ a }) => a)).toEqual(results[0].rows.map(({ value }) => value));
   expect(rows.map(({ b }) => b)).toEqual(results[1].rows.map(({ value }) => value));
-  const drawn = rows.filter(({ pairs }) => pairs.length > 0);
-  expect(drawn.map(({ metric, quantile }) => [metric, quantile])).toEqual([
+  const charted = rows.filter(({ pairs }) => pairs.length > 0);
+  expect(charted.map(({ metric, quantile }) => [metric, quantile])).toEqual([
     ['latency', 0.5],
     ['latency mean', undefined],
     ['throughput', undefined],
     ['errors', undefined],
-  ]); // 50 operations a run have no p99
-  expect(drawn[1]!.pairs.map(({ seed }) => seed)).toEqual(comparison.seeds);
+  ]); // 50 operations per run are too few for a p99
+  expect(charted[1]!.pairs.map(({ seed }) => seed)).toEqual(comparison.seeds);
   expect(rows.find(({ metric }) => metric === 'latency max')).toMatchObject({
     ciLow: null,
     verdict: 'no difference shown',
@@ -118,7 +118,7 @@ test('rows are those of the results, with pairs where charts draw them', () => {
   expect(rare).toMatchObject({ verdict: 'too few', ciLow: null });
 });
 
-test('what only one side has is shown with null for the other', () => {
+test('a row that only one variant has is null for the other variant', () => {
   const second = scenario([], { clients: [clientGroup('app'), clientGroup('more')] });
   const { rows } = compare({ ...shared, second }).result();
   const only = rows.filter(({ of }) => of === 'more');
@@ -132,15 +132,15 @@ test('a percentile that falls among failed operations ranks higher than a measur
     compare({ took: () => 10, refused, runs })
       .result()
       .rows.find((row) => row.quantile === 0.9 && row.operation === 'all');
-  const answered = { a: expect.closeTo(10.8, 1), b: null, difference: null };
-  expect(p90([0, 5])).toMatchObject({ ...answered, b_missing: 'failed', verdict: 'higher' });
+  const onlyAMeasured = { a: expect.closeTo(10.8, 1), b: null, difference: null };
+  expect(p90([0, 5])).toMatchObject({ ...onlyAMeasured, b_missing: 'failed', verdict: 'higher' });
   expect(p90([5, 0])).toMatchObject({ a: null, a_missing: 'failed', verdict: 'lower' });
   expect(p90([5, 5])).toMatchObject({ a: null, b: null, verdict: 'no difference shown' });
-  expect(p90([0, 5], 1)).toMatchObject({ ...answered, verdict: 'too few' }); // control
+  expect(p90([0, 5], 1)).toMatchObject({ ...onlyAMeasured, verdict: 'too few' }); // control
   expect(p90([0, 25])).toMatchObject({ b: expect.closeTo(10.8, 1), verdict: 'no difference shown' }); // control
 });
 
-test('runs go on until the means of both sides are known, and no further', () => {
+test('runs stop as soon as the means of both variants reach the requested precision', () => {
   const comparison = compare({ ...shared, untilCi: 0.05, runs: 500 });
   expect(comparison.precision).toMatchObject({ met: true });
   expect(comparison.precision!.statistics.map(({ what }) => what)).toEqual([
@@ -151,7 +151,7 @@ test('runs go on until the means of both sides are known, and no further', () =>
   expect(compare({ ...shared, untilCi: 0.001, runs: 30 }).precision).toMatchObject({ met: false });
 });
 
-test('a pair with a lost run does not count, and its side says why', () => {
+test('a pair with a lost run is excluded, and the affected variant reports the reason', () => {
   const comparison = compare({ ...shared, lost: ['1/4', '0/9'] });
   expect(comparison.seeds).toEqual(seedsOf('1', 20).filter((seed) => seed !== '4' && seed !== '9'));
   const { results } = comparison.result();

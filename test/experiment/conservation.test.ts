@@ -1,4 +1,4 @@
-/** The audit of conservation passes under faults, and fails if work disappears. */
+/** The conservation audit passes under faults, and fails if an operation, call or message is unaccounted for. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { simulate } from '../../src/experiment/simulate.js';
 import { Kernel } from '../../src/kernel/kernel.js';
@@ -50,7 +50,7 @@ test('a call that is never sent fails the audit', () => {
   expect(problems()).toEqual([unbalanced('calls')]);
 });
 
-test('a message that the network forgets fails the audit', () => {
+test('a message that the network drops without counting it fails the audit', () => {
   const { post } = Kernel.prototype;
   let replies = 0;
   vi.spyOn(Kernel.prototype, 'post').mockImplementation(function (this: Kernel, ...event) {
@@ -60,7 +60,7 @@ test('a message that the network forgets fails the audit', () => {
   expect(problems()).toEqual([unbalanced('network messages')]);
 });
 
-test('a message that a broker forgets fails the audit', () => {
+test('a message that a broker drops without counting it fails the audit', () => {
   const queue = models.get('messaging/queue')!;
   const forgetful: typeof queue = {
     ...queue,

@@ -13,22 +13,22 @@ import { chaos, models as raft } from '../models/consensus/raft-scenarios.js';
 import { MS, nodeGroup, S, scenario } from '../support/scenario.js';
 import { type Ctx, modelOf } from '../support/world.js';
 
-/** A function that models must not use. It is looked up by name so that this is not copied as an example. */
-const chance = Reflect.get(Math, 'random') as () => number;
+/** `Math.random`, which models must not use. It is accessed indirectly so that it is not copied as an example. */
+const unseededRandom = Reflect.get(Math, 'random') as () => number;
 
 type Handlers = Parameters<typeof modelOf>[0];
 const models = (model: AnyModel) => new Map([[model.name, model]]);
 const three = scenario({ duration: S, nodes: [nodeGroup({ name: 'db', model: 'test/probe', count: 3 })] });
 
-/** Three nodes that tick every 10 ms; from 100 ms on, node 2 does what the test says at each tick. */
-function ticking(odd: (state: { ticks: number }, ctx: Ctx) => void, more: Handlers = {}): AnyModel {
+/** Three nodes that tick every 10 ms. From 100 ms on, node 2 calls `misbehave` at each tick. */
+function ticking(misbehave: (state: { ticks: number }, ctx: Ctx) => void, more: Handlers = {}): AnyModel {
   return modelOf(
     {
       tick(state: { ticks: number }, _m: unknown, ctx: Ctx) {
         state.ticks += 1;
         ctx.setTimer({ kind: 'tick' }, 10 * MS);
         ctx.broadcast({ kind: 'hello', ticks: state.ticks });
-        if (ctx.self === 1 && state.ticks >= 10) odd(state, ctx);
+        if (ctx.self === 1 && state.ticks >= 10) misbehave(state, ctx);
       },
       hello: () => {},
       odd: () => {},
@@ -74,33 +74,37 @@ describe('runs are the same', () => {
 });
 
 describe('the first event that differs', () => {
-  test('in its time: a random delay, reported with the place where it was drawn', () => {
-    const odd = ticking((_state, ctx) => ctx.after(1 + Math.floor(chance() * 9e5), { kind: 'odd' }));
-    const { differs, first, second } = difference(odd);
+  test('differs in time after a random delay, and names the event that scheduled it', () => {
+    const misbehave = ticking((_state, ctx) =>
+      ctx.after(1 + Math.floor(unseededRandom() * 9e5), { kind: 'odd' }),
+    );
+    const { differs, first, second } = difference(misbehave);
     expect(differs).toEqual(['time']);
     expect(first!.at).not.toBe(second!.at);
     expect(first).toMatchObject({ text: 'odd of db/2 to itself', by: tenth });
     expect(second).toMatchObject({ text: 'odd of db/2 to itself', by: tenth });
   });
 
-  test('in its time: a random timer', () => {
-    const odd = ticking((_state, ctx) => ctx.setTimer({ kind: 'odd' }, 1 + Math.floor(chance() * 9e5)));
-    expect(difference(odd)).toMatchObject({
+  test('differs in time after a random timer', () => {
+    const misbehave = ticking((_state, ctx) =>
+      ctx.setTimer({ kind: 'odd' }, 1 + Math.floor(unseededRandom() * 9e5)),
+    );
+    expect(difference(misbehave)).toMatchObject({
       differs: ['time'],
       first: { text: 'timer odd of db/2', by: tenth },
     });
   });
 
-  test('in its message contents, even if they have no effect', () => {
+  test('differs in message content, even if the content has no effect', () => {
     const { differs, first, before } = difference(
-      ticking((_state, ctx) => ctx.send(2, { kind: 'odd', of: { deep: [chance()] } })),
+      ticking((_state, ctx) => ctx.send(2, { kind: 'odd', of: { deep: [unseededRandom()] } })),
     );
     expect(differs).toEqual(['content']);
     expect(first).toMatchObject({ at: 101 * MS, text: 'delivery of odd from db/2 to db/3', by: tenth });
     expect(before!.number).toBe(first!.number - 1);
   });
 
-  test('in its kind: a module variable that outlives a run', () => {
+  test('differs in kind if a module variable outlives a run', () => {
     let runs = 0;
     const model = ticking((state, ctx) => {
       if (state.ticks === 10) runs += 1;
@@ -112,14 +116,14 @@ describe('the first event that differs', () => {
     expect(found.second).toMatchObject({ text: 'delivery of other from db/2 to db/1', by: tenth });
   });
 
-  test('in its node: the order of a map that the runs share', () => {
+  test('differs in node if the runs share a map', () => {
     const recent = new Map([
       [0, 'db/1'],
       [2, 'db/3'],
     ]);
     const model = ticking((state, ctx) => {
       const [to] = [...recent.keys()];
-      if (state.ticks > 10) return; // once a run
+      if (state.ticks > 10) return; // send only once per run
       recent.delete(to!);
       recent.set(to!, 'used last');
       ctx.send(to!, { kind: 'odd' });
@@ -130,7 +134,7 @@ describe('the first event that differs', () => {
     expect(found.second!.text).toBe('delivery of odd from db/2 to db/3');
   });
 
-  test('by being absent: an exception in one run, which is reported', () => {
+  test('is absent from a run that threw an exception, and the exception is reported', () => {
     let runs = 0;
     const second = () =>
       ticking((state) => {
@@ -153,7 +157,7 @@ describe('the first event that differs', () => {
     const counts: number[] = [];
     const model = ticking(
       (state, ctx) => {
-        if (state.ticks === 10) ctx.after(1 + Math.floor(chance() * 9e5), { kind: 'odd' });
+        if (state.ticks === 10) ctx.after(1 + Math.floor(unseededRandom() * 9e5), { kind: 'odd' });
       },
       { hello: () => void handled++ },
     );
@@ -167,30 +171,30 @@ describe('the first event that differs', () => {
 });
 
 describe('a difference that events do not show', () => {
-  const partOf = (odd: (state: { ticks: number }, ctx: Ctx) => void) => {
-    const { same, comparisons } = compareRuns(three, models(ticking(odd)), '1');
+  const partOf = (misbehave: (state: { ticks: number }, ctx: Ctx) => void) => {
+    const { same, comparisons } = compareRuns(three, models(ticking(misbehave)), '1');
     expect(same).toBe(false);
     return comparisons[0]!.difference;
   };
 
   test('is detected from the final results of the runs', () => {
-    expect(partOf((_state, ctx) => ctx.count('lucky', chance()))).toMatchObject({
+    expect(partOf((_state, ctx) => ctx.count('lucky', unseededRandom()))).toMatchObject({
       kind: 'record',
       part: 'counters',
       path: '[db/2 lucky].value',
     });
-    expect(partOf((_state, ctx) => ctx.track('luck', chance()))).toMatchObject({
+    expect(partOf((_state, ctx) => ctx.track('luck', unseededRandom()))).toMatchObject({
       kind: 'record',
       part: 'series',
       path: '[db/2 luck].value',
     });
   });
 
-  test('is an effect of the event before', () => {
-    const watchRun = (watch: EventWatch, luck: number) => {
+  test('in the digest is attributed to the preceding event', () => {
+    const watchRun = (watch: EventWatch, noise: number) => {
       const kernel = createWatchedKernel({ queue: createFastQueue() }, watch);
       const handler = kernel.handler((a) => {
-        if (a === 7) kernel.digest.word(luck);
+        if (a === 7) kernel.digest.word(noise);
       });
       kernel.describe(handler, { describe: (a) => `number ${a}` });
       for (let i = 1; i <= 10; i++) kernel.post(i, handler, i, 0, undefined);
@@ -198,10 +202,10 @@ describe('a difference that events do not show', () => {
     };
     const recording = new Recording();
     watchRun((event, kernel) => recording.note(event, kernel), 1);
-    const found = (luck: number) => {
+    const found = (noise: number) => {
       const comparing = new Comparing(recording);
-      watchRun((event, kernel) => void comparing.note(event, kernel), luck);
-      comparing.end(luck === 1);
+      watchRun((event, kernel) => void comparing.note(event, kernel), noise);
+      comparing.end(noise === 1);
       return comparing.difference;
     };
     expect(found(1)).toBeUndefined();
@@ -229,20 +233,20 @@ test('a model that mutates a sent message is deterministic, and is reported when
   expect(text).toContain('changes an object after sending');
 });
 
-describe('beyond the events that are kept', () => {
-  const luckyAt = (tick: number) =>
+describe('with more events than can be stored', () => {
+  const divergingAt = (tick: number) =>
     ticking((state, ctx) => {
-      if (state.ticks === tick) ctx.after(1 + Math.floor(chance() * 9e5), { kind: 'odd' });
+      if (state.ticks === tick) ctx.after(1 + Math.floor(unseededRandom() * 9e5), { kind: 'odd' });
     });
   const long = { ...three, duration: 10 * S };
   const run = (model: AnyModel, eventsKeptMax: number) =>
     compareRuns(long, models(model), '1', { against: ['again'], eventsKeptMax });
 
   test('the block of a thousand events in which the runs diverge is reported', () => {
-    const exact = run(luckyAt(500), 100_000).comparisons[0]!.difference as EventDifference;
+    const exact = run(divergingAt(500), 100_000).comparisons[0]!.difference as EventDifference;
     expect(exact.kind).toBe('event');
     for (const kept of [0, 1, 999, 1000, 2345]) {
-      const { same, eventsKept, comparisons } = run(luckyAt(500), kept);
+      const { same, eventsKept, comparisons } = run(divergingAt(500), kept);
       expect([same, eventsKept]).toEqual([false, kept]);
       const found = comparisons[0]!.difference!;
       if (found.kind !== 'stretch') throw new Error(JSON.stringify(found));
@@ -253,19 +257,21 @@ describe('beyond the events that are kept', () => {
   });
 
   test('an earlier difference is located exactly, and identical runs still match', () => {
-    expect(run(luckyAt(50), 1000).comparisons[0]!.difference).toMatchObject({
+    expect(run(divergingAt(50), 1000).comparisons[0]!.difference).toMatchObject({
       kind: 'event',
       differs: ['time'],
     });
-    const calm = run(luckyAt(1e9), 1000);
-    expect(calm).toMatchObject({ same: true, eventsKept: 1000 });
-    expect(determinismText(calm, { width: 80, color: false })).toContain('first 1,000 events, only digests');
+    const identical = run(divergingAt(1e9), 1000);
+    expect(identical).toMatchObject({ same: true, eventsKept: 1000 });
+    expect(determinismText(identical, { width: 80, color: false })).toContain(
+      'first 1,000 events, only digests',
+    );
   });
 });
 
 test('the report fits in 80 columns', () => {
   const model = ticking((state, ctx) => {
-    if (state.ticks === 10) ctx.send(2, { kind: 'odd', luck: chance() });
+    if (state.ticks === 10) ctx.send(2, { kind: 'odd', luck: unseededRandom() });
   });
   const result = compareRuns(three, models(model), '1', { against: ['again'] });
   const text = determinismText(result, { width: 80, color: false });
@@ -311,8 +317,8 @@ test('a fingerprint distinguishes different values and always terminates', () =>
   ];
   expect(new Set(values.map(fingerprint)).size).toBe(values.length);
   for (const value of values) expect(fingerprint(value)).toBe(fingerprint(value));
-  const knot: Record<string, unknown> = {};
-  knot.left = knot;
-  knot.right = knot;
-  expect(fingerprint(knot)).toBe(fingerprint(knot));
+  const cyclic: Record<string, unknown> = {};
+  cyclic.left = cyclic;
+  cyclic.right = cyclic;
+  expect(fingerprint(cyclic)).toBe(fingerprint(cyclic));
 });

@@ -63,7 +63,7 @@ describe('session guarantees', () => {
   test.each([
     ['registers', undefined],
     ['lists', '{ read: 50%, append: 50% }'],
-  ])('a store that is linearizable keeps all four: %s', (_, operations) => {
+  ])('a linearizable store satisfies all four guarantees: %s', (_, operations) => {
     const scenario = raft({
       params: 'reads: read-index',
       faults,
@@ -129,7 +129,7 @@ describe('progress', () => {
 });
 
 describe('the explanation of a failure', () => {
-  /** Over one run. */
+  /** Returns the report details of a single run. */
   function failure(scenario: Scenario) {
     const experiment = createExperiment(scenario, models, {
       seeds: ['1'],
@@ -159,7 +159,7 @@ describe('the explanation of a failure', () => {
     expect(detail.window!.why).toMatch(/^an expectation fails at 3\.[45]/);
   });
 
-  test('of a replica that lags says where it differs', () => {
+  test('of convergence names the replica that differs', () => {
     const faults = ['at: 1s, for: 4.9s, partition: isolate(follower(db))'];
     const detail = failure(raft({ expect: ['converges(db) within 1ms'], faults, until: '4s' }));
     expect(detail.failure!.explanation).toMatch(
@@ -189,7 +189,7 @@ describe('convergence', () => {
   });
 
   test.each(['partition: isolate(db/2)', 'crash: db/2', 'pause: db/2', 'delay: db/2, by: 1s'])(
-    'a replica whose fault lasts to the end does not count: %s',
+    'a replica whose fault lasts until the end is excluded: %s',
     (what) => {
       const [evaluation] = evaluations(
         raft({ expect: expectations, faults: [`at: 1s, ${what}`], until: '4s' }),
@@ -207,7 +207,7 @@ describe('convergence', () => {
     expect(evaluations(spare)).toMatchObject([{ verdict: 'pass', checked: 2 }]);
   });
 
-  test('messages that a fault delayed count from their arrival', () => {
+  test('the time to converge is measured from the arrival of the last delayed message', () => {
     const faults = ['at: 3s, for: 500ms, degrade: db, bandwidth: 400B/s'];
     const scenario = raft({ expect: expectations, faults, until: '4s' });
     const { record } = simulate(scenario, models, { seed: '1' });
@@ -227,12 +227,12 @@ describe('convergence', () => {
   test('checking convergence does not affect the run', () => {
     const options = { seed: '1' };
     const plain = simulate(raft({ expect: [], faults: cut('2s') }), models, options).record;
-    const looked = simulate(raft({ expect: expectations, faults: cut('2s') }), models, options).record;
-    expect({ digest: looked.digest, events: looked.events }).toEqual({
+    const checkedRun = simulate(raft({ expect: expectations, faults: cut('2s') }), models, options).record;
+    expect({ digest: checkedRun.digest, events: checkedRun.events }).toEqual({
       digest: plain.digest,
       events: plain.events,
     });
     expect(plain.contents).toEqual([]);
-    expect(looked.contents[0]!.members).toHaveLength(3);
+    expect(checkedRun.contents[0]!.members).toHaveLength(3);
   });
 });

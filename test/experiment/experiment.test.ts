@@ -1,4 +1,4 @@
-/** An experiment adds runs up in the order of seeds; runs are plain data. */
+/** An experiment aggregates runs in seed order. Run outcomes are plain data that can be passed between threads. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -17,7 +17,7 @@ const wrongAt7: LinearizabilityCheck = (operations) => {
   return {
     verdict: isWrong ? 'fail' : 'pass',
     checked: operations.length,
-    explanation: 'as told',
+    explanation: 'a planted violation',
     window: isWrong ? [0, 1] : [],
   };
 };
@@ -34,7 +34,7 @@ const found = (of: ReturnType<typeof scenario>, records: ReturnType<typeof runs>
   aggregated(of, records, check).result();
 
 describe('over all runs', () => {
-  test('an observation that no run violates holds', () => {
+  test('an observation passes if no run violates it', () => {
     const { verdict, informational } = found(evaluating(linearizable), runs(1, 2, 3));
     expect(verdict).toBe('pass');
     expect(informational).toEqual([
@@ -55,7 +55,7 @@ describe('over all runs', () => {
       { finding: 'fail', observed: 'violated in 2 of 3 runs', seeds: ['2', '3'] },
     ]);
     const demanded = found(scenario([linearizable]), runs(1, 7, 7));
-    expect(demanded).toMatchObject({ verdict: 'fail', informational: [] }); // the same, but expected
+    expect(demanded).toMatchObject({ verdict: 'fail', informational: [] }); // under `expect:`, the same violation fails
   });
 
   test('an observation with nothing to check does not fail the experiment', () => {
@@ -116,7 +116,7 @@ describe('over all runs', () => {
     ]);
   });
 
-  test('breaking an observed rule does not fail the run, but breaking any other rule does', () => {
+  test('violating an observed invariant does not fail the run, but violating any other invariant does', () => {
     const rule: Expectation = { kind: 'invariant', text: 'invariant(db)', group: 'db', rule: undefined };
     const broken = [
       record('1', many(5), {
@@ -132,7 +132,7 @@ describe('over all runs', () => {
   });
 });
 
-test('the run that is shown is one that violates it', () => {
+test('the report shows a run that violates the observation', () => {
   expect(aggregated(evaluating(linearizable), runs(1, 2, 7), wrongAt7).runToShow()).toEqual({
     seed: '3',
     why: 'the first that violates an observed expectation',

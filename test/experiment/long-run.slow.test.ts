@@ -1,4 +1,4 @@
-/** Bounds on times and queues refer to the steady state, so runs with a growing backlog or too short a duration prove little. */
+/** Bounds on latency and queue length apply to the steady state, which overloaded or short runs do not reach. */
 import { describe, expect, test } from 'vitest';
 import { parsed, type QueueText, queueText, resultOf } from './queues.js';
 
@@ -34,7 +34,7 @@ describe('a backlog that grows', () => {
 });
 
 describe('a run that is too short', () => {
-  // 46 ms in the long run, and anything from 15 to 60 ms in three seconds.
+  // The steady-state p99 is 46 ms, but a run of three seconds measures between 15 and 60 ms.
   const busy = { duration: '3s', arrivals: 'poisson(900/s)' };
   test('is inconclusive for a bound near its value, and reports the possible range', () => {
     const { verdicts, expectations, reasons } = evaluated(busy, 'p99(users) < 50ms', 'p99(users) > 40ms');
@@ -43,7 +43,7 @@ describe('a run that is too short', () => {
     expect(reasons[0]).toMatch(/, but the runs are too short; the steady-state value may be .* to .*$/);
   });
 
-  test('control: it decides distant bounds, and a long run decides all', () => {
+  test('control: a short run decides distant bounds, and a long run also decides close ones', () => {
     expect(evaluated(busy, 'p99(users) < 10s', 'p99(users) < 1ms').verdicts).toEqual(['pass', 'fail']);
     const long = { ...busy, duration: '300s' };
     expect(evaluated(long, 'p99(users) < 60ms', 'p99(users) > 35ms').verdicts).toEqual(['pass', 'pass']);

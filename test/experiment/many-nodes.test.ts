@@ -29,7 +29,7 @@ describe('series', () => {
     expect(tracked).toBe(NODES);
   });
 
-  test('are kept for the nodes that broke a rule, were leader or were affected by a fault', () => {
+  test('are kept for the nodes that violated an invariant, were leader or were affected by a fault', () => {
     const all = series.map(({ node }) => node);
     const led = { node: 'peer/7777', series: 'role', at: 5, value: 'leader' };
     const { nodes } = nodesOf({
@@ -42,7 +42,7 @@ describe('series', () => {
     expect(nodes).not.toContain('client/1');
   });
 
-  test('are charted for even fewer nodes, and the chart says so', () => {
+  test('are charted for 24 nodes, and the chart states the total', () => {
     const empty = emptyRun();
     const rows = seriesRows(record('1', [], { series, faults: [] }));
     const data = { ...empty, detail: { ...empty.detail, ...rows } };
@@ -69,7 +69,7 @@ describe('lifelines', () => {
     expect(chosen).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 17, 42, 9000]);
   });
 
-  test('leave room for partners however many nodes were hit', () => {
+  test('include peers even if a fault affected thousands of nodes', () => {
     const hit = Array.from({ length: 5000 }, (_, i) => 5000 + i);
     const chosen = chooseLifelines(NODES, hit, trace([5000, 17], [5001, 18]));
     expect(chosen).toHaveLength(12);

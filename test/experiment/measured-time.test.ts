@@ -63,7 +63,7 @@ expect: [ "max(jobs.done) < 1s", "lag(workers) < 1s" ]`,
   test.each([
     ['6s', 40],
     ['2.9s', 71],
-  ])('of %s is left out of measures and lag, with the messages published in it', (warmUp, count) => {
+  ])('of %s is excluded from measures and lag, as are the messages published during it', (warmUp, count) => {
     expect(afterOutage(warmUp)).toMatchObject([{ verdict: 'pass', checked: count }, { verdict: 'pass' }]);
   });
 
@@ -82,16 +82,16 @@ expect: [ "mean(ring.fullest) >= 1" ]`);
   });
 });
 
-describe('a run is extended', () => {
+describe('the duration of a run', () => {
   const endOf = (text: string) => simulate(parsed(text), models, { seed: '1' }).record.endedAt / 1e9;
 
-  test('not for consumers that no client waits for', () => {
+  test('is not extended for consumers that no client waits for', () => {
     const text = queue('3s', 'duration: 5s');
     expect(endOf(text)).toBeLessThan(5.01);
     expect(resultOf(text).extended).toBeUndefined();
   });
 
-  test('for a station that an expectation is about, and says so', () => {
+  test('is extended for a resource that an expectation names, and the extension is reported', () => {
     const text = queue('3s', 'duration: 5s\nexpect: [ "max(workers) < 4s" ]');
     expect(endOf(text)).toBeGreaterThan(7.9);
     expect(resultOf(text).extended).toMatch(

@@ -19,42 +19,42 @@ const runOf = (of: typeof one, took: number) =>
   );
 
 test('a few runs are never enough, even if they all agree', () => {
-  const watch = trackPrecision(one, 0.01);
+  const tracker = trackPrecision(one, 0.01);
   for (let runs = 1; runs <= RUNS_MIN; runs++) {
-    watch.add(runOf(one, 5));
-    expect(watch.met).toBe(runs === RUNS_MIN);
+    tracker.add(runOf(one, 5));
+    expect(tracker.met).toBe(runs === RUNS_MIN);
   }
-  expect(watch.statistics).toEqual([{ what: 'mean latency of app', relative: 0 }]);
+  expect(tracker.statistics).toEqual([{ what: 'mean latency of app', relative: 0 }]);
 });
 
 test('runs with more variance need more runs, and the half-width is that of the mean', () => {
-  const watch = trackPrecision(one, 0.02);
+  const tracker = trackPrecision(one, 0.02);
   let runs = 0;
-  for (; runs < 1000 && !watch.met; runs++) watch.add(runOf(one, runs % 2 === 0 ? 4 : 6));
+  for (; runs < 1000 && !tracker.met; runs++) tracker.add(runOf(one, runs % 2 === 0 ? 4 : 6));
   // t * s / sqrt(n) <= 2 % of 5 ms with s = 1 ms: n of about (1.98 / 0.1)^2
   expect(runs).toBeGreaterThan(380);
   expect(runs).toBeLessThan(410);
-  expect(watch.statistics[0]!.relative).toBeLessThanOrEqual(0.02);
-  expect(watch.statistics[0]!.relative).toBeGreaterThan(0.0195);
+  expect(tracker.statistics[0]!.relative).toBeLessThanOrEqual(0.02);
+  expect(tracker.statistics[0]!.relative).toBeGreaterThan(0.0195);
 });
 
 test('every group must reach the precision, and a group without data never does', () => {
-  const watch = trackPrecision(two, 0.5);
-  for (let runs = 0; runs < 50; runs++) watch.add(runOf(two, 5));
-  expect(watch.met).toBe(false);
-  expect(watch.statistics).toEqual([
+  const tracker = trackPrecision(two, 0.5);
+  for (let runs = 0; runs < 50; runs++) tracker.add(runOf(two, 5));
+  expect(tracker.met).toBe(false);
+  expect(tracker.statistics).toEqual([
     { what: 'mean latency of app', relative: 0 },
     { what: 'mean latency of other', relative: null },
   ]);
 });
 
 test('the precision is not reached if there is no metric to estimate', () => {
-  const watch = trackPrecision(scenario([], { clients: [] }), 0.5);
-  for (let runs = 0; runs < 50; runs++) watch.add(runOf(scenario([], { clients: [] }), 5));
-  expect(watch.met).toBe(false);
+  const tracker = trackPrecision(scenario([], { clients: [] }), 0.5);
+  for (let runs = 0; runs < 50; runs++) tracker.add(runOf(scenario([], { clients: [] }), 5));
+  expect(tracker.met).toBe(false);
 });
 
-test('without clients the mean response time of every station decides', () => {
+test('without clients, the precision applies to the mean response time of every station', () => {
   const row = { metric: 'sojourn', operation: 'all', unit: 'ms', ciLow: 9, ciHigh: 11, runs: 20, value: 10 };
   expect(
     precisionOfStations([

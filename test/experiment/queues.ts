@@ -18,9 +18,9 @@ export interface QueueText {
   readonly count?: number;
   readonly arrivals?: string;
   readonly operations?: string;
-  /** Further keys of the clients, each after a comma. */
+  /** Additional keys of the client group, each preceded by a comma. */
   readonly clients?: string;
-  /** Further lines of the file. */
+  /** Additional top-level lines of the scenario file. */
   readonly more?: string;
   readonly duration?: string;
   readonly warmUp?: string;
@@ -55,7 +55,7 @@ export function results(scenario: Scenario, runs: number, first = '1'): ReportDa
   return experiment.conclude().report;
 }
 
-/** Only the result, which needs no second run for the report. */
+/** Returns only the result. This avoids the extra run that a report needs. */
 export function resultOf(scenario: Scenario, runs: number, first = '1'): Result {
   const aggregate = createAggregate(scenario, '0', theoryOf(scenario, models, CURVE_QUANTILES));
   for (const seed of seedsOf(first, runs)) aggregate.add(runOne(scenario, models, seed).summary);

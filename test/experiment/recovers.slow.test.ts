@@ -49,7 +49,7 @@ function evaluated(parts: Parts = {}, seed = '1') {
 }
 
 describe('a retry storm', () => {
-  test('outlasts its cause where nothing limits retries', () => {
+  test('outlasts its cause if retries are not limited', () => {
     const { verdict, reason } = evaluated();
     expect(verdict).toBe('fail');
     expect(reason).toMatch(
@@ -72,8 +72,8 @@ describe('a retry storm', () => {
   });
 
   test('can appear in every generated case, because faults end early enough', () => {
-    const calm = storm({ faults: '' });
-    const cases = { variants: [calm], hunting: huntingOf(calm) };
+    const faultFree = storm({ faults: '' });
+    const cases = { variants: [faultFree], hunting: huntingOf(faultFree) };
     const ends = Array.from({ length: 40 }, (_, seed) =>
       generateScenario(cases, models, String(seed)).faults.map(({ at, duration = 0 }) => at + duration),
     ).flat();
@@ -94,7 +94,7 @@ describe('a retry storm', () => {
   });
 });
 
-describe('inconclusive', () => {
+describe('the verdict is inconclusive', () => {
   test('if there was no fault or peak', () => {
     expect(evaluated({ faults: '' })).toMatchObject({
       verdict: 'inconclusive',
@@ -119,13 +119,13 @@ describe('inconclusive', () => {
 });
 
 test('a busy system that was barely disturbed recovers for every seed', () => {
-  const hardly = {
+  const slightFault = {
     arrivals: 'poisson(350/s)',
     clients: 'attempts: 1',
     faults: '{ at: 1s, for: 10ms, slow: api, by: 2 }',
   };
   const seeds = ['1', '2', '3', '4', '5', '6'];
-  expect(seeds.map((seed) => evaluated(hardly, seed).verdict)).toEqual(seeds.map(() => 'pass'));
+  expect(seeds.map((seed) => evaluated(slightFault, seed).verdict)).toEqual(seeds.map(() => 'pass'));
 });
 
 test('checking recovery does not affect the run', () => {

@@ -93,7 +93,7 @@ describe('charts', () => {
     expect(total).toBeCloseTo(900, 9);
   });
 
-  test('latency by quantile rises, and stops where the sample does', () => {
+  test('latency increases with the quantile, up to the highest quantile that has enough samples', () => {
     const { latencyPercentiles } = reported(
       record(
         '1',
@@ -113,7 +113,7 @@ describe('operations of the shown run', () => {
   const large = (count: number, faults = [fault(1, { from: 500 * MS, to: 600 * MS })]) =>
     record('1', many(count), { faults });
 
-  test('are all there if a page can show them', () => {
+  test('are all included if they fit on a page', () => {
     const { detail } = reported(
       record('1', [
         { at: 1, invokedAt: 3, took: 5 },
@@ -127,17 +127,17 @@ describe('operations of the shown run', () => {
     ]);
   });
 
-  test('are a contiguous stretch around the first fault if there are too many', () => {
+  test('are a contiguous range around the first fault if there are too many', () => {
     const { detail } = reported(large(9000));
     expect(detail.sampled).toBe(true);
     const ids = detail.operations.map(({ id }) => id);
     expect(ids.length).toBe(OPERATIONS_MAX);
     expect(ids.at(-1)! - ids[0]!).toBe(OPERATIONS_MAX - 1);
-    // The fault begins at 500 ms, operation 5000; a third of the stretch comes before.
+    // The fault begins at 500 ms, at operation 5000. A third of the range precedes it.
     expect(ids[0]).toBe(4000);
   });
 
-  test('are the failing ones and what surrounds them, wherever the fault was', () => {
+  test('are the failing operations and their neighbours, regardless of when the fault occurred', () => {
     const { detail } = reported(large(9000), [linearizable], failingAt(8000, 8010));
     const failing = detail.operations.filter((each) => each.failing).map(({ id }) => id);
     expect(failing).toEqual([8000, 8010]);
@@ -156,7 +156,7 @@ describe('series', () => {
     value,
   });
 
-  test('become intervals, each up to the next value', () => {
+  test('become intervals that each end at the next value', () => {
     const series = [
       point(0, 'follower'),
       point(0, 'follower', 'db/2'),
@@ -180,7 +180,7 @@ describe('series', () => {
 });
 
 describe('the explanation of a failure', () => {
-  test('is absent if there is none', () => {
+  test('is absent if nothing failed', () => {
     expect(reported(record('1', many(10)), [linearizable]).detail.failure).toBeUndefined();
   });
 
@@ -196,7 +196,7 @@ describe('the explanation of a failure', () => {
     });
   });
 
-  test('otherwise describes a broken rule, an ineffective fault or a bound', () => {
+  test('otherwise describes a violated invariant, an ineffective fault or a bound', () => {
     const timeline = (parts: Partial<RunRecord>, expect: readonly Expectation[] = []) =>
       reported(record('1', many(10), parts), expect).detail.failure!;
     expect(timeline({ violations: [violation()] }).title).toBe('db.log matching violated on db/2 at 0.25 s');
@@ -212,7 +212,7 @@ describe('the explanation of a failure', () => {
 });
 
 describe('seeds', () => {
-  test('are listed up to five, and quoted for a shell where they must be', () => {
+  test('are listed up to five, and are shell-quoted where necessary', () => {
     expect(seedList(['4'])).toBe('seed 4');
     expect(seedList(['1', '2', '3', '4', '5', '6', '7'])).toBe('seeds 1, 2, 3, 4, 5 and 2 more');
     expect(runCommand('s.yaml', "it's $HOME", 1)).toBe(

@@ -15,16 +15,16 @@ const turns = async (count: number) => {
   for (let i = 0; i < count; i++) await Promise.resolve();
 };
 
-/** Fake runs that take a given number of turns. Records which runs began and how many ran concurrently. */
+/** An executor whose fake runs take a given number of microtasks. It records started runs and peak concurrency. */
 function executorOf(atOnce: number, ticks: (seed: string) => number) {
-  const seen = { begun: [] as string[], underWay: 0, most: 0 };
+  const seen = { started: [] as string[], running: 0, peak: 0 };
   const executor: Executor = {
     atOnce,
     async run({ seed }) {
-      seen.begun.push(seed);
-      seen.most = Math.max(seen.most, ++seen.underWay);
+      seen.started.push(seed);
+      seen.peak = Math.max(seen.peak, ++seen.running);
       await turns(ticks(seed));
-      seen.underWay -= 1;
+      seen.running -= 1;
       return finished(seed);
     },
     end: async () => {},
@@ -49,10 +49,10 @@ test('runs start and are yielded in seed order, until the consumer has enough', 
           if (taken.length === enough) break;
         }
         expect(taken).toEqual(seeds.slice(0, enough));
-        expect(seen.begun).toEqual(seeds.slice(0, seen.begun.length));
-        expect(seen.most).toBeLessThanOrEqual(atOnce);
-        expect(seen.underWay).toBe(0); // nothing goes on behind the reader's back
-        if (atOnce === 1) expect(seen.begun).toEqual(taken); // and alone nothing is thrown away
+        expect(seen.started).toEqual(seeds.slice(0, seen.started.length));
+        expect(seen.peak).toBeLessThanOrEqual(atOnce);
+        expect(seen.running).toBe(0); // no run continues after the loop ends
+        if (atOnce === 1) expect(seen.started).toEqual(taken); // a single worker wastes no runs
       },
     ),
     { seed: 1, numRuns: 200 },
@@ -80,13 +80,13 @@ test('no run starts further ahead of the oldest run than the outcome buffer allo
   const runs = runAll('finished', workOf(jobsOf(seeds)), runnerOf(slow));
   const first = runs.next();
   await turns(50 * seeds.length);
-  expect(seen.begun).toEqual(seeds.slice(1, AHEAD_MAX));
+  expect(seen.started).toEqual(seeds.slice(1, AHEAD_MAX));
   release();
   expect((await first).value).toMatchObject({ outcome: { seed: '1' } });
   expect((await listOf(runs)).length).toBe(seeds.length - 1);
 });
 
-test('jobs are requested only when there is room, so they can depend on earlier outcomes', async () => {
+test('jobs are requested only when a worker is free, so they can depend on earlier outcomes', async () => {
   let last = 0;
   const jobs = function* () {
     while (last < 20) yield { point, seed: String(last) };
@@ -94,7 +94,7 @@ test('jobs are requested only when there is room, so they can depend on earlier 
   const { seen, executor } = executorOf(3, () => 5);
   for await (const { outcome } of runAll('finished', workOf(jobs()), runnerOf(executor)))
     last = Math.max(last, Number(outcome.seed) + 5);
-  expect([...new Set(seen.begun)]).toEqual(['0', '5', '10', '15']);
+  expect([...new Set(seen.started)]).toEqual(['0', '5', '10', '15']);
 });
 
 test('stopping lets running runs finish and starts no new ones', async () => {
@@ -106,7 +106,7 @@ test('stopping lets running runs finish and starts no new ones', async () => {
     taken.push(outcome.seed);
     if (outcome.seed !== '10') continue;
     runner.stopped = true;
-    before = [...seen.begun];
+    before = [...seen.started];
   }
   expect(taken).toEqual(before);
   expect(taken.length).toBeLessThan(50);
@@ -122,7 +122,7 @@ test('runs in the main thread can also be stopped between two runs', async () =>
   };
   const runner = runnerOf();
   setTimeout(() => {
-    runner.stopped = true; // noticed only because the event loop gets its turn
+    runner.stopped = true; // this runs only if the loop yields to the event loop
   }, 5);
   const jobs = seedsOf('1', 1e5).map((seed) => ({ point: queue, seed }));
   const runs = await listOf(runAll('finished', workOf(jobs), runner));

@@ -1,4 +1,4 @@
-/** Scenarios and run records for tests, from the little that a test says; everything else is plain. */
+/** Builders of scenarios and run records for tests. Fields that a test omits get simple defaults. */
 
 import { builtinFamilies } from '../../models/index.js';
 import type { LinearizabilityCheck } from '../../src/analysis/check/evaluation.js';
@@ -31,7 +31,7 @@ export const clientGroup = (name: string, target = 'db'): ClientGroup => ({
   history: true,
 });
 
-/** One second, one group of clients `app`, no warm-up. */
+/** Builds a scenario of one second with one client group, `app`, and no warm-up. */
 export const scenario = (expect: readonly Expectation[] = [], parts: Partial<Scenario> = {}): Scenario => ({
   name: 'Reads and writes',
   plugins: [],
@@ -114,7 +114,7 @@ export const violation = (parts: Partial<ViolationRecord> = {}): ViolationRecord
   ...parts,
 });
 
-/** A checker that is content with whatever it is given. */
+/** A linearizability checker that accepts every history. */
 export const content: LinearizabilityCheck = (operations) => ({
   verdict: 'pass',
   checked: operations.length,

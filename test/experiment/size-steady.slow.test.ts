@@ -13,7 +13,7 @@ interface SearchInput {
   readonly at: (number: number) => QueueText;
   readonly range: readonly [from: number, to: number];
   readonly slo: string;
-  /** Whether loads are known from the scenario; else they are measured. */
+  /** Whether utilisation is calculated from the scenario. Otherwise it is measured. */
   readonly stated?: boolean;
   readonly runs?: number;
   readonly goal?: SizingOptions['goal'];
@@ -89,8 +89,8 @@ describe('a value whose backlog grows', () => {
 
 describe('runs that end before queues have settled', () => {
   const rates = (rate: number) => servers(rate)(1);
-  // 98 % busy, a mean of 500 ms; in the first five seconds it is about 110 ms.
-  test('are made longer, and the answer says so', async () => {
+  // At 98 % utilisation the mean is 500 ms, but in the first five seconds it is only about 110 ms.
+  test('are lengthened, and a note reports it', async () => {
     const found = await size({ at: rates, range: [96, 98], slo: 'mean(users) < 300ms', goal: 'largest' });
     expect(at(found, 98)).toMatchObject({ verdict: 'fail' });
     expect(at(found, 98)!.duration_s).toBeGreaterThan(100);

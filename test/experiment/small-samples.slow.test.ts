@@ -31,7 +31,7 @@ describe('a run without a failure', () => {
     expect(resultOf(service('wait 1ms', expectation, { duration: duration! })).verdict).toBe('pass');
   });
 
-  test('has the interval of Clopper and Pearson', () => {
+  test('has the Clopper-Pearson interval', () => {
     const row = resultOf(service('wait 1ms', 'errors(users) < 1%')).rows.find(
       ({ metric }) => metric === 'availability',
     )!;
@@ -40,7 +40,7 @@ describe('a run without a failure', () => {
   });
 
   test.each(['availability(users) >= 100%', 'errors(users) <= 0%', 'max(users) < 1s'])(
-    'meets %s, and says that this describes the run only',
+    'passes %s, with a note that the result applies only to this run',
     (expectation) => {
       const [found] = resultOf(service('wait 1ms', expectation)).expectations;
       expect(found).toMatchObject({ verdict: 'pass', observed: expect.stringMatching(/in this run only$/) });
@@ -73,7 +73,7 @@ expect: [ "${expectation}" ]`;
 describe('with a planned fault', () => {
   const more = 'faults: [ { at: 4s, for: 1s, fail: api, share: 100% } ]';
 
-  test.each([1, 3])('its failures are not a random burst (%d runs)', (runs) => {
+  test.each([1, 3])('the failures that it causes are not treated as a random burst (%d runs)', (runs) => {
     expect(resultOf(service('wait 1ms', 'availability(users) > 87%', { more }), runs).verdict).toBe('pass');
     expect(resultOf(service('wait 1ms', 'availability(users) > 93%', { more }), runs).verdict).toBe('fail');
   });
@@ -84,7 +84,7 @@ describe('with a planned fault', () => {
   });
 });
 
-// Erlang B at 2 erlangs: 7 threads lose 0.34 %, 8 lose 0.086 %, 9 lose 0.019 %.
+// By Erlang B at 2 erlangs, the blocking probability is 0.34 % with 7 threads, 0.086 % with 8 and 0.019 % with 9.
 test('size lengthens its runs until they decide the bound', async () => {
   const found = await findSize({
     range: { from: 7, to: 10, whole: true, precision: 0, open: false },

@@ -54,7 +54,7 @@ describe('L = lambda W holds for the printed metrics of four nodes together', ()
 test('the busiest node is reported if nodes differ', () => {
   const group = { count: 4, arrivals: 'poisson(700/s)' };
   expect(printed({ ...group, clients: ', balance: random' }).text).not.toContain('busiest');
-  // One client that sticks to one of the nodes.
+  // A single sticky client sends all requests to one node.
   const uneven = printed({ ...group, clients: ', count: 1' });
   expect(uneven.statistic('in busiest node')).toBeCloseTo(uneven.statistic('in system'), 1);
 });
@@ -96,7 +96,7 @@ describe('a mean that does not exist', () => {
   const of = (service: string, more = '') =>
     resultOf(parsed(queueText({ station: `service: "${service}"`, more })), 5);
 
-  test('has no value: the mean wait for service times with infinite variance', () => {
+  test('is reported as missing if service times have infinite variance', () => {
     const { rows, expectations } = of(
       'pareto(min=300us, shape=1.5)',
       'expect: [ mean(server.wait) < 1h, queue(server) < 1000000, p50(server.wait) < 1h ]',
@@ -111,8 +111,8 @@ describe('a mean that does not exist', () => {
     const heavy = rowIn(of('pareto(min=300us, shape=2.5)').rows, 'wait', 'server')!;
     expect(heavy.value).toBeGreaterThan(0);
     expect(heavy.ciLow).toBeNull();
-    const cut = rowIn(of('pareto(min=300us, shape=1.5, max=20ms)').rows, 'wait', 'server')!;
-    expect(cut.ciLow).not.toBeNull();
+    const truncated = rowIn(of('pareto(min=300us, shape=1.5, max=20ms)').rows, 'wait', 'server')!;
+    expect(truncated.ciLow).not.toBeNull();
   });
 });
 
@@ -136,8 +136,8 @@ describe('waits by operation', () => {
         'params: { cores: 8, operations: { short: [repeat 2: [compute 100us, wait 1ms]], long: [repeat 2: [compute 900us, wait 1ms]] } } }',
       );
     const { rows } = resultOf(parsed(text), 1);
-    const sojourn = (operation: string) => rowIn(rows, 'sojourn', 'server cores', { operation })!.value!;
-    expect(sojourn('short')).toBeLessThan(0.5);
-    expect(sojourn('long')).toBeGreaterThanOrEqual(0.9);
+    const responseTime = (operation: string) => rowIn(rows, 'sojourn', 'server cores', { operation })!.value!;
+    expect(responseTime('short')).toBeLessThan(0.5);
+    expect(responseTime('long')).toBeGreaterThanOrEqual(0.9);
   });
 });

@@ -8,29 +8,33 @@ import { models, parsed, type QueueText, queueText, resultOf, rowIn } from './qu
 
 const SHORT = { duration: '10s', warmUp: '0s' };
 
-/** As the scenario states its load, or as the runs measured it. */
-function found(text: QueueText, { stated = true, runs = 1 } = {}) {
+/**
+ * Returns the steadiness of some runs. Utilisation is calculated from the scenario if `stated`, and measured
+ * otherwise.
+ */
+function steadinessOf(text: QueueText, { stated = true, runs = 1 } = {}) {
   const scenario = parsed(queueText({ ...SHORT, ...text }));
   const loads = stated ? theoryOf(scenario, models, []).loads : new Map();
-  const watch = trackSteadiness(scenario, loads);
-  for (let seed = 1; seed <= runs; seed++) watch.add(runOne(scenario, models, String(seed)).summary.metrics);
-  return watch.steadiness;
+  const tracker = trackSteadiness(scenario, loads);
+  for (let seed = 1; seed <= runs; seed++)
+    tracker.add(runOne(scenario, models, String(seed)).summary.metrics);
+  return tracker.steadiness;
 }
 
 describe('a run', () => {
-  test('is long enough where queues change fast, and too short where they change slowly', () => {
-    expect(found({ arrivals: 'poisson(500/s)' })).toEqual({ kind: 'steady' });
-    // 1000 correlation times of 190 ms and a quarter more.
-    expect(found({ arrivals: 'poisson(900/s)' })).toEqual({
+  test('is long enough at 50 % utilisation, and too short at 90 %', () => {
+    expect(steadinessOf({ arrivals: 'poisson(500/s)' })).toEqual({ kind: 'steady' });
+    // The required duration is 1,000 correlation times of 190 ms, plus a margin of 25 %.
+    expect(steadinessOf({ arrivals: 'poisson(900/s)' })).toEqual({
       kind: 'too short',
       needs: 240e9,
       slowest: { group: 'server', resource: 'servers', servers: 1 },
     });
-    const measured = found({ arrivals: 'poisson(900/s)' }, { stated: false });
+    const measured = steadinessOf({ arrivals: 'poisson(900/s)' }, { stated: false });
     expect(measured.kind).toBe('too short');
   });
 
-  test('that is too short has rates but no latencies, and its rows say why', () => {
+  test('that is too short reports rates but no latencies, and its rows give the reason', () => {
     const result = resultOf(parsed(queueText({ ...SHORT, arrivals: 'poisson(900/s)' })), 1);
     expect(result.steadiness).toMatchObject({ kind: 'too short', needs_s: 240 });
     expect(result.steadiness.text).toContain('--set duration=240s');
@@ -44,7 +48,7 @@ describe('a run', () => {
     expect(rowIn(result.rows, 'throughput', 'users')!.value).toBeGreaterThan(800);
   });
 
-  test('that is long enough has an interval with every latency up to p99', () => {
+  test('that is long enough has a confidence interval for every latency up to p99', () => {
     const result = resultOf(
       parsed(queueText({ duration: '20s', warmUp: '0s', arrivals: 'poisson(500/s)' })),
       1,
@@ -52,42 +56,42 @@ describe('a run', () => {
     const rows = result.rows.filter(
       ({ metric, quantile = 0 }) => /latency|wait|sojourn/.test(metric) && quantile <= 0.99,
     );
-    const bare = rows.filter(({ metric, ciLow }) => ciLow === null && metric !== 'latency max');
-    expect(bare).toEqual([]);
+    const withoutInterval = rows.filter(({ metric, ciLow }) => ciLow === null && metric !== 'latency max');
+    expect(withoutInterval).toEqual([]);
   });
 });
 
 describe('a backlog', () => {
   test.each([
-    ['more than it can do', 'poisson(1500/s)', true],
-    ['more than it can do, as measured', 'poisson(1500/s)', false],
-    ['a little more, which a run alone could not tell', 'poisson(1010/s)', true],
-  ])('grows where a server gets %s', (_, arrivals, stated) => {
-    expect(found({ arrivals }, { stated })).toMatchObject({ kind: 'growing', of: 'server' });
+    ['150 % of its capacity, by calculation', 'poisson(1500/s)', true],
+    ['150 % of its capacity, by measurement', 'poisson(1500/s)', false],
+    ['101 % of its capacity, which only calculation can detect', 'poisson(1010/s)', true],
+  ])('grows if a server receives %s', (_, arrivals, stated) => {
+    expect(steadinessOf({ arrivals }, { stated })).toMatchObject({ kind: 'growing', of: 'server' });
   });
 
   test.each([
-    ['turned away', 'service: exponential(1ms), queueLimit: 20', 'poisson(1500/s)'],
-    ['queue timeout', 'service: exponential(1ms), queueTimeout: exponential(20ms)', 'poisson(1500/s)'],
+    ['a queue limit', 'service: exponential(1ms), queueLimit: 20', 'poisson(1500/s)'],
+    ['a queue timeout', 'service: exponential(1ms), queueTimeout: exponential(20ms)', 'poisson(1500/s)'],
     ['a closed loop', 'service: exponential(1ms)', 'closed(think=exponential(1ms))'],
-  ])('does not grow where customers are %s', (_, station, arrivals) => {
+  ])('does not grow with %s', (_, station, arrivals) => {
     for (const stated of [true, false])
-      expect(found({ station, arrivals, clients: ', count: 20' }, { stated }).kind).toBe('steady');
+      expect(steadinessOf({ station, arrivals, clients: ', count: 20' }, { stated }).kind).toBe('steady');
   });
 
   test('does not grow if the clients are a closed loop or the queue is bounded', () => {
-    const gathering = { arrivals: 'closed(think=exponential(20s))', clients: ', count: 30000' };
+    const closedLoop = { arrivals: 'closed(think=exponential(20s))', clients: ', count: 30000' };
     const lossy = { latency: '0ms, loss: 0.01%', arrivals: 'poisson(1500/s)' };
     const limited = { ...lossy, station: 'service: exponential(1ms), queueLimit: 100000' };
-    for (const text of [gathering, limited]) expect(found(text).kind).toBe('too short');
-    // Control: in both cases the only thing stated is that the backlog is bounded.
-    expect(found(lossy)).toMatchObject({ kind: 'growing', certain: false });
+    for (const text of [closedLoop, limited]) expect(steadinessOf(text).kind).toBe('too short');
+    // Control: without the closed loop or the queue limit, the measured backlog counts as growing.
+    expect(steadinessOf(lossy)).toMatchObject({ kind: 'growing', certain: false });
   });
 
   test('grows at one node of many, though the others are idle', () => {
     const text = { count: 4, arrivals: 'poisson(1500/s)' };
-    expect(found({ ...text, clients: ', balance: sticky' }).kind).toBe('growing');
-    expect(found({ ...text, clients: ', balance: random' }).kind).toBe('steady');
+    expect(steadinessOf({ ...text, clients: ', balance: sticky' }).kind).toBe('growing');
+    expect(steadinessOf({ ...text, clients: ', balance: random' }).kind).toBe('steady');
   });
 
   test('of a low-priority class does not affect the high-priority class', () => {
@@ -102,7 +106,7 @@ describe('a backlog', () => {
     expect(rowIn(rows, 'latency mean', 'users', { operation: 'other' })!.missing).toBe('growing');
   });
 
-  test('that grows suppresses the times, and is reported with its size', () => {
+  test('that grows is reported with its size, and response times are omitted', () => {
     const result = resultOf(parsed(queueText({ ...SHORT, arrivals: 'poisson(1500/s)' })), 2);
     expect(result.steadiness).toMatchObject({ kind: 'growing' });
     expect(result.steadiness.text).toMatch(
@@ -119,7 +123,7 @@ describe('a station that begins empty', () => {
     arrivals: 'poisson(50/s)',
   };
   const rowsOf = (more: QueueText) => resultOf(parsed(queueText({ ...text, ...more })), 2).rows;
-  test('reports the sojourn time but not the number of customers until it has filled', () => {
+  test('reports the response time, but not the number in the system, until it has filled', () => {
     const rows = rowsOf({});
     expect(rowIn(rows, 'sojourn', 'server')!.value).toBeGreaterThan(3500);
     for (const metric of ['in system', 'throughput'])
@@ -171,18 +175,18 @@ describe('a scenario that changes by design', () => {
     expect(change(', until: 10s')).toBe('the clients users stop early');
   });
 
-  test('still reports a backlog that grows at its end, but not one that a fault left', () => {
+  test('still reports a backlog that grows at the end, but not a backlog caused by a fault that has ended', () => {
     const steps = (rate: number) => ({
       duration: '20s',
       warmUp: '0s',
       arrivals: `profile(0s 500/s, 5s 500/s, 6s ${rate}/s)`,
     });
-    expect(found(steps(1300))).toMatchObject({ kind: 'growing', why: 'the load of users changes' });
-    expect(found(steps(700)).kind).toBe('changing');
+    expect(steadinessOf(steps(1300))).toMatchObject({ kind: 'growing', why: 'the load of users changes' });
+    expect(steadinessOf(steps(700)).kind).toBe('changing');
     const slow = { duration: '20s', warmUp: '0s', arrivals: 'poisson(700/s)' };
     const fault = (how: string) => ({ ...slow, more: `faults: [ { at: 2s, ${how}slow: server, by: 3 } ]` });
-    expect(found(fault('for: 4s, ')).kind).toBe('changing');
-    expect(found(fault('')).kind).toBe('growing');
+    expect(steadinessOf(fault('for: 4s, ')).kind).toBe('changing');
+    expect(steadinessOf(fault('')).kind).toBe('growing');
   });
 
   test('has metrics, but no interval from a single run', () => {

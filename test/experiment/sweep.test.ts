@@ -34,7 +34,7 @@ describe('labels', () => {
     [
       ['nodes.a.count', 'clients.a.count'],
       ['nodes.a.count', 'clients.a.count'],
-    ], // nothing shorter tells them apart
+    ], // shorter labels would be ambiguous
   ])('%j', (paths, labels) => {
     expect(labelsOf(paths)).toEqual(labels);
   });
@@ -120,7 +120,7 @@ describe('a point', () => {
   const pointOf = (outcomes: readonly RunOutcome[], untilCi?: number) => {
     const replay = (seed: string) => `foretell run x.yaml --seed ${seed}`;
     const runs = createPointRuns(of, { version: '0', untilCi, replay });
-    outcomes.some((one) => runs.take(one)); // until there are enough
+    outcomes.some((one) => runs.take(one)); // stops once there are enough runs
     return runs;
   };
 
@@ -129,19 +129,19 @@ describe('a point', () => {
       verdict,
       reasons,
       seeds,
-      lost: told,
+      lost: lostRuns,
       rows,
     } = pointOf([outcome('1'), lost('2'), outcome('3')]).result([0]);
-    expect({ verdict, seeds, told }).toEqual({
+    expect({ verdict, seeds, lostRuns }).toEqual({
       verdict: 'inconclusive',
       seeds: ['1', '3'],
-      told: [{ seed: '2', why: 'exit code 3, twice' }],
+      lostRuns: [{ seed: '2', why: 'exit code 3, twice' }],
     });
     expect(reasons).toEqual(['lost: exit code 3, twice (seed 2)']);
     expect(rows.length).toBeGreaterThan(10);
   });
 
-  test('with every run lost there are no rows, and it says why', () => {
+  test('has no rows if every run was lost, and reports the reason', () => {
     const result = pointOf([lost('1'), lost('2')]).result([0]);
     expect(result).toMatchObject({ verdict: 'inconclusive', seeds: [], rows: [] });
     expect(result.reasons).toEqual(['lost: exit code 3, twice (seeds 1, 2)']);
@@ -150,10 +150,10 @@ describe('a point', () => {
 
   test('runs stop when the means are precise enough, or are reported as too few', () => {
     const steady = Array.from({ length: 30 }, (_, i) => outcome(String(i + 1)));
-    const wild = steady.map(({ seed }, i) => outcome(seed, i % 2 === 0 ? 1 : 9));
+    const noisy = steady.map(({ seed }, i) => outcome(seed, i % 2 === 0 ? 1 : 9));
     expect(pointOf(steady, 0.01).result([0]).seeds.length).toBe(10);
     expect(pointOf(steady, 0.01).precision?.met).toBe(true);
-    expect(pointOf(wild, 0.01).result([0]).seeds.length).toBe(30);
-    expect(pointOf(wild, 0.01).precision?.met).toBe(false);
+    expect(pointOf(noisy, 0.01).result([0]).seeds.length).toBe(30);
+    expect(pointOf(noisy, 0.01).precision?.met).toBe(false);
   });
 });

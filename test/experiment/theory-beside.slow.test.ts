@@ -10,7 +10,7 @@ import { effort } from '../support/effort.js';
 import { models, parsed, results, rowIn } from './queues.js';
 
 const RUNS = 8;
-/** From a 95 % interval of eight runs to one of 99.9 %: Student's t with 7 degrees of freedom, 5.408 / 2.365. */
+/** Widens a 95 % interval of eight runs to 99.9 %. The factor is 5.408 / 2.365 (Student's t, 7 degrees of freedom). */
 const WIDER = 2.287;
 
 const file = (nodes: string, target: string, arrivals: string, seconds = 20): string => `
@@ -27,8 +27,8 @@ clients:
 const disagree = ({ value, ciLow, ciHigh, theory }: Row): boolean =>
   Math.abs(theory! - value!) > WIDER * Math.max(ciHigh! - value!, value! - ciLow!) + 1e-9 * Math.abs(theory!);
 
-/** Rows that have a theory and an interval. */
-const beside = ({ result }: ReportData): readonly Row[] =>
+/** Returns the rows that have both a theoretical value and a confidence interval. */
+const comparableRows = ({ result }: ReportData): readonly Row[] =>
   result.rows.filter(({ theory, ciLow }) => theory !== undefined && ciLow !== null);
 
 const dispatcher = (params: string, count: number) =>
@@ -60,15 +60,15 @@ describe('an exact form agrees with the simulation, at a level of 0.001 for each
     ],
   ])('%s', (name, nodes, arrivals, metric, of) => {
     const target = nodes.startsWith('lb') ? 'lb' : 'api';
-    // Dispatchers get four times the requests of the others, so a quarter of the time gives as many.
+    // Dispatchers have four times the arrival rate, so a quarter of the duration gives the same sample size.
     const seconds = nodes.includes('dispatcher') ? effort(5, 20) : 20;
     const data = results(parsed(file(nodes, target, arrivals, seconds)), RUNS);
     expect(data.theories.map((theory) => theory.name)).toContain(name);
-    const rows = beside(data);
+    const rows = comparableRows(data);
     expect(rows.some((row) => row.metric === metric && row.of === of)).toBe(true);
     expect(rows.filter(disagree)).toEqual([]);
     expect(rows.every((row) => row.theory_is === 'exact')).toBe(true);
-    // Control: a value 10 % higher is rejected.
+    // Control: a value 30 % higher is rejected.
     const main = rows.find((row) => row.metric === metric && row.of === of)!;
     expect(disagree({ ...main, theory: 1.3 * main.theory! })).toBe(true);
   });
@@ -87,7 +87,7 @@ test('no theory is shown for a dispatcher that waits for connections or retries'
   ]);
 });
 
-test('the power of two choices is a limit, and near for twenty servers', () => {
+test('the power-of-two-choices limit is within 10 % of a simulation of twenty servers', () => {
   const data = results(
     parsed(file(dispatcher('balance: power-of-d', 20), 'lb', 'poisson(14000/s)', effort(8, 20))),
     3,
@@ -98,7 +98,7 @@ test('the power of two choices is a limit, and near for twenty servers', () => {
   expect(Math.abs(row.theory! / row.value! - 1)).toBeLessThan(0.1);
 });
 
-test('a customer who retries is not dropped, and the wait counts from the first try', () => {
+test('a retried request is not counted as dropped, and its wait starts at the first attempt', () => {
   const station = (retries: string) =>
     `api: { model: queueing/station, params: { queueLimit: 0, ${retries}, service: exponential(1ms) } }`;
   const { rows } = results(
@@ -125,7 +125,7 @@ test('client percentiles include refused requests, both in theory and as measure
   expect(refused.theory).toBeLessThan(0.5);
   const at = (quantile: number) => rowIn(rows, 'latency', 'users', { quantile })!;
   expect(disagree(at(0.5))).toBe(false);
-  // The median of only the served requests is different.
+  // Control: the median of the served requests alone does not match.
   expect(disagree({ ...at(0.5), theory: rowIn(rows, 'sojourn', 'api', { quantile: 0.5 })!.theory! })).toBe(
     true,
   );
@@ -142,7 +142,7 @@ test('client latency covers the path through two queues, including its percentil
   );
   const { rows } = data.result;
   const mean = rowIn(rows, 'latency mean', 'users')!;
-  // Three messages, and sojourns of 1 / (1 - 0.6) and 0.5 / (1 - 0.3) ms.
+  // Three messages take 2 ms each, and the response times are 1 / (1 - 0.6) and 0.5 / (1 - 0.3) ms.
   expect(mean.theory).toBeCloseTo(6 + 2.5 + 0.5 / 0.7, 9);
   expect(disagree(mean)).toBe(false);
   for (const quantile of [0.5, 0.99])

@@ -9,11 +9,11 @@ import { theoryOf } from '../../src/experiment/theory.js';
 import { models, parsed, type QueueText, queueText, results, rowIn } from './queues.js';
 
 const RUNS = 10;
-/** From a 95 % interval of ten runs to one of 99.9 %: Student's t with 9 degrees of freedom, 4.781 / 2.262. */
+/** Widens a 95 % interval of ten runs to 99.9 %. The factor is 4.781 / 2.262 (Student's t, 9 degrees of freedom). */
 const WIDER = 2.114;
 
 /** The error of the metric in 99.9 % half-widths. An interval of zero width must match exactly. */
-function off({ value, ciLow, ciHigh }: Row, theory: number): number {
+function relativeError({ value, ciLow, ciHigh }: Row, theory: number): number {
   const half = Math.max(ciHigh! - value!, value! - ciLow!);
   const apart = Math.abs(theory - value!);
   return apart === 0 ? 0 : apart / (WIDER * half);
@@ -57,10 +57,10 @@ describe('metrics of a simulated queue match its closed form, at a level of 0.00
     expect(theories).toMatchObject([{ of: 'server', name }]);
     const known = result.rows.filter(({ theory, ciLow }) => theory !== undefined && ciLow !== null);
     expect(known.length).toBeGreaterThan(5);
-    for (const row of known) expect([row, off(row, row.theory!) < 1]).toEqual([row, true]);
+    for (const row of known) expect([row, relativeError(row, row.theory!) < 1]).toEqual([row, true]);
   });
 
-  test('by class, with priorities', () => {
+  test('per class in a priority queue', () => {
     const text = {
       station: 'discipline: priority, priorities: [gold, silver], service: exponential(1ms)',
       operations: 'gold: 30%, silver: 70%',
@@ -72,19 +72,21 @@ describe('metrics of a simulated queue match its closed form, at a level of 0.00
     // Cobham: W0 / (1 - 0.21) and W0 / ((1 - 0.21) (1 - 0.7)), with W0 = 0.7 ms.
     expect(gold!.theory).toBeCloseTo(0.7 / 0.79, 9);
     expect(silver!.theory).toBeCloseTo(0.7 / 0.79 / 0.3, 9);
-    for (const row of [gold!, silver!]) expect(off(row, row.theory!)).toBeLessThan(1);
+    for (const row of [gold!, silver!]) expect(relativeError(row, row.theory!)).toBeLessThan(1);
   });
 
   test('control: they do not match a queue with slightly more work', () => {
     const { result } = results(parsed(queueText({ station: 'service: exponential(1.1ms)' })), RUNS);
-    const claimed = theoryOf(parsed(queueText({})), models, ROW_QUANTILES);
+    const predicted = theoryOf(parsed(queueText({})), models, ROW_QUANTILES);
     const rows = result.rows.flatMap((row) => {
-      const theory = claimed.predict(row);
+      const theory = predicted.predict(row);
       return theory === undefined || row.ciLow === null ? [] : [{ row, theory }];
     });
     const utilisation = rows.find(({ row }) => row.metric === 'utilisation')!;
-    expect(off(utilisation.row, utilisation.theory)).toBeGreaterThan(1);
-    expect(rows.filter(({ row, theory }) => off(row, theory) > 1).length).toBeGreaterThan(rows.length / 2);
+    expect(relativeError(utilisation.row, utilisation.theory)).toBeGreaterThan(1);
+    expect(rows.filter(({ row, theory }) => relativeError(row, theory) > 1).length).toBeGreaterThan(
+      rows.length / 2,
+    );
   });
 });
 
@@ -99,20 +101,20 @@ describe('networks', () => {
       '  disk: { model: queueing/station, params: { service: exponential(2ms), next: { server: 100% } } }\nclients:\n',
     );
 
-  test('an open one is Jackson’s', () => {
+  test('an open network matches the Jackson solution', () => {
     const { result, theories } = results(parsed(network('poisson(300/s)')), RUNS);
     expect(theories[0]!.name).toBe('Jackson network');
-    // Half of all visits to the server are the last: 600 visits a second there and 240 to the disk.
+    // Half of the requests leave after the server, so the server receives 600/s and the disk 240/s.
     expect(rowIn(result.rows, 'utilisation', 'server')!.theory).toBeCloseTo(0.6, 9);
     expect(rowIn(result.rows, 'utilisation', 'disk')!.theory).toBeCloseTo(0.48, 9);
     for (const of of ['server', 'disk'])
       for (const metric of ['utilisation', 'queue length', 'sojourn', 'throughput']) {
         const row = rowIn(result.rows, metric, of)!;
-        expect([row, off(row, row.theory!) < 1]).toEqual([row, true]);
+        expect([row, relativeError(row, row.theory!) < 1]).toEqual([row, true]);
       }
   });
 
-  test('a closed one is that of mean value analysis', () => {
+  test('a closed network matches mean value analysis', () => {
     const scenario = parsed(
       network('closed(think=constant(5ms))'.replace('constant(5ms)', '5ms'), ', count: 10'),
     );
@@ -121,58 +123,61 @@ describe('networks', () => {
     for (const of of ['server', 'disk'])
       for (const metric of ['utilisation', 'in system', 'sojourn']) {
         const row = rowIn(result.rows, metric, of)!;
-        expect([row, off(row, row.theory!) < 1]).toEqual([row, true]);
+        expect([row, relativeError(row, row.theory!) < 1]).toEqual([row, true]);
       }
   });
 });
 
-/** Closes the group of clients, and opens another one that is less urgent. */
+/** A YAML fragment that ends the first client group and starts a second group with a lower priority. */
 const OTHERS =
   ' }\n  others: { target: server, priority: 1, arrivals: poisson(50/s), operations: { request: 100% }';
 
 describe('no theory is shown', () => {
-  const nothing = (text: QueueText) => theoryOf(parsed(queueText(text)), models, ROW_QUANTILES).theories;
+  const theoriesOf = (text: QueueText) => theoryOf(parsed(queueText(text)), models, ROW_QUANTILES).theories;
   test.each([
     ['under faults', { more: 'faults: [ { at: 5s, for: 1s, crash: server/1 } ]\n' }],
-    ['where messages are lost', { latency: '0ms, loss: 1%' }],
-    ['where the queue grows for ever', { arrivals: 'poisson(1100/s)' }],
-    ['of retries', { station: 'queueLimit: 2, retries: 3, service: exponential(1ms)' }],
-    ['of balking', { station: 'balking: discouraged, service: exponential(1ms)' }],
+    ['with message loss', { latency: '0ms, loss: 1%' }],
+    ['for an unstable queue', { arrivals: 'poisson(1100/s)' }],
+    ['with retries', { station: 'queueLimit: 2, retries: 3, service: exponential(1ms)' }],
+    ['with balking', { station: 'balking: discouraged, service: exponential(1ms)' }],
     ['where clients start late', { clients: ', from: 1s' }],
-    ['where clients stick to nodes', { count: 2 }],
-    ['of renewals that jitter on the way', { arrivals: 'constant(700/s)', latency: 'exponential(1ms)' }],
+    ['with sticky routing', { count: 2 }],
     [
-      'of batches that jitter on the way',
+      'for renewal arrivals with network jitter',
+      { arrivals: 'constant(700/s)', latency: 'exponential(1ms)' },
+    ],
+    [
+      'for batch arrivals with network jitter',
       { arrivals: 'poisson(100/s, batch=5)', latency: 'exponential(1ms)' },
     ],
-    ['of profiles', { arrivals: 'profile(0s: 100/s, 20s: 500/s)' }],
-    ['of clients who wait for connections', { clients: ', limit: pool(2)' }],
-    ['of hedges', { count: 2, clients: ', balance: random, hedge: after(1ms)' }],
-    ['where some clients go before others', { station: 'discipline: priority', clients: OTHERS }],
+    ['with a load profile', { arrivals: 'profile(0s: 100/s, 20s: 500/s)' }],
+    ['with a connection pool', { clients: ', limit: pool(2)' }],
+    ['with hedged requests', { count: 2, clients: ', balance: random, hedge: after(1ms)' }],
+    ['for client groups with different priorities', { station: 'discipline: priority', clients: OTHERS }],
   ] satisfies readonly (readonly [string, QueueText])[])('%s', (_, text) => {
-    expect(nothing(text)).toEqual([]);
+    expect(theoriesOf(text)).toEqual([]);
   });
 
   test('control: the same queue without these features has a theory', () => {
-    expect(nothing({})).toHaveLength(1);
-    expect(nothing({ count: 2, clients: ', balance: random' })).toHaveLength(1);
-    expect(nothing({ clients: OTHERS })).toHaveLength(1);
+    expect(theoriesOf({})).toHaveLength(1);
+    expect(theoriesOf({ count: 2, clients: ', balance: random' })).toHaveLength(1);
+    expect(theoriesOf({ clients: OTHERS })).toHaveLength(1);
   });
 
   test('for percentiles beyond the client timeout, or for the mean', () => {
-    const patient = theoryOf(parsed(queueText({})), models, ROW_QUANTILES);
-    const hasty = theoryOf(
+    const longTimeout = theoryOf(parsed(queueText({})), models, ROW_QUANTILES);
+    const shortTimeout = theoryOf(
       parsed(queueText({}).replace('timeout: 1000s', 'timeout: 10ms')),
       models,
       ROW_QUANTILES,
     );
     const row = { metric: 'latency', of: 'users', operation: 'all', quantile: 0.5 };
-    expect(patient.predict(row)).toBeCloseTo(Math.log(2) / 0.3, 9);
+    expect(longTimeout.predict(row)).toBeCloseTo(Math.log(2) / 0.3, 9);
     // Timeouts rank as slower than all successes. That changes the 99th percentile but not the median.
-    expect(hasty.predict(row)).toBeCloseTo(Math.log(2) / 0.3, 9);
+    expect(shortTimeout.predict(row)).toBeCloseTo(Math.log(2) / 0.3, 9);
     for (const [theory, known] of [
-      [patient, true],
-      [hasty, false],
+      [longTimeout, true],
+      [shortTimeout, false],
     ] as const) {
       expect(theory.predict({ ...row, quantile: 0.99 }) !== undefined).toBe(known);
       expect(theory.predict({ metric: 'latency mean', of: 'users', operation: 'all' }) !== undefined).toBe(
@@ -183,10 +188,10 @@ describe('no theory is shown', () => {
 });
 
 test('client latency is the time in the station plus the network round trip', () => {
-  const claimed = theoryOf(parsed(queueText({ latency: '3ms' })), models, ROW_QUANTILES);
+  const predicted = theoryOf(parsed(queueText({ latency: '3ms' })), models, ROW_QUANTILES);
   const name = { of: 'users', operation: 'all' };
-  expect(claimed.predict({ metric: 'latency mean', ...name })).toBeCloseTo(6 + 1 / 0.3, 9);
-  expect(claimed.predict({ metric: 'latency', quantile: 0.99, ...name })).toBeCloseTo(
+  expect(predicted.predict({ metric: 'latency mean', ...name })).toBeCloseTo(6 + 1 / 0.3, 9);
+  expect(predicted.predict({ metric: 'latency', quantile: 0.99, ...name })).toBeCloseTo(
     6 + Math.log(100) / 0.3,
     9,
   );
@@ -194,9 +199,9 @@ test('client latency is the time in the station plus the network round trip', ()
 
 test('nodes that share the clients at random are independent queues', () => {
   const text = queueText({ count: 2, clients: ', balance: random', arrivals: 'poisson(1400/s)' });
-  const claimed = theoryOf(parsed(text), models, ROW_QUANTILES);
-  const of = (metric: string) => claimed.predict({ metric, of: 'server', operation: 'all' });
+  const predicted = theoryOf(parsed(text), models, ROW_QUANTILES);
+  const of = (metric: string) => predicted.predict({ metric, of: 'server', operation: 'all' });
   expect(of('utilisation')).toBeCloseTo(0.7, 9);
-  expect(of('queue length')).toBeCloseTo((2 * 0.49) / 0.3, 9); // of both together, as in the results
+  expect(of('queue length')).toBeCloseTo((2 * 0.49) / 0.3, 9); // the total of both nodes, as in the results
   expect(of('throughput')).toBeCloseTo(1400, 6);
 });

@@ -1,4 +1,4 @@
-/** In simulated runs the models report the version order, and verdicts name the node, the staleness and the fault. */
+/** In simulated runs, models report their version order. Explanations use it to name the node, staleness and fault. */
 import { describe, expect, test } from 'vitest';
 import { checkSequential } from '../../src/analysis/check/sequential.js';
 import { loadScenario, matchers, runScenario } from '../../src/host/testing/index.js';
@@ -18,8 +18,8 @@ const messageOf = (assertion: () => void): string => {
 
 describe('reads from any follower', () => {
   test('are stale, and the staleness, the responding node and its faults are reported', () => {
-    const told = messageOf(() => expect(stale).toSatisfy('staleness(app) < 10ms'));
-    expect(told).toMatch(
+    const message = messageOf(() => expect(stale).toSatisfy('staleness(app) < 10ms'));
+    expect(message).toMatch(
       /is stale by [\d.]+ (?:ms|s) \(\d+ versions?\).* The response came from db\/1, cut off since 5 s\./,
     );
     expect(stale).toSatisfy('staleness(app) < 2s');
@@ -51,9 +51,9 @@ describe('Raft', () => {
   });
 
   test('the version order is recorded only if an expectation needs it, and does not affect the run', () => {
-    const quiet = runScenario({ ...raft, scenario: { ...raft.scenario, expect: [] } });
+    const unchecked = runScenario({ ...raft, scenario: { ...raft.scenario, expect: [] } });
     expect(raft.record.orders.map(({ group }) => group)).toEqual(['db']);
-    expect(quiet.record.orders).toEqual([]);
-    expect(quiet.record.digest).toBe(raft.record.digest);
+    expect(unchecked.record.orders).toEqual([]);
+    expect(unchecked.record.digest).toBe(raft.record.digest);
   });
 });

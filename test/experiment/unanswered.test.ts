@@ -16,20 +16,20 @@ ${more}`),
   );
 
 describe('clients that never succeed', () => {
-  const hasty = 'timeout: 50ms';
+  const shortTimeout = 'timeout: 50ms';
   const reason = 'no operation of app succeeded: all 499 operations timed out after 50.0 ms';
 
-  test('fail a run that expects nothing', () => {
-    expect(reported(hasty).result).toMatchObject({ verdict: 'fail', reasons: [reason] });
+  test('fail a run that has no expectations', () => {
+    expect(reported(shortTimeout).result).toMatchObject({ verdict: 'fail', reasons: [reason] });
     expect(reported('timeout: 150ms').result).toMatchObject({ verdict: 'pass', reasons: [] });
   });
 
   test('are reported along with a failed expectation, unless their failure was expected', () => {
-    const failing = reported(hasty, 'expect: [ p99(app) < 200ms ]').result;
+    const failing = reported(shortTimeout, 'expect: [ p99(app) < 200ms ]').result;
     expect(failing.reasons).toEqual([expect.stringMatching(/^p99\(app\) < 200ms: observed over/), reason]);
-    expect(reported(hasty, 'expect: [ errors(app) > 99% ]').result).toMatchObject({ verdict: 'pass' });
-    // The success of another group does not excuse them.
-    expect(reported(hasty, 'expect: [ p99(shop) < 200ms ]').result.reasons).toEqual([reason]);
+    expect(reported(shortTimeout, 'expect: [ errors(app) > 99% ]').result).toMatchObject({ verdict: 'pass' });
+    // An expectation that passes for another group does not suppress the failure.
+    expect(reported(shortTimeout, 'expect: [ p99(shop) < 200ms ]').result.reasons).toEqual([reason]);
   });
 
   test('are reported with the errors that they received', () => {
@@ -42,7 +42,7 @@ describe('clients that never succeed', () => {
 
 test('a rate covers only the time in which clients send requests', () => {
   const rate = (client: string) => rowIn(reported(client).result.rows, 'throughput', 'app')!.value;
-  // One every 20 ms, the first of them 20 ms after the beginning. The last four responses arrive after the end.
+  // Requests are sent every 20 ms, starting at 20 ms. The last four responses arrive after the run ends.
   expect(rate('timeout: 1s')).toBeCloseTo(495 / 10, 5);
   expect(rate('from: 4s, until: 6s')).toBeCloseTo(95 / 2, 5);
 });
@@ -55,7 +55,7 @@ test('a percentile is undefined if it falls among the failed operations', () => 
   );
 });
 
-test('lines that do not fit the terminal can be found elsewhere', () => {
+test('the summary says where to find the rows that do not fit in the terminal', () => {
   const data = reported('timeout: 1s');
   const one = { verdict: 'pass', observed: '', checked: 1, seeds: [] } as const;
   const expectations = Array.from({ length: 500 }, (_, i) => ({ text: `expectation ${i}`, ...one }));

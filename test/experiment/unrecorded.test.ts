@@ -27,16 +27,16 @@ const keeping = (scenario: Scenario, history: boolean): Scenario => ({
 test.each(['examples/frontend.yaml', 'consensus/raft-leader-partition.yaml', 'examples/station.yaml'])(
   '%s gives the same result with and without a history',
   (file) => {
-    const [kept, passing] = [true, false].map((history) => {
+    const [kept, streamed] = [true, false].map((history) => {
       const scenario = keeping(load(file), history);
       const { record } = simulate(scenario, models, { seed: '3' });
       return { record, summary: summarise(scenario, record, linearizableObject) };
     });
-    expect(passing!.record.digest).toBe(kept!.record.digest);
-    expect(passing!.summary.metrics).toEqual(kept!.summary.metrics);
+    expect(streamed!.record.digest).toBe(kept!.record.digest);
+    expect(streamed!.summary.metrics).toEqual(kept!.summary.metrics);
     expect(kept!.record.clients.flatMap(({ operations }) => operations).length).toBeGreaterThan(1000);
-    expect(passing!.record.clients.flatMap(({ operations }) => operations)).toEqual([]);
-    const during = [...passing!.summary.metrics.clients.values()]
+    expect(streamed!.record.clients.flatMap(({ operations }) => operations)).toEqual([]);
+    const during = [...streamed!.summary.metrics.clients.values()]
       .flatMap((operations) => [...operations.values()])
       .reduce((sum, each) => sum + each.during.ok + each.during.degraded + each.during.fail, 0);
     if (file !== 'examples/station.yaml') expect(during).toBeGreaterThan(100);

@@ -8,13 +8,13 @@ const SEEDS = ['1', '2', '3', '4', '5'];
 const settled = (text: string) => withWarmUp(parsed(text), models, SEEDS);
 
 describe('MSER-5', () => {
-  test('cuts little of a queue that is lightly loaded, which settles at once', () => {
+  test('chooses a short warm-up for a lightly loaded queue', () => {
     const scenario = settled(queueText({ arrivals: 'poisson(300/s)', warmUp: 'mser-5' }));
     expect(scenario.warmUpBy).toEqual({ kind: 'mser-5', found: 'found' });
     expect(scenario.warmUp).toBeLessThan(0.1 * scenario.duration);
   });
 
-  test('cuts the beginning of a closed system in which all start at once', () => {
+  test('removes the initial transient of a closed system whose clients start simultaneously', () => {
     // 200 clients send in the first instant. It takes seconds until their requests are spread over time.
     const text = (warmUp: string) =>
       queueText({
@@ -32,7 +32,7 @@ describe('MSER-5', () => {
     expect(found.value!).toBeLessThan(0.9 * cold.value!);
   });
 
-  test('says so where the run is over before the queue has settled', () => {
+  test('reports that the run ends before the queue reaches a steady state', () => {
     const scenario = settled(queueText({ arrivals: 'poisson(1300/s)', warmUp: 'mser-5' }));
     expect(scenario.warmUpBy).toEqual({ kind: 'mser-5', found: 'late' });
     const { verdict, reasons } = results(scenario, 2).result;
@@ -43,7 +43,7 @@ describe('MSER-5', () => {
     ]);
   });
 
-  test('takes sojourn times where there are no clients', () => {
+  test('uses the response times of stations if there are no clients', () => {
     const text = queueText({ warmUp: 'mser-5' }).replace(
       /clients:[\s\S]*/,
       '  source: { model: queueing/source, params: { interarrival: exponential(2ms), upstream: server } }\n',
@@ -54,13 +54,13 @@ describe('MSER-5', () => {
   });
 });
 
-describe('a number of operations', () => {
-  test('ends when the slowest pilot has seen them all', () => {
+describe('a warm-up given as a number of operations', () => {
+  test('ends when the slowest pilot run has completed that many', () => {
     const text = queueText({ arrivals: 'poisson(500/s)', warmUp: '2000 operations' });
     const pilots = SEEDS.map((seed) => pilot(parsed(text), models, seed));
     const scenario = settleWarmUp(parsed(text), pilots);
     expect(scenario.warmUp).toBe(Math.max(...pilots.map(({ reachedAt }) => reachedAt!)));
-    // 2,000 arrivals of 500 a second take 4 s, give or take 4 / sqrt(2000) * 3.29.
+    // At 500/s, 2,000 arrivals take 4 s. The 99.9 % tolerance is 3.29 * 4 / sqrt(2000) = 0.3 s.
     for (const { reachedAt } of pilots) expect(Math.abs(reachedAt! / 1e9 - 4)).toBeLessThan(0.3);
     const { ok } = { ok: rowIn(results(scenario, 2).result.rows, 'ok', 'users')!.value! };
     expect(ok).toBeLessThan(500 * 20 - 1500);
@@ -73,7 +73,7 @@ describe('a number of operations', () => {
   });
 });
 
-test('a scenario that needs pilot runs schedules only those first, and counts no run before them', () => {
+test('a scenario that needs pilot runs cannot be measured before they have run', () => {
   const scenario = parsed(queueText({ warmUp: 'mser-5' }));
   expect(needsPilots(scenario)).toBe(true);
   expect(runJob({ scenario, models }, '1').kind).toBe('pilot');
@@ -81,7 +81,7 @@ test('a scenario that needs pilot runs schedules only those first, and counts no
   expect(runJob({ scenario: withWarmUp(scenario, models, SEEDS), models }, '1').kind).toBe('finished');
 });
 
-test('an explicit warm-up needs no pilot runs, and no row repeats it', () => {
+test('an explicit warm-up needs no pilot runs, and only a computed warm-up has a row', () => {
   const scenario = parsed(queueText({}));
   expect(withWarmUp(scenario, models, SEEDS)).toBe(scenario);
   expect(rowIn(results(scenario, 1).result.rows, 'warm-up', 'run')).toBeUndefined();
@@ -89,7 +89,7 @@ test('an explicit warm-up needs no pilot runs, and no row repeats it', () => {
   expect(rowIn(results(found, 1).result.rows, 'warm-up', 'run')!.value).toBe(found.warmUp / 1e6);
 });
 
-test('the first seeds decide, in their order, however many there are', () => {
+test('only the first five seeds determine the warm-up', () => {
   const scenario = parsed(queueText({ warmUp: 'mser-5' }));
   const many = withWarmUp(scenario, models, [...SEEDS, '6', '7', '8']);
   expect(many.warmUp).toBe(withWarmUp(scenario, models, SEEDS).warmUp);

@@ -48,6 +48,6 @@ function commandSection(command) {
   ];
 }
 
-/** The empty environment keeps colours and the package manager's name out of the text. */
+/** Returns the help that a command prints. The empty environment omits colours and the package manager's name. */
 const ownHelp = (name) =>
   execFileSync(process.execPath, [CLI, name, '--help'], { encoding: 'utf8', env: {} });

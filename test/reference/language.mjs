@@ -45,7 +45,7 @@ export const languagePages = () => ({
 const partsOn = (page, except) =>
   Object.keys(PARTS).flatMap((name) => (PARTS[name][0] === page && name !== except ? part(name, 2) : []));
 
-/** A definition of the schema is either a mapping or a kind of expression. */
+/** Renders a definition of the schema, which is either a mapping or a kind of expression. */
 function part(name, level) {
   const [definition, heading] = [defs[name], PARTS[name][1]];
   if (definition.properties !== undefined) return mapping(level, heading, definition);
@@ -57,7 +57,7 @@ function part(name, level) {
   ];
 }
 
-/** The keys of a mapping, followed by those of its nested mappings. */
+/** Renders a table of the keys of a mapping, followed by a section for each nested mapping. */
 function mapping(level, heading, definition) {
   const nested = Object.entries(definition.properties).filter(([, each]) => each.properties !== undefined);
   return [

@@ -20,7 +20,7 @@ export const plain = (text = '') =>
 export const sentence = (text) =>
   plain(text.replace(/^[a-z](?=[a-z]*[ ,:;])/, (first) => first.toUpperCase()).replace(/(?<![.?!])$/, '.'));
 
-/** A table without its empty columns; the empty string if there are no rows. */
+/** Formats a table and omits its empty columns. Returns the empty string if there are no rows. */
 export function table(titles, rows) {
   if (rows.length === 0) return '';
   const line = (row) =>

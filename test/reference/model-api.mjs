@@ -42,7 +42,7 @@ export function modelApiPage() {
 
 const fileOf = (symbol) => relative(SOURCES, symbol.declarations[0].getSourceFile().fileName);
 
-/** The exports, and the types of src/model that they refer to; each maps to whether it is exported. */
+/** Collects the exports and the types in src/model that they refer to. The map says whether each symbol is exported. */
 function documentedSymbols(checker, index) {
   const resolved = (symbol) =>
     symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;

@@ -7,7 +7,7 @@ const RESULTS = Object.entries(schema.$defs).filter(
 );
 
 export function resultsPage() {
-  /** Where each object type was first described, by the JSON of its fields. */
+  /** Maps the fields of each object type, as JSON, to the place where that type was first described. */
   const described = new Map();
   return [
     '# JSON results',

@@ -7,7 +7,7 @@ import { anchorOf, code, plain, table } from './markdown.mjs';
 
 export const schema = scenarioJsonSchema(builtinFamilies, { charts: chartNames(builtinFamilies) });
 
-/** For each definition in the schema: its page, its heading, and the text of links to it. */
+/** Maps each definition in the schema to its page, its heading, and the text of links to it. */
 export const PARTS = {
   nodeGroup: ['scenario.md', 'Node groups', 'node group'],
   clientGroup: ['scenario.md', 'Client groups', 'client group'],

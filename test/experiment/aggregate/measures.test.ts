@@ -1,4 +1,7 @@
-/** Measures of models are pooled over runs, never averaged as quantiles. Only quantiles with enough samples are reported. */
+/**
+ * Model measures are pooled over runs; their quantiles are never averaged. A quantile is reported only if it has
+ * enough samples.
+ */
 import { describe, expect, test } from 'vitest';
 import type { MeasureRecord } from '../../../src/analysis/run-record.js';
 import { measureRows, tableRows } from '../../../src/experiment/aggregate/measures.js';
@@ -32,7 +35,7 @@ describe('quantiles', () => {
     expect(at(rows, null)!.value).toBeCloseTo(100.5, 12);
   });
 
-  test('are pooled, not averaged: the negative control', () => {
+  test('negative control: pooled quantiles differ from averaged ones', () => {
     // Nine runs have 10 samples of 1 ms each, and one has 910 of 100 ms. Averaging the medians would give 10.9 ms.
     const small = Array.from({ length: 9 }, () => [duration(new Array<number>(10).fill(1))]);
     const rows = measureRows([...small, [duration(new Array<number>(910).fill(100))]]);
@@ -88,7 +91,7 @@ test('a measure without samples has no row; other groups and counts have separat
   ]);
 });
 
-test('the table has the mean and three quantiles of them', () => {
+test('the table has rows for the mean and three quantiles', () => {
   const rows = tableRows(measureRows([[duration(upTo(1000))]]), 1);
   expect(rows.map(({ quantile, value }) => [quantile, value])).toEqual([
     [undefined, 500.5],

@@ -26,11 +26,11 @@ interface Design {
   readonly runs: number;
   /** The total over all runs. */
   readonly operations: number;
-  /** Mean number of consecutive failures; without it, failures are independent. */
+  /** The mean number of consecutive failures. If it is omitted, failures are independent. */
   readonly burst?: number;
 }
 
-/** One run in which stretches of successes and of failures alternate, both of geometric length. */
+/** Generates a run in which sequences of successes and of failures alternate. Their lengths are geometric. */
 function runOf({ availability, runs, operations, burst = 1 / availability }: Design, random: () => number) {
   const metrics = emptyMetrics(TIMING);
   const entry = entryOf(metrics, 'users', 'get');
@@ -57,7 +57,7 @@ function runOf({ availability, runs, operations, burst = 1 / availability }: Des
 function experiments(design: Design) {
   const random = createStreams(JSON.stringify(design)).named('failures');
   const { availability, runs, operations: count } = design;
-  const holds = ({ low, high }: { low: number; high: number }) =>
+  const covers = ({ low, high }: { low: number; high: number }) =>
     Number(low <= availability && availability <= high);
   let [covered, coveredPlain, width, widthPlain] = [0, 0, 0, 0];
   for (let i = 0; i < EXPERIMENTS; i++) {
@@ -67,8 +67,8 @@ function experiments(design: Design) {
     const all = { merged: emptyMetrics(TIMING), tails: createTails([]), shares, steadiness: ANY_LENGTH };
     const interval = intervalOf(AVAILABILITY, part / count, { runs, values: [] }, all)!;
     const plain = shareInterval({ part, count, effect: 0, batches: 1 });
-    covered += holds(interval);
-    coveredPlain += holds(plain);
+    covered += covers(interval);
+    coveredPlain += covers(plain);
     width += interval.high - interval.low;
     widthPlain += plain.high - plain.low;
   }
@@ -90,7 +90,7 @@ describe.each([0.9, 0.99, 0.9999])('an availability of %d', (availability) => {
     expect(width).toBeLessThanOrEqual(1.5);
   });
 
-  // The short runs expect five bursts. With fewer, many samples contain none and look like independent failures.
+  // The short runs have five bursts on average. With fewer bursts, many samples would contain none.
   test.each([
     { runs: 1, operations: withFailures(50) },
     { runs: 5, operations: withFailures(50) },

@@ -26,7 +26,7 @@ function run(draw: () => number, count: number) {
   return recorder.metrics;
 }
 
-describe('of independent values', () => {
+describe('with independent samples', () => {
   const QUANTILES = [0.5, 0.9, 0.99];
   /** For each experiment, the interval of each quantile. */
   const experiments = once(() => {
@@ -42,12 +42,12 @@ describe('of independent values', () => {
     'the interval of quantile %d contains the true value in about 95 of 100 experiments',
     (q) => {
       const truth = -100 * MS * Math.log(1 - q);
-      const held = experiments().filter((intervals) => {
+      const covered = experiments().filter((intervals) => {
         const { low, high } = intervals.get(q)!;
         return low <= truth && truth <= high;
       }).length;
-      // 99.9 %: 3.29 standard deviations of a binomial with 300 trials of 0.95.
-      expect(Math.abs(held - 285)).toBeLessThan(3.29 * Math.sqrt(300 * 0.95 * 0.05));
+      // The tolerance is 3.29 standard deviations (99.9 %) of a binomial distribution with n = 300 and p = 0.95.
+      expect(Math.abs(covered - 285)).toBeLessThan(3.29 * Math.sqrt(300 * 0.95 * 0.05));
     },
   );
 
@@ -72,10 +72,10 @@ test('beyond a thousand runs, adjacent runs are merged and the interval barely c
     mergeMetrics(merged, metrics);
     if (i === 1020 || i === 1100) {
       const { low, high } = tails.interval(p(0.9), 0.9)!;
-      const told = measure(merged, p(0.9));
-      if (told.kind !== 'measured') throw new Error('there are enough');
-      expect(low).toBeLessThanOrEqual(told.bucket.high);
-      expect(high).toBeGreaterThanOrEqual(told.bucket.low);
+      const measured = measure(merged, p(0.9));
+      if (measured.kind !== 'measured') throw new Error('too few samples for the quantile');
+      expect(low).toBeLessThanOrEqual(measured.bucket.high);
+      expect(high).toBeGreaterThanOrEqual(measured.bucket.low);
       widths.push(high - low);
     }
   }

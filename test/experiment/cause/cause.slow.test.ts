@@ -1,4 +1,4 @@
-/** The cause of a symptom is tested by runs with fewer faults, and nothing in the report contradicts it. */
+/** The cause of a symptom is verified by rerunning with fewer faults, and the report is consistent with that cause. */
 import { describe, expect, test } from 'vitest';
 import { firstToFail } from '../../../src/analysis/results/first-to-fail.js';
 import { createExperiment } from '../../../src/experiment/experiment.js';
@@ -28,7 +28,7 @@ const NODES = {
   spare: service(['wait 1ms']),
 };
 const HARMFUL = { at: '4s', for: '3s', pause: 'db' };
-/** The first makes an edge fail after the harmful fault begins, but before its first timeout. */
+/** The first of these faults makes calls to `extra` fail just before the harmful fault causes its first timeout. */
 const HARMLESS = [
   { at: '4200ms', for: '500ms', fail: 'extra' },
   { at: '4500ms', for: '1s', crash: 'spare' },
@@ -50,7 +50,7 @@ describe('the cause', () => {
     expect(firstToFail(system!.timeline)!.at).toBe('a → db');
   });
 
-  test('is that of the symptom in the timeline if no expectation fails', () => {
+  test('explains the symptom in the timeline if no expectation fails', () => {
     const { cause, system } = run({ faults }, 'system');
     expect(cause).toMatchObject({
       faults: CAUSE,
@@ -60,7 +60,7 @@ describe('the cause', () => {
     expect(run({ faults }).cause).toEqual(cause);
   });
 
-  test('is no fault if the expectation fails without faults', () => {
+  test('is an empty set of faults if the expectation also fails without faults', () => {
     const { cause, system } = run({ faults: HARMLESS, expect: ['p50(users) < 1ms'] }, 'system');
     expect(cause).toMatchObject({ faults: [], complete: true, runs: 1 });
     expect(system!.findings.join()).not.toMatch(/Fault:|First sign of overload or failure/);
@@ -70,18 +70,18 @@ describe('the cause', () => {
     expect(run({ faults, expect: ['availability(users) > 95% during faults'] }).cause!.faults).toEqual(CAUSE);
   });
 
-  test('is a repeated fault as a whole in a long plan', () => {
+  test('groups the occurrences of a repeated fault into one entry', () => {
     const repeated = { at: '1s', for: '200ms', every: '1s', crash: 'db' };
     const { cause } = run({ faults: [repeated, ...HARMLESS], expect: ['availability(users) > 95%'] });
     expect(cause!.faults).toEqual(['crash db for 200ms, 9 times from 1s on']);
   });
 
-  test('is left out without faults, and without a symptom', () => {
+  test('is omitted if there are no faults or no symptom', () => {
     expect(run({ expect: ['p50(users) < 1ms'] }).cause).toBeUndefined();
     expect(run({ faults: HARMLESS.slice(1), expect: ['p50(users) < 1s'] }).cause).toBeUndefined();
   });
 
-  test('is searched for once for repeated conclusions, and not after an interruption', () => {
+  test('is cached between calls of conclude(), and is not searched for after an interruption', () => {
     const experiment = experimentOf([NODES, {}, { faults }]);
     expect(experiment.conclude(true).result.cause).toBeUndefined();
     expect(experiment.conclude().result.cause!.faults).toEqual(CAUSE);
@@ -109,7 +109,7 @@ test('the explanation of a late message does not blame a harmless fault of the b
   expect(report.detail.failure!.context).toMatch(/slow a[^;]*\(not the cause\)/);
 });
 
-test('removing a fault does not change the node that an identical one hits', () => {
+test('removing a fault does not change the target of an otherwise identical fault', () => {
   const faults = ['1s', '2s'].map((length) => ({ at: '1s', for: length, slow: 'random(a)', by: 2 }));
   const scenario = scenarioWith({ a: service(['wait 1ms'], { count: 50 }) }, {}, { faults });
   const hit = (plan: typeof scenario.faults) =>

@@ -1,4 +1,4 @@
-/** The search returns a smallest set, within its number of trials. */
+/** The search finds a smallest set of suspects whose removal ends the symptom, within a limited number of trials. */
 import { expect, test } from 'vitest';
 import { smallestRemoval, TRIALS_MAX } from '../../../src/experiment/cause/search.js';
 
@@ -18,7 +18,7 @@ test.each([0, 1, 2])('suspect %i alone is found among three in at most four tria
   expect(trials).toBeLessThanOrEqual(4);
 });
 
-test('two suspects that are each enough must both be removed', () => {
+test('two suspects that each cause the symptom must both be removed', () => {
   expect(search(4, [1], [3])).toMatchObject({ removed: [1, 3], complete: true });
 });
 
@@ -34,7 +34,7 @@ test('a symptom that needs no suspect takes one trial', () => {
   expect(search(5, [])).toEqual({ removed: [], alternatives: [], complete: true, trials: 1 });
 });
 
-test('a search that runs out of trials says so, and its set still removes the symptom', () => {
+test('a search that runs out of trials is marked incomplete, and its result still ends the symptom', () => {
   const harmful = Array.from({ length: 20 }, (_, i) => 2 * i);
   const found = search(40, ...harmful.map((each) => [each]));
   expect(found).toMatchObject({ complete: false, trials: TRIALS_MAX });

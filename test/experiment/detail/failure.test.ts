@@ -16,7 +16,7 @@ interface Step {
   readonly key?: string;
 }
 
-/** Operations in real time: positions follow times. */
+/** Builds a history whose event positions follow the times of the steps. */
 function history(...steps: Step[]): readonly Operation[] {
   return steps.map((step, id) => {
     const took = step.took ?? 1;
@@ -48,7 +48,7 @@ describe('a stale read', () => {
     );
   });
 
-  test('may have missed a compare-and-swap, or everything', () => {
+  test('may have missed a compare-and-swap, or all writes', () => {
     const swapped = stale(
       { f: 'write', at: 0, input: 1 },
       { f: 'cas', at: 10, input: [1, 2] },
@@ -121,7 +121,7 @@ describe('a stale read', () => {
   });
 });
 
-describe('circumstances', () => {
+describe('the circumstances of a failure', () => {
   const point = (node: string, series: string, at: number, value: string | number) => ({
     node,
     series,
@@ -135,26 +135,26 @@ describe('circumstances', () => {
     point('db/2', 'role', 300, 'leader'),
     point('db/2', 'term', 300, 2),
   ];
-  const cut = fault(9, {
+  const partition = fault(9, {
     text: 'partition isolate(leader(db)) at 200ms for 200ms',
     from: 200 * MS,
     to: 400 * MS,
   });
 
   test('are the state of the responding node, the leader, and the active faults', () => {
-    expect(circumstances({ series, faults: [cut] }, 350 * MS, 'db/1')).toBe(
+    expect(circumstances({ series, faults: [partition] }, 350 * MS, 'db/1')).toBe(
       'At 0.35 s db/1 had role leader and term 1. ' +
         'db/1 was leader (since 0.1 s), db/2 was leader (since 0.3 s). ' +
         'Active faults: partition isolate(leader(db)) at 200ms for 200ms (hit db/1).',
     );
   });
 
-  test('of an instant before, between and after', () => {
-    const told = (at: number) => circumstances({ series, faults: [cut] }, at * MS, 'db/1');
-    expect(told(50)).toBe(
+  test('describe times before and after a fault', () => {
+    const describeAt = (at: number) => circumstances({ series, faults: [partition] }, at * MS, 'db/1');
+    expect(describeAt(50)).toBe(
       'At 0.05 s db/1 had role follower. No node considered itself leader at that time. No fault had been injected yet.',
     );
-    expect(told(500)).toContain(
+    expect(describeAt(500)).toContain(
       'No fault was active at that time. The last fault, partition isolate(leader(db)) at 200ms for 200ms (hit db/1), had ended at 0.4 s.',
     );
   });
@@ -169,14 +169,14 @@ describe('circumstances', () => {
         to: at * MS,
         left: { clocks: [{ node: 'db/2', ahead, gain }] },
       });
-    const told = (...faults: ReturnType<typeof fault>[]) =>
+    const describeAt = (...faults: ReturnType<typeof fault>[]) =>
       circumstances({ series: [], faults }, 500 * MS, 'db/1');
-    expect(told(set(-3000 * MS, 100))).toBe(
+    expect(describeAt(set(-3000 * MS, 100))).toBe(
       'The clock of db/2 was still 3.00 s behind. The last fault, clock db/2 at 100ms (hit db/2), was injected at 0.1 s.',
     );
     // Drift persists, but a clock that was reset is correct again.
-    expect(told(set(0, 100, 0.5))).toContain('The clock of db/2 was still 200 ms ahead.');
-    expect(told(set(-3000 * MS, 100), set(0, 200))).toMatch(
+    expect(describeAt(set(0, 100, 0.5))).toContain('The clock of db/2 was still 200 ms ahead.');
+    expect(describeAt(set(-3000 * MS, 100), set(0, 200))).toMatch(
       /^No fault was active at that time. The last fault, clock/,
     );
     const crash = fault(1, {
@@ -185,25 +185,25 @@ describe('circumstances', () => {
       to: 60 * MS,
       left: { records: [{ node: 'db/1', lost: 2 }] },
     });
-    expect(told(crash)).toMatch(
+    expect(describeAt(crash)).toMatch(
       /^2 unsynced writes of db\/1 were lost in its crash at 0.05 s\. The last fault/,
     );
-    const ask = fault(1, { kind: 'request', text: 'ask db/1 (remove)', from: 0, to: 0, doneAt: 70 * MS });
-    expect(told(ask)).toContain('"ask db/1 (remove)" had been carried out at 0.07 s.');
-    expect(told({ ...ask, doneAt: 700 * MS })).not.toContain('carried out');
+    const request = fault(1, { kind: 'request', text: 'ask db/1 (remove)', from: 0, to: 0, doneAt: 70 * MS });
+    expect(describeAt(request)).toContain('"ask db/1 (remove)" had been carried out at 0.07 s.');
+    expect(describeAt({ ...request, doneAt: 700 * MS })).not.toContain('carried out');
   });
 
   test('omit faults that had not started when the run stopped, or that found no target', () => {
     const later = fault(0, { from: 8000 * MS, to: 8000 * MS, nodes: [], notReached: true });
-    const nobody = fault(0, { from: 300 * MS, to: 300 * MS, nodes: [] });
-    expect(circumstances({ series: [], faults: [later, nobody] }, 300 * MS, 'db/1')).toBe(
+    const withoutTarget = fault(0, { from: 300 * MS, to: 300 * MS, nodes: [] });
+    expect(circumstances({ series: [], faults: [later, withoutTarget] }, 300 * MS, 'db/1')).toBe(
       'No fault had been injected yet.',
     );
   });
 
   test('name only a few of thousands of nodes, the relevant ones first', () => {
     const nodes = Array.from({ length: 5000 }, (_, i) => `peer/${i}`);
-    const text = circumstances({ series: [], faults: [{ ...cut, nodes }] }, 300 * MS, 'peer/4321');
+    const text = circumstances({ series: [], faults: [{ ...partition, nodes }] }, 300 * MS, 'peer/4321');
     expect(text).toContain('(hit peer/4321, peer/0, peer/1, peer/2 and 4,996 more)');
   });
 

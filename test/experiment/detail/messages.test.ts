@@ -9,30 +9,30 @@ import { createTrace } from '../../../src/sim/world/trace.js';
 import { MS } from '../../support/scenario.js';
 
 const NAMES = ['db/1', 'db/2', 'app/1'];
-const said = (message: Message) => messageText(message, NAMES);
+const format = (message: Message) => messageText(message, NAMES);
 
 test('requests and replies are formatted as operations', () => {
-  const ask = { kind: 'request', from: 2, id: 7, session: 1, sequence: 3 };
-  expect(said({ ...ask, f: 'write', key: 'x', value: 4 } as Message)).toBe('write "x" 4');
+  const request = { kind: 'request', from: 2, id: 7, session: 1, sequence: 3 };
+  expect(format({ ...request, f: 'write', key: 'x', value: 4 } as Message)).toBe('write "x" 4');
   const reply = { kind: 'reply', id: 7, value: null };
-  expect(said({ ...reply, status: 'ok', value: [1, 2] } as Message)).toBe('ok [1, 2]');
-  expect(said({ ...reply, status: 'redirect', to: 1 } as Message)).toBe('redirect to db/2');
-  expect(said({ ...reply, status: 'fail', error: 'sold out' } as Message)).toBe('fail: sold out');
+  expect(format({ ...reply, status: 'ok', value: [1, 2] } as Message)).toBe('ok [1, 2]');
+  expect(format({ ...reply, status: 'redirect', to: 1 } as Message)).toBe('redirect to db/2');
+  expect(format({ ...reply, status: 'fail', error: 'sold out' } as Message)).toBe('fail: sold out');
 });
 
 test('other messages show their first fields: scalars before lists, ids last, long values truncated', () => {
-  expect(said({ kind: 'tick' })).toBe('tick');
-  expect(said({ kind: 'vote', id: 3, log: [{ at: 1 }], term: 2 } as Message)).toBe(
+  expect(format({ kind: 'tick' })).toBe('tick');
+  expect(format({ kind: 'vote', id: 3, log: [{ at: 1 }], term: 2 } as Message)).toBe(
     'vote: term 2, log [{at 1}], id 3',
   );
   const entries = Array.from({ length: 40 }, (_, value) => ({ term: 1, value }));
-  expect(said({ kind: 'append', entries } as Message)).toBe('append: entries [{term 1, value…, 39 more]');
-  expect(said({ kind: 'long', text: 'x'.repeat(500) } as Message).length).toBeLessThan(101);
+  expect(format({ kind: 'append', entries } as Message)).toBe('append: entries [{term 1, value…, 39 more]');
+  expect(format({ kind: 'long', text: 'x'.repeat(500) } as Message).length).toBeLessThan(101);
 });
 
 const span: Span = { from: 0, to: 100 * MS, why: 'a test', operations: [], focus: ['db/2'], leadsUp: true };
 
-test('a client whose message broke a rule is shown with it', () => {
+test('a client message that caused an invariant violation is shown', () => {
   const trace = createTrace(50 * MS, 100 * MS);
   trace.message(2, 1, { kind: 'go' }, 10 * MS, 80 * MS, 'delivered');
   const rows = (brokenAt: number) =>

@@ -26,7 +26,7 @@ const candidates = (scenario: Scenario, failedAt?: number): readonly ShrinkCandi
 const measure = (scenario: Scenario) =>
   measureOf(scenario, ({ model }) => defaultSettings(models.get(model)!));
 
-/** Open brackets within the words of an administrator's request are not read back. */
+/** Whether the faults are unchanged after printing and parsing. Unbalanced brackets in a `request` fault are not. */
 const survivesPrinting = (scenario: Scenario): boolean => {
   const text = printScenario(scenario, models);
   const result = parseScenario(text, { file: 'x.yaml', models, readFile: () => undefined });
@@ -34,7 +34,7 @@ const survivesPrinting = (scenario: Scenario): boolean => {
 };
 
 /** Every n-th item of a long list, starting at an offset. */
-const some = <T>(items: readonly T[], count: number, from: number): readonly T[] => {
+const everyNth = <T>(items: readonly T[], count: number, from: number): readonly T[] => {
   const step = Math.max(1, Math.floor(items.length / count));
   return items.filter((_, i) => i % step === from % step);
 };
@@ -43,8 +43,8 @@ test('every candidate prints and reads back as the same scenario', () => {
   fc.assert(
     fc.property(scenarios, fc.nat(), fc.double({ min: 0, max: 1, noNaN: true }), (scenario, from, part) => {
       fc.pre(survivesPrinting(scenario));
-      const simpler = candidates(scenario, Math.floor(scenario.duration * part));
-      for (const { scenario: candidate } of some(simpler, 12, from))
+      const smaller = candidates(scenario, Math.floor(scenario.duration * part));
+      for (const { scenario: candidate } of everyNth(smaller, 12, from))
         expect(effective(parsed(printScenario(candidate, models)), candidate)).toEqual(effective(candidate));
     }),
     { numRuns: effort(6, 20), seed: 1 },
@@ -74,9 +74,9 @@ test('shrinking terminates whichever candidates are chosen', () => {
       let scenario = start;
       let steps = 0;
       for (const choice of choices) {
-        const simpler = candidates(scenario);
-        if (simpler.length === 0) break;
-        scenario = simpler[choice % simpler.length]!.scenario;
+        const smaller = candidates(scenario);
+        if (smaller.length === 0) break;
+        scenario = smaller[choice % smaller.length]!.scenario;
         expect(++steps).toBeLessThan(1000);
       }
       expect(scenario.faults).toEqual([]);

@@ -12,10 +12,10 @@ import { faultText } from '../../../src/sim/faults/index.js';
 import { clientGroup, MS, nodeGroup, S } from '../../support/scenario.js';
 import {
   casesOf,
-  drawn,
   faultsOf,
   file,
   frail,
+  generated,
   models,
   modelThat,
   punctual,
@@ -25,7 +25,7 @@ import {
   without,
 } from './generate-support.js';
 
-/** Faults that have an end, unless they are permanent. */
+/** The kinds of fault that can have a duration. */
 const ENDING: readonly string[] = ['crash', 'partition', 'hold', 'pause', 'slow', 'delay', 'degrade', 'disk'];
 const MANY = { faults: { min: 2, max: 9 } };
 const db: Selector = { kind: 'group', group: 'db' };
@@ -35,35 +35,36 @@ const fault = (at: number, duration: number | undefined, action: FaultAction): F
 };
 
 /** The faults in the scenario that the model does not tolerate. */
-function breaches({ faults, network }: Scenario, never: readonly FaultKind[]): readonly FaultKind[] {
+function untolerated({ faults, network }: Scenario, never: readonly FaultKind[]): readonly FaultKind[] {
   const happens: readonly FaultKind[] = [
     ...faults.flatMap((each) => faultsOf(each, network)),
     ...(network.loss > 0 ? ['message-lost' as const] : []),
     ...(network.duplicate > TWICE ? ['message-duplicated' as const] : []),
     ...(network.order === 'any' ? ['message-reordered' as const] : []),
   ];
-  return never.filter((mishap) => happens.includes(mishap));
+  return never.filter((faultKind) => happens.includes(faultKind));
 }
 
-describe.each(without)('a model that does not tolerate %s', (mishap, model) => {
+describe.each(without)('a model that does not tolerate %s', (faultKind, model) => {
   test('never gets that fault, while other models do', () => {
-    const own = drawn(casesOf(file(model), MANY), 150);
-    const others = drawn(casesOf(file(sturdy), MANY), 150);
-    expect(own.flatMap((each) => breaches(each, [mishap]))).toEqual([]);
-    expect(others.flatMap((each) => breaches(each, [mishap]))).not.toEqual([]); // the checker can fail
+    const own = generated(casesOf(file(model), MANY), 150);
+    const others = generated(casesOf(file(sturdy), MANY), 150);
+    expect(own.flatMap((each) => untolerated(each, [faultKind]))).toEqual([]);
+    expect(others.flatMap((each) => untolerated(each, [faultKind]))).not.toEqual([]); // control: violations are detected
   });
 
-  test('does not get it through messages that pass through another group', () => {
+  test('does not get that fault from network faults that target another group', () => {
     const groups = [sturdy, model].map(({ name }, i) =>
       nodeGroup({ name: i === 0 ? 'db' : 'log', model: name, count: 3 }),
     );
-    const own = drawn(casesOf(file(sturdy, { nodes: groups }), { ...MANY, targets: ['db'] }), 100);
-    if (mishap.startsWith('message')) expect(own.flatMap((each) => breaches(each, [mishap]))).toEqual([]);
+    const own = generated(casesOf(file(sturdy, { nodes: groups }), { ...MANY, targets: ['db'] }), 100);
+    if (faultKind.startsWith('message'))
+      expect(own.flatMap((each) => untolerated(each, [faultKind]))).toEqual([]);
   });
 });
 
 test('a model that tolerates nothing still gets faults that break no assumption', () => {
-  const kinds = drawn(casesOf(file(frail), MANY), 200).flatMap(({ faults }) =>
+  const kinds = generated(casesOf(file(frail), MANY), 200).flatMap(({ faults }) =>
     faults.map(({ action }) => action.kind),
   );
   expect([...new Set(kinds)].toSorted()).toEqual(['disk', 'hold']);
@@ -72,27 +73,28 @@ test('a model that tolerates nothing still gets faults that break no assumption'
 test('messages are duplicated only if the file allows it', () => {
   const { network } = file(sturdy);
   const once = file(sturdy, { network: { ...network, duplicate: 0 } });
-  expect(drawn(casesOf(once, MANY), 150).flatMap((each) => breaches(each, ['message-duplicated']))).toEqual(
-    [],
-  );
+  expect(
+    generated(casesOf(once, MANY), 150).flatMap((each) => untolerated(each, ['message-duplicated'])),
+  ).toEqual([]);
 });
 
 test('clients retry only if they do in the file', () => {
   const base = file(sturdy);
-  const patient = { ...base, clients: [{ ...base.clients[0]!, attempts: 1 }] };
-  const asked = (of: Scenario) => new Set(drawn(casesOf(of), 30).map(({ clients }) => clients[0]!.attempts));
-  expect([...asked(patient)]).toEqual([1]);
-  expect([...asked(base)]).toEqual([Infinity]);
+  const withoutRetries = { ...base, clients: [{ ...base.clients[0]!, attempts: 1 }] };
+  const attemptsOf = (of: Scenario) =>
+    new Set(generated(casesOf(of), 30).map(({ clients }) => clients[0]!.attempts));
+  expect([...attemptsOf(withoutRetries)]).toEqual([1]);
+  expect([...attemptsOf(base)]).toEqual([Infinity]);
 });
 
 test('a model that declares no assumptions gets neither corrupt messages nor lost records', () => {
-  const plans = drawn(casesOf(file(silent), MANY), 200);
-  expect(plans.flatMap((each) => breaches(each, ['message-altered', 'record-lost']))).toEqual([]);
+  const plans = generated(casesOf(file(silent), MANY), 200);
+  expect(plans.flatMap((each) => untolerated(each, ['message-altered', 'record-lost']))).toEqual([]);
 });
 
 // ---- clocks
 
-/** The most that any node's clock drifted by at any time, the group's own drift included, from what happened. */
+/** Runs the scenario and returns the largest drift of any clock, including the base drift of its group. */
 function worstDrift(scenario: Scenario): number {
   const { record } = simulate(scenario, models, { seed: scenario.seed });
   const drifts = record.faults.flatMap((each, i) => {
@@ -123,28 +125,28 @@ describe('clocks', () => {
   const limit = 1e-3 + 1e-12;
 
   test('the total drift approaches the limit that leases allow, but stays within it', () => {
-    const worst = drawn(casesOf(file(punctual, { nodes }), clocks), 120).map(worstDrift);
+    const worst = generated(casesOf(file(punctual, { nodes }), clocks), 120).map(worstDrift);
     expect(Math.max(...worst)).toBeLessThanOrEqual(limit);
     expect(Math.max(...worst)).toBeGreaterThan(0.99 * limit);
   });
 
-  test('faults of the file count, too', () => {
+  test('the limit also covers the clock faults in the scenario file', () => {
     const faults = [fault(0, undefined, ofDrift(-3e-4))];
-    const worst = drawn(casesOf(file(punctual, { nodes, faults }), clocks), 60).map(worstDrift);
+    const worst = generated(casesOf(file(punctual, { nodes, faults }), clocks), 60).map(worstDrift);
     expect(Math.max(...worst)).toBeLessThanOrEqual(limit);
     expect(Math.max(...worst)).toBeGreaterThan(0.99 * limit);
   });
 
   test('two nodes drift apart, each up to its limit', () => {
-    const plans = drawn(casesOf(file(punctual), { ...clocks, kinds: ['clock'] }), 100);
+    const plans = generated(casesOf(file(punctual), { ...clocks, kinds: ['clock'] }), 100);
     const signs = plans.map(
       ({ faults }) => new Set(faults.map(({ action }) => action.kind === 'clock' && Math.sign(action.drift))),
     );
     expect(signs.some((each) => each.has(1) && each.has(-1))).toBe(true);
   });
 
-  test('without a limit they drift wildly', () => {
-    const worst = drawn(casesOf(file(sturdy), clocks), 20).map(worstDrift);
+  test('clocks drift by more than 10 % if the model sets no limit', () => {
+    const worst = generated(casesOf(file(sturdy), clocks), 20).map(worstDrift);
     expect(Math.max(...worst)).toBeGreaterThan(0.1);
   });
 
@@ -158,9 +160,9 @@ describe('clocks', () => {
 // ---- two phases
 
 const HEALED = 2.5 * S;
-const PROGRESS = 1.2 * S; // a quarter more is the calm phase
+const PROGRESS = 1.2 * S; // the fault-free phase lasts 1.25 times as long
 
-/** Faults that were active in the calm phase, and all nodes that they had affected. */
+/** Returns the faults that are still active in the final, fault-free phase, and the nodes that they affect. */
 function lingering(
   scenario: Scenario,
   known = models,
@@ -175,12 +177,12 @@ function lingering(
   return { faults, nodes: new Set(faults.flatMap(({ nodes }) => nodes)) };
 }
 
-describe('two phases', () => {
+describe('a fault phase followed by a fault-free phase', () => {
   const cases = casesOf(file(sturdy), { ...MANY, progress: PROGRESS });
-  const plans = drawn(cases, 400);
+  const plans = generated(cases, 400);
   const left = plans.map((each) => lingering(each));
 
-  test('only a minority is down when the calm phase begins, and only in some runs', () => {
+  test('at most a minority is down when the fault-free phase begins, and only in some runs', () => {
     for (const { nodes } of left) expect(nodes.size).toBeLessThanOrEqual(2);
     expect(left.filter(({ nodes }) => nodes.size > 0).length).toBeGreaterThan(20);
     expect(left.filter(({ nodes }) => nodes.size === 0).length).toBeGreaterThan(100);
@@ -205,16 +207,16 @@ describe('two phases', () => {
   test('progress is expected of every client group only if there are two phases', () => {
     for (const { expect: expectations } of plans)
       expect(expectations.map(({ kind }) => kind)).toEqual(['progress']);
-    const [one] = drawn(casesOf(file(sturdy)), 1);
+    const [one] = generated(casesOf(file(sturdy)), 1);
     expect(one!.expect).toEqual([]);
   });
 
-  test('no node stays down if clients are pinned to it, or if the model cannot lose any', () => {
+  test('no node stays down if clients are pinned to it, or if the model needs all nodes', () => {
     const pinned = clientGroup({ name: 'app', target: 'db', balance: { kind: 'pinned' } });
     const indispensable = modelThat('test/indispensable', { never: [], goneMax: 0 });
     const known = new Map<string, AnyModel>([...models, [indispensable.name, indispensable]]);
     for (const base of [file(sturdy, { clients: [pinned] }), file(indispensable)]) {
-      const all = drawn(casesOf(base, { ...MANY, progress: PROGRESS }), 100, known);
+      const all = generated(casesOf(base, { ...MANY, progress: PROGRESS }), 100, known);
       expect(all.flatMap((each) => lingering(each, known).faults)).toEqual([]);
     }
   });
@@ -224,7 +226,7 @@ describe('two phases', () => {
     const known = new Map<string, AnyModel>([...models, [indispensable.name, indispensable]]);
     const converges = { kind: 'converges', text: 'converges(db) within 1s', group: 'db', within: S } as const;
     const endless = (base: Scenario) =>
-      drawn(casesOf(base, MANY), 100, known)
+      generated(casesOf(base, MANY), 100, known)
         .flatMap(({ faults }) => faults)
         .filter(({ duration, action }) => duration === undefined && ENDING.includes(action.kind));
     expect(endless(file(indispensable, { expect: [converges] }))).toEqual([]);
@@ -233,7 +235,7 @@ describe('two phases', () => {
     expect(endless(file(indispensable))).not.toEqual([]);
   });
 
-  test('no message comes so late that it blocks the calm phase', () => {
+  test('no message is delayed long enough to block progress in the fault-free phase', () => {
     const latest = (all: readonly Scenario[]) =>
       Math.max(
         ...all.flatMap(({ network, faults }) => {
@@ -243,17 +245,17 @@ describe('two phases', () => {
         }),
       );
     expect(latest(plans)).toBeLessThan(PROGRESS / 2);
-    expect(latest(drawn(casesOf(file(sturdy), MANY), 100))).toBeGreaterThan(PROGRESS); // it can
+    expect(latest(generated(casesOf(file(sturdy), MANY), 100))).toBeGreaterThan(PROGRESS); // control: one phase allows longer delays
   });
 
-  test('a fault in the file postpones the calm phase', () => {
+  test('a fault in the file postpones the fault-free phase', () => {
     const own = fault(2 * S, 400 * MS, { kind: 'pause', nodes: db });
-    const all = drawn(casesOf(file(sturdy, { faults: [own] }), { ...MANY, progress: PROGRESS }), 100);
+    const all = generated(casesOf(file(sturdy, { faults: [own] }), { ...MANY, progress: PROGRESS }), 100);
     expect(Math.max(...all.flatMap(({ faults }) => faults.map(({ at }) => at)))).toBeGreaterThan(HEALED);
   });
 
-  test('control: without a second phase faults linger, on more than a minority', () => {
-    const all = drawn(casesOf(file(sturdy), MANY), 100).map((each) => lingering(each));
+  test('control: without a second phase, faults can stay active on a majority', () => {
+    const all = generated(casesOf(file(sturdy), MANY), 100).map((each) => lingering(each));
     expect(all.some(({ nodes }) => nodes.size > 2)).toBe(true);
   });
 });

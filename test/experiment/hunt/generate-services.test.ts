@@ -4,7 +4,7 @@ import { distinctTimes } from '../../../src/experiment/hunt/own-times.js';
 import { groupsOf } from '../../../src/language/selectors/selector.js';
 import type { Fault } from '../../../src/sim/faults/index.js';
 import { selectorsOf } from '../../../src/sim/faults/index.js';
-import { casesOf, drawn, models, read } from './systems.js';
+import { casesOf, generated, models, read } from './systems.js';
 
 const SHOP = `
 duration: 20s
@@ -28,7 +28,7 @@ clients: { users: { target: db, arrivals: poisson(50/s), timeout: 3s } }
 expect: [ linearizable(users) ]
 `;
 
-const plan = drawn(casesOf(SHOP), 400).flatMap(({ faults }) => faults);
+const plan = generated(casesOf(SHOP), 400).flatMap(({ faults }) => faults);
 
 /** The two ends of a fault that affects exactly two groups, such as `payments bank`. */
 const edgeOf = ({ action }: Fault): string | undefined => {
@@ -46,9 +46,9 @@ test('every edge is cut, held and degraded, but no pair of groups that never cal
   const all = ['bank payments', 'payments shop', 'shop stock', 'shop users'];
   for (const kind of ['partition', 'hold', 'degrade'])
     expect(edges(kind).filter((edge) => all.includes(edge))).toEqual(all);
-  // One seed in ten assumes that all groups communicate.
-  const strange = plan.flatMap((fault) => edgeOf(fault) ?? []).filter((edge) => !all.includes(edge));
-  expect(strange.length).toBeLessThan(plan.length / 50);
+  // One seed in ten ignores the call graph, so a few faults affect groups that never communicate.
+  const unrelated = plan.flatMap((fault) => edgeOf(fault) ?? []).filter((edge) => !all.includes(edge));
+  expect(unrelated.length).toBeLessThan(plan.length / 50);
 });
 
 test.each(['crash', 'pause', 'slow', 'delay'])('every service is hit by %s', (kind) => {
@@ -62,10 +62,10 @@ test.each(['crash', 'pause', 'slow', 'delay'])('every service is hit by %s', (ki
 });
 
 test('control: in a store, no link is degraded for only one of its ends', () => {
-  const faults = drawn(casesOf(STORE), 200).flatMap((each) => each.faults);
-  const worse = faults.filter(({ action }) => action.kind === 'degrade');
-  expect(worse.length).toBeGreaterThan(20);
-  expect(worse.filter((fault) => edgeOf(fault) !== undefined)).toEqual([]);
+  const faults = generated(casesOf(STORE), 200).flatMap((each) => each.faults);
+  const degradations = faults.filter(({ action }) => action.kind === 'degrade');
+  expect(degradations.length).toBeGreaterThan(20);
+  expect(degradations.filter((fault) => edgeOf(fault) !== undefined)).toEqual([]);
 });
 
 test('timeouts, backoffs and breaker durations count as time scales of the system', () => {
@@ -73,7 +73,7 @@ test('timeouts, backoffs and breaker durations count as time scales of the syste
   expect(times).toEqual([
     ['shop.payments.breaker', 4000],
     ['users.timeout', 3000],
-    ['shop.stock.timeout', 1000], // as is usual
+    ['shop.stock.timeout', 1000], // the default
     ['shop.payments.timeout', 700],
     ['payments.bank.deadline', 600],
     ['shop.payments.backoff', 30],
@@ -86,12 +86,12 @@ test('control: the client timeout of a store does not count as a time scale', ()
   expect(names.filter((name) => !name.startsWith('db.'))).toEqual([]);
 });
 
-test('many faults last about as long as the longest of these times', () => {
+test('many faults last about as long as the longest time scale', () => {
   const within = (from: number, to: number, faults: readonly Fault[]) =>
     faults.filter(({ duration = 0 }) => duration >= from * 1e9 && duration <= to * 1e9).length /
     faults.length;
-  const hasty = SHOP.replace('open=4s', 'open=40ms').replace('timeout: 3s', 'timeout: 50ms');
-  const others = drawn(casesOf(hasty), 400).flatMap(({ faults }) => faults);
+  const shortTimeouts = SHOP.replace('open=4s', 'open=40ms').replace('timeout: 3s', 'timeout: 50ms');
+  const others = generated(casesOf(shortTimeouts), 400).flatMap(({ faults }) => faults);
   expect(within(1.5, 6, plan)).toBeGreaterThan(1.3 * within(1.5, 6, others));
 });
 

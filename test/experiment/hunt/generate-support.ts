@@ -17,17 +17,17 @@ const admin: readonly AdminRequest[] = [
 ];
 
 /** A minimal model in which the first node leads and every node responds. */
-export const modelThat = (name: string, assumes: Assumptions | undefined, asks = admin): AnyModel =>
+export const modelThat = (name: string, assumes: Assumptions | undefined, adminRequests = admin): AnyModel =>
   defineModel({
     name,
-    about: 'Answers.',
+    about: 'Responds to every request.',
     source: 'none',
     leavesOut: 'everything',
     params: {},
-    init: () => ({ asked: 0 }),
+    init: () => ({ requests: 0 }),
     on: {
       request(state, request, ctx) {
-        state.asked += 1;
+        state.requests += 1;
         ctx.ok(request, null);
       },
     },
@@ -43,17 +43,17 @@ export const modelThat = (name: string, assumes: Assumptions | undefined, asks =
           .map(({ id }) => id)
           .slice(1),
     },
-    admin: asks,
+    admin: adminRequests,
     ...(assumes && { assumes: () => assumes }),
   }) as AnyModel;
 
-/** Tolerates every fault, including those excluded by default. */
+/** A model that tolerates every fault, including the faults that are excluded by default. */
 export const sturdy = modelThat('test/sturdy', { never: [] });
-/** Declares no assumptions. */
+/** A model that declares no assumptions. */
 export const silent = modelThat('test/silent', undefined);
-/** Has clocks that may drift by a thousandth. */
+/** A model that tolerates a clock drift of up to 0.1 %. */
 export const punctual = modelThat('test/punctual', { never: ['clock-jump'], clockDriftMax: 1e-3 });
-/** Tolerates no faults. */
+/** A model that tolerates no faults. */
 export const frail = modelThat(
   'test/frail',
   {
@@ -84,22 +84,22 @@ const FAULTS: readonly FaultKind[] = [
   'record-lost',
 ];
 export const without = FAULTS.map(
-  (mishap) => [mishap, modelThat(`test/without-${mishap}`, { never: [mishap] })] as const,
+  (faultKind) => [faultKind, modelThat(`test/without-${faultKind}`, { never: [faultKind] })] as const,
 );
 
 export const models: ReadonlyMap<string, AnyModel> = new Map(
   [sturdy, silent, punctual, frail, ...without.map(([, model]) => model)].map((model) => [model.name, model]),
 );
 
-/** A network that may duplicate messages. */
+/** The probability that the base network duplicates a message. */
 export const TWICE = 1e-4;
-const twice: Network = { ...scenario({}).network, duplicate: TWICE };
+const duplicating: Network = { ...scenario({}).network, duplicate: TWICE };
 
 /** Five nodes of a model, and clients that call them. */
 export const file = (model: AnyModel, parts: Partial<Scenario> = {}): Scenario =>
   scenario({
     duration: 4 * S,
-    network: twice,
+    network: duplicating,
     nodes: [nodeGroup({ name: 'db', model: model.name, count: 5 })],
     clients: [
       clientGroup({
@@ -127,7 +127,7 @@ export const casesOf = (of: Scenario, hunting: Partial<Hunting> = {}): Cases => 
 });
 
 /** Generates one scenario for each of the given number of seeds. */
-export const drawn = (cases: Cases, seeds: number, of = models): readonly Scenario[] =>
+export const generated = (cases: Cases, seeds: number, of = models): readonly Scenario[] =>
   Array.from({ length: seeds }, (_, i) => generateScenario(cases, of, `draw/${i}`));
 
 /** The possible effects of a fault on nodes or messages, derived from its definition. */

@@ -13,9 +13,9 @@ import { effort } from '../../support/effort.js';
 import { clientGroup, MS, nodeGroup, S } from '../../support/scenario.js';
 import {
   casesOf,
-  drawn,
   file,
   frail,
+  generated,
   models,
   selectorsOf,
   silent,
@@ -61,17 +61,17 @@ const short = file(sturdy, { duration: 3 * MS });
 const MANY = { faults: { min: 0, max: 9 } };
 
 describe.each([
-  ['a group that stands everything', casesOf(file(sturdy), MANY)],
-  ['a group that stands nothing', casesOf(file(frail), MANY)],
+  ['a group that tolerates every fault', casesOf(file(sturdy), MANY)],
+  ['a group that tolerates no fault', casesOf(file(frail), MANY)],
   ['two groups, one a single node', casesOf(twoGroups, MANY)],
   ['a single node without clients', casesOf(oneNode, MANY)],
   ['Raft', casesOf(withRaft, MANY)],
   ['a run of a few milliseconds', casesOf(short, MANY)],
   ['two phases', casesOf(file(sturdy), { ...MANY, progress: 1 * S })],
-  ['two phases that do not fit', casesOf(short, { ...MANY, progress: 1 * S })],
+  ['two phases in a run that is too short for them', casesOf(short, { ...MANY, progress: 1 * S })],
 ])('%s', (_, cases) => {
   const known = new Map([...models, [raft.name, raft]]);
-  const all = drawn(cases, 150, known);
+  const all = generated(cases, 150, known);
 
   test('a generated scenario reads back from a file unchanged, so it runs identically', () => {
     for (const each of all.slice(0, effort(25, all.length))) {
@@ -79,7 +79,7 @@ describe.each([
         of.clients.map((client) => ({ ...client, until: Math.min(client.until, of.duration) }));
       const again = readBack(each, known);
       expect({ ...again, clients: end(again) }).toEqual({ ...each, clients: end(each) });
-      // The world names a fault's stream by its text: even the order of keys must be the same.
+      // The random stream of a fault is named after its text, so even the order of keys must match.
       expect(JSON.stringify(again.faults)).toBe(JSON.stringify(each.faults));
       expect(JSON.stringify(again.network)).toBe(JSON.stringify(each.network));
     }
@@ -101,14 +101,14 @@ describe.each([
 });
 
 test('control: reading back detects values that a file cannot express', () => {
-  const [one] = drawn(casesOf(file(sturdy), { faults: { min: 1, max: 1 } }), 1);
+  const [one] = generated(casesOf(file(sturdy), { faults: { min: 1, max: 1 } }), 1);
   const [fault] = one!.faults;
   const late = { ...one!, faults: [{ ...fault!, at: one!.duration }] };
   expect(() => readBack(late)).toThrow(/before the run ends/);
 });
 
 describe('generated scenarios cover', () => {
-  const all = drawn(casesOf(twoGroups, { faults: { min: 3, max: 8 } }), 600);
+  const all = generated(casesOf(twoGroups, { faults: { min: 3, max: 8 } }), 600);
   const faults = all.flatMap((each) => each.faults);
   const seen = (found: Iterable<unknown>): readonly unknown[] => [...new Set(found)].toSorted();
 
@@ -149,7 +149,7 @@ describe('generated scenarios cover', () => {
     expect(seen(keys)).toEqual(['bandwidth', 'checksum', 'corrupt', 'duplicate', 'latency', 'loss', 'order']);
   });
 
-  test('clocks jump and drift, disks are slow and lose records', () => {
+  test('clock jumps, clock drift, slow disks and lost records', () => {
     const clocks = actions.flatMap((action) => (action.kind === 'clock' ? [action] : []));
     expect(clocks.some(({ jump, drift }) => jump < 0 && drift === 0)).toBe(true);
     expect(clocks.some(({ jump, drift }) => jump === 0 && drift > 0)).toBe(true);
@@ -158,7 +158,7 @@ describe('generated scenarios cover', () => {
     expect(disks.some(({ corrupt }) => corrupt > 0)).toBe(true);
   });
 
-  test('faults overlap, follow each other closely, come again, hit the same nodes', () => {
+  test('faults that overlap, follow each other closely, repeat or affect the same nodes', () => {
     const pairs = all.flatMap(({ faults: plan }) =>
       plan.slice(1).map((fault, i) => [plan[i]!, fault] as const),
     );
@@ -168,11 +168,13 @@ describe('generated scenarios cover', () => {
     expect(share((a, b) => b.at < a.at + (a.duration ?? 0))).toBeGreaterThan(0.2);
     const text = ({ action }: Fault) => JSON.stringify(action);
     expect(share((a, b) => text(a) === text(b))).toBeGreaterThan(0.02);
-    const whom = (fault: Fault) => JSON.stringify(selectorsOf(fault)[0]);
-    expect(share((a, b) => a.action.kind !== b.action.kind && whom(a) === whom(b))).toBeGreaterThan(0.05);
+    const targetOf = (fault: Fault) => JSON.stringify(selectorsOf(fault)[0]);
+    expect(share((a, b) => a.action.kind !== b.action.kind && targetOf(a) === targetOf(b))).toBeGreaterThan(
+      0.05,
+    );
   });
 
-  test('durations are of every order of magnitude', () => {
+  test('fault durations of every order of magnitude', () => {
     const lasts = faults.flatMap(({ duration }) => (duration === undefined ? [] : [duration / MS]));
     for (const [low, high] of [
       [0, 10],
@@ -211,39 +213,39 @@ describe('generated scenarios cover', () => {
   });
 });
 
-test('the requested number of faults, also on average', () => {
+test('the number of faults is uniform over the requested range', () => {
   for (const [min, max] of [
     [0, 4],
     [2, 2],
     [5, 9],
     [0, 0],
   ] as const) {
-    const counts = drawn(casesOf(file(sturdy), { faults: { min, max } }), 300).map(
+    const counts = generated(casesOf(file(sturdy), { faults: { min, max } }), 300).map(
       ({ faults }) => faults.length,
     );
     expect(Math.min(...counts)).toBe(min);
     expect(Math.max(...counts)).toBe(max);
     const mean = counts.reduce((sum, count) => sum + count, 0) / counts.length;
-    // Level 1e-4: the mean of 300 whole numbers spread evenly.
+    // The tolerance is for the mean of 300 uniform integers, at a significance level of 1e-4.
     const error = (3.9 * Math.sqrt(((max - min + 1) ** 2 - 1) / 12)) / Math.sqrt(300);
     expect(Math.abs(mean - (min + max) / 2)).toBeLessThanOrEqual(error);
   }
 });
 
 test('swarm: each kind is left out of about half the plans, however many faults they have', () => {
-  const plans = drawn(casesOf(file(sturdy), { faults: { min: 40, max: 40 } }), 200);
+  const plans = generated(casesOf(file(sturdy), { faults: { min: 40, max: 40 } }), 200);
   for (const kind of KINDS) {
     const share =
       plans.filter(({ faults }) => faults.some(({ action }) => action.kind === kind)).length / 200;
-    // A restart brings a crash with it.
+    // A restart is generated together with a crash, so crashes are more frequent.
     expect(share, kind).toBeGreaterThan(0.3);
     expect(share, kind).toBeLessThan(kind === 'crash' ? 0.9 : 0.7);
   }
 });
 
-test('only the requested kinds and targets', () => {
+test('only the requested kinds and targets are generated', () => {
   const kinds = ['pause', 'hold'] as const;
-  const plans = drawn(casesOf(twoGroups, { kinds, targets: ['cache'], faults: { min: 4, max: 4 } }), 100);
+  const plans = generated(casesOf(twoGroups, { kinds, targets: ['cache'], faults: { min: 4, max: 4 } }), 100);
   for (const { faults } of plans) {
     expect(faults).toHaveLength(4);
     for (const { action } of faults) expect(kinds).toContain(action.kind);
@@ -253,7 +255,7 @@ test('only the requested kinds and targets', () => {
   expect(hit.some((selector) => 'group' in selector && selector.group === 'cache')).toBe(true);
 });
 
-test('the faults of the file and the fixed parts, unchanged', () => {
+test('the faults in the file and the parts that are not randomised stay unchanged', () => {
   const fault: Fault = {
     text: 'crash db/1 at 1s',
     at: S,
@@ -261,39 +263,39 @@ test('the faults of the file and the fixed parts, unchanged', () => {
     action: { kind: 'restart', nodes: { kind: 'group', group: 'db' } },
   };
   const base = file(sturdy, { faults: [fault] });
-  for (const each of drawn(casesOf(base, { network: false, workload: false }), 30)) {
+  for (const each of generated(casesOf(base, { network: false, workload: false }), 30)) {
     expect(each.faults[0]).toBe(fault);
     expect({ ...each, faults: [], seed: '' }).toEqual({ ...base, faults: [], seed: '' });
   }
 });
 
-test('each part with its own random stream, so that fixing one changes no other', () => {
-  const all = drawn(casesOf(file(sturdy)), 20);
-  const quiet = drawn(casesOf(file(sturdy), { network: false }), 20);
-  const fixed = drawn(casesOf(file(sturdy), { workload: false, faults: { min: 0, max: 0 } }), 20);
+test('each part has its own random stream, so fixing one part does not change the others', () => {
+  const all = generated(casesOf(file(sturdy)), 20);
+  const quiet = generated(casesOf(file(sturdy), { network: false }), 20);
+  const fixed = generated(casesOf(file(sturdy), { workload: false, faults: { min: 0, max: 0 } }), 20);
   expect(quiet.map(({ faults }) => faults)).toEqual(all.map(({ faults }) => faults));
   expect(quiet.map(({ clients }) => clients)).toEqual(all.map(({ clients }) => clients));
   expect(fixed.map(({ network }) => network)).toEqual(all.map(({ network }) => network));
-  expect(new Set(all.map(({ faults }) => JSON.stringify(faults))).size).toBeGreaterThan(10); // they can differ
+  expect(new Set(all.map(({ faults }) => JSON.stringify(faults))).size).toBeGreaterThan(10); // control: seeds give different plans
 });
 
-test('every variant', () => {
+test('every variant is generated', () => {
   const variants = [3, 5].map((count) =>
     file(sturdy, { nodes: [nodeGroup({ name: 'db', model: sturdy.name, count })] }),
   );
-  const counts = drawn({ variants, hunting: casesOf(variants[0]!).hunting }, 60).map(
+  const counts = generated({ variants, hunting: casesOf(variants[0]!).hunting }, 60).map(
     ({ nodes }) => nodes[0]!.count,
   );
   expect(counts.filter((count) => count === 3).length).toBeGreaterThan(15);
   expect(counts.filter((count) => count === 5).length).toBeGreaterThan(15);
 });
 
-test('a workload costs no more than the file’s', () => {
+test('a generated workload has no more operations than the workload in the file', () => {
   const unlimited = file(sturdy);
   const {
     clients: [app],
   } = unlimited;
   const base = { ...unlimited, clients: [{ ...app!, maxOperations: Infinity }] };
-  for (const { clients } of drawn(casesOf(base), 100)) expect(clients[0]!.maxOperations).toBe(160); // 40/s for 4 s
-  for (const { clients } of drawn(casesOf(unlimited), 100)) expect(clients[0]!.maxOperations).toBe(100);
+  for (const { clients } of generated(casesOf(base), 100)) expect(clients[0]!.maxOperations).toBe(160); // 40/s for 4 s
+  for (const { clients } of generated(casesOf(unlimited), 100)) expect(clients[0]!.maxOperations).toBe(100);
 });

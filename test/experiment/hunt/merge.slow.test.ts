@@ -118,10 +118,10 @@ const minimal = (seed: string): Minimal => {
   return { seed, digest: '0'.repeat(16), before: size, after: size, ...rest };
 };
 
-const partsOf = (of: Campaign, count = of.of): readonly HuntResult[] =>
+const shardsOf = (of: Campaign, count = of.of): readonly HuntResult[] =>
   Array.from({ length: count }, (_, i) => hunted(of, { index: i + 1, of: count }));
 
-/** Twelve seeds of which the fourth and the eleventh fail, in three parts. */
+/** A hunt of twelve seeds in three shards. Seeds 4 and 11 fail. */
 const example: Campaign = {
   first: '1',
   of: 3,
@@ -146,7 +146,7 @@ describe('merging', () => {
   test('all shards, in any order, gives the full result byte for byte', () => {
     fc.assert(
       fc.property(campaign, fc.infiniteStream(fc.nat()), (of, noise) => {
-        const parts = partsOf(of)
+        const parts = shardsOf(of)
           .map((part) => ({ part, at: noise.next().value as number }))
           .sort((a, b) => a.at - b.at)
           .map(({ part }) => part);
@@ -157,26 +157,26 @@ describe('merging', () => {
     );
   });
 
-  test('control: another outcome of any seed shows in the digest', () => {
+  test('control: changing the outcome of a seed changes the digest', () => {
     fc.assert(
       fc.property(campaign, digest, (of, other) => {
         const [first, ...rest] = of.outcomes;
         if (first?.kind !== 'case' || first.digest === other) return;
-        const changed = mergeHunts(partsOf({ ...of, outcomes: [{ ...first, digest: other }, ...rest] }));
+        const changed = mergeHunts(shardsOf({ ...of, outcomes: [{ ...first, digest: other }, ...rest] }));
         expect(changed.ok && changed.result.digest).not.toBe(hunted(of).digest);
       }),
       { seed: 5, numRuns: 100 },
     );
   });
 
-  test('control: outcomes that change seeds show in the digest, though their sum is the same', () => {
+  test('control: swapping the outcomes of two seeds changes the digest', () => {
     const [a, b, ...rest] = example.outcomes;
     const swapped = { ...example, outcomes: [b!, a!, ...rest] };
     expect(hunted(swapped).digest).not.toBe(hunted(example).digest);
   });
 
   test('a failure is reported as it occurred for its first seed', () => {
-    const merged = mergeHunts(partsOf(example));
+    const merged = mergeHunts(shardsOf(example));
     expect(merged).toMatchObject({
       ok: true,
       result: {
@@ -192,13 +192,13 @@ describe('merging', () => {
 });
 
 describe('shards that do not belong together are rejected', () => {
-  const [one, two, three] = partsOf(example) as [HuntResult, HuntResult, HuntResult];
+  const [one, two, three] = shardsOf(example) as [HuntResult, HuntResult, HuntResult];
   const refused: readonly (readonly [string, readonly HuntResult[], RegExp, number | undefined])[] = [
-    ['nothing', [], /shards of a hunt, received none/, undefined],
+    ['no shards', [], /shards of a hunt, received none/, undefined],
     ['a whole hunt', [one, hunted(example)], /a shard of a hunt, received a whole hunt/, 1],
     ['another version', [one, { ...two, version: '9' }, three], /foretell 0.1.0, received foretell 9/, 1],
     ['another scenario', [one, two, { ...three, source: 'abd' }], /\(abc\), received .*\(abd\)/, 2],
-    ['parts of another number', [one, partsOf(example, 4)[1]!], /shard count 3, received shard count 4/, 1],
+    ['a different shard count', [one, shardsOf(example, 4)[1]!], /shard count 3, received shard count 4/, 1],
     [
       'other seeds',
       [one, { ...two, seeds: { ...two.seeds, first: '2' } }],
@@ -211,27 +211,27 @@ describe('shards that do not belong together are rejected', () => {
       /12, received number of seeds 11/,
       1,
     ],
-    ['a part twice', [one, two, one, three], /each shard once, received shard 1\/3 twice/, 2],
-    ['a part that is missing', [three, one], /all 3 shards, received no shard 2/, undefined],
+    ['a duplicate shard', [one, two, one, three], /each shard once, received shard 1\/3 twice/, 2],
+    ['a missing shard', [three, one], /all 3 shards, received no shard 2/, undefined],
     [
-      'seeds of another part',
+      'seeds of another shard',
       [{ ...one, failures: two.failures }, two, { ...three, inconclusive: [{ seed: '2', why: 'x' }] }],
       /seeds of shard 3\/3, received seed 2/,
       2,
     ],
     [
-      'past failures that came out in two ways',
+      'conflicting verdicts of a regression scenario',
       [one, two, { ...three, regressions: [{ ...three.regressions[0]!, verdict: 'fail' }] }],
       /old.yaml: pass, received .*old.yaml: fail/,
       2,
     ],
   ];
-  test.each(refused)('%s', (_, results, said, at) => {
+  test.each(refused)('%s', (_, results, message, at) => {
     const merged = mergeHunts(results);
     expect(merged.ok).toBe(false);
     const problems = merged.ok ? [] : merged.problems;
     const found = problems.filter((problem) =>
-      said.test(`${problem.expected}, received ${problem.received}`),
+      message.test(`${problem.expected}, received ${problem.received}`),
     );
     expect(found.map((problem) => problem.at)).toEqual([at]);
     for (const { hint } of problems) expect(hint).not.toBe('');
@@ -250,8 +250,8 @@ test('mapping a seed to its position inverts mapping a position to its seed', ()
     }),
     { seed: 6 },
   );
-  for (const stranger of ['0', 'x', '1.5', '1e3', '', '-1']) expect(seedIndex('1', stranger)).toBe(-1);
-  for (const stranger of ['abcd', 'abc/1', 'abc/x', 'x']) expect(seedIndex('abc', stranger)).toBe(-1);
+  for (const unrelated of ['0', 'x', '1.5', '1e3', '', '-1']) expect(seedIndex('1', unrelated)).toBe(-1);
+  for (const unrelated of ['abcd', 'abc/1', 'abc/x', 'x']) expect(seedIndex('abc', unrelated)).toBe(-1);
 });
 
 test('digests combine in any order and grouping, and differ for different inputs', () => {

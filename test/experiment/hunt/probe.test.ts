@@ -4,7 +4,7 @@ import { probeResultsOf } from '../../../src/experiment/hunt/probe.js';
 import { parseScenario } from '../../../src/host/builtin.js';
 import type { AnyModel } from '../../../src/model/index.js';
 
-test('the trial run of a hunt sees that Raft syncs its disk, reads its clock and sends to its peers', () => {
+test('the probe run of a hunt detects that Raft syncs its disk, reads its clock and sends to its peers', () => {
   const models = new Map<string, AnyModel>([[raft.name, raft]]);
   const text = 'duration: 1s\nnodes: { db: { model: consensus/raft, count: 3 } }';
   const parsed = parseScenario(text, { file: 'raft.yaml', models, readFile: () => undefined });

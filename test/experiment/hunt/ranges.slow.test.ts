@@ -4,7 +4,7 @@ import { generateScenario } from '../../../src/experiment/hunt/generate.js';
 import { stillVaried } from '../../../src/experiment/hunt/run.js';
 import type { Scenario } from '../../../src/scenario/scenario.js';
 import { once } from '../../support/once.js';
-import { casesOf, drawn, models, read } from './systems.js';
+import { casesOf, generated, models, read } from './systems.js';
 
 const shop = (vary: string) => `
 duration: 20s
@@ -20,9 +20,9 @@ hunt:
 `;
 
 const SEEDS = 200;
-const drawnWith = once((vary: string) => drawn(casesOf(shop(vary)), SEEDS));
+const generatedWith = once((vary: string) => generated(casesOf(shop(vary)), SEEDS));
 const valuesOf = (vary: string, metricOf: (scenario: Scenario) => number): readonly number[] =>
-  drawnWith(vary).map(metricOf);
+  generatedWith(vary).map(metricOf);
 
 const rateOf = ({ clients: [users] }: Scenario): number => {
   const { arrivals } = users!;
@@ -54,7 +54,7 @@ test('integers stay integers, and both ends of the range occur', () => {
   expect([...new Set(values)].toSorted()).toEqual([1, 2, 3, 4]);
 });
 
-test('a range from zero has zero in it', () => {
+test('a range that starts at zero generates zero', () => {
   const values = valuesOf(
     'nodes.shop.params.queueLimit: 0..3',
     ({ nodes: [group] }) => group!.params.queueLimit as number,
@@ -76,7 +76,7 @@ test('the value of one path does not affect another, and a value that is set is 
 });
 
 test('a combination of values that makes the scenario malformed is generated again', () => {
-  // Heartbeats must be shorter than elections.
+  // The heartbeat interval must be shorter than the election timeout.
   const text = `
 nodes: { db: { model: consensus/raft, count: 3 } }
 clients: { app: { target: db, arrivals: poisson(10/s) } }

@@ -12,7 +12,7 @@ import type { NodeGroup, Scenario } from '../../../src/scenario/scenario.js';
 import { printSteps } from '../../../src/sim/steps/index.js';
 import { effective } from '../../support/effective.js';
 import { textOf } from '../../support/small-scenario.js';
-import { casesOf, drawn, models, read } from './systems.js';
+import { casesOf, generated, models, read } from './systems.js';
 
 const SHOP = `
 duration: 20s
@@ -87,7 +87,7 @@ test.each([
   ['call mail', '[["call mail"]]'],
   ['call payments', '[["call payments.charge"]]'],
   ['repeat 3', '[[{"repeat 3":["compute 1ms"]}]]'],
-])('of all steps only %s is needed', (step, left) => {
+])('the steps shrink to %s if the failure needs only that step', (step, left) => {
   const scenario = smallest((each) => stepsOf(each, 'shop').includes(step));
   if (step.startsWith('call')) expect(stepsOf(scenario, 'shop')).toBe(left);
   else expect(stepsOf(scenario, 'shop')).toMatch(/^\[\[\{"repeat 3":\["[^"]*"\]\}\]\]$/);
@@ -121,18 +121,18 @@ test('a smaller system that fails an expectation without any fault counts as a d
   const file = textOf('services/charged-hunt.yaml');
   const settings = [{ path: 'nodes.payments.calls.accounts.idempotencyKeys', value: 'false' }];
   const cases = casesOf(file, settings);
-  const found = drawn(cases, 20)
+  const found = generated(cases, 20)
     .map((each) => runCase(each, models))
     .find(({ failures }) => failures.length > 0)!;
   const [failure] = found.failures;
   const { scenario, minimal } = minimise(cases, models, { ...failure!, seeds: [found.seed] });
-  // Without the accounts, nothing that is read would ever be right.
+  // Without the accounts service, every read would be wrong even without a fault.
   expect(namesOf(scenario)).toContain('accounts');
   expect(scenario.nodes.length).toBeLessThanOrEqual(2);
   expect(minimal.explanation).toContain('the changes attempted by then');
   expect(minimal.after.faults).toBeLessThanOrEqual(1);
   // Control: the shrinker alone treats it as the same failure.
-  const start = { ...drawn(cases, Number(found.seed)).at(-1)!, expect: failure!.expect };
+  const start = { ...generated(cases, Number(found.seed)).at(-1)!, expect: failure!.expect };
   const fails = (each: Scenario) =>
     runCase(each, models).failures.some(({ signature }) => signature === failure!.signature);
   expect(namesOf(shrink(start, fails, { models }).scenario)).not.toContain('accounts');

@@ -25,7 +25,7 @@ const fault = (at: number, duration: number | undefined, action: FaultAction): F
   return { text: faultText(parts), ...parts };
 };
 
-/** Twelve faults of many kinds; what the predicates below look for is somewhere among them. */
+/** Twelve faults of many kinds. Each test below defines a failure that needs only some of them. */
 const PLAN: readonly Fault[] = [
   fault(1013, 250, { kind: 'pause', nodes: random(2) }),
   fault(2017, 1900, { kind: 'hold', shape: { kind: 'ring', of: db } }),
@@ -76,7 +76,7 @@ const overlap = (a: Fault, b: Fault, end: number): boolean => a.at < endOf(b, en
 const crashOfTwo = ({ action }: Fault): boolean => action.kind === 'crash' && names(action.nodes, 2);
 const isPartition = ({ action }: Fault): boolean => action.kind === 'partition';
 
-test('a crash of db/2 that overlaps a partition, out of twelve faults', () => {
+test('twelve faults shrink to the crash of db/2 and the partition that overlaps it', () => {
   const fails = ({ faults, duration }: Scenario) =>
     faults.some(
       (crash) => crashOfTwo(crash) && faults.some((cut) => isPartition(cut) && overlap(crash, cut, duration)),
@@ -117,7 +117,7 @@ test('required parts are kept: the longer of two pauses, all five nodes, forty o
   expect(smallest.clients).toMatchObject([{ maxOperations: 40, keys: { kind: 'uniform', count: 28 } }]);
 });
 
-test('not monotone: an even number of faults, two of which must stay', () => {
+test('shrinking handles a non-monotonic failure that needs an even number of faults', () => {
   const fails = ({ faults }: Scenario) =>
     faults.length % 2 === 0 &&
     faults.some(crashOfTwo) &&
@@ -214,13 +214,13 @@ function readRaft(text: string, models: Models) {
 const failureOf = (candidate: Scenario, models: Models, signature?: string): Failure | undefined =>
   runCase(candidate, models).failures.find((each) => signature === undefined || each.signature === signature);
 
-/** The first case that fails. */
+/** Returns the first generated scenario that fails. */
 function huntFor(models: Models, seedsMax: number): { scenario: Scenario; failure: Failure } {
   const { cases } = readRaft(RAFT, models);
   for (let seed = 1; seed <= seedsMax; seed++) {
-    const drawn = generateScenario(cases, models, String(seed));
-    const failure = failureOf(drawn, models);
-    if (failure !== undefined) return { scenario: { ...drawn, expect: failure.expect }, failure };
+    const generated = generateScenario(cases, models, String(seed));
+    const failure = failureOf(generated, models);
+    if (failure !== undefined) return { scenario: { ...generated, expect: failure.expect }, failure };
   }
   throw new Error(`nothing failed in ${seedsMax} seeds`);
 }
@@ -254,7 +254,7 @@ const BROKEN: readonly (readonly [name: string, faultsMax: number, model: AnyMod
     } satisfies typeof raft,
   ],
   [
-    'entries of a past leader are taken',
+    'entries from a deposed leader are accepted',
     1,
     {
       ...raft,
@@ -268,21 +268,25 @@ const BROKEN: readonly (readonly [name: string, faultsMax: number, model: AnyMod
 ];
 
 for (const [name, faultsMax, model] of BROKEN)
-  test(`a smallest case of a broken Raft: ${name}`, () => {
+  test(`a failure of Raft with an injected bug is shrunk: ${name}`, () => {
     const models: Models = new Map([[model.name, model]]);
-    const { scenario: drawn, failure } = huntFor(models, 200);
+    const { scenario: generated, failure } = huntFor(models, 200);
     const fails = (candidate: Scenario) => failureOf(candidate, models, failure.signature) ?? false;
-    const { scenario: smallest, tried, finished } = shrink(drawn, fails, { models, failedAt: failure.at });
+    const {
+      scenario: smallest,
+      tried,
+      finished,
+    } = shrink(generated, fails, { models, failedAt: failure.at });
     expect(finished).toBe(true);
     expect(tried).toBeLessThan(1000);
-    expect(drawn.faults.length).toBeGreaterThanOrEqual(4);
+    expect(generated.faults.length).toBeGreaterThanOrEqual(4);
     expect(smallest.faults.length).toBeLessThanOrEqual(faultsMax);
-    expect(smallest.seed).toBe(drawn.seed);
-    expect(smallest.duration).toBeLessThan(drawn.duration);
+    expect(smallest.seed).toBe(generated.seed);
+    expect(smallest.duration).toBeLessThan(generated.duration);
     expect(
       isSmaller(
         measureOf(smallest, () => undefined),
-        measureOf(drawn, () => undefined),
+        measureOf(generated, () => undefined),
       ),
     ).toBe(true);
     const { scenario: again } = readRaft(printScenario(smallest, models), models);

@@ -9,7 +9,7 @@ import { effort } from '../../support/effort.js';
 import type { Ctx } from '../../support/world.js';
 
 const common = {
-  about: 'Copies that are lent for a while',
+  about: 'Cached copies with leases',
   source: 'Gray and Cheriton, "Leases", SOSP 1989',
   leavesOut: 'crashes',
   assumes: () => ({ never: ['crash', 'message-altered', 'record-lost'], clockDriftMax: 0.001 }),
@@ -17,7 +17,7 @@ const common = {
 
 interface Origin {
   value: unknown;
-  lentUntil: number;
+  leasedUntil: number;
   readonly waiting: Request[];
 }
 
@@ -26,16 +26,16 @@ const origin = {
   ...common,
   name: 'origin',
   params: { lease: duration('10s', 'how long a copy may be used') },
-  init: (): Origin => ({ value: null, lentUntil: 0, waiting: [] }),
+  init: (): Origin => ({ value: null, leasedUntil: 0, waiting: [] }),
   on: {
     get(state: Origin, { from, requestedAt }: { from: NodeId; requestedAt: number }, ctx: Ctx) {
       if (state.waiting.length > 0) return;
-      state.lentUntil = ctx.monotonicClock() + ctx.params.lease;
+      state.leasedUntil = ctx.monotonicClock() + ctx.params.lease;
       ctx.send(from, { kind: 'lent', value: state.value, requestedAt } as never);
     },
     put(state: Origin, { request }: { request: Request }, ctx: Ctx) {
       state.waiting.push(request);
-      ctx.after(Math.max(0, state.lentUntil - ctx.monotonicClock()), { kind: 'apply' });
+      ctx.after(Math.max(0, state.leasedUntil - ctx.monotonicClock()), { kind: 'apply' });
     },
     apply(state: Origin, _: unknown, ctx: Ctx) {
       const request = state.waiting.shift()!;
@@ -54,8 +54,8 @@ const copy = {
   ...common,
   name: 'copy',
   params: {
-    origin: nodes('who lends'),
-    lease: duration('10s', 'as the origin has it'),
+    origin: nodes('The node that grants leases.'),
+    lease: duration('The lease duration, which must match that of the origin.', 'as the origin has it'),
     wall: flag(false, 'BUG: leases are timed by the wall clock'),
   },
   init: (): Copy => ({ value: null, until: -1 }),
@@ -93,8 +93,8 @@ expect: [ linearizable(app) ]
   return createCases([parsed.scenario], parsed.hunt, models);
 }
 
-/** The first of 200 seeds that fails. */
-function found(lease: string, wall: boolean, seeds = 200): number | undefined {
+/** Returns the first seed that fails, or `undefined` if none does. */
+function firstFailingSeed(lease: string, wall: boolean, seeds = 200): number | undefined {
   const cases = casesOf(lease, wall);
   for (let seed = 1; seed <= seeds; seed++)
     if (runCase(generateScenario(cases, models, String(seed)), models).failures.length > 0) return seed;
@@ -105,7 +105,7 @@ test.each(['2s', '10s', '30s'])(
   'leases of %s that use the wall clock are found to be unsafe',
   { timeout: 60_000 },
   (lease) => {
-    expect(found(lease, true)).toBeDefined();
+    expect(firstFailingSeed(lease, true)).toBeDefined();
   },
 );
 
@@ -113,7 +113,7 @@ test.each(['2s', '10s'])(
   'control: leases of %s that use the monotonic clock pass',
   { timeout: 60_000 },
   (lease) => {
-    expect(found(lease, false, effort(40, 200))).toBeUndefined();
+    expect(firstFailingSeed(lease, false, effort(40, 200))).toBeUndefined();
   },
 );
 
@@ -121,6 +121,6 @@ test('the models declare their lease times, and a run lasts many leases', () => 
   const { variants, hunting, probeResults } = casesOf('10s', true);
   expect(ownTimes(variants[0]!, models).map(({ name }) => name)).toEqual(['origin.lease', 'copies.lease']);
   expect(probeResults?.groups.map(({ readsWallClock }) => readsWallClock)).toEqual([false, true]);
-  const drawn = generateScenario({ variants, hunting, probeResults: probeResults! }, models, '1');
-  expect(drawn.duration).toBeGreaterThan(200e9);
+  const generated = generateScenario({ variants, hunting, probeResults: probeResults! }, models, '1');
+  expect(generated.duration).toBeGreaterThan(200e9);
 });

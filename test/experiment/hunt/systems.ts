@@ -34,5 +34,5 @@ export function casesOf(text: string, settings: readonly Setting[] = []): Cases 
   );
 }
 
-export const drawn = (cases: Cases, seeds: number): readonly Scenario[] =>
+export const generated = (cases: Cases, seeds: number): readonly Scenario[] =>
   Array.from({ length: seeds }, (_, i) => generateScenario(cases, models, String(i + 1)));

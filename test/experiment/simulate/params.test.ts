@@ -16,12 +16,12 @@ import { MS, nodeGroup } from '../../support/scenario.js';
 import { createWorld } from '../../support/world.js';
 
 const specs = {
-  room: count('unlimited', 'how many may wait', { unlimited: true }),
-  patience: delay('unlimited', 'how long they wait', { unlimited: true }),
-  work: delays('exponential(1ms)', 'what they take'),
-  next: routes('where they go'),
-  helpers: nodes('who helps'),
-  urgency: names('who is first'),
+  queueLimit: count('The queue limit.', 'how many may wait', { unlimited: true }),
+  queueTimeout: delay('The queue timeout.', 'how long they wait', { unlimited: true }),
+  work: delays('The service time of each operation.', 'what they take'),
+  next: routes('The next groups of a request.'),
+  helpers: nodes('The helper nodes.'),
+  priorities: names('The operations in order of priority.'),
 };
 
 const exponential = { kind: 'exponential', mean: MS } as const;
@@ -32,12 +32,12 @@ const byOperation = (operations: readonly string[]): ParamSetting => ({
 
 function paramsOf(work: ParamSetting, node = 'db/1') {
   const params = {
-    room: Infinity,
-    patience: Infinity,
+    queueLimit: Infinity,
+    queueTimeout: Infinity,
     work,
     next: { routes: [{ group: 'disk', share: 0.3 }] },
     helpers: { nodes: ['disk', 'db'] },
-    urgency: { names: ['gold', 'silver'] },
+    priorities: { names: ['gold', 'silver'] },
   };
   const numbers = new Map([
     ['db', [0]],
@@ -49,11 +49,11 @@ function paramsOf(work: ParamSetting, node = 'db/1') {
 
 const drawn = (work: DrawByOperation, operations: readonly string[]) => operations.map((f) => work(f));
 
-test('values come as the model expects them', () => {
+test('parameters are converted to the types that the model declares', () => {
   const params = paramsOf(byOperation([]));
-  expect([params.room, params.patience()]).toEqual([Infinity, Infinity]);
+  expect([params.queueLimit, params.queueTimeout()]).toEqual([Infinity, Infinity]);
   expect(params.next).toEqual([{ group: 'disk', members: [1, 2], share: 0.3 }]);
-  expect([params.helpers, params.urgency]).toEqual([
+  expect([params.helpers, params.priorities]).toEqual([
     [1, 2, 0],
     ['gold', 'silver'],
   ]);

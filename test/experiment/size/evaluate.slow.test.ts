@@ -1,7 +1,7 @@
 /**
- * Evaluation of one value: confidence comes from the runs, is corrected for repeated testing, and may stay undecided.
- *
- * The runs are synthetic. All operations of a run have one latency, drawn from a normal distribution.
+ * Tests the evaluation of one candidate size. Confidence is corrected for repeated testing, and the verdict may be
+ * inconclusive. The runs are synthetic: all operations of a run have the same latency, drawn from a normal
+ * distribution.
  */
 import { expect, test } from 'vitest';
 import type { RunOutcome } from '../../../src/experiment/run-one.js';
@@ -78,15 +78,15 @@ test('with several bounds, all must hold and one violation is enough to fail', (
 test('runs too small for a quantile are merged as far as possible', () => {
   const p99 = bound('p99(app) < 10ms', { kind: 'quantile', quantile: 0.99 }, '<', 10 * MS);
   const some = (took: number) => (run: number) => many(100, () => ({ took: took + (run % 3) * 0.1 }));
-  expect(evaluate([p99], 100, some(5))).toMatchObject({ verdict: 'pass' }); // 100 operations have no p99, 500 have
+  expect(evaluate([p99], 100, some(5))).toMatchObject({ verdict: 'pass' }); // a p99 needs 500 operations
   expect(evaluate([p99], 100, some(15))).toMatchObject({ verdict: 'fail' });
   const few = evaluate([p99], 4, some(5)); // 400 operations in all
   expect(few.verdict).toBe('inconclusive');
   expect(few.bounds[0]!.observed).toMatch(/too few operations/);
 });
 
-test('with bursts, a quantile is checked by the count beyond the bound, so that few runs are not overconfident', () => {
-  // In one run of five, 8 % take 30 ms, in the others none: 1.6 % in all, so p99 is 30 ms and the bound is broken.
+test('a quantile of bursty latencies rarely passes by mistake in a few runs', () => {
+  // In one run of five, 8 % of operations take 30 ms. That is 1.6 % overall, so the true p99 violates the bound.
   const p99 = bound('p99(app) < 20ms', { kind: 'quantile', quantile: 0.99 }, '<', 20 * MS);
   const draw = createStreams('1').named('bursts');
   let met = 0;
@@ -113,12 +113,12 @@ test('a failed operation counts as slower than any bound', () => {
     bounds: [{ observed: '5.04 ms (50.0 % succeeded)' }],
   });
   expect(evaluate([p90], 20, some(2))).toMatchObject({ verdict: 'fail', bounds: [{ value: null }] });
-  // The control: one of 200 is within what either allows.
+  // Control: one failure in 200 operations satisfies both bounds.
   expect(evaluate([mean], 20, some(200)).verdict).toBe('pass');
   expect(evaluate([p90], 20, some(200)).verdict).toBe('pass');
 });
 
-test('a run that is lost or stopped early leaves it undecided, and says so', () => {
+test('a lost run makes the verdict inconclusive, and the reason is reported', () => {
   const of = scenario([mean]);
   const { take, checked: evaluated } = createSizeEvaluator(of, { seeds: seedsOf('1', 20), confidence: 0.95 });
   expect(take({ kind: 'lost', seed: '1', why: 'exit code 3, twice' })).toBe(true);
@@ -129,8 +129,8 @@ test('a run that is lost or stopped early leaves it undecided, and says so', () 
 });
 
 /**
- * At the bound itself either verdict is wrong by definition, and each must come at most in 1 of 20 cases: 400
- * cases at 5 % are at most 34 with 99.9 % (binomial). The control tests as often, without splitting the error rate.
+ * The true mean equals the bound, so both pass and fail are errors. Each may occur in 5 % of cases, which is at most
+ * 34 of 400 (binomial, 99.9 %). The control repeats the test without correcting the significance level.
  */
 test('repeated testing does not exceed the requested error rate', () => {
   const streams = createStreams('observe');
@@ -153,7 +153,7 @@ test('repeated testing does not exceed the requested error rate', () => {
   expect(naive).toBeGreaterThan(34);
 });
 
-/** One-sided t at 95 %, without correction for repeated testing. */
+/** A one-sided t-test at 95 %, without correction for repeated testing. */
 function isBelow(values: readonly number[]): boolean {
   const n = values.length;
   const average = values.reduce((sum, value) => sum + value, 0) / n;

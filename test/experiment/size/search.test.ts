@@ -1,4 +1,4 @@
-/** The search for a size, against responses whose answer is known. */
+/** Tests the search for a size on synthetic systems whose correct size is known. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
@@ -37,7 +37,7 @@ function search(
   const steps = searchSize(range, goal, byDefault);
   for (let step = steps.next(); ; ) {
     if (step.done) return { ...step.value, tried };
-    expect(tried.map(({ number }) => number)).not.toContain(step.value); // nothing is judged twice
+    expect(tried.map(({ number }) => number)).not.toContain(step.value); // no value is evaluated twice
     const verdict = evaluate(step.value);
     tried.push({ number: step.value, verdict });
     step = steps.next(verdict);
@@ -53,7 +53,7 @@ const upTo =
   (value: number): SizeVerdict =>
     value <= most ? 'pass' : 'fail';
 
-test('whole numbers: exactly the smallest or largest, and its neighbour', () => {
+test('finds exactly the smallest or largest passing integer, and its neighbour', () => {
   const ends = fc.tuple(fc.integer({ min: 1, max: 50 }), fc.integer({ min: 51, max: 3000 }));
   fc.assert(
     fc.property(
@@ -61,11 +61,11 @@ test('whole numbers: exactly the smallest or largest, and its neighbour', () => 
       fc.double({ min: 0, max: 1, noNaN: true }),
       fc.boolean(),
       ([low, high], share, open) => {
-        const turn = low + 1 + Math.floor(share * (high - low - 1)); // first that meets, or first that does not
-        const least = search(whole(low, high, open), from(turn));
-        expect(least).toMatchObject({ goal: 'smallest', answer: turn, nextCheaper: turn - 1 });
-        const most = search(whole(low, high, open), upTo(turn - 1));
-        expect(most).toMatchObject({ goal: 'largest', answer: turn - 1, nextCheaper: turn });
+        const threshold = low + 1 + Math.floor(share * (high - low - 1)); // the first value at which the verdict changes
+        const least = search(whole(low, high, open), from(threshold));
+        expect(least).toMatchObject({ goal: 'smallest', answer: threshold, nextCheaper: threshold - 1 });
+        const most = search(whole(low, high, open), upTo(threshold - 1));
+        expect(most).toMatchObject({ goal: 'largest', answer: threshold - 1, nextCheaper: threshold });
         expect(least.tried.length).toBeLessThan(26);
       },
     ),
@@ -73,32 +73,32 @@ test('whole numbers: exactly the smallest or largest, and its neighbour', () => 
   );
 });
 
-test('whole numbers with a precision: fewer tries', () => {
+test('a coarser precision needs fewer evaluations', () => {
   const { answer, nextCheaper, tried } = search({ ...whole(100, 5000), precision: 0.1 }, from(979));
   expect(answer).toBeGreaterThanOrEqual(979);
   expect(nextCheaper).toBeGreaterThanOrEqual(0.9 * answer!);
   expect(tried.length).toBeLessThan(search(whole(100, 5000), from(979)).tried.length);
 });
 
-test('quantities: within the precision', () => {
+test('finds a continuous value to within the precision', () => {
   fc.assert(
-    fc.property(fc.double({ min: 1.1, max: 990, noNaN: true }), fc.boolean(), (turn, open) => {
-      const { goal, answer, nextCheaper } = search(quantity(1, 1000, open), upTo(turn));
+    fc.property(fc.double({ min: 1.1, max: 990, noNaN: true }), fc.boolean(), (threshold, open) => {
+      const { goal, answer, nextCheaper } = search(quantity(1, 1000, open), upTo(threshold));
       expect(goal).toBe('largest');
-      expect(answer!).toBeLessThanOrEqual(turn);
-      expect(nextCheaper!).toBeGreaterThan(turn);
+      expect(answer!).toBeLessThanOrEqual(threshold);
+      expect(nextCheaper!).toBeGreaterThan(threshold);
       expect(nextCheaper! / answer! - 1).toBeLessThanOrEqual(0.0102);
-      expect(String(answer).replace('.', '').length).toBeLessThanOrEqual(5); // a number that can be read
+      expect(String(answer).replace('.', '').length).toBeLessThanOrEqual(5); // the answer is rounded
     }),
     { seed: 1, numRuns: 300 },
   );
 });
 
-describe('the ends', () => {
-  test('no value passes', () => {
+describe('the ends of the range', () => {
+  test('there is no answer if no value passes', () => {
     for (const goal of [undefined, 'smallest', 'largest'] as const)
       expect(search(whole(1, 100), () => 'fail', goal)).toMatchObject({ answer: null, nextCheaper: null });
-    expect(search(quantity(1, 100, true), () => 'fail', 'largest').tried.length).toBe(1); // no need to climb
+    expect(search(quantity(1, 100, true), () => 'fail', 'largest').tried.length).toBe(1); // larger values are not tried
   });
 
   test('if every value passes, the default determines which end is returned', () => {
@@ -107,23 +107,26 @@ describe('the ends', () => {
     expect(search(whole(1, 100), () => 'pass').nextCheaper).toBe(null);
   });
 
-  test('a goal that was given is kept', () => {
+  test('an explicit goal is not overridden', () => {
     expect(search(whole(1, 100), from(7), 'largest')).toMatchObject({ goal: 'largest', answer: 100 });
     expect(search(whole(1, 100), upTo(7), 'smallest')).toMatchObject({ goal: 'smallest', answer: 1 });
   });
 });
 
 describe('undecided values', () => {
-  const fog =
+  const inconclusiveBetween =
     (low: number, high: number) =>
     (value: number): SizeVerdict =>
       value < low ? 'fail' : value >= high ? 'pass' : 'inconclusive';
 
   test('count as failing, so that the answer is safe', () => {
-    expect(search(whole(1, 1000), fog(40, 43))).toMatchObject({ answer: 43, nextCheaper: 42 });
+    expect(search(whole(1, 1000), inconclusiveBetween(40, 43))).toMatchObject({
+      answer: 43,
+      nextCheaper: 42,
+    });
   });
 
-  test('at the lower end do not turn the search around', () => {
+  test('at the lower end do not reverse the direction of the search', () => {
     const evaluate = (value: number): SizeVerdict =>
       value < 5 ? 'inconclusive' : value <= 70 ? 'pass' : 'fail';
     expect(search(quantity(2, 2048, true), evaluate, undefined, 'largest')).toMatchObject({
@@ -133,7 +136,7 @@ describe('undecided values', () => {
     expect(answer! > 69 && answer! <= 70).toBe(true);
   });
 
-  test('everywhere: there is no answer', () => {
+  test('over the whole range give no answer', () => {
     expect(search(whole(1, 100), () => 'inconclusive')).toMatchObject({ answer: null });
     expect(search(whole(1, 100), () => 'inconclusive', 'largest')).toMatchObject({ answer: null });
   });
@@ -146,27 +149,29 @@ describe('responses that are not monotone', () => {
       (value: number): SizeVerdict =>
         value < low || (value > high && value < 2000) ? 'fail' : 'pass';
     const wide = search(whole(1, 4096), hump(10, 60));
-    expect(wide.answer).toBe(2000); // above it everything that was tried meets
+    expect(wide.answer).toBe(2000); // every larger value that was tried passes
     expect(contradiction('smallest', wide.tried)).toEqual({ meets: 45, fails: 64 });
     const narrow = search(whole(1, 4096), hump(12, 14));
-    expect(contradiction('smallest', narrow.tried)).toBe(undefined); // which nobody looked at
+    expect(contradiction('smallest', narrow.tried)).toBe(undefined); // the search never tried 12 to 14
   });
 
   test('control: monotone responses are never flagged', () => {
     fc.assert(
-      fc.property(fc.integer({ min: 1, max: 5000 }), fc.boolean(), (turn, open) => {
-        expect(contradiction('smallest', search(whole(1, 4096, open), from(turn)).tried)).toBe(undefined);
-        expect(contradiction('largest', search(whole(1, 4096, open), upTo(turn)).tried)).toBe(undefined);
+      fc.property(fc.integer({ min: 1, max: 5000 }), fc.boolean(), (threshold, open) => {
+        expect(contradiction('smallest', search(whole(1, 4096, open), from(threshold)).tried)).toBe(
+          undefined,
+        );
+        expect(contradiction('largest', search(whole(1, 4096, open), upTo(threshold)).tried)).toBe(undefined);
       }),
       { seed: 1, numRuns: 200 },
     );
   });
 });
 
-describe('from an estimate', () => {
+describe('a search that starts from an estimate', () => {
   const value = fc.integer({ min: 0, max: 100 });
 
-  test('finds the same whole number wherever it starts, or none', () => {
+  test('finds the same integer from every starting value', () => {
     fc.assert(
       fc.property(value, value, (start, edge) => {
         const range = { ...whole(0, 100), near: { value: start, stride: 1.05 } };
@@ -177,7 +182,7 @@ describe('from an estimate', () => {
     );
   });
 
-  test('goes on past light loads that are undecided', () => {
+  test('continues past low loads that are inconclusive', () => {
     const range = { ...quantity(1, 1e6), near: { value: 10, stride: 2 } };
     const { answer } = search(range, (load) => (load < 50 ? 'inconclusive' : upTo(333)(load)), 'largest');
     expect(answer).toBeGreaterThan(0.99 * 333);

@@ -1,4 +1,4 @@
-/** The Universal Scalability Law fitted to the points of a sweep, and when it is not. */
+/** The Universal Scalability Law is fitted to the points of a sweep over the number of closed-loop clients. */
 import { expect, test } from 'vitest';
 import type { SweepPoint } from '../../../src/analysis/results/sweep.js';
 import { scalabilityOf } from '../../../src/experiment/sweep/scalability.js';
@@ -41,7 +41,7 @@ const pointAt = (i: number, throughput: number | null): SweepPoint => ({
 });
 const points = counts.map((count, i) => pointAt(i, law(Number(count))));
 
-test('points of the law give its coefficients, its peak and its curve', () => {
+test('the fit recovers the coefficients, peak and curve from exact points', () => {
   const fits = scalabilityOf(swept('clients.users.count'), points, ['users']);
   expect(fits).toMatchObject([{ of: 'users', parameter: 'clients.users.count' }]);
   const [fit] = fits;
@@ -59,7 +59,7 @@ test('throughput that only grows has no peak', () => {
   expect(scalabilityOf(swept('clients.users.count'), linear, ['users'])[0]!.peak).toBe(null);
 });
 
-test('it is left out where the number is no concurrency, or there are too few points', () => {
+test('there is no fit if the swept parameter is not the concurrency, or if there are too few points', () => {
   expect(scalabilityOf(swept('clients.users.count'), points, [])).toEqual([]); // an open loop
   expect(scalabilityOf(swept('clients.other.count'), points, ['users'])).toEqual([]);
   expect(scalabilityOf(swept('nodes.server.params.servers'), points, ['users'])).toEqual([]);

@@ -1,5 +1,5 @@
 /**
- * `foretell check --expect`: exit codes, JSON as Jepsen's users know it, mistakes.
+ * `foretell check --expect` with counting checkers: exit codes, JSON in Jepsen's format, and usage errors.
  *
  * Runs the built `foretell`, so build first (`npm test` does).
  */

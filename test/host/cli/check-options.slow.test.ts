@@ -42,13 +42,13 @@ test('each expectation has a verdict, and the worst determines the exit code', (
   const { verdict, results } = JSON.parse(
     check('behind.jsonl', '--object', 'register', ...both, '--json').stdout,
   );
-  expect([verdict, results.map((answer: { verdict: string }) => answer.verdict)]).toEqual([
+  expect([verdict, results.map((result: { verdict: string }) => result.verdict)]).toEqual([
     'fail',
     ['pass', 'fail'],
   ]);
 });
 
-test('a model and a checker, of which one takes the option', () => {
+test('an option applies to the one check that supports it, and the other check has a note', () => {
   const { status, stdout } = check(
     'set.jsonl',
     '--object',
@@ -68,8 +68,8 @@ test('a model and a checker, of which one takes the option', () => {
 
 test('the time unit must be given if it is unknown and a check needs it', () => {
   const bounded = ['--object', 'register', '--expect', 'staleness <= 5s'];
-  const asked = check('behind.jsonl', ...bounded);
-  expect([asked.status, asked.stderr]).toEqual([64, expect.stringContaining('--time-unit')]);
+  const withoutUnit = check('behind.jsonl', ...bounded);
+  expect([withoutUnit.status, withoutUnit.stderr]).toEqual([64, expect.stringContaining('--time-unit')]);
   expect(check('behind.jsonl', ...bounded, '--time-unit', 'ms').status).toBe(1);
   expect(check('behind.jsonl', ...bounded, '--time-unit', 'us').status).toBe(0);
 });

@@ -1,5 +1,5 @@
 /**
- * `foretell check` on histories of transactions: exit codes, JSON as Elle's users know it, mistakes.
+ * `foretell check` on histories of transactions: exit codes, JSON in Elle's format, and usage errors.
  *
  * Runs the built `foretell`, so build first (`npm test` does).
  */
@@ -26,7 +26,7 @@ writeFileSync(join(DIR, 'alone.jsonl'), line(0, ['r', 'x', null]));
 writeFileSync(join(DIR, 'registers.edn'), '{:type :ok, :f :txn, :process 0, :value [[:w :x 1] [:r :x 1]]}');
 writeFileSync(join(DIR, 'single.edn'), '{:type :ok, :f :append, :process 0, :value 1}');
 
-test('write skew breaks serializability and not snapshot isolation', () => {
+test('write skew violates serializability but not snapshot isolation', () => {
   const bad = check('skew.jsonl', '--object', 'list-append', '--expect', 'serializable');
   expect(bad.status).toBe(1);
   expect(bad.stdout).toMatch(
@@ -37,7 +37,7 @@ test('write skew breaks serializability and not snapshot isolation', () => {
   expect(good.status).toBe(0);
 });
 
-test('the JSON has the format of other tools', () => {
+test('the JSON has the format of Elle', () => {
   const { status, stdout } = check('skew.jsonl', '--object', 'list-append', '--anomalies', 'g2', '--json');
   const result = JSON.parse(stdout);
   expect(status).toBe(1);
@@ -51,12 +51,12 @@ test('a history with nothing to check is inconclusive', () => {
   expect([status, stdout]).toEqual([2, expect.stringMatching(/^INCONCLUSIVE[\s\S]*contains no writes/)]);
 });
 
-test('lists of single operations are still read as before', () => {
+test('appends outside transactions are checked for linearizability', () => {
   expect(check('single.edn', '--object', 'list-append').stdout).toMatch(/linearizable/);
 });
 
 test('usage errors are reported with exit code 64', () => {
-  for (const [args, says] of [
+  for (const [args, message] of [
     [['registers.edn', '--object', 'list-append'], /try --object rw-register/],
     [['skew.jsonl', '--object', 'list-append', '--expect', 'serialisable'], /did you mean serializable/],
     [['skew.jsonl', '--object', 'list-append', '--anomalies', 'G7'], /no anomaly "G7"; did you mean G0/],
@@ -65,7 +65,7 @@ test('usage errors are reported with exit code 64', () => {
     [['skew.jsonl', '--object', 'rw-registr'], /did you mean rw-register/],
   ] as const) {
     const { status, stdout, stderr } = check(...args);
-    expect(stderr).toMatch(says);
+    expect(stderr).toMatch(message);
     expect(stderr).not.toMatch(/\n\s+at /);
     expect([status, stdout]).toEqual([64, '']);
   }

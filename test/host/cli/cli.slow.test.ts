@@ -71,7 +71,7 @@ test('a passing scenario exits with 0 and writes the files that it names', () =>
   expect(JSON.parse(readFileSync(join(latest, 'result.json'), 'utf8'))).toEqual(result);
 });
 
-test('the same seed gives the same bytes, from either queue; another seed gives others', () => {
+test('the digest depends on the seed and on tie shuffling, but not on the event queue', () => {
   const run = (...more: string[]) =>
     JSON.parse(foretell('run', file('tiny.yaml', TINY), '--json', '--no-report', ...more).stdout).digest;
   expect(run('--seed', '7')).toBe(run('--seed', '7', '--queue', 'heap'));
@@ -121,7 +121,7 @@ test('a session guarantee can also be checked on a history', () => {
   });
 });
 
-test('the worst of several files decides', () => {
+test('the worst verdict of several files determines the exit code', () => {
   const { status, stdout } = foretell(
     'run',
     file('tiny.yaml', TINY),
@@ -146,27 +146,30 @@ const tenLevels = Array.from(
 );
 
 /** Common user mistakes, and the expected messages. */
-const MISTAKES: Readonly<Record<string, { text: string; says: RegExp }>> = {
-  'YAML syntax': { text: 'name: [1, 2\nduration: 3s\n', says: /mistake\.yaml:\d+:\d+/ },
-  'an unknown key': { text: TINY.replace('duration', 'duraton'), says: /mistake\.yaml:4:1[\s\S]*duration/ },
-  'a missing unit': { text: TINY.replace('2s', '2'), says: /mistake\.yaml:4:11[\s\S]*unit/ },
-  'a negative duration': { text: TINY.replace('2s', '-2s'), says: /mistake\.yaml:4:11/ },
+const MISTAKES: Readonly<Record<string, { text: string; message: RegExp }>> = {
+  'YAML syntax': { text: 'name: [1, 2\nduration: 3s\n', message: /mistake\.yaml:\d+:\d+/ },
+  'an unknown key': {
+    text: TINY.replace('duration', 'duraton'),
+    message: /mistake\.yaml:4:1[\s\S]*duration/,
+  },
+  'a missing unit': { text: TINY.replace('2s', '2'), message: /mistake\.yaml:4:11[\s\S]*unit/ },
+  'a negative duration': { text: TINY.replace('2s', '-2s'), message: /mistake\.yaml:4:11/ },
   'a model that does not exist': {
     text: TINY.replace('consensus/raft', 'consensus/rafd'),
-    says: /5:\d+[\s\S]*consensus\/raft/,
+    message: /5:\d+[\s\S]*consensus\/raft/,
   },
   'a fault on a node that does not exist': {
     text: `${TINY}faults: [ { at: 1s, for: 100ms, crash: db/9 } ]\n`,
-    says: /8:\d+[\s\S]*db/,
+    message: /8:\d+[\s\S]*db/,
   },
-  'a seed that is neither text nor a whole number': { text: `${TINY}seed: 1.5\n`, says: /8:7/ },
-  'an alias bomb': { text: `${tenLevels.join('\n')}\nname: *a9\n`, says: /mistake\.yaml/ },
+  'a seed that is neither text nor a whole number': { text: `${TINY}seed: 1.5\n`, message: /8:7/ },
+  'an alias bomb': { text: `${tenLevels.join('\n')}\nname: *a9\n`, message: /mistake\.yaml/ },
 };
 
-for (const [mistake, { text, says }] of Object.entries(MISTAKES)) {
+for (const [mistake, { text, message }] of Object.entries(MISTAKES)) {
   test(`${mistake} is reported with its position and exit code 64`, () => {
     const { status, stdout, stderr } = foretell('run', file('mistake.yaml', text));
-    expect(stderr).toMatch(says);
+    expect(stderr).toMatch(message);
     expect(stderr).not.toMatch(/\n\s+at /);
     expect(stdout).toBe('');
     expect(status).toBe(64);
@@ -176,22 +179,22 @@ for (const [mistake, { text, says }] of Object.entries(MISTAKES)) {
 test('files that cannot be parsed are reported with exit code 64', () => {
   mkdirSync(join(DIR, 'folder'), { recursive: true });
   const large = file('large.yaml', 'x'.repeat(50 * 2 ** 20));
-  for (const [path, says] of [
+  for (const [path, message] of [
     ['missing.yaml', /no such file/],
     ['tiny.yml', /did you mean tiny\.yaml/],
     ['folder', /folder/],
     [large, /50 MiB/],
   ] as const) {
     const { status, stderr } = foretell('run', path);
-    expect(stderr).toMatch(says);
+    expect(stderr).toMatch(message);
     expect(stderr).not.toMatch(/\n\s+at /);
     expect(status).toBe(64);
   }
 });
 
-test('wrong arguments exit with 64 and say what is right', () => {
+test('invalid arguments exit with 64 and suggest a correction', () => {
   file('h.edn', '{:type :invoke, :process 0, :f :read, :value nil}');
-  for (const [args, says] of [
+  for (const [args, message] of [
     [['run'], /missing required argument/],
     [['rnu', 'x.yaml'], /did you mean run/i],
     [['run', 'tiny.yaml', '--runs', '0'], /whole number/],
@@ -208,20 +211,20 @@ test('wrong arguments exit with 64 and say what is right', () => {
     [['new', 'shop', '--template', 'servce'], /did you mean service/],
   ] as const) {
     const { status, stdout, stderr } = foretell(...args);
-    expect(stderr).toMatch(says);
+    expect(stderr).toMatch(message);
     expect(stderr).not.toMatch(/\n\s+at /);
     expect(stdout).toBe('');
     expect(status).toBe(64);
   }
 });
 
-test('models service lists the steps, as a new service file says', () => {
+test('`models service` lists the steps', () => {
   const listed = foretell('models', 'service').stdout.replace(/\s+/g, ' ');
   for (const { name, about } of STEPS) expect(listed).toContain(`${name} ${about}`);
   expect(foretell('models', 'queueing/station').stdout).not.toContain('Steps');
 });
 
-test('models finds a model by a program that it can be like', () => {
+test('`models` finds a model by the name of a real program that it imitates', () => {
   for (const name of ['nginx', 'haproxy@2.6'])
     expect(foretell('models', name).stdout).toMatch(/^(nginx: use the model )?traffic\/load-balancer/);
 });
@@ -254,9 +257,9 @@ test('an empty seed is refused', () => {
   expect(stderr).toBe('foretell: --seed needs a value that is not empty\n');
 });
 
-/** A protocol, a service, a model that needs other groups, and a model that receives no requests. */
+/** The cases are a protocol, a service, a model that needs other groups, and a model that receives no requests. */
 test.each(['consensus/raft', 'queueing/station', 'queueing/dispatcher', 'queueing/source'])(
-  'a new scenario of %s runs as it was written',
+  'a new scenario for %s runs without edits',
   (model) => {
     const name = `fresh-${model.replace('/', '-')}.yaml`;
     expect(foretell('new', name, '--model', model).status).toBe(0);
@@ -264,7 +267,7 @@ test.each(['consensus/raft', 'queueing/station', 'queueing/dispatcher', 'queuein
   },
 );
 
-test('a new system of services needs only a name, and recovers from its fault', () => {
+test('the service template runs without edits, and recovers from its fault', () => {
   expect(foretell('new', 'shop', '--template', 'service').stdout).toContain('shop.yaml');
   const { status, stdout } = foretell('run', 'shop.yaml', '--runs', '1', '--no-report');
   expect(stdout).toMatch(/recovers\(users\) within 10s +PASS/);

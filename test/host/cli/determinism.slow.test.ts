@@ -16,8 +16,8 @@ afterAll(() => rmSync(DIR, { recursive: true, force: true }));
 const foretell = foretellIn(DIR);
 const determinism = (...args: readonly string[]) => foretell('determinism', ...args);
 
-/** A custom model whose timer runs for `delay` milliseconds. */
-function operationSeed(name: string, delay: string): string {
+/** Writes a model whose timer duration in ms is the expression `delay`, and returns the name of its scenario file. */
+function writeScenario(name: string, delay: string): string {
   writeFileSync(
     join(DIR, `${name}.js`),
     `let runs = 0;
@@ -44,14 +44,14 @@ export const model = {
 }
 
 test('identical runs exit with 0, as text and as JSON', () => {
-  const file = operationSeed('fair', '1 + ctx.random()');
-  const told = determinism(file, '--seed', '7', '--set', 'duration=100ms');
-  expect(told).toMatchObject({ status: 0, stderr: '' });
-  expect(told.stdout).toMatch(
+  const file = writeScenario('fair', '1 + ctx.random()');
+  const output = determinism(file, '--seed', '7', '--set', 'duration=100ms');
+  expect(output).toMatchObject({ status: 0, stderr: '' });
+  expect(output.stdout).toMatch(
     /^PASS {2}fair\n +All runs are identical: seed 7, \d+ events, digest\s+[0-9a-f]{16}\n/,
   );
-  expect(told.stdout).toContain('Repeated run\n  No difference.\n');
-  expect(told.stdout).toContain('With the other event queue\n  No difference.\n');
+  expect(output.stdout).toContain('Repeated run\n  No difference.\n');
+  expect(output.stdout).toContain('With the other event queue\n  No difference.\n');
   const json = JSON.parse(determinism(file, '--json', '--against', 'freeze').stdout) as Determinism;
   expect(json).toMatchObject({
     kind: 'determinism',
@@ -62,22 +62,22 @@ test('identical runs exit with 0, as text and as JSON', () => {
 });
 
 test.each([
-  ['chance', '1 + Math.random()'],
-  ['a clock of the machine', '1 + (performance.now() % 1)'],
-  ['a variable of the module', '1 + runs / 100'],
+  ['Math.random', '1 + Math.random()'],
+  ['the system clock', '1 + (performance.now() % 1)'],
+  ['a module variable', '1 + runs / 100'],
 ])('runs that differ by %s exit with 1 and name the event that set the timer', (_by, delay) => {
-  const name = `dice${delay.length}`;
-  const told = determinism(operationSeed(name, delay));
-  expect(told).toMatchObject({ status: 1, stderr: '' });
-  expect(told.stdout).toMatch(new RegExp(`^FAIL {2}${name}\n`));
-  expect(told.stdout).toMatch(/Event 3 is the first that differs, in its time/);
-  expect(told.stdout).toMatch(/first run: event 3 at \d\.\d{9} s, timer roll of db\/[12]/);
-  expect(told.stdout).toMatch(/scheduled in: event [12] at 0\.001000000 s, timer roll of db\/[12]/);
-  expect(told.stdout.split('\n').filter((line) => line.length > 80)).toEqual([]);
+  const name = `unseeded${delay.length}`;
+  const output = determinism(writeScenario(name, delay));
+  expect(output).toMatchObject({ status: 1, stderr: '' });
+  expect(output.stdout).toMatch(new RegExp(`^FAIL {2}${name}\n`));
+  expect(output.stdout).toMatch(/Event 3 is the first that differs, in its time/);
+  expect(output.stdout).toMatch(/first run: event 3 at \d\.\d{9} s, timer roll of db\/[12]/);
+  expect(output.stdout).toMatch(/scheduled in: event [12] at 0\.001000000 s, timer roll of db\/[12]/);
+  expect(output.stdout.split('\n').filter((line) => line.length > 80)).toEqual([]);
 });
 
 test('usage errors exit with 64, without a stack trace', () => {
-  const file = operationSeed('right', '1');
+  const file = writeScenario('right', '1');
   for (const args of [['no-such.yaml'], [file, '--against', 'time'], [file, '--set', 'duration'], []]) {
     const { status, stdout, stderr } = determinism(...args);
     expect([status, stdout]).toEqual([64, '']);

@@ -14,7 +14,7 @@ import { foretellIn } from '../../support/foretell.js';
 const DIR = mkdtempSync(join(tmpdir(), 'foretell-hunt-'));
 afterAll(() => rmSync(DIR, { recursive: true, force: true }));
 
-/** A register that saves every value, or forgets to. */
+/** Writes a register model that runs the code `save` after each write, and returns the name of its scenario file. */
 function register(name: string, save: string): string {
   mkdirSync(join(DIR, 'models'), { recursive: true });
   writeFileSync(
@@ -22,7 +22,7 @@ function register(name: string, save: string): string {
     `
 export const ${name} = {
   name: '${name}', about: '', source: '', leavesOut: '', params: {},
-  sometimes: ['a value is replaced', 'a pig flies'],
+  sometimes: ['a value is replaced', 'an unreachable condition'],
   init: (saved) => ({ values: { ...saved?.values } }),
   on: {
     request(state, request, ctx) {
@@ -58,13 +58,13 @@ const forgetful = register('forgetful', '');
 
 const foretell = foretellIn(DIR);
 
-/** In one thread, unless `more` has `--jobs`. */
+/** Runs a hunt. It uses one thread unless `more` contains `--jobs`. */
 function hunt(file: string, ...more: readonly string[]) {
   const { status, stdout, stderr } = foretell('hunt', file, '--json', '--no-report', '--jobs', '1', ...more);
   return { status, stderr, stdout, result: (stdout === '' ? undefined : JSON.parse(stdout)) as HuntResult };
 }
 
-describe('a model that forgets what it has not saved', () => {
+describe('a model that loses unsaved writes', () => {
   const { status, result, stderr } = hunt(forgetful, '--jobs', '2');
   const [failure] = result.failures;
 
@@ -73,7 +73,7 @@ describe('a model that forgets what it has not saved', () => {
     expect(status).toBe(1);
     expect(result.verdict).toBe('fail');
     expect(result.failures.map(({ signature }) => signature)).toEqual(['linearizable(app)']);
-    expect(result.seeds.done).toBe(Number(failure!.seeds[0])); // and nothing after it counts
+    expect(result.seeds.done).toBe(Number(failure!.seeds[0])); // the hunt stops at the first failure
   });
 
   test('is shrunk to a single crash', () => {
@@ -113,12 +113,12 @@ describe('a model that forgets what it has not saved', () => {
     expect(again.stderr).toContain('differs from the recorded one');
   });
 
-  test('is found by any number of threads, the same way', () => {
+  test('gives the same result with any number of threads', () => {
     expect(hunt(forgetful, '--jobs', '1').result).toEqual(result);
     expect(hunt(forgetful, '--jobs', '3').result).toEqual(result);
   });
 
-  test('is found in several ways if all failures are requested, and each seed is listed', () => {
+  test('is found with several seeds under --all, and each seed is listed', () => {
     const all = hunt(forgetful, '--all', '--runs', '60', '--jobs', '2').result;
     expect(all.seeds.done).toBe(60);
     expect(all.failures[0]!.seeds.length).toBeGreaterThan(1);
@@ -147,13 +147,13 @@ describe('a correct model', () => {
   test('reports which conditions were reached and which were not', () => {
     const seen = result.conditions.map(({ condition, seeds }) => [condition, seeds > 0]);
     expect(seen).toContainEqual(['a value is replaced', true]);
-    expect(seen).toContainEqual(['a pig flies', false]);
+    expect(seen).toContainEqual(['an unreachable condition', false]);
   });
 
-  test('fails if everything must be reached', () => {
+  test('fails under --require if a condition is never reached', () => {
     const strict = hunt(sound, '--runs', '20', '--require');
     expect(strict.status).toBe(1);
-    expect(strict.result.reasons).toContain('never reached: store: a pig flies');
+    expect(strict.result.reasons).toContain('never reached: store: an unreachable condition');
   });
 
   test('gets generated faults, unless the file is used unchanged', () => {
@@ -162,7 +162,7 @@ describe('a correct model', () => {
   });
 });
 
-describe('past failures', () => {
+describe('regression scenarios', () => {
   test('run first, and stop the hunt if one recurs', () => {
     const folder = join(DIR, 'regressions');
     mkdirSync(folder);
@@ -183,38 +183,38 @@ describe('past failures', () => {
 });
 
 describe('shards of a hunt', () => {
-  const part = (index: number, ...more: readonly string[]) =>
+  const shard = (index: number, ...more: readonly string[]) =>
     hunt(forgetful, '--runs', '30', '--shard', `${index}/3`, ...more).result;
   const folderOf = ({ files }: HuntResult) => dirname(files.result!);
   const merge = (...results: readonly HuntResult[]) =>
     foretell('merge', ...results.map(folderOf), '--json', '--out', 'merged');
-  const parts = [part(1), part(2), part(3)] as const;
+  const shards = [shard(1), shard(2), shard(3)] as const;
 
   test('merge to the result of the whole hunt, in any order', () => {
     const whole = hunt(forgetful, '--runs', '30', '--all').result;
-    const { status, stdout, stderr } = merge(parts[2], parts[0], parts[1]);
+    const { status, stdout, stderr } = merge(shards[2], shards[0], shards[1]);
     expect(stderr).toBe('');
     expect(status).toBe(1);
     const merged = JSON.parse(stdout) as HuntResult;
-    const bare = ({ files: _files, ...result }: HuntResult) => ({
+    const withoutPaths = ({ files: _files, ...result }: HuntResult) => ({
       ...result,
       failures: result.failures.map(({ minimal, ...group }) => ({ ...group, digest: minimal!.digest })),
     });
-    expect(bare(merged)).toEqual(bare(whole));
+    expect(withoutPaths(merged)).toEqual(withoutPaths(whole));
     expect(foretell('replay', merged.files.minimal!, '--no-report').stderr).toContain(
       'reproduced the recorded run',
     );
   });
 
   test('that do not belong together are refused', () => {
-    expect(merge(parts[0], parts[1])).toMatchObject({
+    expect(merge(shards[0], shards[1])).toMatchObject({
       status: 64,
       stderr: expect.stringContaining('no shard 3'),
     });
-    expect(merge(parts[0], parts[1], part(3, '--faults', '1')).stderr).toMatch(
+    expect(merge(shards[0], shards[1], shard(3, '--faults', '1')).stderr).toMatch(
       /expected scenario .*received scenario/,
     );
-    expect(merge(parts[0], parts[1], parts[2], parts[2]).stderr).toContain('each shard once');
+    expect(merge(shards[0], shards[1], shards[2], shards[2]).stderr).toContain('each shard once');
     expect(foretell('merge', sound).stderr).toContain('received malformed JSON');
   });
 });
@@ -241,7 +241,7 @@ describe('usage errors', () => {
     expect(stderr).not.toContain('at ');
   });
 
-  test('nothing to replay', () => {
+  test('replaying a folder without a failure is an error', () => {
     expect(existsSync(join(DIR, 'out/sound/latest'))).toBe(true);
     const { status, stderr } = foretell('replay', 'out/sound/latest');
     expect(status).toBe(64);
@@ -249,7 +249,7 @@ describe('usage errors', () => {
   });
 });
 
-test('a time limit also serves as a budget', () => {
+test('--for limits the duration of a hunt', () => {
   const began = performance.now();
   const { result } = hunt(sound, '--for', '1s', '--jobs', '1');
   expect(result.seeds.done).toBeGreaterThan(10);

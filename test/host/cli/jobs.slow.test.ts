@@ -14,8 +14,8 @@ const CLI = new URL('../../../dist/bundle/cli.js', import.meta.url).pathname;
 const DIR = mkdtempSync(join(tmpdir(), 'foretell-jobs-'));
 afterAll(() => rmSync(DIR, { recursive: true, force: true }));
 
-/** A custom model that draws one random number and misbehaves if it is `below` a quarter. */
-function own(name: string, below: string): string {
+/** Writes a model that runs the code `below` if its first random number is below 0.25, and a scenario that uses it. */
+function writeScenario(name: string, below: string): string {
   writeFileSync(
     join(DIR, `${name}.mjs`),
     `
@@ -61,19 +61,19 @@ function run(file: string, ...more: readonly string[]) {
 }
 
 const ALL = ['1', '2', '3', '4', '5', '6', '7', '8'];
-const peaceful = own('peaceful', '');
+const healthy = writeScenario('peaceful', '');
 
 test('one thread and many give the same bytes', () => {
-  const one = run(peaceful, '--jobs', '1');
+  const one = run(healthy, '--jobs', '1');
   expect(one).toMatchObject({ status: 0, stderr: '' });
   expect(JSON.parse(one.stdout).seeds).toEqual(ALL);
-  expect(run(peaceful, '--jobs', '2')).toEqual(one);
-  expect(run(peaceful, '--jobs', '4')).toEqual(one);
-  expect(run(peaceful, '--jobs', '1', '--seed', '2').stdout).not.toBe(one.stdout); // it can differ
+  expect(run(healthy, '--jobs', '2')).toEqual(one);
+  expect(run(healthy, '--jobs', '4')).toEqual(one);
+  expect(run(healthy, '--jobs', '1', '--seed', '2').stdout).not.toBe(one.stdout); // control: another seed gives other output
 });
 
 test('a seed that ends its thread is named, and the others complete', () => {
-  const file = own('deadly', 'process.exit(3);');
+  const file = writeScenario('deadly', 'process.exit(3);');
   const { status, stdout, stderr } = run(file, '--jobs', '2');
   const [, lost] = stderr.match(
     /^deadly\.yaml: the run with seed (\d) was lost: its thread ended with exit code 3, twice$/m,
@@ -88,13 +88,16 @@ test('a seed that ends its thread is named, and the others complete', () => {
   expect(alone).toMatchObject({ status: 2, stdout: '' });
 });
 
-test('no run is lost if a thread dies from the leftovers of an earlier seed', () => {
-  const file = own('late', "setImmediate(() => { writeFileSync('died', 'x'); throw new Error('late'); });");
+test('no run is lost if a late callback from an earlier seed kills a thread', () => {
+  const file = writeScenario(
+    'late',
+    "setImmediate(() => { writeFileSync('died', 'x'); throw new Error('late'); });",
+  );
   const { status, stdout, stderr } = run(file, '--jobs', '2');
   expect(readFileSync(join(DIR, 'died'), 'utf8')).toBe('x');
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   expect(JSON.parse(stdout)).toMatchObject({ verdict: 'pass', seeds: ALL });
-  // The only thread is the command's own, and the failure is attributed to the model.
+  // With one job, the model runs in the main thread, and the exception is attributed to the model.
   expect(run(file, '--jobs', '1')).toMatchObject({
     status: 64,
     stderr: expect.stringContaining('your code threw Error: late'),
@@ -102,7 +105,7 @@ test('no run is lost if a thread dies from the leftovers of an earlier seed', ()
 });
 
 test('a model that exits the process in every run does not pass, even with exit code 0', () => {
-  const file = own('fatal', '} process.exit(0); {');
+  const file = writeScenario('fatal', '} process.exit(0); {');
   const { status, stdout, stderr } = run(file, '--runs', '3', '--jobs', '2');
   expect(
     stderr.match(/fatal\.yaml: the run with seed \d was lost: its thread ended with exit code 0, twice/g),
@@ -113,7 +116,7 @@ test('a model that exits the process in every run does not pass, even with exit 
 });
 
 test('Ctrl-C finishes the runs in progress and keeps the completed results', async () => {
-  const file = own('chatty', "} process.stderr.write('.'); {");
+  const file = writeScenario('chatty', "} process.stderr.write('.'); {");
   const child = spawn(
     'node',
     [CLI, 'run', file, '--runs', '100000', '--jobs', '2', '--json', '--no-report'],
@@ -137,9 +140,9 @@ test('Ctrl-C finishes the runs in progress and keeps the completed results', asy
   expect(seeds).toEqual(Array.from(seeds, (_, i) => String(i + 1)));
 });
 
-test('the number of jobs is checked', () => {
+test('an invalid number of jobs is a usage error', () => {
   for (const jobs of ['0', '257', 'all']) {
-    const { status, stderr } = run(peaceful, '--jobs', jobs);
+    const { status, stderr } = run(healthy, '--jobs', jobs);
     expect(stderr).toMatch(/--jobs takes a whole number from 1 to 256/);
     expect(status).toBe(64);
   }

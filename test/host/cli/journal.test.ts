@@ -7,7 +7,7 @@ import type { Executor } from '../../../src/experiment/runs.js';
 import { withJournal } from '../../../src/host/cli/journal.js';
 import { loadScenario } from '../../../src/host/files/scenario-file.js';
 
-test('a command that is started again sends only the runs that it does not have', async () => {
+test('a restarted command sends only the runs that are not in the journal', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-journal-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const sent = async (seeds: readonly string[], build = 'a', duration = '3s') => {

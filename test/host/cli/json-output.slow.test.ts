@@ -1,7 +1,8 @@
 /**
  * The output of `--json` matches `foretell schema`, including results with failed operations.
  *
- * Runs the built `foretell`, so build first (`npm test` does). Validated by the tests' own validator, not by zod, of which the schema is made.
+ * Runs the built `foretell`, so build first (`npm test` does). The schema is generated with zod, so the output is
+ * checked with an independent validator.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,7 +18,7 @@ const SCENARIOS = new URL('../../../scenarios/', import.meta.url).pathname;
 const DIR = mkdtempSync(join(tmpdir(), 'foretell-json-'));
 afterAll(() => rmSync(DIR, { recursive: true, force: true }));
 
-/** A shop with a small queue: at 100/s it serves all, at 900/s it refuses most. */
+/** Writes a scenario with a small queue. It serves nearly all requests at 20/s, and rejects most at 900/s. */
 const shop = (name: string, rate: number, more = '') =>
   writeFileSync(
     join(DIR, name),
@@ -65,8 +66,8 @@ const problems = (part: string, output: unknown) => validate(schema, output, sch
 
 const event = (type: string, process: number, f: string, value: Json) =>
   `${JSON.stringify({ type, process, f, value })}\n`;
-const done = (process: number, f: string, value: Json, answer: Json = value) =>
-  event('invoke', process, f, value) + event('ok', process, f, answer);
+const done = (process: number, f: string, value: Json, response: Json = value) =>
+  event('invoke', process, f, value) + event('ok', process, f, response);
 writeFileSync(join(DIR, 'behind.jsonl'), done(0, 'write', 1) + done(1, 'read', null, 2));
 writeFileSync(join(DIR, 'ids.jsonl'), done(0, 'generate', null, 'a') + done(1, 'generate', null, 'a'));
 writeFileSync(
@@ -83,7 +84,7 @@ const check = (file: string, ...how: readonly string[]) => ['check', `${file}.js
 test.each<[string, string, readonly string[], readonly string[]]>([
   [
     'result',
-    'a run that refuses',
+    'a run with rejected requests',
     ['run', 'crowded.yaml', ...run],
     ['"missing":"failed"', 'at_least_ms', '"succeeded":0.'],
   ],
@@ -102,7 +103,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
   ],
   [
     'comparison',
-    'a comparison with one that refuses',
+    'a comparison in which one design rejects requests',
     ['compare', 'calm.yaml', 'crowded.yaml', ...run],
     ['"b_missing":"failed"', 'b_at_least_ms', '"b_succeeded":0.'],
   ],
@@ -115,10 +116,15 @@ test.each<[string, string, readonly string[], readonly string[]]>([
     ],
     ['"missing":"failed"', 'at_least_ms'],
   ],
-  ['hunt', 'a hunt that finds something', ['hunt', 'behind.yaml', '--runs', '3', ...run], ['"minimal":{']],
+  [
+    'a hunt that finds a failure',
+    'a hunt that finds something',
+    ['hunt', 'behind.yaml', '--runs', '3', ...run],
+    ['"minimal":{'],
+  ],
   [
     'sizing',
-    'a sizing that tries servers whose queue grows, and longer runs',
+    'a sizing with a growing backlog and lengthened runs',
     [
       'size',
       'patient.yaml',
@@ -132,7 +138,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
   ],
   [
     'theory',
-    'a theory that is a limit',
+    'an asymptotic theory',
     ['theory', 'power-of-d', '--arrivals', '50/s', '--service', '10ms', '--choices', '2', '--json'],
     ['"runs":0', '"limit"'],
   ],
@@ -165,11 +171,11 @@ test.each<[string, string, readonly string[], readonly string[]]>([
     check('behind', '--object', 'register', '--expect', 'monotonic-reads'),
     ['"guarantee"'],
   ],
-  ['check', 'a checker that counts', check('ids', '--expect', 'unique-ids'), ['"duplicated"']],
+  ['check', 'a counting checker', check('ids', '--expect', 'unique-ids'), ['"duplicated"']],
   ['check', 'transactions', check('txn', '--object', 'list-append'), ['"also-not"']],
   [
     'check',
-    'two questions',
+    'two expectations',
     check('behind', '--object', 'register', '--expect', 'linearizable', '--expect', 'monotonic-reads'),
     ['"results":[{'],
   ],

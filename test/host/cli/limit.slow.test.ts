@@ -1,4 +1,4 @@
-/** `foretell limit` and `--surviving` against closed forms, and with designs and loads of every shape. */
+/** Compares `foretell limit` and `--surviving` with closed forms, for several kinds of design and load. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { renderLimit } from '../../../reports/pages/index.js';
@@ -26,7 +26,7 @@ clients:
   users: { target: api, operations: { get: 100% }, ${clients} }
 `;
 
-/** Below the true limit by at most this share. Up to 1 % above it, one load in twenty may pass at 95 % confidence. */
+/** Expects a limit at most `share` below the true limit. It may be up to 1 % above, because confidence is only 95 %. */
 function expectJustBelow(found: number | undefined, truth: number, share: number): void {
   expect(found).toBeLessThanOrEqual(1.01 * truth);
   expect(found).toBeGreaterThanOrEqual((1 - share) * truth);
@@ -38,13 +38,13 @@ test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the
     '--slo',
     'p90(users) < 100ms',
   );
-  // 3 % for the precision of the search, and 3 % that 20 runs cannot decide.
+  // The tolerance is 3 % for the precision of the search, plus 3 % for loads that 20 runs cannot decide.
   expectJustBelow(found.answer?.number, 100 - Math.LN10 / 0.1, 0.06);
   expect(found.resources[0]!.fullAt! / 100).toBeCloseTo(1, 1);
   const { load, usual, from_s, to_s, after, within_s } = found.overloads[1]!;
   const drain = ((load - 100) * (to_s - from_s)) / (100 - usual);
   expect({ load, usual, after }).toEqual({ load: 2 * found.answer!.number, usual: 30, after: 'recovers' });
-  // Times that are checked lie a factor of two apart, with a margin of one time window.
+  // Recovery is checked at times that double, with a margin of one time window.
   expect(within_s).toBeGreaterThan(drain);
   expect(within_s).toBeLessThan(2 * (drain + (to_s - from_s) / 6));
   const { files } = await renderLimit(found);
@@ -52,7 +52,7 @@ test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the
   expect(files.get('report.md')).toContain('## Bottleneck');
 });
 
-test('two servers without a queue refuse 20 % at one erlang (Erlang B), found from a load above it', () => {
+test('two servers without a queue reject 20 % at one erlang (Erlang B), even if the search starts above that load', () => {
   const text = station(
     'servers: 2, queueLimit: 0, service: 10ms',
     'arrivals: poisson(150/s), balance: random',
@@ -128,7 +128,7 @@ test('--surviving: two of three M/D/1 queues sustain 50/s each, and recover with
   expect(found.rerun).toMatch(/^foretell limit .* --surviving 'crash\(api\/2\)'/);
 });
 
-test('--surviving needs one node more in size than limit --vary finds without it', () => {
+test('with --surviving, size needs one node more than limit --vary finds without the fault', () => {
   const vary = [
     '--vary',
     'nodes.api.count',
@@ -155,7 +155,7 @@ test('a design that sustains no load fails, also with two threads', () => {
 });
 
 test.runIf(effort(0, 1))(
-  'the search ends for a design that sustains any load, with more in flight than clients allow by default',
+  'the search terminates for a design that sustains any load, even beyond the default limit on requests in flight',
   () => {
     const text = station('servers: unlimited, service: 500ms', 'arrivals: poisson(7000/s)');
     const found = limit(text, '--slo', 'mean(users) < 1s', '--runs', '2', '--confidence', '70%');
@@ -164,7 +164,7 @@ test.runIf(effort(0, 1))(
   },
 );
 
-test('the load is the highest sum over all open loops, and scaling keeps its shape', async () => {
+test('the stated load is the peak total rate of the open-loop clients, and scaling preserves its shape', async () => {
   const source = openScenario(
     write(`${station('', 'arrivals: profile(0s 10/s, 2s 50/s, 2s 20/s)')}
   jobs: { target: api, arrivals: renewal(exponential(100ms), batch=3) }
@@ -213,7 +213,7 @@ clients:
   users: { target: gate, arrivals: constant(30/s), operations: { get: 100% } }
 expect: [availability(users) > 99%]
 `;
-  // Runs of 20 s would admit 60/s.
+  // If the burst counted, runs of 20 s would admit 60/s.
   expectJustBelow(limit(text).answer?.number, 50 / 0.99, 0.05);
 });
 

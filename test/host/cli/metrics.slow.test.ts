@@ -1,4 +1,4 @@
-/** Metrics other than the latency of clients, in every command that takes a bound. */
+/** Every command that accepts a bound also supports metrics other than client latency. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -99,7 +99,7 @@ test.each(['500ms', '1min'])('size shows the bound that a growing backlog affect
   expect(found.said).toContain('The metric is a maximum');
 });
 
-/** 100 operations per run. Longer runs would dilute the fault. */
+/** A scenario with 100 operations per run. Its runs cannot be lengthened, because that would dilute the fault. */
 const paused = (bound: string) => `
 duration: 2s
 nodes:
@@ -137,7 +137,7 @@ test('limit: a load at which no operation arrives does not fail', () => {
   expect(status).toBe(2);
 });
 
-test('limit does not call a resource the next one if it only waits for the bottleneck', () => {
+test('limit does not report a resource as the next bottleneck if it only waits for the first', () => {
   const text = queue(12, 'lag(worker) < 300ms').replace(
     'consumers: worker',
     'consumers: worker, prefetch: 1',
@@ -195,7 +195,7 @@ test('size: a candidate that violates a correctness expectation fails', () => {
   expect(found.said).toContain('2, the next larger value, fails: read-your-writes(users): ');
 });
 
-test('size: the answer names an expectation that has no verdict', () => {
+test('size: the answer lists the expectations that were not evaluated', () => {
   const { said } = size(
     queue(45, 'lag(worker) < 500ms', 'recovers(users) within 1s', 'p50(users) > 1s'),
     ...WORKERS,
@@ -294,7 +294,7 @@ test('the chart of a comparison shows the bound', async () => {
   expect(chart).toContain('mark-rect');
 });
 
-test('a witness is printed under its own expectation', () => {
+test('a counterexample is printed under the expectation that it violates', () => {
   const sections = report(
     replicas('expect: [ p50(users) < 1ms ]\nobserve: [ read-your-writes(users) ]'),
   ).split('\n## ');
@@ -304,7 +304,7 @@ test('a witness is printed under its own expectation', () => {
   expect(shown('Observed violation: read-your-writes(users)')).toBe(true);
 });
 
-test('size: a few values without a miss do not prove a hit ratio', () => {
+test('size: a small sample without a miss does not prove a high hit ratio', () => {
   const cached = `
 duration: 2s
 warmUp: 1s

@@ -87,7 +87,7 @@ test('a results folder that cannot be created is reported before anything runs',
   }
 });
 
-test('a verdict is printed though its files cannot be written', () => {
+test('the verdict is printed even if the result files cannot be written', () => {
   const file = design('kept', 'ctx.ok(request, null);');
   const first = foretell('run', file, '--json', '--no-report');
   const { files } = JSON.parse(first.stdout);

@@ -16,7 +16,7 @@ const CLI = new URL('../../../dist/bundle/cli.js', import.meta.url).pathname;
 const DIR = mkdtempSync(join(tmpdir(), 'foretell-partition-'));
 afterAll(() => rmSync(DIR, { recursive: true, force: true }));
 
-/** In this process, which is quicker than a new one. */
+/** Runs the command in this process, which is faster than starting a new one, and returns its output. */
 function output(line: string): string {
   const written: string[] = [];
   const spy = vi.spyOn(process.stdout, 'write').mockImplementation((text) => {
@@ -44,14 +44,14 @@ test('the installed command works', () => {
 });
 
 describe('keys', () => {
-  test('a list, one with a comma, a count, a large number, hexadecimal', () => {
+  test('can be a list, a single key with a trailing comma, a count, a large number or a hexadecimal number', () => {
     expect(json('jump --nodes 100001 --keys 2,2201,2202 --raw').owners).toEqual([80343, 22152, 15018]);
     expect(json('jump --nodes 100001 --keys 2, --raw').owners).toEqual([80343]);
     expect(json('jump --nodes 100 --keys 5 --raw').owners).toEqual([0, 55, 62, 8, 45]);
     expect(json('jump --nodes 11 --keys 2016238256797177309 --raw').owners).toEqual([3]);
     expect(json('jump --nodes 17 --keys 0xdeadbeef --raw').owners).toEqual([16]);
   });
-  test('a file has one on each line', () => {
+  test('can be read from a file with one key per line', () => {
     const path = join(DIR, 'keys.txt');
     writeFileSync(path, 'foo\nbar\r\nbaz\n');
     expect(json(`ring --nodes 9 --keys ${path}`).owners).toEqual(
@@ -65,7 +65,7 @@ describe('keys', () => {
       json('ring --nodes 9 --keys foo,bär').hashes,
     );
   });
-  test('hashes are those of the function', () => {
+  test('are hashed with the selected function', () => {
     const hashes = (name: string) => json(`modulo --nodes 10 --keys a,foobar --hash ${name}`).hashes;
     // RFC 9923, appendix C; xxHash; RFC 1321, A.5.
     expect(hashes('fnv-1a-64')).toEqual(['0xaf63dc4c8601ec8c', '0x85944171f73967e8']);
@@ -74,14 +74,14 @@ describe('keys', () => {
     expect(hashes('md5')[0]).toBe('0x0cc175b9c0f1b6a8');
     expect(json('jump --nodes 3 --keys 0xdeadbeef, --raw').hashes).toEqual(['0x00000000deadbeef']);
   });
-  test('many are counted, not listed', () => {
+  test('are counted but not listed if there are more than a million', () => {
     const { owners, keys, hashes, balance } = json('maglev --nodes 10 --keys 1000001');
     expect({ owners, keys, hashes }).toEqual({ owners: null, keys: 1_000_001, hashes: null });
     expect(balance.maxOverMean).toBeLessThan(1.1);
   });
 });
 
-test('owners, replicas in zones, and what moves', () => {
+test('the result has the owners, the replicas in each zone, and the moved keys', () => {
   const result = json('ring --nodes a=2@eu,b@eu,c@us --keys 1000 --replicas 2 --remove c');
   expect(
     result.nodes.map(({ id, zone, weight }: { id: string; zone: string; weight: number }) => [
@@ -127,7 +127,7 @@ interface Flow {
   readonly keys: number;
 }
 
-test('several changes come in their order', () => {
+test('membership changes are applied in the order given', () => {
   const { changes, after } = json('rendezvous --nodes a,b --keys 10 --add c=3 --remove a --weight c=1');
   expect(changes.map(({ kind }: { kind: string }) => kind)).toEqual(['add', 'remove', 'weight']);
   expect(after.nodes.map(({ id, weight }: { id: string; weight: number }) => [id, weight])).toEqual([
@@ -136,7 +136,7 @@ test('several changes come in their order', () => {
   ]);
 });
 
-test('exact values: limits, overlaps, entries', () => {
+test('bounded loads report their limits, and shuffle sharding reports exact overlap probabilities', () => {
   const { nodes } = json('bounded --nodes 10 --keys 1000 --bound 1.1');
   expect(new Set(nodes.map(({ limit }: { limit: number }) => limit))).toEqual(new Set([110]));
   expect(Math.max(...nodes.map(({ keys }: { keys: number }) => keys))).toBeLessThanOrEqual(110);
@@ -147,8 +147,8 @@ test('exact values: limits, overlaps, entries', () => {
   });
 });
 
-// Some points and their servers, as libketama’s own test prints them.
-test('the points of ketama, in order', () => {
+// The expected points and servers come from the output of libketama's own test.
+test('ketama has the same points as libketama, in ascending order', () => {
   const servers = [600, 300, 200, 350, 1000, 800, 950, 100].map(
     (weight, i) => `10.0.1.${i + 1}:11211=${weight}`,
   );
@@ -161,7 +161,7 @@ test('the points of ketama, in order', () => {
   }
 });
 
-// More points than fit into the arguments of one function call.
+// These cases have more nodes than JavaScript allows as arguments of one function call.
 test.each([
   'bounded --nodes 150000 --virtual-nodes 1',
   'maglev --nodes 150000 --table-size 200003',
@@ -170,7 +170,7 @@ test.each([
   expect(json(`${line} --keys 1000`).nodes).toHaveLength(150_000);
 });
 
-test('a node that leaves jump in the middle comes with a note', () => {
+test('removing any node but the last from jump hashing prints a note', () => {
   expect(json('jump --nodes 10 --keys 10 --remove 9').notes).toEqual([]);
   expect(json('jump --nodes 10 --keys 10 --add 10 --remove 10 --remove 9').notes).toEqual([]);
   expect(json('jump --nodes 10 --keys 10 --remove 3').notes[0]).toMatch(
@@ -178,7 +178,7 @@ test('a node that leaves jump in the middle comes with a note', () => {
   );
 });
 
-test('an uneven or impossible placement comes with a note', () => {
+test('an uneven or impossible placement prints a note', () => {
   const { notes, space } = json('ring --nodes 100 --virtual-nodes 100 --keys 10 --hash fnv-1a-64');
   expect(space.standardError).toBeGreaterThan(0.3);
   expect(notes[0]).toMatch(/^fnv-1a-64 spreads similar node names poorly/);
@@ -260,7 +260,7 @@ test.each([
   ['latin1.txt', Buffer.from([0x62, 0xe4, 0x72, 0x0a]), '', 'not UTF-8 text'],
   ['raw.txt', '1\n\n0x2\n-3\n', '--raw', 'raw.txt:4: with --raw'],
   ['long.txt', `${'9'.repeat(100_000)}\n`, '--raw', 'long.txt:1: with --raw'],
-])('a file that holds no keys: %s', (name, content, options, message) => {
+])('an invalid key file is a usage error: %s', (name, content, options, message) => {
   const path = join(DIR, name);
   writeFileSync(path, content);
   const run = () => output(`ring --nodes 3 --keys ${path} ${options}`);

@@ -1,4 +1,4 @@
-/** The line of progress: workers, rate and time left. */
+/** The progress line shows the number of workers, the rate and the remaining time. */
 import { expect, test } from 'vitest';
 import { progressText } from '../../../src/host/cli/progress.js';
 

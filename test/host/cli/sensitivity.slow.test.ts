@@ -1,4 +1,4 @@
-/** `--sensitivity` and minutes lost per year, with designs whose answers follow by arithmetic. */
+/** Tests `--sensitivity` and the downtime per year on designs whose results can be calculated by hand. */
 import { expect, test } from 'vitest';
 import { result } from '../../../src/analysis/results/result.js';
 import type { Sensitivity } from '../../../src/analysis/results/sensitivity.js';
@@ -10,7 +10,7 @@ import { designs } from '../../support/designs.js';
 
 const { write, ask } = designs();
 
-/** Takes 10 + 100 + 30 ms, and holds 7 threads. */
+/** A service whose requests take 10 + 100 + 30 ms, and occupy 7 threads on average. */
 const SUM = `
 duration: 12s
 warmUp: 1s
@@ -40,7 +40,7 @@ test('run names the three inputs that affect the metric most, and where the verd
   expect(status).toBe(0);
 });
 
-test('compare changes a shared number in both designs, and another in its own', () => {
+test('compare varies a shared input in both designs, and any other input only in the design that has it', () => {
   const slow = ['--set', 'faults=[{ at: 0s, slow: api, by: 2 }]', '--sensitivity'];
   const { json, said } = ask('compare', SUM.replace(/wait 10ms.*30ms/, 'compute 100ms'), ...slow);
   expect(metrics(comparisonResult.parse(json).sensitivity).slice(0, 3)).toEqual([
@@ -51,7 +51,7 @@ test('compare changes a shared number in both designs, and another in its own', 
   expect(said).toContain('+100 ms, B is higher');
 });
 
-test('size searches again: threads follow Little’s law', () => {
+test('size repeats its search for each input, and the thread counts follow Little’s law', () => {
   const args = ['--vary', 'nodes.api.params.threads=5..40', '--slo', 'utilisation(api) < 48%', '--runs', '5'];
   const { answer, sensitivity } = sizingResult.parse(
     ask('size', SUM, ...args, '--set', 'duration=3s', '--set', 'expect=[]', '--sensitivity').json,
@@ -64,13 +64,13 @@ test('size searches again: threads follow Little’s law', () => {
   ]);
 });
 
-test('a value that fails names only the bounds that it misses', () => {
+test('a failing value lists only the bounds that it violates', () => {
   const slos = ['--slo', 'utilisation(api) < 48%', '--slo', 'mean(users) < 1s'];
   const { json } = ask('size', SUM, '--vary', 'nodes.api.params.threads=14..15', '--runs', '5', ...slos);
   expect(sizingResult.parse(json).nextCheaper!.observed).toMatch(/^utilisation[^;]*$/);
 });
 
-test('guesses use the ranges of the file, stay whole and valid, and scale a profile as one', async () => {
+test('inputs vary over the ranges in the file, stay valid integers, and a load profile scales as a whole', async () => {
   const source = openScenario(
     write(`
 nodes:
@@ -108,13 +108,14 @@ expect: [ p50(users) < 15ms ]
 `;
 const yearlyOf = (text: string) => result.parse(ask('run', text).json).yearly;
 
-test('minutes per year are loss times frequency, fault by fault, even where faults overlap', () => {
+test('downtime per year is the loss times the frequency of each fault, even if faults overlap', () => {
   const { faults, total } = yearlyOf(
     withFaults(
       '{ at: 2s, for: 12s, every: 73d, crash: api/1 }, { at: 4s, for: 6s, every: 730d, slow: api, by: 2 }',
     ),
   )!;
-  // Half of the operations for 12 s, five times a year; all are late for 6 s, every other year.
+  // The crash fails half of the operations for 12 s, five times a year. The slowdown delays all operations for 6 s,
+  // every other year.
   expect(faults).toMatchObject([
     { perYear: 5, each_s: expect.closeTo(6, 1), failed_minutes: expect.closeTo(0.5, 2) },
     { perYear: 0.5, each_s: expect.closeTo(6, 1), failed_minutes: 0 },
@@ -122,19 +123,19 @@ test('minutes per year are loss times frequency, fault by fault, even where faul
   expect(total).toMatchObject({ minutes: expect.closeTo(0.55, 2), atLeast: false });
 });
 
-test('a closed loop loses the whole outage, though it sends little meanwhile', () => {
+test('an outage counts in full for closed-loop clients, although they send few requests during it', () => {
   const yearly = yearlyOf(withFaults('{ at: 2s, for: 6s, every: 1d, pause: api }', 'closed(think=10ms)'));
   expect(yearly!.faults[0]!.each_s).toBeCloseTo(6, 1);
 });
 
-test('a loss that outlasts the run is a lower bound, and a fault that repeats within the run has none', () => {
+test('a loss that outlasts the run is a lower bound, and a fault that repeats within the run has no yearly estimate', () => {
   expect(ask('run', withFaults('{ at: 8s, every: 365d, crash: api }')).said).toContain(
     'cost ≥ 0.200 minutes a year',
   );
   expect(yearlyOf(withFaults('{ at: 1s, for: 1s, every: 5s, crash: api }'))).toBeUndefined();
 });
 
-test('a printed scenario keeps the period', async () => {
+test('a printed scenario keeps the period of a fault', async () => {
   const { scenario, models } = await openScenario(
     write(withFaults('{ at: 8s, every: 365d, crash: api }')),
   ).load();

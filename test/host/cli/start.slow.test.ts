@@ -1,4 +1,4 @@
-/** What a command loads at its start, and the code cache. The cache has a file for each chunk that was loaded. */
+/** Tests which modules a command loads. The code cache shows this, because it has one file for each loaded chunk. */
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -31,13 +31,13 @@ function cacheOf(entry: string): readonly string[] {
 const chunksOf = (entry: string) =>
   cacheOf(entry).map((path) => join(folder, 'dist/bundle', /[^/\\]+\.cjs/.exec(path)![0]));
 
-/** A comment with its path precedes each module of a chunk. */
+/** Returns the loaded modules that match. In a chunk, each module is preceded by a comment with its path. */
 const modulesOf = (entry: string, pattern: RegExp): readonly string[] =>
   chunksOf(entry)
     .flatMap((path) => readFileSync(path, 'utf8').match(/(?<=^\/\/ )\S+$/gm) ?? [])
     .filter((path) => pattern.test(path));
 
-test('a run loads no other command and no renderer, a thread no command at all; a second run finds all in the cache', () => {
+test('run loads no other command or renderer, workers load no command, and a second run uses only the cache', () => {
   const run = () => foretell('run', 'a.yaml', '--no-report', '--jobs', '2');
   const first = run();
   expect(modulesOf('cli', /cli\/commands|vega|fleet|pages\/(index|render)|hunt\/shrink/)).toEqual([
@@ -59,7 +59,7 @@ test('the help loads no parser, model or command', () => {
   ]);
 });
 
-test('a cache that is cut short, out of date or not writable does no harm', () => {
+test('a truncated, outdated or unwritable cache does not affect the output', () => {
   const help = foretell('--help');
   for (const path of cacheOf('cli')) writeFileSync(path, readFileSync(path).subarray(0, 200));
   expect(foretell('--help')).toBe(help);

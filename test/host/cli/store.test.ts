@@ -1,4 +1,4 @@
-/** The points of a sweep on disk: in any order of arrival, and after damage. */
+/** The file that stores the points of a sweep accepts them in any order, and survives damaged lines. */
 import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,11 +12,11 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const path = join(folder, 'points.jsonl');
 const open = (resume: boolean) =>
   openStore(path, resume, parametersOf([{ path: 'a', values: ['1', '2', '3', '4'] }]));
-/** Longer than a block that is read, with characters of two bytes. */
+/** A point that is larger than the read buffer and contains two-byte characters. */
 const point = (i: number) =>
   ({ at: [i], rows: [], seeds: [], reasons: ['µ'.repeat(600_000)] }) as unknown as SweepPoint;
 
-test('points come back in the order of the grid, without damaged lines', () => {
+test('points are read back in grid order, and damaged lines are skipped', () => {
   const first = open(false);
   for (const i of [3, 0, 2, 0]) first.add(point(i));
   expect(open(true).dropped).toBe(false);

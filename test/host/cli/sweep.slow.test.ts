@@ -1,6 +1,6 @@
 /**
- * `sweep`, `compare`, `size` and `--until-ci` end to end: the same bytes from any number of jobs and after
- * any interruption, points whose thread dies, exit codes, and usage errors.
+ * Tests `sweep`, `compare`, `size` and `--until-ci` end to end. The output must be identical for any number of jobs
+ * and after any interruption.
  *
  * Runs the built `foretell`, so build first (`npm test` does).
  */
@@ -46,7 +46,7 @@ const GRID = [
   ...['sweep', 'queue.yaml', '--json', '--no-report'],
   ...['--set', 'clients.users.arrivals=poisson(100/s..900/s:5)', '--set', 'nodes.server.params.servers=1,2'],
 ];
-/** The output of the sweep, once it exists. */
+/** Returns the output folder of the sweep, or `undefined` if it does not exist yet. */
 function folderOf(out: string): string | undefined {
   const home = join(DIR, out, 'queue');
   const name = existsSync(home) ? readdirSync(home).find((each) => each.startsWith('sweep-')) : undefined;
@@ -57,7 +57,7 @@ describe('a sweep', () => {
   const whole = foretell(...GRID, '--jobs', '1');
   const result = JSON.parse(whole.stdout) as SweepResult;
 
-  test('does every point of the grid, in order, with the same seeds', () => {
+  test('runs every point of the grid in order, with the same seeds', () => {
     expect(whole).toMatchObject({ status: 0, stderr: '' });
     expect(result).toMatchObject({ kind: 'sweep', pointsAll: 10, verdict: 'pass', seeds: ['1', '2', '3'] });
     expect(result.points.map(({ at }) => at.join(''))).toEqual([
@@ -78,7 +78,7 @@ describe('a sweep', () => {
     );
     const oneServer = latency.filter((_, i) => i % 2 === 0);
     expect(oneServer.slice(0, -1)).toEqual(oneServer.slice(0, -1).toSorted((a, b) => a - b));
-    expect(oneServer.at(-1)).toBe(null); // more comes than is served: there is no mean
+    expect(oneServer.at(-1)).toBe(null); // there is no steady-state mean at this load
     const csv = readFileSync(join(DIR, result.files.rows!), 'utf8').split('\n');
     expect(csv[0]).toMatch(/^users_arrivals_per_s,servers,verdict,metric,of,operation,quantile,value,unit/);
     expect(csv[1]).toMatch(/^100,1,pass,latency,users,all,0.5,/);
@@ -86,7 +86,7 @@ describe('a sweep', () => {
 
   test('gives the same bytes from any number of jobs', () => {
     for (const jobs of ['2', '4']) expect(foretell(...GRID, '--jobs', jobs)).toEqual(whole);
-    expect(foretell(...GRID, '--jobs', '1', '--seed', '2').stdout).not.toBe(whole.stdout); // it can differ
+    expect(foretell(...GRID, '--jobs', '1', '--seed', '2').stdout).not.toBe(whole.stdout); // control: another seed gives other output
   });
 
   test.each(['SIGINT', 'SIGKILL'] as const)(
@@ -109,27 +109,27 @@ describe('a sweep', () => {
       child.kill(signal);
       const code = await ended;
       const kept = stored();
-      const told = `${signal} after ${points} points and ${delay} ms, ${kept} were kept`;
+      const context = `${signal} after ${points} points and ${delay} ms, ${kept} were kept`;
       if (signal === 'SIGINT' && kept < 10) {
-        expect(code, told).toBe(130);
+        expect(code, context).toBe(130);
         const part = stdout === '' ? [] : (JSON.parse(stdout) as SweepResult).points;
-        expect(part, told).toEqual(
+        expect(part, context).toEqual(
           result.points.filter(({ at }) => part.some((one) => `${one.at}` === `${at}`)),
         );
-        expect(part.length, told).toBe(kept);
+        expect(part.length, context).toBe(kept);
       }
-      // As if the power had failed in the middle of a line.
+      // Simulate a power failure in the middle of writing a line.
       appendFileSync(join(folderOf('out')!, 'points.jsonl'), '{"at":[0,0],"verdict":"val');
       const resumed = foretell(...GRID, '--jobs', '2', '--resume');
-      expect(resumed.stderr, told).toContain('the last point was saved incompletely');
-      if (kept > 0) expect(resumed.stderr, told).toContain(`${kept} of 10 points already completed`);
-      expect(resumed.stdout, told).toBe(whole.stdout);
-      const again = foretell(...GRID, '--jobs', '2', '--resume'); // nothing is left to do
-      expect(again.stdout, told).toBe(whole.stdout);
+      expect(resumed.stderr, context).toContain('the last point was saved incompletely');
+      if (kept > 0) expect(resumed.stderr, context).toContain(`${kept} of 10 points already completed`);
+      expect(resumed.stdout, context).toBe(whole.stdout);
+      const again = foretell(...GRID, '--jobs', '2', '--resume'); // all points are already complete
+      expect(again.stdout, context).toBe(whole.stdout);
     },
   );
 
-  test('uses the settings of the file where the command gives none', () => {
+  test('uses the parameters in the file if the command line has none', () => {
     const { points, parameters } = JSON.parse(
       foretell('sweep', 'queue.yaml', '--json', '--no-report', '--runs', '1').stdout,
     ) as SweepResult;
@@ -184,7 +184,7 @@ test('runs continue until their mean is precise, for any number of jobs, and too
   const runs = JSON.parse(one.stdout).seeds.length;
   expect(runs).toBeGreaterThan(9);
   expect(one.stderr).toMatch(`queue.yaml: ${runs} runs: mean latency of users is ± `);
-  expect(one.stdout).toBe(run('--runs', String(runs), '--jobs', '1').stdout); // as if it had been asked for so many
+  expect(one.stdout).toBe(run('--runs', String(runs), '--jobs', '1').stdout); // the output equals that of --runs
   expect(run('--until-ci', '0.1%', '--runs', '12', '--jobs', '1').stderr).toMatch(
     /^queue\.yaml: 12 runs \(the maximum\): mean latency of users is ± .* %, not within ± 0\.100 %\n$/,
   );
@@ -218,7 +218,7 @@ test('size finds the number of servers, and its exit code shows whether there is
   const one = size('mean(users) < 3ms', ...args, '--jobs', '1');
   expect(size('mean(users) < 3ms', ...args, '--jobs', '2')).toEqual(one);
   expect(one.status).toBe(0);
-  // M/M/2 at 1200/s of 1 ms each stays 1.6 ms on average, M/M/1 has no steady state.
+  // At 1,200/s and 1 ms of service, M/M/2 has a mean response time of 1.6 ms, and M/M/1 has no steady state.
   expect(JSON.parse(one.stdout)).toMatchObject({
     goal: 'smallest',
     answer: { number: 2, verdict: 'pass' },
@@ -258,13 +258,13 @@ test('usage errors are explained, with exit code 64', async () => {
     ['size', 'queue.yaml', '--vary', 'clients.users.balance', '--slo', 'p99(users) < 3ms'],
     ['size', 'queue.yaml', '--vary', 'nodes.server.params.servers=0..9', '--slo', 'p99(users) < 3ms'],
   ];
-  const told = mistakes.map((args) => {
+  const context = mistakes.map((args) => {
     const { status, stdout, stderr } = foretell(...args);
     expect({ status, stdout }, args.join(' ')).toEqual({ status: 64, stdout: '' });
     expect(stderr).not.toMatch(/\n\s+at /);
     return `$ foretell ${args.join(' ')}\n${stderr.trimEnd()}\n`;
   });
-  await expect(told.join('\n')).toMatchFileSnapshot('../../golden/command-mistakes.txt');
+  await expect(context.join('\n')).toMatchFileSnapshot('../../golden/command-mistakes.txt');
 });
 
 describe('named alternatives and observations', () => {
@@ -287,11 +287,11 @@ sweep:
     crash: { faults: [ { at: 1s, for: 1s, crash: db/1 } ] }
 `,
   );
-  const sweep = ['sweep', 'modes.yaml', '--json', '--no-report', '--out', 'judged'];
+  const sweep = ['sweep', 'modes.yaml', '--json', '--no-report', '--out', 'observed'];
   const whole = foretell(...sweep, '--jobs', '1');
   const result = JSON.parse(whole.stdout) as SweepResult;
 
-  test('span the grid by their names', () => {
+  test('form a grid that is labelled with their names', () => {
     expect(whole).toMatchObject({ status: 0, stderr: '' });
     expect(result.parameters).toMatchObject([
       {
@@ -316,7 +316,7 @@ sweep:
     );
   });
 
-  test('give the same bytes from any number of jobs, and from the command that they name', () => {
+  test('give the same output from any number of jobs, and from the printed rerun command', () => {
     expect(foretell(...sweep, '--jobs', '2')).toEqual(whole);
     const again = result.rerun.replace(/^foretell /, '').split(' ');
     expect(JSON.parse(foretell(...again, ...sweep.slice(2), '--jobs', '1').stdout)).toEqual(result);
@@ -326,7 +326,7 @@ sweep:
     });
   });
 
-  test('a violation is shown by the command that comes with it', () => {
+  test('the printed replay command reproduces an observed violation', () => {
     const { replay, seeds } = result.points[1]!.informational[0]!;
     expect(replay).toBe(
       `foretell run modes.yaml --seed ${seeds[0]} --runs 1 --set 'mode=reads anywhere' --set condition=crash`,
@@ -344,13 +344,13 @@ sweep:
       'condition=crash',
       '--no-report',
     );
-    expect(status).toBe(0); // nobody demanded it
+    expect(status).toBe(0); // an observation does not affect the exit code
     expect(stdout).toMatch(/linearizable\(app\) +fail /);
     expect(stdout).toContain('Observed violation: linearizable(app): a stale read');
     expect(stdout).toContain(`Replay: ${replay}`);
   });
 
-  test('a name that does not exist is refused, with the nearest one', () => {
+  test('an unknown name is rejected, and the closest name is suggested', () => {
     const wrong = foretell(...sweep, '--set', 'condition=healty,crash');
     expect(wrong).toMatchObject({ status: 64, stdout: '' });
     expect(wrong.stderr).toContain('did you mean healthy?');

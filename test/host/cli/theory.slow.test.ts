@@ -28,15 +28,15 @@ function file(name: string, text: string): string {
 }
 
 /** Splits a command line as the shell does. */
-const words = (line: string): readonly string[] =>
+const splitArguments = (line: string): readonly string[] =>
   [...line.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain ?? '');
 
-/** In this process, which is quicker than a new one. */
+/** Computes a theory in this process, which is faster than starting a new one. */
 function compute(line: string): Theory {
-  const [word = '', ...args] = words(line);
+  const [word = '', ...args] = splitArguments(line);
   const found = findTheory(word);
-  const asked = readOptions(word, found, args);
-  const result = found.definition.compute(asked.values, asked.quantiles);
+  const options = readOptions(word, found, args);
+  const result = found.definition.compute(options.values, options.quantiles);
   if (!isStable(result)) throw new Error(result.unstable);
   return result;
 }
@@ -46,7 +46,7 @@ const value = (theory: Theory, metric: string, quantile?: number): number | unde
 
 test('prints one JSON object of rows', () => {
   const { status, stdout, stderr } = foretell(
-    ...words('M/M/c --arrivals 1.6/s --service 1s --servers 2 --quantiles 99% --json'),
+    ...splitArguments('M/M/c --arrivals 1.6/s --service 1s --servers 2 --quantiles 99% --json'),
   );
   expect(stderr).toBe('');
   expect(status).toBe(0);
@@ -83,7 +83,7 @@ test('prints one JSON object of rows', () => {
 });
 
 test('prints a table of 80 columns with source and assumptions, and reads options in any order', () => {
-  const { status, stdout } = foretell(...words('M/D/1 --service 100ms --arrivals 9/s'));
+  const { status, stdout } = foretell(...splitArguments('M/D/1 --service 100ms --arrivals 9/s'));
   expect(status).toBe(0);
   expect(stdout).toMatch(/M\/D\/1, exact/);
   expect(stdout).toMatch(/^ {2}wait +450 ms/m);
@@ -99,7 +99,7 @@ test('without arguments it lists every theory with its options and an example', 
     expect(stdout).toContain(`$ foretell theory ${example}`);
   }
   expect(foretell('--help').stdout).toBe(stdout);
-  expect(foretell(...words('M/M/c --help')).stdout).toMatch(/--servers <n>/);
+  expect(foretell(...splitArguments('M/M/c --help')).stdout).toMatch(/--servers <n>/);
 });
 
 describe('every example works and fits the terminal', () => {
@@ -121,7 +121,7 @@ describe('every example works and fits the terminal', () => {
     });
 });
 
-test('names in Kendall’s notation, in any form', () => {
+test('names are accepted in every variant of Kendall’s notation', () => {
   for (const [line, name] of [
     ['M/M/3 --arrivals 1/s --service 1s', 'M/M/3'],
     ['m/m/3 --arrivals 1/s --service 1s --servers 3', 'M/M/3'],
@@ -152,7 +152,7 @@ test('values are read with their units', () => {
   expect(value(known, 'sojourn')).toBeCloseTo(200, 12);
 });
 
-test('distributions are those of scenario files, in seconds inside', () => {
+test('distributions use the syntax of scenario files', () => {
   const service = (text: string) =>
     value(compute(`M/G/inf --arrivals 1/s --service '${text}' --quantiles 50%`), 'sojourn', 0.5);
   for (const [text, median] of [
@@ -174,19 +174,19 @@ test('distributions are those of scenario files, in seconds inside', () => {
 });
 
 test('an unbounded value is null in JSON and described in words in the table', () => {
-  const args = words("M/G/1 --arrivals 1/s --service 'pareto(min=1ms, shape=1.5)'");
+  const args = splitArguments("M/G/1 --arrivals 1/s --service 'pareto(min=1ms, shape=1.5)'");
   const { rows } = JSON.parse(foretell(...args, '--json').stdout);
   expect(rows.find(({ metric }: { metric: string }) => metric === 'wait').value).toBeNull();
   expect(foretell(...args).stdout).toMatch(/wait +infinite/);
 });
 
-test('large and tiny values keep their columns apart', () => {
+test('very large and very small values stay within their columns', () => {
   const text = theoryText(compute('M/M/1/1000 --arrivals 1.001/s --service 1000s'));
   expect(text).not.toMatch(/ s\d/);
   expect(theoryText(compute('M/M/9 --arrivals 1/s --service 1us'))).toMatch(/wait probability +\d\.\de-\d+/);
 });
 
-test('a fit prints its intervals as those of rows', () => {
+test('the coefficients of a fit have confidence intervals', () => {
   const path = file(
     'points.csv',
     '# load test\nconcurrency, throughput\n1,955\n2,1878\n4,3548\n8,6531\n16,10000\n32,13500\n',
@@ -246,23 +246,23 @@ describe('usage errors are reported with exit code 64 and no stack trace', () =>
     ["SRPT --arrivals 1/s --service 'mixture(50% 1ms, 50% 2ms)'", /continuous/],
     ['retrial --arrivals 0.5/s --service 1s --retry 5s --orbit first', /grows without bound unless/],
   ];
-  for (const [line, says] of MISTAKES)
+  for (const [line, pattern] of MISTAKES)
     test(line, () => {
-      expect(() => command(words(line))).toThrow(UsageError);
-      expect(() => command(words(line))).toThrow(says);
+      expect(() => command(splitArguments(line))).toThrow(UsageError);
+      expect(() => command(splitArguments(line))).toThrow(pattern);
     });
 
   test('on the command line', () => {
     const lines: readonly [string, RegExp][] = [
       ...MISTAKES.slice(0, 2),
-      MISTAKES.find(([, says]) => says.test('more than 2 servers: 2 servers'))!,
+      MISTAKES.find(([, pattern]) => pattern.test('more than 2 servers: 2 servers'))!,
       ['M/M/c --arivals 1/s', /unknown option '--arivals'[\s\S]*--arrivals/],
       ['M/M/c --arrivals', /argument missing/],
       ['M/M/c 3', /too many arguments/],
     ];
-    for (const [line, says] of lines) {
-      const { status, stdout, stderr } = foretell(...words(line));
-      expect(stderr).toMatch(says);
+    for (const [line, pattern] of lines) {
+      const { status, stdout, stderr } = foretell(...splitArguments(line));
+      expect(stderr).toMatch(pattern);
       expect(stderr).not.toMatch(/\n\s+at /);
       expect(stdout).toBe('');
       expect(status).toBe(64);
@@ -270,13 +270,13 @@ describe('usage errors are reported with exit code 64 and no stack trace', () =>
   });
 
   test('in a file of measurements, at its line', () => {
-    for (const [text, says] of [
+    for (const [text, pattern] of [
       ['n,x\n1,2\n', /no column "concurrency"/],
       ['concurency,throughput\n1,2\n', /did you mean concurency/],
       ['concurrency,throughput\n1,2\n2,none\n', /bad\.csv:3: expected a throughput above zero, found "none"/],
       ['concurrency,throughput\n1,2\n2,3\n', /at least three/],
     ] as const) {
-      expect(() => command(['usl', '--measurements', join(DIR, file('bad.csv', text))])).toThrow(says);
+      expect(() => command(['usl', '--measurements', join(DIR, file('bad.csv', text))])).toThrow(pattern);
     }
   });
 });
@@ -294,12 +294,12 @@ describe('quorums', () => {
     const strict = compute(`wars --n 3 --r 2 --w 2 ${LEGS}`);
     expect(value(strict, 't-visibility', 0.999)).toBe(0);
     expect(strict.warnings).toHaveLength(1);
-    // 1 ms there and 1 ms back for those that are elsewhere: half of three, with R = 2, wait for one of them.
+    // With R = 2 a read waits for one remote replica, which adds 1 ms in each direction.
     const far = compute(`wars --n 3 --r 2 --w 1 --write 0.1ms --ack 0.1ms --remote 1ms --trials 100`);
     expect(value(far, 'read latency', 0.5)).toBeCloseTo(2.2, 9);
   });
 
-  test('k-staleness, and monotonic reads where writes are known', () => {
+  test('k-staleness reports monotonic reads if the number of writes is given', () => {
     const theory = compute('k-staleness --n 3 --r 1 --w 1 --k 3 --writes 2');
     expect(value(theory, 'one of the last 3')).toBeCloseTo(19 / 27, 12);
     expect(value(theory, 'monotonic read')).toBeCloseTo(19 / 27, 12);
@@ -310,5 +310,5 @@ describe('quorums', () => {
     [`wars --n 3 --r 1 --w 1 ${LEGS} --visibility 100%`, 'takes a share between 0% and 100%, not "100%"'],
     [`wars --n 3 --r 1 --w 1 ${LEGS} --at 10`, '--at takes'],
     ['k-staleness --n 3 --r 1 --w 0', '--w takes a whole number from 1'],
-  ])('%s', (line, told) => expect(() => compute(line)).toThrow(told));
+  ])('%s', (line, message) => expect(() => compute(line)).toThrow(message));
 });

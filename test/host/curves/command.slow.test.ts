@@ -53,11 +53,11 @@ test.each([
   'keys.txt --sizes 3KiB..4KiB:2 --value-size 1KiB',
   'day.csv.gz --sizes 300B,499B',
   'day.bin --sizes 3,4',
-])('the textbook’s counts: %s', (args) => {
+])('miss counts match the textbook example: %s', (args) => {
   expect(misses(`${args} --eviction FIFO,lru,belady`)).toEqual([9, 10, 10, 8, 7, 6]);
 });
 
-test('zstd, a warm-up and a limit', () => {
+test('a zstd trace can be read with a warm-up and a request limit', () => {
   expect(misses('ab.zst --eviction lru --sizes 1,2 --warm-up 1 --requests 50')).toEqual([49, 1]);
 });
 
@@ -67,7 +67,7 @@ test('a warning is printed if keys may have been mistaken for times', () => {
   expect(notes('untimed.csv --columns key=1,size=2') + notes('day.csv.gz')).not.toContain('backwards');
 });
 
-test('every request is a read, unless operations are carried out', () => {
+test('every request counts as a read unless --operations is given', () => {
   const plain = cache('ops.csv --eviction lru --sizes 9B');
   expect(plain.rows).toMatchObject([{ requests: 5, misses: 1, bytes: 45, bytesMissed: 9 }]);
   expect(plain.notes.join()).toMatch(/count as reads.*size 0/);
@@ -76,12 +76,12 @@ test('every request is a read, unless operations are carried out', () => {
   ]);
 });
 
-test('entries expire by the times of the trace, or at a pace', () => {
+test('entries expire according to the times in the trace, or to --rate', () => {
   const expiring = (more: string) => misses(`day.csv.gz --eviction lru --sizes 5 --ttl 4.5s${more}`)[0];
   expect(['', ' --time-unit ms', ' --rate 1/min'].map(expiring)).toEqual([10, 5, 12]);
 });
 
-test('Redis evicts at random if requests outrun its clock', () => {
+test('Redis LRU misses more if requests arrive faster than its clock resolves', () => {
   const at = (rate: string) =>
     cache(`zipf(2000,1) --requests 30000 --sizes 200 --like redis --eviction allkeys-lru --rate ${rate}`)
       .rows[0]!.missRatio;

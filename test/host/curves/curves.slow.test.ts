@@ -1,4 +1,4 @@
-/** Optimisations of miss-ratio curves against plain simulation: one log for LRU, sampling, Che, and next requests on disk. */
+/** Compares the optimisations of miss-ratio curves, such as single-pass LRU and sampling, with plain simulation. */
 import { expect, test } from 'vitest';
 import { createKeyCache } from '../../../models/kit/eviction/index.js';
 import { che, zipfClasses } from '../../../src/analysis/stats/theory.js';
@@ -13,7 +13,7 @@ import { effort } from '../../support/effort.js';
 const [KEYS, EXPONENT, LENGTH] = [100_000, 0.9, 50_000];
 const draw = createStreams('1').named('trace');
 const { quantile } = zipfLaw(KEYS, EXPONENT);
-// Keys change their sizes, and later batches have a few that need more bits.
+// Object sizes vary between requests. Later batches contain a few very large sizes that need wider integers.
 const batches = [2e2, 2e2, 2e2, 2e2, 6e4, 1e6, 1e10].map((largest) => {
   const batch = new Requests();
   for (; batch.length < LENGTH; batch.length++) {
@@ -25,9 +25,9 @@ const batches = [2e2, 2e2, 2e2, 2e2, 6e4, 1e6, 1e10].map((largest) => {
 const keys = batches.flatMap((batch) => [...batch.keys.subarray(0, LENGTH)]);
 const sizes = batches.flatMap((batch) => [...batch.sizes.subarray(0, LENGTH)]);
 
-function rowsOf(asked: Partial<CurveOptions> & Pick<CurveOptions, 'sizes'>, trace = batches) {
+function rowsOf(options: Partial<CurveOptions> & Pick<CurveOptions, 'sizes'>, trace = batches) {
   const curves = new Curves(
-    { policies: ['lru'], settings: {}, seed: '1', sample: 1, operations: false, warmUp: 0, ...asked },
+    { policies: ['lru'], settings: {}, seed: '1', sample: 1, operations: false, warmUp: 0, ...options },
     trace[0]!,
   );
   for (const batch of trace) curves.add(batch);
@@ -37,22 +37,25 @@ function rowsOf(asked: Partial<CurveOptions> & Pick<CurveOptions, 'sizes'>, trac
 test.each([
   [false, [1, 1000, 30_000]],
   [true, [150, 1e5, 3e6, 2e10]],
-])('the log of LRU counts as separate caches do; by bytes: %s', (bytes, capacities) => {
-  const warmUp = LENGTH + 7;
-  const separate = capacities.map((capacity) => {
-    const cache = createKeyCache('lru', { capacity });
-    const missed = sizes.filter((size, i) => !cache.request(keys[i]!, bytes ? size : 1) && i >= warmUp);
-    return {
-      requests: keys.length - warmUp,
-      misses: missed.length,
-      bytesMissed: missed.reduce((a, b) => a + b),
-      refused: cache.refused,
-    };
-  });
-  expect(rowsOf({ sizes: capacities, settings: { bytes }, warmUp })).toMatchObject(separate);
-});
+])(
+  'single-pass LRU counts the same misses as separate caches (capacity in bytes: %s)',
+  (bytes, capacities) => {
+    const warmUp = LENGTH + 7;
+    const separate = capacities.map((capacity) => {
+      const cache = createKeyCache('lru', { capacity });
+      const missed = sizes.filter((size, i) => !cache.request(keys[i]!, bytes ? size : 1) && i >= warmUp);
+      return {
+        requests: keys.length - warmUp,
+        misses: missed.length,
+        bytesMissed: missed.reduce((a, b) => a + b),
+        refused: cache.refused,
+      };
+    });
+    expect(rowsOf({ sizes: capacities, settings: { bytes }, warmUp })).toMatchObject(separate);
+  },
+);
 
-test('Che’s approximation is that of the formula, key by key', () => {
+test('Che’s approximation matches the formula evaluated for each key', () => {
   const weights = Array.from({ length: 20_000 }, (_, i) => 1 / (i + 1));
   const total = weights.reduce((a, b) => a + b);
   const time = 12_345;
@@ -67,7 +70,7 @@ test('Che’s approximation is that of the formula, key by key', () => {
   expect(che(zipfClasses(100, 1), 100)).toBe(0);
 });
 
-test('a warm LRU cache is within 0.3 points of it (three standard errors), and FIFO is not', () => {
+test('a warm LRU cache is within 0.3 percentage points of Che’s approximation, but a FIFO cache is not', () => {
   const rows = rowsOf({ policies: ['lru', 'fifo'], sizes: [100, 10_000], warmUp: LENGTH });
   expect(rows.map((row) => Math.abs(row.missRatio - row.che!) < 0.003)).toEqual([true, true, false, false]);
 });
@@ -77,19 +80,19 @@ test('95 % intervals of samples contain the exact ratio for at least 85 % of the
     ['lru', 's3-fifo'],
     ['lru', 'fifo', 'lfu', 'arc', 'lirs', 'w-tinylfu', 'sieve', 's3-fifo'],
   );
-  const [asked, trace, seeds] = [
+  const [options, trace, seeds] = [
     { policies, sizes: [16_000] },
     batches.slice(0, effort(2, 7)),
     effort(20, 200),
   ];
   const samples = Array.from({ length: seeds }, (_, seed) =>
-    rowsOf({ ...asked, sample: 0.1, seed: `${seed}` }, trace),
+    rowsOf({ ...options, sample: 0.1, seed: `${seed}` }, trace),
   );
-  for (const [i, { missRatio }] of rowsOf(asked, trace).entries()) {
-    const holding = (ratio: number) =>
+  for (const [i, { missRatio }] of rowsOf(options, trace).entries()) {
+    const coverageOf = (ratio: number) =>
       samples.filter((rows) => rows[i]!.low! <= ratio && ratio <= rows[i]!.high!).length / seeds;
-    expect(holding(missRatio)).toBeGreaterThanOrEqual(0.85);
-    expect(holding(missRatio + 0.05)).toBeLessThan(0.15);
+    expect(coverageOf(missRatio)).toBeGreaterThanOrEqual(0.85);
+    expect(coverageOf(missRatio + 0.05)).toBeLessThan(0.15);
   }
 });
 
@@ -98,7 +101,7 @@ test('small caches get a larger sample', () => {
   expect(rows).toMatchObject([{ sample: 1, low: null }, { sample: 0.1 }, { sample: 0.01 }]);
 });
 
-test('a census is exact, or within three standard errors if the keys are too many', () => {
+test('the count of distinct keys is exact, or within three standard errors if keys are sampled', () => {
   const [whole, small] = [new Census(), new Census(10_000)];
   for (const batch of batches) for (const census of [whole, small]) census.add(batch);
   expect(whole.keys).toBe(new Set(keys).size);
@@ -107,7 +110,7 @@ test('a census is exact, or within three standard errors if the keys are too man
   expect(che(small.classes(), 1e6)).toBeCloseTo(che(whole.classes(), 1e6), 1);
 });
 
-test('next requests are found across batches, in several rounds', () => {
+test('the next request for each key is found across batches, in several passes', () => {
   const some = batches.slice(0, 3);
   const later = new Map<number, number>();
   const expected: number[] = [];

@@ -1,6 +1,6 @@
 /** Small binary traces. */
 
-/** `oracleGeneral` records of these ids, at the times 1, 2, … and with the sizes 10, 20, … */
+/** Builds a trace in the `oracleGeneral` format. The records have the times 1, 2, … and the sizes 10, 20, … */
 export function oracle(ids: readonly bigint[]): Buffer {
   const bytes = Buffer.alloc(24 * ids.length, 0xff);
   ids.forEach((id, i) => {
@@ -11,5 +11,5 @@ export function oracle(ids: readonly bigint[]): Buffer {
   return bytes;
 }
 
-/** The lines `a` and `b` a hundred times, as the command `zstd` compresses them. */
+/** The lines `a` and `b`, repeated a hundred times and compressed with the `zstd` command. */
 export const ZSTD = Buffer.from('KLUv/QRYXQAAIGEKYgoBAImrjgieIR/K', 'base64');

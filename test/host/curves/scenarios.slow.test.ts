@@ -1,4 +1,4 @@
-/** The scenarios on policies and sizes find what their comments say. */
+/** The example scenarios on eviction policies and cache sizes give the results that their comments describe. */
 import { expect, test } from 'vitest';
 import { pointOf, type Settings } from '../../support/small-scenario.js';
 
@@ -8,15 +8,18 @@ test.each([
   ['steady popularity', 'lfu', 'lru'],
   ['shifting popularity', 'lru', 'lfu'],
   ['a loop', 'lirs', 'lru'],
-])('with %s, %s hits at least three points more than %s', (traffic, ...policies) => {
-  const [better, worse] = policies.map(
-    (policy) =>
-      pointOf('caching/policies.yaml', { traffic, [POLICY]: policy }, { runs: 1 }).rows.find(
-        ({ measured }) => measured === 'hit',
-      )!.value!,
-  );
-  expect(better! - worse!).toBeGreaterThan(0.03);
-});
+])(
+  'with %s, the hit ratio of %s is at least three percentage points above that of %s',
+  (traffic, ...policies) => {
+    const [better, worse] = policies.map(
+      (policy) =>
+        pointOf('caching/policies.yaml', { traffic, [POLICY]: policy }, { runs: 1 }).rows.find(
+          ({ measured }) => measured === 'hit',
+        )!.value!,
+    );
+    expect(better! - worse!).toBeGreaterThan(0.03);
+  },
+);
 
 test.each<[string, string, Settings, Settings]>([
   ['scan', 'p90(users) < 5ms', { [POLICY]: 'sieve' }, {}],

@@ -1,4 +1,4 @@
-/** Every format of traces gives the same requests, however its bytes are cut, and a broken one names its line. */
+/** All trace formats give the same requests for any chunking of their bytes. A parse error names its line. */
 
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
@@ -29,7 +29,7 @@ function read(chunks: Iterable<Uint8Array>, stated: Stated = {}) {
   return { ...all, broken: trace.broken?.message };
 }
 
-/** Each key as the position of its first request. */
+/** Replaces each key by the index of its first request. */
 const pattern = (keys: readonly number[]) => keys.map((key) => keys.indexOf(key));
 
 test.each<[string, string | Buffer, Stated?]>([
@@ -60,7 +60,7 @@ test.each<[string, string | Buffer, Stated?]>([
   expect(pattern(keys)).toEqual([0, 1, 0]);
 });
 
-test('operations, TTLs and fractions of seconds', () => {
+test('operations, TTLs and fractional seconds are parsed', () => {
   expect(read(cut('0.25,a,1,1,1,GET,0\n1,a,1,1,1,add,60\n1,a,1,,1,delete,0\n', 99))).toMatchObject({
     times: [0.25, 1, 1],
     operations: [0, 1, 2],
@@ -80,7 +80,7 @@ test('lines span chunks and batches', () => {
   expect(found.broken).toContain(`t:${BATCH + 10}: `);
 });
 
-test('two ids with the same hash stay apart', () => {
+test('two ids with the same hash remain distinct', () => {
   // `low ^ mix(high)` is 0 for both, and so their hashes differ only in the low 21 bits of `mix(high)`.
   const seen = new Map<number, number>();
   let high = 2 ** 31;
@@ -119,7 +119,7 @@ describe.each([
     expect(read(decompress(cut(twice(), size)))).toEqual(read(cut('a\nb\n'.repeat(200), 1000)));
   });
 
-  test('a truncated file keeps its whole lines', () => {
+  test('a truncated file yields its complete lines', () => {
     const { broken, keys } = read(decompress(cut(twice().subarray(0, file.length + 8), 1000)));
     expect(broken).toMatch(/^t:201: .* truncated/);
     expect(keys).toHaveLength(200);
@@ -142,7 +142,7 @@ test.each([
   ['Windows ticks', 130_000_000_000_000_000n, 600_000_000n],
   ['.NET ticks', 638_000_000_000_000_000n, 600_000_000n],
   ['ns since 1970', 1_700_000_000_000_000_000n, 60_000_000_000n],
-])('a minute in %s is a minute', (_, start, minute) => {
+])('a timestamp difference of one minute is recognised in %s', (_, start, minute) => {
   const text = `${start},7\n${start + minute},7\n`;
   const source = { isPipe: false, limit: Infinity, open: () => readTrace('t', cut(text, 99), {}, '') };
   const pass = new Pass(source, {} as CacheOptions);

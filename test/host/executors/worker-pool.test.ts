@@ -12,12 +12,12 @@ const died = (why: string): Died => ({ kind: 'died', why });
 /** Fake threads that respond as instructed. Counts how many were started and terminated. */
 function poolOf(
   atOnce: number,
-  answer: (seed: string, thread: number) => Awaited<ReturnType<Thread['ask']>>,
+  respond: (seed: string, thread: number) => Awaited<ReturnType<Thread['ask']>>,
 ) {
   const threads = { started: 0, ended: 0 };
   const start = async (): Promise<Thread> => {
     const number = ++threads.started;
-    return { ask: async ({ seed }) => answer(seed, number), end: async () => void threads.ended++ };
+    return { ask: async ({ seed }) => respond(seed, number), end: async () => void threads.ended++ };
   };
   const pool = createPool(start, atOnce);
   const run = async (count: number) => {

@@ -1,4 +1,4 @@
-/** Models that cannot be loaded: the message says what is wrong, where, and what was most likely meant. */
+/** If a model cannot be loaded, the message gives the problem, its position and the most likely correction. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -37,7 +37,7 @@ test('a missing import is reported with the available names', () => {
   expect(missing('duratoin')).toContain(' (own.js:1); ');
 });
 
-test('a syntax error is reported with only the message of Node', () => {
+test('a syntax error is reported with the message from Node, without a stack trace', () => {
   const error = new SyntaxError('Unexpected number');
   error.stack = 'SyntaxError: Unexpected number\n    at compile (node:internal/modules/esm/utils.js:346:16)';
   expect(notLoaded(error)).toBe('cannot be loaded: Unexpected number (node --check shows the position)');
@@ -50,10 +50,10 @@ test('a module must export one model', async () => {
   expect(await problemWith('one.mjs', MODEL)).toEqual([]);
 });
 
-test('a parameter needs a description as well as a default, or it is taken for a measure', async () => {
-  const bare = MODEL.replace('params: {}', "params: { pause: { kind: 'duration', doc: '50ms' } }");
-  expect(bare).not.toBe(MODEL);
-  expect(await problemWith('bare.mjs', bare)).toEqual([
+test('a parameter without both a default and a description is reported', async () => {
+  const incomplete = MODEL.replace('params: {}', "params: { pause: { kind: 'duration', doc: '50ms' } }");
+  expect(incomplete).not.toBe(MODEL);
+  expect(await problemWith('bare.mjs', incomplete)).toEqual([
     "./bare.mjs: parameter pause needs a default and a description, as in duration('50ms', 'time between two saves')",
   ]);
 });

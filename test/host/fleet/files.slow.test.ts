@@ -1,4 +1,4 @@
-/** The files for Kubernetes and Slurm: well-formed, and their commands are understood. */
+/** The files for Kubernetes and Slurm are well-formed, and use only commands and options that exist. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -32,14 +32,14 @@ test.each([GUIDE, 'kubernetes.yaml', 'kubernetes-hunt.yaml', 'slurm.sh'])(
   },
 );
 
-test('control: an option that does not exist is seen', () => {
+test('control: a misspelt option is extracted', () => {
   expect(optionsIn('npx foretell worker --reddis redis://x\n')).toEqual([['worker', '--reddis']]);
 });
 
 test.each([
   ['kubernetes.yaml', ['Deployment', 'ScaledObject']],
   ['kubernetes-hunt.yaml', ['Job']],
-])('%s: objects of Kubernetes', (name, kinds) => {
+])('%s contains valid Kubernetes objects', (name, kinds) => {
   const documents = parseAllDocuments(textOf(name));
   expect(documents.flatMap(({ errors }) => errors)).toEqual([]);
   const objects = documents.map((each) => each.toJS());
@@ -52,6 +52,6 @@ test.each([
   });
 });
 
-test('slurm.sh: a script that bash understands', () => {
+test('slurm.sh is valid bash', () => {
   expect(spawnSync('bash', ['-n'], { input: textOf('slurm.sh') }).status).toBe(0);
 });

@@ -1,5 +1,5 @@
 /**
- * The output equals that of one core even if workers, Redis and the sender are killed during the work.
+ * A fleet gives the same output as one core, even if workers, Redis and the sender are killed during the work.
  *
  * Needs `redis-server`; without it these tests are skipped, which CI does not allow.
  */
@@ -44,7 +44,7 @@ clients: { app: { target: db, arrivals: poisson(50/s), operations: { read: 100% 
   ),
 };
 
-test('CI has a Redis', () => {
+test('Redis is installed in CI', () => {
   expect(hasRedis || process.env.CI === undefined).toBe(true);
 });
 
@@ -107,7 +107,7 @@ describe.skipIf(!hasRedis)('a fleet', () => {
     await Promise.all([first.kill(), redis.kill()]);
     const rest = [startRedis(false), worker()];
     expect(JSON.parse((await sender.ended).stdout).seeds).toEqual(['1', '2', '3', '4']);
-    // A worker ends although Redis ends at the same moment.
+    // A worker exits cleanly even if Redis stops at the same moment.
     expect(await Promise.all(rest.map(({ kill }) => kill('SIGTERM')))).toMatchObject([{}, { code: 0 }]);
   });
 

@@ -1,4 +1,4 @@
-/** What travels through the queue arrives as it was, and what Foretell did not write is refused. */
+/** Data passes through the job queue unchanged, and data that Foretell did not write is rejected. */
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,12 +15,12 @@ const options: RunOptions = { queue: 'fast', shuffleTies: false };
 const scenario = scenarioOf('queueing/hockey-stick.yaml', { duration: '10s', warmUp: '1s' });
 const modules = { own: [], plugins: [], texts: {} };
 
-test('outcomes come back as they were, Maps, typed arrays and infinities included', () => {
+test('outcomes survive serialisation, including Maps, typed arrays and infinities', () => {
   const outcomes = ['1', '2'].map((seed) => runJob({ scenario, models }, seed, options));
   expect(unpackOutcomes(packOutcomes({ outcomes, took: 1 }), ['1', '2']).outcomes).toEqual(outcomes);
 });
 
-test('scenarios arrive as they were', () => {
+test('scenarios survive serialisation', () => {
   const chunk = {
     options,
     points: [{ name: 'x', scenario: withoutKeywords(scenario), modules }],
@@ -30,8 +30,8 @@ test('scenarios arrive as they were', () => {
 });
 
 test.each([
-  ['no packet', 'rm -rf'],
-  ['something else', packOutcomes({ outcomes: [], took: 1 })],
+  ['arbitrary text', 'rm -rf'],
+  ['a packet of another type', packOutcomes({ outcomes: [], took: 1 })],
   ['an object', { runs: [] }],
 ])('%s in the queue is refused', (_, text) => {
   expect(() => unpackChunk(text)).toThrow();

@@ -16,7 +16,7 @@ export const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
 const CLI = join(ROOT, 'dist/bundle/cli.js');
 export const hasRedis = spawnSync('redis-server', ['--version']).status === 0;
 
-/** @param files texts by path in the folder */
+/** Starts Redis in a temporary folder. `files` maps the paths of files in that folder to their contents. */
 export async function localFleet(files: Readonly<Record<string, string>>) {
   const folder = mkdtempSync(join(tmpdir(), 'foretell-fleet-'));
   mkdirSync(join(folder, 'node_modules'));

@@ -1,4 +1,4 @@
-/** The sender with a scripted queue: sizes of chunks, outcomes that wait, and seeds that kill workers. */
+/** Tests the sender against a scripted queue: chunk sizes, buffering of outcomes, and seeds that kill workers. */
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import type { Point } from '../../../src/experiment/run-one.js';
@@ -10,7 +10,7 @@ import { listOf, runnerOf } from '../../support/runner.js';
 
 const point = { name: 'x', scenario: {}, modelFiles: { own: [], plugins: [] } } as unknown as Point;
 
-/** Each run has taken 10 ms. */
+/** Builds the reply for a completed chunk in which each run took 10 ms. */
 function done(seeds: readonly string[], bytes = 0): Reply {
   const pilot = { series: new Map(), reachedAt: 0 };
   const outcomes = seeds.map((seed) => ({
@@ -22,8 +22,8 @@ function done(seeds: readonly string[], bytes = 0): Reply {
   return { kind: 'done', result: packOutcomes({ outcomes, took: 10 * seeds.length }) };
 }
 
-async function run(runs: number, answer: (seeds: readonly string[]) => Promise<Reply>) {
-  const execute = (data: string) => answer(unpackChunk(data).runs.map(({ seed }) => seed));
+async function run(runs: number, respond: (seeds: readonly string[]) => Promise<Reply>) {
+  const execute = (data: string) => respond(unpackChunk(data).runs.map(({ seed }) => seed));
   const queue = { workers: [{ build: '', threads: 2 }], execute, clear() {}, async end() {} };
   const fleet = createFleet(queue, { queue: 'fast', shuffleTies: false });
   onTestFinished(() => fleet.end());
@@ -35,7 +35,7 @@ async function run(runs: number, answer: (seeds: readonly string[]) => Promise<R
   return outcomes;
 }
 
-test('chunks take at least 200 ms, except those that measure a run at first, and the last', async () => {
+test('chunks take at least 200 ms, except for the initial calibration chunks and the last chunk', async () => {
   const sizes: number[] = [];
   let last: Promise<unknown> = Promise.resolve();
   await run(2000, async (seeds) => {
@@ -47,21 +47,21 @@ test('chunks take at least 200 ms, except those that measure a run at first, and
   expect(Math.min(...sizes.slice(6, -1))).toBeGreaterThanOrEqual(20);
 });
 
-test('the rest of a chunk that a worker gives back is sent again', async () => {
+test('the unfinished runs of a chunk are sent again', async () => {
   expect(await run(100, async (seeds) => done(seeds.slice(0, 7)))).toHaveLength(100);
 });
 
-test('while the first chunk is late, at most 100 outcomes of 1 MiB wait for it', async () => {
-  let [asked, waited] = [0, 0];
+test('while the first chunk is late, at most 100 outcomes of 1 MiB are buffered', async () => {
+  let [sent, buffered] = [0, 0];
   await run(130, async (seeds) => {
-    asked += seeds.length;
-    while (seeds[0] === '0' && waited < asked) {
-      waited = asked;
+    sent += seeds.length;
+    while (seeds[0] === '0' && buffered < sent) {
+      buffered = sent;
       for (let turn = 0; turn < 10; turn++) await setImmediate();
     }
     return done(seeds, 2 ** 20);
   });
-  expect(waited).toBe(100);
+  expect(buffered).toBe(100);
 });
 
 test('a seed that kills its worker is lost, but the seeds that ran with it are not', async () => {

@@ -1,4 +1,7 @@
-/** The page of `foretell open` in a real Chromium, offline. The report's browser test fails under CI if there is none. */
+/**
+ * Tests the page of `foretell open` in Chromium, offline. In CI, the report's browser test fails if Chromium is
+ * missing.
+ */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -38,30 +41,30 @@ afterAll(() => rmSync(folder, { recursive: true }));
 describe.skipIf(executablePath === undefined)('in Chromium', () => {
   let browser: Browser;
   let page: Page;
-  /** Errors, violations of the policy, and requests. */
-  const trouble: string[] = [];
+  /** Console messages, page errors and network requests. Every test must leave this list empty. */
+  const problems: string[] = [];
 
   beforeAll(async () => {
     browser = await chromium.launch({ executablePath: executablePath!, args: ARGUMENTS, timeout: 0 });
     page = await browser.newPage({ offline: true, viewport: { width: 1400, height: 900 } });
     page.setDefaultTimeout(effort(120_000, 1_200_000));
-    page.on('console', (message) => trouble.push(message.text()));
-    page.on('pageerror', (error) => trouble.push(error.message));
+    page.on('console', (message) => problems.push(message.text()));
+    page.on('pageerror', (error) => problems.push(error.message));
     page.on(
       'request',
-      (request) => /^(blob:|data:|file:.*\.html$)/.test(request.url()) || trouble.push(request.url()),
+      (request) => /^(blob:|data:|file:.*\.html$)/.test(request.url()) || problems.push(request.url()),
     );
     writeFileSync(join(folder, 'shop.yaml'), SHOP);
     await open('shop.yaml');
   });
   afterAll(() => browser.close());
-  afterEach(() => expect(trouble.splice(0)).toEqual([]));
+  afterEach(() => expect(problems.splice(0)).toEqual([]));
 
   async function open(file: string) {
     expect(foretell('open', file, '--out', 'page.html').status).toBe(0);
     await page.goto(pathToFileURL(join(folder, 'page.html')).href);
   }
-  const sees = (selector: string, hasText: string | RegExp) =>
+  const waitForText = (selector: string, hasText: string | RegExp) =>
     page.locator(selector, { hasText }).first().waitFor();
   const named = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).first();
   const stop = () => page.evaluate("run.textContent === 'Stop' && run.click()");
@@ -71,13 +74,13 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     );
   const linkTo = (text: string) => `#design=${deflateSync(text).toString('base64url')}`;
 
-  /** Verdict and digest of the file's runs. */
-  async function answer() {
+  /** Waits for the runs to finish, and returns the verdict and digest that the page shows. */
+  async function resultOfPage() {
     await page.waitForSelector('[data-stage=complete], [data-stage=refined]');
     await stop();
     return (await page.textContent('#as-written'))!.split(': ')[1];
   }
-  function answerOfCommand(...args: string[]) {
+  function resultOfCommand(...args: string[]) {
     const { verdict, digest } = JSON.parse(
       foretell('run', ...args, '--json', '--no-report', '--jobs', '1').stdout,
     );
@@ -89,24 +92,24 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     return readFileSync(join(folder, 'saved.yaml'), 'utf8');
   }
 
-  test('a file arrives as text, and runs', async () => {
-    expect(await answer()).toBe(answerOfCommand('shop.yaml'));
+  test('a scenario is embedded as text, not as markup, and runs', async () => {
+    expect(await resultOfPage()).toBe(resultOfCommand('shop.yaml'));
     expect(await saved('Save YAML')).toBe(SHOP);
-    await sees('#verdict', 'Is <i>this</i> text?');
-    await sees('[data-name="api → db"]', /\/s.*p50/);
+    await waitForText('#verdict', 'Is <i>this</i> text?');
+    await waitForText('[data-name="api → db"]', /\/s.*p50/);
   });
 
-  test('the first slider is the load, and edits the text', async () => {
+  test('the first slider sets the load and updates the scenario text', async () => {
     await named('Keep to compare').click();
     await page.getByRole('slider').first().press('ArrowRight');
-    expect(await answer()).toBe(
-      answerOfCommand('shop.yaml', '--set', 'clients.users.arrivals=poisson(55/s)'),
+    expect(await resultOfPage()).toBe(
+      resultOfCommand('shop.yaml', '--set', 'clients.users.arrivals=poisson(55/s)'),
     );
     expect(await saved('Save YAML')).toBe(SHOP.replace('50/s', '55/s'));
-    await sees('.tile', 'kept: ');
+    await waitForText('.tile', 'kept: ');
   });
 
-  test('faults land at the time pointed at, by mouse and by keyboard', async () => {
+  test('faults are added at the selected time, by mouse and by keyboard', async () => {
     await page.fill('#time', '1');
     await page.fill('#lasting', '1');
     await named('Crash').dragTo(named(/^node db/));
@@ -114,11 +117,11 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     await named('Cut link').press('Enter');
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
-    const shown = await answer();
+    const shown = await resultOfPage();
     expect(await saved('Save YAML')).toContain(
       '  - { at: 1s, for: 1s, crash: db/1 }\n  - { at: 2.5s, for: 1s, degrade: db/1, to: api, loss: 100% }',
     );
-    expect(shown).toBe(answerOfCommand('saved.yaml'));
+    expect(shown).toBe(resultOfCommand('saved.yaml'));
     expect(shown).toMatch(/^FAIL/);
     await page.locator('#notice').getByRole('button', { name: 'Close' }).click();
   });
@@ -137,10 +140,10 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
     );
     await page.press('#position', 'End');
     expect(await current()).toMatch(/users.* ends after/);
-    await sees('.part.current', 'users');
+    await waitForText('.part.current', 'users');
   });
 
-  test('charts are drawn and saved, and all fits on a phone', async () => {
+  test('charts can be saved, and the page fits a phone screen', async () => {
     await page.setViewportSize({ width: 390, height: 800 });
     await page.locator('#charts').scrollIntoViewIfNeeded();
     expect(await saved(/as SVG$/)).toMatch(/^<svg.*<text/s);
@@ -150,30 +153,30 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
   });
 
   test('another copy of the page opens a link', async () => {
-    const before = await answer();
+    const before = await resultOfPage();
     await named('Copy link').click();
-    await sees('#notice', 'The link is');
+    await waitForText('#notice', 'The link is');
     foretell('open', '--out', 'other.html');
     await page.goto(pathToFileURL(join(folder, 'other.html')).href + new URL(page.url()).hash);
-    expect(await answer()).toBe(before);
+    expect(await resultOfPage()).toBe(before);
   });
 
-  test('the editor explains, reports mistakes, and completes', async () => {
+  test('the editor shows help, errors and completions', async () => {
     await page.locator('.cm-content').getByText('threads', { exact: true }).hover();
-    await sees('.help', 'processes concurrently');
+    await waitForText('.help', 'processes concurrently');
     await page.press('.cm-content', 'Control+End');
     await page.keyboard.type('warm');
-    await sees('#problems', /Line 16: expected/);
+    await waitForText('#problems', /Line 16: expected/);
     await page.getByRole('option', { name: 'warmUp' }).click();
     await page.keyboard.type('500ms');
-    const shown = await answer();
+    const shown = await resultOfPage();
     expect(await saved('Save YAML')).toMatch(/\nwarmUp: 500ms$/);
-    expect(shown).toBe(answerOfCommand('saved.yaml'));
+    expect(shown).toBe(resultOfCommand('saved.yaml'));
   });
 
   test.each([
-    ['a model', linkTo(SHOP.replace('service', './mine.js')), '#problems', 'runs no code'],
-    ['words', linkTo(`${SHOP}plugins: [./mine.js]`), '#status', 'plugins ./mine.js cannot be loaded'],
+    ['a custom model', linkTo(SHOP.replace('service', './mine.js')), '#problems', 'runs no code'],
+    ['a plugin', linkTo(`${SHOP}plugins: [./mine.js]`), '#status', 'plugins ./mine.js cannot be loaded'],
     ['many nodes', linkTo(SHOP.replace('db: {', 'db: { count: 2001,')), '#status', 'has 2,003 nodes'],
     ['a long run', linkTo(SHOP.replace('4s', '10h')), '#status', 'events in a run'],
     [
@@ -183,10 +186,10 @@ describe.skipIf(executablePath === undefined)('in Chromium', () => {
       'only the data files',
     ],
     ['too much text', linkTo('#'.repeat(70_000)), '#notice', 'at most 64 KiB'],
-    ['its end cut off', linkTo(SHOP).slice(0, -9), '#notice', 'damaged'],
+    ['a truncated end', linkTo(SHOP).slice(0, -9), '#notice', 'damaged'],
   ])('a link with %s is refused', async (_, fragment, where, why) => {
     await goTo(fragment);
-    await sees(where, why);
+    await waitForText(where, why);
   });
 
   test('runs that are too short get longer, and their command gives the same result', async () => {
@@ -199,28 +202,28 @@ clients: { users: { target: server, arrivals: poisson(100/s), operations: { requ
     );
     expect(foretell('run', 'short.yaml', '--no-report').stdout).toContain('too short');
     await open('short.yaml');
-    await sees('#verdict', 'Overrides: duration=');
-    await sees('#basis', /intervals\.\s*$/);
+    await waitForText('#verdict', 'Overrides: duration=');
+    await waitForText('#basis', /intervals\.\s*$/);
     await stop();
     const command = (await page.textContent('#section-reproduce code'))!.split(' ').slice(2);
     expect(await page.textContent('#section-reproduce table')).toContain(
-      answerOfCommand(...command)
+      resultOfCommand(...command)
         .split(' ')
         .at(-1),
     );
   });
 
-  test('the policy forbids other scripts, and this test notices', async () => {
+  test('control: the content security policy blocks other scripts, and the violation is recorded', async () => {
     await page.evaluate(
       "document.body.append(Object.assign(document.createElement('script'), { text: '0' }))",
     );
     await expect
-      .poll(() => trouble.splice(0).join(), { timeout: 60_000 })
+      .poll(() => problems.splice(0).join(), { timeout: 60_000 })
       .toContain('Content Security Policy');
   });
 
   test.each(SHIPPED)('the digest of %s matches that of the command line', async (path) => {
     await open(SCENARIOS + path);
-    expect(await answer()).toBe(answerOfCommand(SCENARIOS + path));
+    expect(await resultOfPage()).toBe(resultOfCommand(SCENARIOS + path));
   });
 });

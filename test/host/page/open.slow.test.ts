@@ -1,4 +1,4 @@
-/** `foretell open` and `run --open`: what they write, and what they refuse. */
+/** Tests the files that `foretell open` and `run --open` write, and the scenarios that they reject. */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ const read = (path: string) => readFileSync(join(folder, path), 'utf8');
 const write = (path: string, text: string) => writeFileSync(join(folder, path), text);
 const run = (...args: string[]) => JSON.parse(foretell('run', ...args, '--json', '--jobs', '1').stdout);
 
-test('the page is under 3 MB, and its policy adds only its script and workers', () => {
+test('the page is under 3 MB, and its content security policy allows only its own script and workers', () => {
   foretell('open', '--out', 'page.html');
   const page = read('page.html');
   expect(Buffer.byteLength(page)).toBeLessThan(3e6);
@@ -22,7 +22,7 @@ test('the page is under 3 MB, and its policy adds only its script and workers', 
   );
 });
 
-test('a report links to the page only if it is there, and the page has the settings', () => {
+test('a report links to the page only if it was written, and the page includes the settings', () => {
   write('a.yaml', 'duration: 1s\nnodes: { db: { model: consensus/raft, count: 3 } }');
   const args = ['a.yaml', '--set', 'nodes.db.count=5', '--seed', '007', '--runs', '2'];
   const alone = read(run(...args).files.report);
@@ -52,7 +52,7 @@ test.each([
   ['work-queue', 'pass', 'nodes.orders.params.ack=auto', 'fail'],
   ['transactions', 'fail', 'nodes.db.params.isolation=serializable-snapshot', 'pass'],
   ['retry-storm', 'fail', 'clients.users.budget=share(10%)', 'pass'],
-])('the template %s is %s, and with %s %s', (name, before, setting, after) => {
+])('the verdict of template %s is %s, and with %s it is %s', (name, before, setting, after) => {
   foretell('new', name, '--template', name);
   const verdict = (...more: string[]) => run(`${name}.yaml`, '--no-report', '--runs', '1', ...more).verdict;
   expect([verdict(), verdict('--set', setting)]).toEqual([before, after]);

@@ -25,7 +25,7 @@ const raft = loadScenario('scenarios/consensus/raft-leader-partition.yaml', {
 /** Some of these tests check what a failure shrinks to. */
 const FIXED = { seed: 1, numRuns: 200, endOnFailure: false };
 
-/** The same scenario, if it is a valid one. */
+/** Prints the scenario and parses it again. Throws if it is invalid. */
 function readAgain(scenario: Scenario, { models }: Loaded): Scenario {
   const text = printScenario(scenario, models);
   const parsed = parseScenario(text, { file: 'drawn.yaml', models, readFile: () => undefined });
@@ -37,7 +37,7 @@ function readAgain(scenario: Scenario, { models }: Loaded): Scenario {
 const stepsOf = <T>(arbitrary: fc.Arbitrary<T>, value: T): readonly T[] =>
   [...arbitrary.shrink(value, undefined)].map((step) => step.value);
 
-/** The smallest value that fast-check finds for which this is true. */
+/** Returns the smallest value that fast-check finds for which `isBad` is true. */
 function smallest<T>(arbitrary: fc.Arbitrary<T>, isBad: (value: T) => boolean): T {
   const details = fc.check(
     fc.property(arbitrary, (value) => !isBad(value)),
@@ -62,12 +62,15 @@ describe('fault plans', () => {
       { ...FIXED, numRuns: effort(30, 200) },
     );
     // Control: a plan for a cluster that does not exist is rejected.
-    const stranger = {
+    const otherCluster = {
       ...raft.scenario,
       nodes: raft.scenario.nodes.map((group) => ({ ...group, name: 'other' })),
     };
-    const drawn = fc.sample(faultPlans(raft, { faults: { min: 1, max: 1 } }), { seed: 1, numRuns: 1 })[0]!;
-    expect(() => readAgain({ ...stranger, faults: drawn }, raft)).toThrow();
+    const generated = fc.sample(faultPlans(raft, { faults: { min: 1, max: 1 } }), {
+      seed: 1,
+      numRuns: 1,
+    })[0]!;
+    expect(() => readAgain({ ...otherCluster, faults: generated }, raft)).toThrow();
   });
 
   test('have the requested number and kinds of faults', () => {
@@ -82,17 +85,17 @@ describe('fault plans', () => {
   });
 
   test('have faults of every kind that the model tolerates', () => {
-    const drawn = fc.sample(plans, { seed: 1, numRuns: 1000 }).flat();
-    const kinds = new Set(drawn.map(({ action }) => action.kind));
+    const generated = fc.sample(plans, { seed: 1, numRuns: 1000 }).flat();
+    const kinds = new Set(generated.map(({ action }) => action.kind));
     expect([...kinds].sort()).toEqual([...KINDS].sort());
   });
 
-  test('print as their faults, in words', () => {
+  test('print as the texts of their faults', () => {
     const [plan] = fc.sample(faultPlans(raft, { faults: { min: 2, max: 2 } }), { seed: 1, numRuns: 1 });
     const words = plan!.map(({ text }) => text).join('; ');
     expect(fc.stringify(plan)).toBe(words);
     expect(`${plan}`).toBe(words);
-    expect([...plan!]).toEqual(plan); // and are plain data otherwise
+    expect([...plan!]).toEqual(plan); // the plan is otherwise a plain array
     expect(fc.stringify(fc.sample(faultPlans(raft, { faults: { min: 0, max: 0 } }), 1)[0])).toBe('no faults');
   });
 
@@ -108,7 +111,7 @@ describe('fault plans', () => {
     expect(long[0]!.duration).toBeLessThan(1.1e9);
   });
 
-  test('written by hand shrink, too', () => {
+  test('also shrink if they are given as examples', () => {
     const [plan] = fc.sample(faultPlans(raft, { faults: { min: 3, max: 3 } }), { seed: 1, numRuns: 1 });
     expect(plans.canShrinkWithoutContext(plan)).toBe(true);
     expect(plans.canShrinkWithoutContext(['crash'])).toBe(false);
@@ -124,8 +127,8 @@ describe('fault plans', () => {
       fc.property(faultPlans(raft, { faults: { min: 4, max: 4 } }), fc.nat(), (first, which) => {
         let plan = first;
         let steps = 0;
-        for (let simpler = stepsOf(plans, plan); simpler.length > 0; simpler = stepsOf(plans, plan)) {
-          plan = simpler[which % simpler.length]!;
+        for (let smaller = stepsOf(plans, plan); smaller.length > 0; smaller = stepsOf(plans, plan)) {
+          plan = smaller[which % smaller.length]!;
           steps += 1;
           expect(steps).toBeLessThan(2000);
         }
@@ -137,13 +140,13 @@ describe('fault plans', () => {
 });
 
 describe('cases', () => {
-  const drawn = scenarios(raft);
+  const generated = scenarios(raft);
 
-  test('are valid, and so is what they shrink to; their seed stays', () => {
+  test('are valid before and after shrinking, and keep their seed', () => {
     fc.assert(
-      fc.property(drawn, fc.nat(), (first, which) => {
+      fc.property(generated, fc.nat(), (first, which) => {
         expect(readAgain(first.scenario, raft)).toEqual(first.scenario);
-        const steps = stepsOf(drawn, first);
+        const steps = stepsOf(generated, first);
         for (const { scenario } of steps) expect(scenario.seed).toBe(first.scenario.seed);
         if (steps.length === 0) return;
         const { scenario } = steps[which % steps.length]!;
@@ -159,9 +162,9 @@ describe('cases', () => {
     expect(fc.stringify(one)).toBe(`seed ${seed}: ${faults[0]!.text}`);
   });
 
-  test('are the same for the same seed of fast-check, and others for another', () => {
+  test('depend only on the seed of fast-check', () => {
     const seedsOf = (seed: number) =>
-      fc.sample(drawn, { seed, numRuns: 5 }).map(({ scenario }) => scenario.seed);
+      fc.sample(generated, { seed, numRuns: 5 }).map(({ scenario }) => scenario.seed);
     expect(seedsOf(1)).toEqual(seedsOf(1));
     expect(seedsOf(1)).not.toEqual(seedsOf(2));
   });
@@ -180,11 +183,11 @@ describe.each([
   ['workloads', (loaded: Loaded) => workloads(loaded).map((clients) => ({ clients }))],
 ] as const)('%s', (_, partsOf) => {
   test('are valid, and differ', () => {
-    const drawn = fc.sample(partsOf(raft) as fc.Arbitrary<Partial<Scenario>>, { ...FIXED, numRuns: 50 });
-    for (const parts of drawn) {
+    const generated = fc.sample(partsOf(raft) as fc.Arbitrary<Partial<Scenario>>, { ...FIXED, numRuns: 50 });
+    for (const parts of generated) {
       const scenario = { ...raft.scenario, ...parts };
       expect(readAgain(scenario, raft)).toEqual(scenario);
     }
-    expect(new Set(drawn.map((parts) => JSON.stringify(parts))).size).toBeGreaterThan(40);
+    expect(new Set(generated.map((parts) => JSON.stringify(parts))).size).toBeGreaterThan(40);
   });
 });

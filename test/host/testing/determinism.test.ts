@@ -6,13 +6,13 @@ import { durable, load, messageOf } from './register.js';
 
 /** Keeps a counter across runs, which is nondeterministic. */
 function remembering(): AnyModel {
-  let asked = 0;
+  let requests = 0;
   return {
     ...durable,
     name: 'remembering',
     on: {
       request: (_state: unknown, request: Request, ctx: { ok: (request: Request, value: number) => void }) =>
-        ctx.ok(request, asked++),
+        ctx.ok(request, requests++),
     },
   };
 }

@@ -41,14 +41,14 @@ describe('a scenario file', () => {
 describe('runs', () => {
   const loaded = load('runs', durable);
 
-  test('are the same for the same seed, and others for another', () => {
+  test('depend only on the seed', () => {
     const digest = (seed: number) => runScenario(loaded, { seed }).record.digest;
     expect(digest(3)).toBe(digest(3));
     expect(digest(3)).not.toBe(digest(4));
     expect(runScenario(loaded).record.seed).toBe('1');
   });
 
-  test('several have seeds that count up', () => {
+  test('have consecutive seeds', () => {
     expect(runScenarios(loaded).map(({ record }) => record.seed)).toEqual(['1', '2', '3']);
     expect(runScenarios(loaded, { runs: 2, seed: 9 }).map(({ record }) => record.seed)).toEqual(['9', '10']);
   });

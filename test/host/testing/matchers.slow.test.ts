@@ -12,7 +12,7 @@ const [badRun, goodRun] = [runScenario(bad), runScenario(good)];
 const idle = runScenario(load('idle', durable, { 'clients.app.arrivals': 'constant(0.1/s)' }));
 const stopped = runScenario(load('stopped', durable, { maxEvents: 500 }));
 
-/** What must be true of every message. */
+/** Asserts that the message fits in 80 columns, except for the reproduction command, and returns it. */
 function narrow(message: string): string {
   const wide = message.split('\n').filter((line) => line.length > 80 && !line.includes('Reproduce:'));
   expect(wide).toEqual([]);
@@ -89,7 +89,7 @@ describe('toSatisfy', () => {
     expect(badRun).not.toSatisfy('linearizable');
   });
 
-  test('takes rules of monitors', () => {
+  test('accepts invariants', () => {
     const raft = loadScenario('scenarios/consensus/raft-stale-reads.yaml', {
       set: { duration: '3s', faults: '[]' },
     });
@@ -125,7 +125,7 @@ describe('toSatisfy', () => {
     expect(messageOf(() => expect(crdt).toSatisfy('pn-counter(adders)'))).toMatch(/could not be checked/);
   });
 
-  test('takes the session guarantees', () => {
+  test('accepts session guarantees', () => {
     // A read from any server may miss the client's own write. A read through the log may not.
     const sessions = (reads: string) =>
       runScenario(
@@ -148,7 +148,7 @@ describe('toSatisfy', () => {
     expect(narrow(messageOf(() => expect(log).not.toSatisfy('monotonic-reads')))).toMatch(/holds, but was/);
   });
 
-  test('takes progress', () => {
+  test('accepts progress', () => {
     expect(goodRun).toSatisfy('progress within 1s');
     expect(goodRun).not.toSatisfy('progress(app) within 1ms');
     expect(messageOf(() => expect(goodRun).toSatisfy('progress within 1ms'))).toMatch(
@@ -235,7 +235,7 @@ describe('toConverge', () => {
   });
 });
 
-test('anything but runs is refused', () => {
+test('a value that is not a run is rejected', () => {
   for (const received of [3, [], undefined, [goodRun, 3]])
     expect(messageOf(() => expect(received).toBeLinearizable())).toMatch(/expected a run, or a list of runs/);
 });

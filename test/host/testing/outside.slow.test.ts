@@ -1,4 +1,4 @@
-/** Scenario files as tests, seen from another project: the package comes from its `node_modules`. */
+/** Tests `testScenario` from a separate project that imports the package from its `node_modules`. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -92,6 +92,6 @@ describe('scenario files as tests', () => {
   });
 });
 
-test('its types are those of a vitest project', () => {
+test('the matchers type-check in a vitest project', () => {
   expect(project.run('node node_modules/typescript/bin/tsc -p .').output).toBe('');
 });

@@ -13,7 +13,7 @@ const raft = (reads: string) =>
 
 const pathIn = (message: string) => message.match(/foretell replay (\S+)/)![1]!;
 
-describe('a register that forgets in a crash', () => {
+describe('a register that loses writes in a crash', () => {
   const loaded = load('forgetful');
   const message = messageOf(() => assertHolds(loaded, { out: OUT }));
   const again = { seed: 1, path: message.match(/path: '([\d:]+)'/)![1]! };
@@ -63,7 +63,7 @@ describe('a register that forgets in a crash', () => {
   });
 });
 
-test('a register that saves first passes', () => {
+test('a register that saves before it responds passes', () => {
   const held = assertHolds(load('durable', durable));
   expect(held.runs).toBe(100);
   expect(held.operations).toBeGreaterThan(5000);
@@ -96,7 +96,7 @@ describe('Raft', () => {
 describe('expectations', () => {
   test('replace those of the file', () => {
     const message = messageOf(() =>
-      assertHolds(load('claims', forgetful), { expectations: ['linearizable'], out: OUT }),
+      assertHolds(load('overridden', forgetful), { expectations: ['linearizable'], out: OUT }),
     );
     expect(message).toMatch(/^linearizable\(app\) does not hold/);
     const { runs } = assertHolds(raft('stale'), { expectations: ['invariant'], runs: 10 });
@@ -119,7 +119,7 @@ describe('expectations', () => {
 
 describe('a property does not pass with', () => {
   test('an expectation that checked nothing', () => {
-    const idle = load('nobody', durable, { 'clients.app.arrivals': 'constant(0.1/s)' });
+    const idle = load('no-operations', durable, { 'clients.app.arrivals': 'constant(0.1/s)' });
     expect(messageOf(() => assertHolds(idle, { runs: 5, workload: false }))).toBe(
       'linearizable(app) checked nothing in 5 cases, so it was never tested',
     );
@@ -132,7 +132,7 @@ describe('a property does not pass with', () => {
     );
   });
 
-  test('a time limit that was over before the first case', () => {
+  test('a time limit that expires before the first case', () => {
     expect(messageOf(() => assertHolds(load('late', durable), { timeLimit: 0 }))).toMatch(/no case finished/);
     expect(assertHolds(load('in-time', durable), { timeLimit: 60_000, runs: 3 }).runs).toBe(3);
   });

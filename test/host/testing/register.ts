@@ -1,4 +1,4 @@
-/** A register with a bug, the same without, and scenario files for them. */
+/** A register model with a bug, a correct version of it, and scenario files for both. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Loaded, type LoadOptions, loadScenario } from '../../../src/host/testing/index.js';
@@ -11,7 +11,7 @@ interface State {
 
 const head = { about: 'a register', source: 'made up', leavesOut: 'replication' };
 
-function answer(state: State, { f, key, value }: Request): number | null {
+function apply(state: State, { f, key, value }: Request): number | null {
   if (f === 'write') state.values[String(key)] = value as number;
   return f === 'write' ? (value as number) : (state.values[String(key)] ?? null);
 }
@@ -31,7 +31,7 @@ const savesLater: Model<{
     return { values: { ...(saved as State | undefined)?.values } };
   },
   on: {
-    request: (state, request, ctx) => ctx.ok(request, answer(state, request)),
+    request: (state, request, ctx) => ctx.ok(request, apply(state, request)),
     save(state, _message, ctx) {
       ctx.persist(state);
       ctx.setTimer({ kind: 'save' }, ctx.params.saveEvery);
@@ -48,7 +48,7 @@ export const durable: AnyModel = defineModel({
   init: (saved): State => ({ values: { ...(saved as State | undefined)?.values } }),
   on: {
     request(state, request, ctx) {
-      const result = answer(state, request);
+      const result = apply(state, request);
       if (request.f === 'write') ctx.persist(state);
       ctx.ok(request, result);
     },
@@ -62,8 +62,8 @@ export const doublyWrong: AnyModel = {
   on: {
     ...forgetful.on,
     request(state: State, request: Request, ctx: { ok: (request: Request, value: number | null) => void }) {
-      if (Object.values(state.values).includes(7)) throw new Error('a 7 is more than I can bear');
-      ctx.ok(request, answer(state, request));
+      if (Object.values(state.values).includes(7)) throw new Error('the register holds a 7');
+      ctx.ok(request, apply(state, request));
     },
   },
 };
@@ -87,7 +87,7 @@ expect:
   - linearizable(app)
 `;
 
-/** A scenario file with this text, as a test has it. */
+/** Writes a scenario file with this text, and returns its path. */
 export function fileOf(name: string, text: string): string {
   mkdirSync(OUT, { recursive: true });
   const file = join(OUT, `${name}.yaml`);
@@ -102,7 +102,7 @@ export const load = (
   text = TEXT,
 ): Loaded => loadScenario(fileOf(name, text), { models: { './register.js': model }, set });
 
-/** What it throws. */
+/** Returns the message of the error that `run` throws. */
 export function messageOf(run: () => unknown): string {
   try {
     run();

@@ -1,6 +1,6 @@
 /**
- * Pauses between attempts, measured at a callee that always fails, against the definitions in M. Brooker, "Exponential
- * Backoff And Jitter", AWS Architecture Blog, 2015; `base` is the first pause.
+ * Compares the pauses between attempts with the definitions in M. Brooker, "Exponential Backoff And Jitter", AWS
+ * Architecture Blog, 2015. The callee always fails. `base` is the first pause.
  */
 import { describe, expect, test } from 'vitest';
 import { kolmogorovSmirnov } from '../../kernel/goodness.js';
@@ -24,7 +24,7 @@ const JITTERED: Readonly<Record<string, Range>> = {
   decorrelated: (_, before) => [BASE, 3 * Math.max(BASE, before)],
 };
 
-/** For each operation the pauses before its retries, ms. */
+/** Returns the pauses before the retries of each operation, in ms. */
 function pauses(kind: string): readonly (readonly number[])[] {
   const db = server((request, ctx) => ctx.fail(request, 'broken'));
   const backoff = kind === 'constant' ? 'constant(10ms)' : `${kind}(10ms, 100ms)`;
@@ -55,36 +55,39 @@ test.each(Object.entries(FIXED))('%s', (kind, range) => {
 
 describe.each(Object.entries(JITTERED))('%s', (kind, own) => {
   const seen = pauses(kind);
-  /** Where each pause lies in its range, from 0 to 1; those that the cap may have cut are counted instead. */
+  /**
+   * Returns the position of each pause in its range, from 0 to 1. Pauses whose range exceeds the cap are only
+   * counted.
+   */
   const placed = (range: Range) => {
     const places: number[] = [];
-    const cut = { seen: 0, expected: 0, variance: 0 };
+    const capped = { seen: 0, expected: 0, variance: 0 };
     for (const operation of seen)
       for (const [i, pause] of operation.entries()) {
         const [low, high] = range(i + 1, operation[i - 1] ?? 0);
         if (high <= CAP) places.push((pause - low) / (high - low));
         else {
           const share = (high - CAP) / (high - low);
-          cut.expected += share;
-          cut.variance += share * (1 - share);
-          if (pause > CAP - 1e-5) cut.seen++;
+          capped.expected += share;
+          capped.variance += share * (1 - share);
+          if (pause > CAP - 1e-5) capped.seen++;
         }
       }
-    return { places, cut };
+    return { places, cut: capped };
   };
 
   test('pauses are uniform over the expected range, and do not fit the other ranges', () => {
     for (const [name, range] of Object.entries(JITTERED)) {
-      const chance = kolmogorovSmirnov(placed(range).places, (x) => Math.max(0, Math.min(1, x)));
-      if (name === kind) expect(chance).toBeGreaterThan(LEVEL);
-      else expect(chance).toBeLessThan(LEVEL);
+      const pValue = kolmogorovSmirnov(placed(range).places, (x) => Math.max(0, Math.min(1, x)));
+      if (name === kind) expect(pValue).toBeGreaterThan(LEVEL);
+      else expect(pValue).toBeLessThan(LEVEL);
     }
   });
 
   test('pauses never exceed the cap, and reach it with the expected frequency', () => {
     expect(Math.max(...seen.flat())).toBeLessThan(CAP + 1e-5);
-    const { cut } = placed(own);
-    expect(cut.expected > 0).toBe(kind === 'decorrelated');
-    expect(Math.abs(cut.seen - cut.expected)).toBeLessThanOrEqual(4 * Math.sqrt(cut.variance));
+    const { cut: capped } = placed(own);
+    expect(capped.expected > 0).toBe(kind === 'decorrelated');
+    expect(Math.abs(capped.seen - capped.expected)).toBeLessThanOrEqual(4 * Math.sqrt(capped.variance));
   });
 });

@@ -4,23 +4,23 @@ import { MILLISECOND, type RequestSpec, type Router, SECOND } from '../../../src
 import type { Balance } from '../../../src/model/policy.js';
 import { createBalancer } from '../../../src/sim/calls/balance.js';
 
-const ASK = { f: 'read' } as RequestSpec;
+const REQUEST = { f: 'read' } as RequestSpec;
 
 const balancer = (balance: Balance, place = 0, now = () => 0) =>
   createBalancer(balance, { members: [4, 5, 6], place, now, uniform: () => 0, router: () => ({}) as Router });
 
 test('least-connections: callers start with different members, and a repeated pick takes another idle one', () => {
   const calls = balancer({ kind: 'least-connections' }, 1);
-  expect([calls.pick(ASK), calls.pick(ASK), calls.pick(ASK)]).toEqual([5, 6, 4]);
+  expect([calls.pick(REQUEST), calls.pick(REQUEST), calls.pick(REQUEST)]).toEqual([5, 6, 4]);
   calls.sent!(4);
-  expect([calls.pick(ASK), calls.pick(ASK), calls.pick(ASK)]).toEqual([5, 6, 5]);
+  expect([calls.pick(REQUEST), calls.pick(REQUEST), calls.pick(REQUEST)]).toEqual([5, 6, 5]);
 });
 
 test('peak-ewma: a member that was slow once is tried again when its average has decayed', () => {
   let now = 0;
   const calls = balancer({ kind: 'peak-ewma', decay: SECOND }, 0, () => now);
   const picks = Array.from({ length: 40 }, (_, i) => {
-    const member = calls.pick(ASK);
+    const member = calls.pick(REQUEST);
     calls.sent!(member);
     now += 100 * MILLISECOND;
     calls.ended!(member, (i === 0 ? 100 : 10) * MILLISECOND, now);

@@ -71,12 +71,12 @@ export function behind(scenario: Scenario, services: readonly Service[]): Scenar
 
 /** One test case. The seed determines its faults, network and workload. */
 export function caseOf(scenario: Scenario, seed: number): CaseOutcome {
-  const drawn = generateScenario(
+  const generated = generateScenario(
     { variants: [scenario], hunting: huntingOf(scenario) },
     models,
     String(seed),
   );
-  return runCase(drawn, models, { freeze: true });
+  return runCase(generated, models, { freeze: true });
 }
 
 // ---- generated policies
@@ -140,7 +140,7 @@ export const anyPolicy: fc.Arbitrary<Partial<Policy>> = fc.record(
   { requiredKeys: ['timeout', 'attempts'] },
 );
 
-/** Never tries a write twice. */
+/** A random policy that never sends a write twice. */
 export const carefulPolicy: fc.Arbitrary<Partial<Policy>> = fc
   .tuple(anyPolicy, fc.constantFrom('safe', 'failed'))
   .map(([policy, retry]) => ({ ...policy, retry, hedge: POLICY_DEFAULTS.hedge }));

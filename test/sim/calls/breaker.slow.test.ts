@@ -32,7 +32,7 @@ test('opens after the configured number of consecutive failures; a success reset
 test('opens at a failure ratio over recent calls, once the minimum number of calls is reached', () => {
   expect(feed(of('share(50%, last=10, min=4)'), 'nnnyy')).toBe('nnny-');
   expect(feed(of('share(50%, last=4, min=4)'), 'yyyynnnn')).toBe('yyyynn--');
-  // Within 5 ns the first ones are forgotten.
+  // Successes older than 5 ns have left the window.
   expect(feed(of('share(50%, within=5ns, min=4)'), 'yyyyyyynnnn')).toBe('yyyyyyynnn-');
 });
 
@@ -76,38 +76,39 @@ nodes:
   api: { model: pass, params: { next: db }, calls: { db: { timeout: 10ms, breaker: "${breaker}" } } }
   db: { model: db }
 clients: { app: { target: api, arrivals: constant(100/s), operations: { read: 100% } } }`;
-  const errors = (breaker: string, answer: Parameters<typeof server>[0]) => {
-    const db = server(answer);
+  const errors = (breaker: string, respond: Parameters<typeof server>[0]) => {
+    const db = server(respond);
     const { operations } = run(system(breaker), { pass: passing, db });
-    return { asked: db.got.length, errors: new Set(operations.map(({ error }) => error)) };
+    return { received: db.got.length, errors: new Set(operations.map(({ error }) => error)) };
   };
 
   test('a failing callee gets no requests, and callers fail fast', () => {
-    const { asked, errors: told } = errors('failures(5, open=1s)', (request, ctx) =>
+    const { received, errors: reported } = errors('failures(5, open=1s)', (request, ctx) =>
       ctx.fail(request, 'broken'),
     );
-    expect(asked).toBe(5 + 9);
-    expect(told).toEqual(new Set(['broken', 'the circuit to db is open']));
+    expect(received).toBe(5 + 9);
+    expect(reported).toEqual(new Set(['broken', 'the circuit to db is open']));
   });
 
   test('timeouts count as failures unless the timeout is outside the breaker', () => {
-    expect(errors('failures(5, open=1s)', () => undefined).asked).toBeLessThan(20);
-    expect(errors('failures(5, open=1s, timeouts=false)', () => undefined).asked).toBeGreaterThan(950);
+    expect(errors('failures(5, open=1s)', () => undefined).received).toBeLessThan(20);
+    expect(errors('failures(5, open=1s, timeouts=false)', () => undefined).received).toBeGreaterThan(950);
   });
 
   test('slow responses count as failures if so configured', () => {
     const slow = (request: never, ctx: { after(delay: number, message: unknown): void }) =>
       ctx.after(5e6, { kind: 'answer', request });
-    expect(errors('failures(5, open=1s)', slow as never).asked).toBeGreaterThan(950);
-    expect(errors('failures(5, open=1s, slow=4ms)', slow as never).asked).toBeLessThan(20);
+    expect(errors('failures(5, open=1s)', slow as never).received).toBeGreaterThan(950);
+    expect(errors('failures(5, open=1s, slow=4ms)', slow as never).received).toBeLessThan(20);
   });
 });
 
 /**
- * The callee fails each call immediately with probability f. n consecutive failures take (1 - f^n) / ((1 - f) f^n) calls on
- * average (W. Feller, volume 1, §XIII.7). Then the breaker is open 1 / (1 - f) times, as each probe fails with chance f.
+ * The callee fails each call immediately with probability f. On average, n consecutive failures take (1 - f^n) / ((1
+ * - f) f^n) calls (W. Feller, volume 1, §XIII.7). The breaker then stays open for 1 / (1 - f) periods on average,
+ * because each probe fails with probability f.
  */
-describe('how often it is open', () => {
+describe('the share of rejected calls matches theory', () => {
   const [rate, open] = [500, 0.1];
   const refused = (f: number, inRow: number) => {
     const opened = 1 / (1 - f);
