@@ -21,12 +21,12 @@ export type Access = readonly [
 ];
 
 /**
- * Announces that an `r-for-update` will follow a scan. With `update` it follows if the row exists, and with `insert` if
- * the row does not exist.
+ * Tells the store that an `r-for-update` will follow a scan. With `update`, the lock is taken if the row exists. With
+ * `insert`, it is taken if the row does not exist.
  */
 export type ScanPurpose = 'update' | 'insert';
 
-/** A bound on the sum of the values that the transaction last saw for these keys. If violated, respond with `ctx.no`. */
+/** A bound on the sum of these keys, using the values that the transaction last saw. If it fails, respond with `ctx.no`. */
 export type Condition = readonly [f: 'at-least' | 'at-most', keys: readonly number[], bound: number];
 
 export type MicroOp = Access | Condition;
@@ -37,7 +37,7 @@ export const TXN = 'txn';
 /** Returns the micro-operations of a request. Throws if the request is not a transaction. */
 export function microOpsOf({ f, value }: RequestSpec): readonly MicroOp[] {
   if (!Array.isArray(value))
-    throw new Error(`${f} is no transaction: define it under transactions of the clients`);
+    throw new Error(`${f} is not a transaction; define it under transactions in the client group`);
   return value;
 }
 
@@ -76,7 +76,7 @@ export const completed = (op: Access, value: Json): Access =>
 /** The result of {@link runBuffered}. */
 export interface Buffered {
   /** The completed operations, to pass to `ctx.ok`. */
-  readonly answer: readonly MicroOp[];
+  readonly results: readonly MicroOp[];
   /** The new value of each key that was written, and the unchanged value of each key that was only read for update. */
   readonly writes: readonly (readonly [key: number, value: Json])[];
 }
@@ -89,22 +89,22 @@ export function runBuffered(
   request: RequestSpec,
   read: (key: number) => Json | undefined,
 ): Buffered | undefined {
-  const answer: MicroOp[] = [];
+  const results: MicroOp[] = [];
   const values = new Map<number, Json>();
   const writes = new Map<number, Json>();
   for (const op of microOpsOf(request)) {
     if (isCondition(op)) {
-      if (!holds(op, answer)) return undefined;
-      answer.push(op);
+      if (!holds(op, results)) return undefined;
+      results.push(op);
       continue;
     }
     const [f, key] = op;
-    const value = valueAfter(op, f === 'w' || values.has(key) ? values.get(key) : read(key), answer);
+    const value = valueAfter(op, f === 'w' || values.has(key) ? values.get(key) : read(key), results);
     values.set(key, value);
     if (f !== 'r' && f !== 'scan') writes.set(key, value);
-    answer.push(completed(op, value));
+    results.push(completed(op, value));
   }
-  return { answer, writes: [...writes] };
+  return { results, writes: [...writes] };
 }
 
 /** The keys of a transaction, each once, in the order of their first use. */

@@ -5,19 +5,19 @@ import { createInProcess } from '../../src/host/executors/in-process.js';
 
 export interface TestRunner extends Runner {
   stopped: boolean;
-  readonly told: readonly string[];
+  readonly reported: readonly string[];
 }
 
 export function runnerOf(executor: Executor = createInProcess({})): TestRunner {
-  const told: string[] = [];
+  const reported: string[] = [];
   return {
     options: {},
     version: 'test',
     stopped: false,
-    told,
+    reported,
     executor: async () => executor,
     progress: () => ({ update() {}, end() {} }),
-    report: (line) => void told.push(line),
+    report: (line) => void reported.push(line),
     within: () => () => true,
   };
 }

@@ -1,8 +1,4 @@
-/**
- * The catalogue: every mutant of the zoo, read from `catalogue/*.yaml`, with what is wrong with any of them.
- *
- * Data only. Knows nothing of hunting.
- */
+/** Reads the mutants from `catalogue/*.yaml` and validates them. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -11,7 +7,7 @@ import { parse } from 'yaml';
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const FOLDER = fileURLToPath(new URL('catalogue', import.meta.url));
 
-/** Where a mutant says nothing else. */
+/** The defaults for the optional keys of a mutant. */
 const DEFAULTS = {
   scenario: 'scenarios/consensus/raft-hunt.yaml',
   seeds: 2000,
@@ -22,7 +18,7 @@ const DEFAULTS = {
 const NEEDED = ['name', 'source', 'file', 'find', 'replace', 'foundBy'];
 const KNOWN = [...NEEDED, ...Object.keys(DEFAULTS)];
 
-/** All mutants, by family, in the order of the files; `path`: another catalogue, a file of its own. */
+/** Returns all mutants in file order. If `path` is given, only that catalogue file is read. */
 export function readCatalogue(path) {
   const files =
     path === undefined
@@ -37,20 +33,22 @@ export function readCatalogue(path) {
   });
 }
 
-/** What is wrong with the catalogue, in words; empty if nothing is. */
+/** Returns one message for each problem in the catalogue. */
 export function problemsOf(mutants) {
   const names = mutants.map(({ name }) => name);
   return mutants.flatMap((mutant) => {
-    const { family, about, ...said } = mutant;
+    const { family, about, ...fields } = mutant;
     const wrong = (what) => `${family}, "${mutant.name}": ${what}`;
-    const missing = NEEDED.filter((key) => said[key] === undefined || said[key] === null);
-    const strange = Object.keys(said).filter((key) => !KNOWN.includes(key));
+    const missing = NEEDED.filter((key) => fields[key] === undefined || fields[key] === null);
+    const unknownKeys = Object.keys(fields).filter((key) => !KNOWN.includes(key));
     if (missing.length > 0) return [wrong(`lacks ${missing.join(', ')}`)];
     return [
-      ...strange.map((key) => wrong(`nobody reads ${key}`)),
-      ...(names.filter((name) => name === mutant.name).length > 1 ? [wrong('its name is taken')] : []),
-      ...(mutant.find === mutant.replace ? [wrong('it changes nothing')] : []),
-      ...(mutant.foundBy.length === 0 ? [wrong('nobody is to find it')] : []),
+      ...unknownKeys.map((key) => wrong(`unknown key ${key}`)),
+      ...(names.filter((name) => name === mutant.name).length > 1
+        ? [wrong('another mutant has the same name')]
+        : []),
+      ...(mutant.find === mutant.replace ? [wrong('find and replace are identical')] : []),
+      ...(mutant.foundBy.length === 0 ? [wrong('foundBy is empty')] : []),
       ...(existsSync(join(ROOT, mutant.scenario)) ? [] : [wrong(`there is no ${mutant.scenario}`)]),
       ...(mutant.test === undefined || existsSync(join(ROOT, mutant.test))
         ? []
@@ -67,5 +65,5 @@ function occurrences({ file, find }) {
   return times === 1 ? [] : [`its text occurs ${times} times in ${file}, not once`];
 }
 
-/** A rule of the group's monitor by its name alone; anything else as it is signed. */
+/** Returns the failure signature for an entry of `foundBy`. A name without parentheses is an invariant of `db`. */
 export const signatureOf = (checker) => (checker.includes('(') ? checker : `invariant(db): ${checker}`);

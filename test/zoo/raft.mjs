@@ -1,13 +1,13 @@
 /**
- * The campaign of Raft: each of its hunts, with the model as it is. Prints the table of clean seeds.
+ * Runs every Raft hunt on the unmodified model, and prints a table of the seeds that passed.
  *
- *     npm run zoo:raft                     a million seeds of each hunt; --runs for another number
- *     npm run zoo:raft -- --for 8h         at most so long, in equal shares
- *     npm run zoo:raft -- --write          puts the table into README.md too
- *     npm run zoo:raft -- --on redis://…   on a fleet; or --jobs 2
+ *     npm run zoo:raft                     runs a million seeds of each hunt, or as many as --runs says
+ *     npm run zoo:raft -- --for 8h         limits the total time, which the hunts share equally
+ *     npm run zoo:raft -- --write          also writes the table to README.md
+ *     npm run zoo:raft -- --on redis://…   runs on a fleet; use --jobs 2 for local threads
  *
- * Each call goes on where the last one with the same build has ended, also after Ctrl-C or kill -9. Results and failures
- * are in out/campaign. Exits with 1 if a seed has failed or has no verdict.
+ * The script resumes the previous campaign of the same build, even after Ctrl-C or kill -9. Results and failures are
+ * written to out/campaign. The exit code is 1 if a seed failed or was inconclusive.
  */
 import { spawn } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -20,7 +20,7 @@ import { withCleanSeeds } from './page.mjs';
 const FOLDER = 'scenarios/consensus';
 const OUT = 'out/campaign';
 const PAGE = 'test/zoo/README.md';
-/** Empty, because `npm test` runs the past failures. */
+/** An empty corpus. The regression scenarios are skipped here because `npm test` runs them. */
 const CORPUS = `${OUT}/corpus`;
 
 const type = 'string';
@@ -39,7 +39,7 @@ const {
 }).values;
 
 let until = time === undefined ? Infinity : performance.now() + milliseconds('--for')(time);
-// The terminal interrupts the current hunt too. The others only report what they had done before.
+// Ctrl-C also interrupts the current hunt. The remaining hunts then only report their earlier results.
 process.on('SIGINT', () => {
   until = 0;
 });
@@ -51,7 +51,7 @@ for (const [i, file] of files.entries())
   results.push(await hunt(file, (until - performance.now()) / (files.length - i)));
 
 const table = [
-  `Raft as it is, hunted from seed 1 on by \`npm run zoo:raft\` with version ${results[0].version}.`,
+  `The unmodified Raft model was hunted from seed 1 by \`npm run zoo:raft\` with version ${results[0].version}.`,
   '',
   '| hunt | clean seeds | failed | inconclusive | operations | faults |',
   '| --- | ---: | ---: | ---: | ---: | ---: |',
@@ -69,7 +69,7 @@ for (const { file, failures, inconclusive, reasons, files: written } of results)
 async function hunt(file, ms) {
   const args = [
     ...['hunt', `${FOLDER}/${file}`, '--seed', '1', '--all', '--resume', '--json', '--no-report'],
-    // The files stop broken protocols early; a few correct runs need more events.
+    // The scenario files have a low event limit to stop mutants early, but a few correct runs need more events.
     ...['--out', OUT, '--corpus', CORPUS, '--set', 'maxEvents=1000000'],
     ...Object.entries(passed).flatMap(([name, value]) => [`--${name}`, value]),
     ...(ms === Infinity ? [] : ['--for', ms > 0 ? `${Math.ceil(ms)}ms` : '1ns']),
@@ -79,7 +79,7 @@ async function hunt(file, ms) {
   });
   const json = await text(child.stdout);
   if (json !== '') return JSON.parse(json);
-  // It was interrupted while it started, or it has printed an error.
+  // There is no JSON if the hunt was interrupted during startup, or if it printed an error.
   return until === 0 && ms > 0 ? hunt(file, 0) : process.exit(1);
 }
 

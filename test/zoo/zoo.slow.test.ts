@@ -1,7 +1,7 @@
 /**
- * Every rule of a protocol matters: without it, a hunt finds what breaks, by the checker that should.
+ * Each bug that is injected into a protocol is found by the expected checker.
  *
- * One mutant of each family is hunted here, by the zoo's own program on the build, so build first (`npm test` does).
+ * This file hunts one mutant of each family. It runs zoo.mjs on the build, so build first (`npm test` does).
  * `npm run campaigns` hunts all of them.
  */
 import { spawnSync } from 'node:child_process';
@@ -38,8 +38,8 @@ function zoo(mutants: readonly Mutant[]) {
 }
 
 const HARMLESS = {
-  name: 'another name for the same',
-  source: 'nobody',
+  name: 'a harmless refactoring',
+  source: 'none',
   file: 'models/kit/raft/log.ts',
   find: 'const NOTHING: readonly Entry[] = objectList();',
   replace: 'const NOTHING: readonly Entry[] = new Array<Entry>();',
@@ -54,46 +54,46 @@ const UNCHECKED = {
   seeds: 100,
 };
 
-/** One of each family that few seeds find. */
+/** At least one mutant of each family. All of them are found within a few seeds. */
 const SAMPLE = [
   'smooth round robin gives a tie to the last server',
   'a fill is accepted without its lease',
-  'a half-open breaker lets everybody through',
-  'the tail answers before the write is on its disk',
-  'an operation gets the answer of an earlier one of its session',
-  'the vote leaves before it is on disk',
-  'a split key is given back to its owner without what its parts have',
-  'a follower acknowledges what is not on its disk',
+  'a half-open breaker admits every call',
+  'the tail responds before the write is on its disk',
+  'an operation gets the response of an earlier one in its session',
+  'the vote is sent before it is on disk',
+  'a split key returns to its owner without the contents of its parts',
+  'a follower acknowledges entries that are not on its disk',
   'R + W = N, as a write is acknowledged one replica early',
   'members change without a joint configuration',
-  'of two writes at the same time the one that comes later stays',
+  'of two writes with the same timestamp, the last to arrive wins',
   'the inbox remembers only the last message',
   'a redelivery is not flagged',
   'GCRA charges refused requests',
   'jitter lengthens the time to live',
   'a proxy ignores the age that a response already has',
   "a slot's log is confirmed by a holder before it is durable",
-  "a slot's owner that starts again asks for no new view",
+  'a restarted owner of a slot does not request a new view',
   'a deposed leader does not wait for the next',
-  'any node answers reads',
+  'any node serves reads',
   'an entry of an earlier term is committed by counting',
   'a snapshot without the sessions',
   'a confirmed reservation still expires',
   'a participant votes before its prepare is synced',
 ];
 const SEEDS = 20;
-/** Of each hunt. Over all hunts a checker is noticed that accuses one run in thirty for nothing. */
+/** The number of seeds per hunt. Over all hunts, this detects a checker with one false positive in thirty runs. */
 const CLEAN_SEEDS = 6;
 
 const catalogue = readCatalogue();
 const sample = catalogue.filter(({ name }) => SAMPLE.includes(name));
 
-test('the catalogue fits the sources: each text to replace is there once', () => {
+test('the catalogue matches the sources: each text to replace occurs exactly once', () => {
   expect(problemsOf(catalogue)).toEqual([]);
   expect(catalogue.length).toBeGreaterThanOrEqual(160);
 });
 
-test('one mutant of each family is found by a checker that should, within a few seeds', () => {
+test('one mutant of each family is found by an expected checker within a few seeds', () => {
   const familiesOf = (mutants: typeof catalogue) => new Set(mutants.map(({ family }) => family));
   expect(familiesOf(sample)).toEqual(familiesOf(catalogue));
   const { status, out } = zoo(
@@ -115,33 +115,33 @@ test.each([...new Set(catalogue.map(({ scenario }) => scenario))])(
   },
 );
 
-test('the zoo fails when a mutant is missed, and when somebody finds it who is not expected to', () => {
+test('the zoo fails if a mutant is missed, or is found by an unexpected checker', () => {
   const { status, out } = zoo([
     HARMLESS,
     { ...UNCHECKED, name: 'expected', foundBy: ['votes-up-to-date'] },
     { ...UNCHECKED, name: 'not expected', foundBy: ['no-op-first'] },
   ]);
-  expect(out).toContain('missed: another name for the same, in 20 seeds');
+  expect(out).toContain('missed: a harmless refactoring, in 20 seeds');
   expect(out).toMatch(/not expected: not expected is found by invariant\(db\): votes-up-to-date/);
   expect(out).toContain('1 of 3 mutants found as expected');
   expect(status).toBe(1);
 });
 
-describe('the catalogue is refused', () => {
+describe('the catalogue is rejected', () => {
   test.each([
     ['text that is not there', { find: 'no such text' }, 'its text occurs 0 times'],
     ['text that is there twice', { find: 'log.snapshotIndex' }, 'its text occurs'],
-    ['text that stays as it is', { replace: HARMLESS.find }, 'it changes nothing'],
+    ['a replacement that changes nothing', { replace: HARMLESS.find }, 'find and replace are identical'],
     ['a file that is not there', { file: 'models/none.ts' }, 'there is no models/none.ts'],
     ['a scenario that is not there', { scenario: 'scenarios/none.yaml' }, 'there is no scenarios/none.yaml'],
-    ['nobody to find it', { foundBy: [] }, 'nobody is to find it'],
+    ['no checker', { foundBy: [] }, 'foundBy is empty'],
     ['no source', { source: null }, 'lacks source'],
-    ['a key that nobody reads', { found: [] }, 'nobody reads found'],
+    ['an unknown key', { found: [] }, 'unknown key found'],
   ])('with %s', (_, change, problem) => {
     expect(problemsOf(readCatalogue(catalogueOf([{ ...HARMLESS, ...change }]))).join()).toContain(problem);
   });
 
-  test('by the program too', () => {
+  test('by zoo.mjs too', () => {
     const { status, err } = zoo([{ ...HARMLESS, find: 'no such text' }]);
     expect(err).toContain('its text occurs 0 times');
     expect(status).toBe(1);

@@ -1,9 +1,10 @@
 /**
- * Invariants of a leaderless store with any quorums, and measures of its staleness and repairs.
+ * Checks the invariants of a leaderless store, and measures staleness and repairs. The invariants hold for all quorum
+ * sizes.
  *
- * For speed, it reads notes that the handlers leave instead of scanning states. Copies are on disk and survive crashes.
+ * For speed, the monitor reads the events that handlers record in `state.notes` instead of scanning the whole state.
  */
-import type { Monitor, NodeId, Violation, Watched } from '../../../src/model/index.js';
+import type { Monitor, MonitoredGroup, NodeId, Violation } from '../../../src/model/index.js';
 import { measureAgreement } from './monitor/agreement.js';
 import { measureNotes } from './monitor/measures.js';
 import type { Leaderless, Note, Place, RULES, State, Versions } from './types.js';
@@ -11,7 +12,7 @@ import { covers, idOf, merge, type Version } from './versions.js';
 
 type Found = Violation<(typeof RULES)[number]> | undefined;
 
-export function monitor({ name, check, measure }: Watched<Leaderless>): Monitor<Leaderless> {
+export function monitor({ name, check, measure }: MonitoredGroup<Leaderless>): Monitor<Leaderless> {
   /** A description of each write, by version. */
   const issued = new Map<string, string>();
   /** Nodes that have stored a version that is not acknowledged yet. */

@@ -1,5 +1,5 @@
 /** Checks that all shards of a transaction reach the same decision, and measures time in doubt across crashes and leaders. */
-import type { Instant, Monitor, Violation, Watched } from '../../../src/model/index.js';
+import type { Instant, Monitor, MonitoredGroup, Violation } from '../../../src/model/index.js';
 import type { LogRecord } from './data.js';
 import type { State, Store } from './types.js';
 
@@ -13,7 +13,7 @@ interface Seen {
 
 type Found = Violation<Store['rules']> | undefined;
 
-export function monitor(group: Watched<Store>): Monitor<Store> {
+export function monitor(group: MonitoredGroup<Store>): Monitor<Store> {
   const shards = group.members.map(
     (): Seen => ({ index: 0, timestamp: 0, inDoubt: new Map(), leader: undefined }),
   );
@@ -53,7 +53,7 @@ export function monitor(group: Watched<Store>): Monitor<Store> {
     return group.check(
       'timestamps-ascend',
       seen.timestamp > before,
-      () => `the timestamp ${seen.timestamp} follows ${before} in the log.`,
+      () => `timestamps in the log must increase, but ${seen.timestamp} follows ${before}.`,
     );
   }
 
@@ -70,7 +70,7 @@ export function monitor(group: Watched<Store>): Monitor<Store> {
       }
       return found;
     },
-    // A participant whose coordinator never comes back counts until the end of the run.
+    // Count a participant that is still in doubt at the end of the run with its time so far.
     ended() {
       for (const { inDoubt, leader } of shards)
         for (const [id, { since }] of inDoubt) {

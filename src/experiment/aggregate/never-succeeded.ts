@@ -32,9 +32,9 @@ export function neverSucceeded(
 }
 
 function howOf(stats: OperationStats): string {
-  const { timedOut, patience, error } = stats;
+  const { timedOut, shortestTimeout, error } = stats;
   const sent = requestsOf(stats);
-  const timeoutText = `timed out after ${formatDuration(patience)}`;
+  const timeoutText = `timed out after ${formatDuration(shortestTimeout)}`;
   if (timedOut === sent) return `all ${formatCount(sent, 'operation')} ${timeoutText}`;
   const failed = `${formatCount(sent - timedOut, 'operation')} failed${error === undefined ? '' : ` (${error})`}`;
   return timedOut === 0 ? `all ${failed}` : `${failed}, ${formatCount(timedOut)} ${timeoutText} or more`;

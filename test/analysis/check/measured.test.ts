@@ -59,16 +59,16 @@ describe('syntax', () => {
 
   test.each([
     ['mean(db.stal) < 1%', /^10:13 a measure of db: stale, .*, not stal$/],
-    ['mean(db.stale) < 5ms', /^10:22 a share, as stale is, not 5ms$/],
-    ['mean(leader.rto) < 5%', /^10:24 a duration, as rto is, not 5%$/],
-    ['max(leader.rpo) < 5s', /^10:23 a number, as rpo is, not 5s$/],
+    ['mean(db.stale) < 5ms', /^10:22 a share to match the unit of stale, not 5ms$/],
+    ['mean(leader.rto) < 5%', /^10:24 a duration to match the unit of rto, not 5%$/],
+    ['max(leader.rpo) < 5s', /^10:23 a number to match the unit of rpo, not 5s$/],
     ['p99(db.stale) < 1%', /mean\(…\) of a share, not stale$/],
     ['availability(db.stale) > 1%', /percentile of a measure, not stale$/],
     ['max(leader.rto) < 5s outside faults', /^10:26 the end of the expectation, not outside faults$/],
-    ['mean(app.read) < 3%', /a limit that is a duration, not read$/],
+    ['mean(app.read) < 3%', /the latency of an operation, not read$/],
     ['mean(server.nix) < 3%', /^10:17 a measure of server: queueing\/station has none, not nix$/],
     ['mean(app) < 3%', /^10:17 a duration/],
-  ])('%s is rejected', (expectation, told) => expect(problem(expectation)).toMatch(told));
+  ])('%s is rejected', (expectation, pattern) => expect(problem(expectation)).toMatch(pattern));
 
   test('a station resource with the same name is still resolved as a resource', () => {
     const parsed = parseScenario(text('mean(server.wait) < 5ms'), {
@@ -122,7 +122,7 @@ describe('verdicts', () => {
         { group: 'db', key: 'stale', name: 'stale', unit: 'share' as const, values },
         { group: 'other', key: 'stale', name: 'stale', unit: 'share' as const, values: [1] },
       ]);
-      const heard = runs.map((values, i) => ({
+      const evaluations = runs.map((values, i) => ({
         seed: String(i),
         evaluation: evaluateValues(expectation, values),
       }));
@@ -133,9 +133,9 @@ describe('verdicts', () => {
         steadiness: ANY_LENGTH,
         measures,
       };
-      return poolExpectation(expectation, heard, all).result;
+      return poolExpectation(expectation, evaluations, all).result;
     };
-    /** 100 values, of which this many are 1, evenly spread. */
+    /** Returns 100 zeros and ones, with the ones evenly spread. */
     const stale = (ones: number) => Array.from({ length: 100 }, (_, i) => Number((i * ones) % 100 < ones));
     expect(pooled([stale(0), stale(0), stale(3)])).toMatchObject({ verdict: 'pass', checked: 300 });
     expect(pooled([stale(0), stale(0), stale(3)]).observed).toMatch(

@@ -9,10 +9,10 @@ import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { designs } from '../../support/designs.js';
 import { effort } from '../../support/effort.js';
 
-const { write, ask } = designs();
+const { write, runCommand } = designs();
 
 function limit(text: string, ...args: string[]) {
-  const { json, ...done } = ask('limit', text, ...args);
+  const { json, ...done } = runCommand('limit', text, ...args);
   return { ...limitResult.parse(json), ...done };
 }
 
@@ -71,7 +71,7 @@ test('a closed loop sustains (R + Z) / S clients', () => {
     '--slo',
     'mean(users) < 55ms',
   );
-  expect(found.said).toContain('sustains 15 clients');
+  expect(found.output).toContain('sustains 15 clients');
   expect(found.overloads.map(({ load, p99, after }) => [load, Math.round(p99.value! / 10), after])).toEqual([
     [18, 8, 'recovers'],
     [30, 20, 'recovers'],
@@ -84,7 +84,7 @@ test('without an SLO the limit is below the capacity, and retries turn an overlo
     '--precision',
     '20%',
   );
-  expect(found.said).toContain('The file states no SLO');
+  expect(found.output).toContain('The file states no SLO');
   expectJustBelow(found.answer?.number, 100, 0.2);
   expect(found.overloads[1]).toMatchObject({
     after: 'collapses',
@@ -93,7 +93,7 @@ test('without an SLO the limit is below the capacity, and retries turn an overlo
 });
 
 test('resources are ranked by the utilisation law', () => {
-  const { resources, said } = limit(
+  const { resources, output } = limit(
     `
 duration: 5s
 warmUp: 1s
@@ -113,8 +113,8 @@ expect: [ p50(users) < 60ms, throughput(users) > 19/s ]
     ['connections to db', 170],
     ['threads', 400],
   ]);
-  expect(said).toMatch(/Bottleneck: db cores .* Next: api connections to db/);
-  expect(said).toContain('Not evaluated: throughput(users) > 19/s: it depends on the load');
+  expect(output).toMatch(/Bottleneck: db cores .* Next: api connections to db/);
+  expect(output).toContain('Not evaluated: throughput(users) > 19/s: it depends on the load');
 });
 
 const THREE = station('service: 10ms', 'arrivals: poisson(30/s), balance: random, attempts: 2', '20s', 3);
@@ -139,7 +139,7 @@ test('with --surviving, size needs one node more than limit --vary finds without
     '--set',
     'clients.users.arrivals=poisson(70/s)',
   ];
-  expect(sizingResult.parse(ask('size', THREE, ...GONE, ...vary).json).answer?.number).toBe(3);
+  expect(sizingResult.parse(runCommand('size', THREE, ...GONE, ...vary).json).answer?.number).toBe(3);
   expect(limit(THREE, ...GONE.slice(0, 2), ...vary)).toMatchObject({
     answer: { number: 2 },
     overloads: [{ load: 84 }, { load: 140 }],
@@ -150,7 +150,7 @@ test('a design that sustains no load fails, also with two threads', () => {
   const args = [...GONE, '--set', 'clients.users.attempts=1'];
   const found = limit(THREE, ...args);
   expect(found).toMatchObject({ status: 1, answer: null, overloads: [] });
-  expect(found.said).toMatch(/No load from .* Callers may still send/);
+  expect(found.output).toMatch(/No load from .* Callers may still send/);
   expect(limit(THREE, ...args, '--jobs', '2')).toEqual(found);
 });
 
@@ -160,7 +160,7 @@ test.runIf(effort(0, 1))(
     const text = station('servers: unlimited, service: 500ms', 'arrivals: poisson(7000/s)');
     const found = limit(text, '--slo', 'mean(users) < 1s', '--runs', '2', '--confidence', '70%');
     expect(found).toMatchObject({ status: 0, nextCheaper: null, resources: [], overloads: [] });
-    expect(found.said).toContain('sustains at least');
+    expect(found.output).toContain('sustains at least');
   },
 );
 
@@ -186,7 +186,10 @@ test.each([
   [['--goal', 'smallest'], 'needs --vary'],
   [['--set', 'clients.users.arrivals=trace([1s, 2s])'], 'has no load to scale'],
 ])('%j is a usage error', (args, message) => {
-  expect(ask('limit', THREE, ...args)).toMatchObject({ status: 64, said: expect.stringContaining(message) });
+  expect(runCommand('limit', THREE, ...args)).toMatchObject({
+    status: 64,
+    output: expect.stringContaining(message),
+  });
 });
 
 test.runIf(effort(0, 1))(

@@ -33,9 +33,9 @@ const splitArguments = (line: string): readonly string[] =>
 
 /** Computes a theory in this process, which is faster than starting a new one. */
 function compute(line: string): Theory {
-  const [word = '', ...args] = splitArguments(line);
-  const found = findTheory(word);
-  const options = readOptions(word, found, args);
+  const [theoryName = '', ...args] = splitArguments(line);
+  const found = findTheory(theoryName);
+  const options = readOptions(theoryName, found, args);
   const result = found.definition.compute(options.values, options.quantiles);
   if (!isStable(result)) throw new Error(result.unstable);
   return result;
@@ -115,7 +115,7 @@ describe('every example works and fits the terminal', () => {
       for (const { value, metric, quantile = 0.5 } of theory.predictions) {
         expect(Number.isNaN(value)).toBe(false);
         // A long name is wrapped.
-        for (const word of metric.split(' ')) expect(text).toContain(word);
+        for (const theoryName of metric.split(' ')) expect(text).toContain(theoryName);
         if (quantile !== 0.5) expect(text).toContain(formatQuantile(quantile));
       }
     });

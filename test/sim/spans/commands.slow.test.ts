@@ -37,9 +37,9 @@ test('the timeline shows when health checks remove and restore a server', () => 
   const file = { duration: '3s', nodes: group, clients: { users: users() }, faults, report: ['throughput'] };
   writeFileSync(join(folder, 'checks.yaml'), JSON.stringify(file));
   foretell('run', 'checks.yaml');
-  expect(read('out/checks/latest/report.md').match(/(?<=in rotation at a\/1: ).*/g)).toEqual([
-    '1 instead of 2.',
-    '2 instead of 1.',
+  expect(read('out/checks/latest/report.md').match(/(?<=in rotation at a\/1 changed ).*/g)).toEqual([
+    'from 2 to 1.',
+    'from 1 to 2.',
   ]);
 });
 
@@ -70,9 +70,12 @@ test('boxes and labels do not overlap, even in cycles', () => {
 
 test.each([
   ['cycles', () => followed(loops)],
-  ['no time at all', () => followed({ a: service(['fail']) }, {}, { network: { latency: '0ms' } })],
-  ['a run that stops at once', () => followed(nodes, {}, { maxEvents: 3 })],
-])('the pictures of %s are drawn without a complaint', async (_, run) => {
+  [
+    'operations of zero duration',
+    () => followed({ a: service(['fail']) }, {}, { network: { latency: '0ms' } }),
+  ],
+  ['a run that stops immediately', () => followed(nodes, {}, { maxEvents: 3 })],
+])('the charts for %s contain no invalid numbers', async (_, run) => {
   const renderer = await createRenderer();
   const source = { scenario: 'test', version: '0', seeds: ['1'] };
   for (const chart of systemCharts([{ name: '', system: run() }]))

@@ -42,7 +42,7 @@ describe('call cycles', () => {
     expect(problemsOf(steps)).toEqual([]);
   });
 
-  test('that only some requests follow fail at the depth limit', () => {
+  test('that validation cannot detect fail at the depth limit', () => {
     const { operations } = run(
       `
 duration: 1s
@@ -83,7 +83,7 @@ describe('an if needs a call before it', () => {
     '[ by chance: { 50%: [ call b.pay ] }, if missing: [ wait 1ms ] ]',
     // From the second iteration on there is a preceding call.
     '[ repeat 2: [ if missing: [ wait 1ms ], call b.pay ] ]',
-  ])('%s is fine', (steps) => {
+  ])('%s is accepted', (steps) => {
     expect(problemsOf(steps)).toEqual([]);
   });
 });

@@ -38,8 +38,8 @@ describe('keys', () => {
     ['uniform', { kind: 'uniform', count: 20 }, even, zipf(0.1)],
     ['zipf', { kind: 'zipf', count: 20, exponent: 0.99 }, zipf(0.99), zipf(1.1)],
     ['hot', { kind: 'hot', count: 20, hot: 4, share: 0.8 }, hot(0.8), hot(0.78)],
-    ['hot with everything hot', { kind: 'hot', count: 20, hot: 20, share: 0.8 }, even, zipf(0.1)],
-  ])('%s has its popularity, and not another', (_name, keys, probabilities, others) => {
+    ['hot with all keys hot', { kind: 'hot', count: 20, hot: 20, share: 0.8 }, even, zipf(0.1)],
+  ])('%s fits its own distribution, and not a similar one', (_name, keys, probabilities, others) => {
     const counts = keyCounts(keys);
     expect(chiSquare(counts, probabilities)).toBeGreaterThan(LEVEL);
     expect(chiSquare(counts, others)).toBeLessThan(LEVEL);

@@ -7,29 +7,29 @@ import { clientGroup, MS, nodeGroup, retrying, scenario } from '../../support/sc
 const SERVERS = 4;
 const MOVES_AT = 500 * MS;
 
-interface SearchInput {
+interface ReceivedRequest {
   readonly at: number;
   readonly key: number;
   readonly server: number;
 }
 
-/** Key by remainder, shifted by the generation of the layout. */
+/** Routes a key to node (key + generation) modulo the number of nodes. */
 const router = (generation: number): Router => ({
   nodeFor: ({ key }) => (Number(key) + generation) % SERVERS,
-  learn: (news) => (Number(news) > generation ? router(Number(news)) : router(generation)),
+  learn: (routing) => (Number(routing) > generation ? router(Number(routing)) : router(generation)),
 });
 
 interface Setting {
-  readonly news: boolean;
-  /** Never responds. */
-  readonly deaf?: number;
+  readonly routing: boolean;
+  /** The node that never responds. */
+  readonly silentNode?: number;
 }
 
 /** Shifts every key to the next node after half a second. A node redirects requests for keys that it does not own. */
-function movingStore(asked: SearchInput[], { news, deaf }: Setting): AnyModel {
+function movingStore(received: ReceivedRequest[], { routing, silentNode }: Setting): AnyModel {
   return defineModel({
     name: 'test/moving',
-    about: 'Has a part of the keys.',
+    about: 'Owns a share of the keys.',
     source: 'none',
     leavesOut: 'everything',
     params: {},
@@ -40,19 +40,19 @@ function movingStore(asked: SearchInput[], { news, deaf }: Setting): AnyModel {
         const now = ctx.monotonicClock();
         const generation = now < MOVES_AT ? 0 : 1;
         const owner = router(generation).nodeFor(request);
-        asked.push({ at: now, key: Number(request.key), server: ctx.self });
-        if (ctx.self === deaf) return;
+        received.push({ at: now, key: Number(request.key), server: ctx.self });
+        if (ctx.self === silentNode) return;
         if (owner === ctx.self) ctx.ok(request, null);
-        else if (news) ctx.redirect(request, owner, generation);
+        else if (routing) ctx.redirect(request, owner, generation);
         else ctx.redirect(request, owner);
       },
     },
   }) as AnyModel;
 }
 
-function ask(setting: Setting) {
-  const asked: SearchInput[] = [];
-  const model = movingStore(asked, setting);
+function runWith(setting: Setting) {
+  const received: ReceivedRequest[] = [];
+  const model = movingStore(received, setting);
   const client = clientGroup({
     name: 'app',
     target: 'db',
@@ -65,32 +65,34 @@ function ask(setting: Setting) {
   const nodes = [nodeGroup({ name: 'db', model: model.name, count: SERVERS })];
   const run = scenario({ duration: 1000 * MS, nodes, clients: [client] });
   const { record } = simulate(run, new Map([[model.name, model]]), { seed: '1', freeze: true });
-  return { asked, operations: record.clients[0]!.operations };
+  return { asked: received, operations: record.clients[0]!.operations };
 }
 
 /** The number of requests that reached a server that did not own the key. */
-const inVain = (asked: readonly SearchInput[]): number =>
-  asked.filter(({ at, key, server }) => router(at < MOVES_AT ? 0 : 1).nodeFor({ f: '', key }) !== server)
+const misrouted = (received: readonly ReceivedRequest[]): number =>
+  received.filter(({ at, key, server }) => router(at < MOVES_AT ? 0 : 1).nodeFor({ f: '', key }) !== server)
     .length;
 
 test('requests go to the owner of the key, and one redirect updates the whole layout', () => {
-  const { asked, operations } = ask({ news: true });
+  const { asked: received, operations } = runWith({ routing: true });
   expect(operations.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThan(95);
-  expect(new Set(asked.map(({ server }) => server)).size).toBe(SERVERS);
-  expect(inVain(asked)).toBe(1);
+  expect(new Set(received.map(({ server }) => server)).size).toBe(SERVERS);
+  expect(misrouted(received)).toBe(1);
 });
 
 test('without layout updates, each request after the move goes to the wrong node first', () => {
-  const { asked } = ask({ news: false });
-  expect(inVain(asked)).toBe(asked.filter(({ at }) => at >= MOVES_AT).length / 2);
-  expect(inVain(asked)).toBeGreaterThan(40);
+  const { asked: received } = runWith({ routing: false });
+  expect(misrouted(received)).toBe(received.filter(({ at }) => at >= MOVES_AT).length / 2);
+  expect(misrouted(received)).toBeGreaterThan(40);
 });
 
 test('a node that does not respond is skipped, and tried again for the next request', () => {
-  const { asked } = ask({ news: true, deaf: 1 });
-  const its = asked.filter(({ at, key }) => at < MOVES_AT && router(0).nodeFor({ f: '', key }) === 1);
-  const heard = its.filter(({ server }) => server === 1);
-  expect(heard.length).toBeGreaterThan(5);
-  expect(its.filter(({ server }) => server === 2).length).toBeGreaterThan(5);
-  expect(asked.filter(({ at, server }) => at < MOVES_AT && server === 1)).toEqual(heard);
+  const { asked: received } = runWith({ routing: true, silentNode: 1 });
+  const ownedBySilent = received.filter(
+    ({ at, key }) => at < MOVES_AT && router(0).nodeFor({ f: '', key }) === 1,
+  );
+  const firstAttempts = ownedBySilent.filter(({ server }) => server === 1);
+  expect(firstAttempts.length).toBeGreaterThan(5);
+  expect(ownedBySilent.filter(({ server }) => server === 2).length).toBeGreaterThan(5);
+  expect(received.filter(({ at, server }) => at < MOVES_AT && server === 1)).toEqual(firstAttempts);
 });

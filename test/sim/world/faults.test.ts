@@ -23,10 +23,10 @@ import {
 const S = 1000 * MS;
 const END = 10 * S;
 
-const nobodyLeads = (_id: number, _now: number): boolean => false;
+const noLeader = (_id: number, _now: number): boolean => false;
 
 /** Three nodes that exchange messages and sync every 100 ms. They take turns as leader. */
-function town(faults: readonly Fault[], { leads = nobodyLeads, seed = '1' } = {}) {
+function cluster(faults: readonly Fault[], { leads = noLeader, seed = '1' } = {}) {
   const world = createWorld({ seed });
   const requests: Request[] = [];
   const model = modelOf(
@@ -42,7 +42,7 @@ function town(faults: readonly Fault[], { leads = nobodyLeads, seed = '1' } = {}
       numbered: () => {},
       request(_s: unknown, request: Request, ctx: Ctx) {
         requests.push(request);
-        answer(request, ctx);
+        respond(request, ctx);
       },
     },
     {
@@ -55,7 +55,7 @@ function town(faults: readonly Fault[], { leads = nobodyLeads, seed = '1' } = {}
       },
     },
   );
-  let answer = (request: Request, ctx: Ctx) => ctx.ok(request, 1);
+  let respond = (request: Request, ctx: Ctx) => ctx.ok(request, 1);
   const disk = { sync: constant(MS), onCrash: 'lose' } as const;
   world.addGroup({ name: 'db', count: 3, model, disk });
   addListeners(world, 1, 'app');
@@ -63,8 +63,8 @@ function town(faults: readonly Fault[], { leads = nobodyLeads, seed = '1' } = {}
   return {
     world,
     requests,
-    answerBy: (by: typeof answer) => {
-      answer = by;
+    respondWith: (by: typeof respond) => {
+      respond = by;
     },
     run: () => {
       world.run(END, 1e6);
@@ -103,7 +103,7 @@ const EVERY_KIND: readonly [FaultAction, string, number | 'some'][] = [
 
 describe('each kind', () => {
   test.each(EVERY_KIND)('%o reports what it affected', (action, unit, affected) => {
-    const [record] = town([fault(action, S + MS / 2, S)]).run();
+    const [record] = cluster([fault(action, S + MS / 2, S)]).run();
     expect(record).toMatchObject({ kind: action.kind, from: S + MS / 2, to: 2 * S + MS / 2, unit });
     expect(record!.nodes.length).toBeGreaterThan(0);
     if (affected === 'some') expect(record!.affected).toBeGreaterThan(10);
@@ -111,7 +111,7 @@ describe('each kind', () => {
   });
 
   test('restart affects nodes that are down, and corruption affects the records that are lost at a restart', () => {
-    const records = town([
+    const records = cluster([
       fault({ kind: 'disk', nodes: one, sync: undefined, full: false, corrupt: 0.5 }, 0, 5 * S),
       fault({ kind: 'crash', nodes: one, disk: 'lose' }, 2 * S),
       fault({ kind: 'restart', nodes: all }, 3 * S),
@@ -119,19 +119,19 @@ describe('each kind', () => {
     expect(records.map(({ unit }) => unit)).toEqual(['records lost', 'nodes crashed', 'nodes restarted']);
     expect(records[0]!.affected).toBeGreaterThan(0);
     expect(records[2]).toMatchObject({ affected: 1, nodes: ['db/1'], from: 3 * S, to: 3 * S });
-    expect(records[1]).toMatchObject({ from: 2 * S, to: 3 * S }); // it was over when the other restarted it
+    expect(records[1]).toMatchObject({ from: 2 * S, to: 3 * S }); // the restart ended the crash
   });
 
   test('without a duration lasts to the end of the run, unless it is instantaneous', () => {
-    const to = (action: FaultAction) => town([fault(action, S)]).run()[0]!.to;
+    const to = (action: FaultAction) => cluster([fault(action, S)]).run()[0]!.to;
     expect(to({ kind: 'pause', nodes: one })).toBe(END);
     expect(to({ kind: 'clock', nodes: one, jump: S, drift: 0 })).toBe(S);
     expect(to({ kind: 'clock', nodes: one, jump: 0, drift: 0.1 })).toBe(END);
     expect(to({ kind: 'request', node: one, f: 'x', value: null, nodes: undefined })).toBe(S);
   });
 
-  test('what it changes is undone when it ends', () => {
-    const { world, run } = town(EVERY_KIND.map(([action], i) => fault(action, (0.5 + i / 10) * S, S)));
+  test('is undone when it ends', () => {
+    const { world, run } = cluster(EVERY_KIND.map(([action], i) => fault(action, (0.5 + i / 10) * S, S)));
     run();
     expect(world.network.rules).toEqual([]);
     expect(world.network.overrides).toEqual([]);
@@ -145,9 +145,9 @@ describe('each kind', () => {
 
 describe('a fault without a target', () => {
   test('affects nothing and reports that', () => {
-    const nobody = { kind: 'others', of: all, but: all } as const;
+    const noNodes = { kind: 'others', of: all, but: all } as const;
     for (const action of [
-      { kind: 'crash', nodes: nobody, disk: undefined },
+      { kind: 'crash', nodes: noNodes, disk: undefined },
       { kind: 'pause', nodes: leader },
       { kind: 'restart', nodes: all },
       { kind: 'partition', shape: { kind: 'isolate', of: leader } },
@@ -155,13 +155,13 @@ describe('a fault without a target', () => {
       { kind: 'disk', nodes: ofGroup('app'), sync: constant(1), full: false, corrupt: 0 },
       { kind: 'request', node: leader, f: 'x', value: null, nodes: undefined },
     ] satisfies FaultAction[]) {
-      const [record] = town([fault(action, S, S)]).run();
+      const [record] = cluster([fault(action, S, S)]).run();
       expect(record).toMatchObject({ affected: 0, unit: 'matching nodes', nodes: [], from: S, to: S });
     }
   });
 
   test('waits for a target, and then lasts for its full duration', () => {
-    const { run } = town([fault({ kind: 'crash', nodes: leader, disk: undefined }, S, 2 * S)], {
+    const { run } = cluster([fault({ kind: 'crash', nodes: leader, disk: undefined }, S, 2 * S)], {
       leads: (id, now) => id === 1 && now > 1.5 * S,
     });
     const [record] = run();
@@ -171,7 +171,7 @@ describe('a fault without a target', () => {
   });
 
   test('does not wait indefinitely', () => {
-    const { run } = town([fault({ kind: 'crash', nodes: leader, disk: undefined }, S, S / 2)], {
+    const { run } = cluster([fault({ kind: 'crash', nodes: leader, disk: undefined }, S, S / 2)], {
       leads: (_, now) => now > 2 * S,
     });
     expect(run()[0]!.affected).toBe(0);
@@ -179,7 +179,7 @@ describe('a fault without a target', () => {
 
   test('polls for a target a bounded number of times, however long it lasts', () => {
     const events = (duration: number) => {
-      const { world, run } = town([fault({ kind: 'pause', nodes: leader }, 0, duration)]);
+      const { world, run } = cluster([fault({ kind: 'pause', nodes: leader }, 0, duration)]);
       run();
       return world.kernel.events;
     };
@@ -187,7 +187,7 @@ describe('a fault without a target', () => {
   });
 
   test('ends without starting if it is scheduled after the end of the run', () => {
-    expect(town([fault({ kind: 'pause', nodes: all }, END + S, S)]).run()[0]).toMatchObject({
+    expect(cluster([fault({ kind: 'pause', nodes: all }, END + S, S)]).run()[0]).toMatchObject({
       affected: 0,
       from: END,
       to: END,
@@ -204,8 +204,8 @@ describe('overlapping faults', () => {
   const crashOne = (from: number, duration?: number) =>
     fault({ kind: 'crash', nodes: one, disk: undefined }, from * S, duration && duration * S);
 
-  test('a crash does not end the crash of another fault', () => {
-    const { world, run } = town([
+  test('the end of one crash does not restart a node that another fault has crashed', () => {
+    const { world, run } = cluster([
       crashOne(1, 4), // would restart it at 5
       fault({ kind: 'restart', nodes: one }, 2 * S),
       crashOne(3, 5), // until 8
@@ -215,15 +215,15 @@ describe('overlapping faults', () => {
     expect(seen).toEqual(['down', 'up', 'down', 'down', 'up']);
   });
 
-  test('a node that is down already is crashed when it is up again', () => {
-    const { world, run } = town([crashOne(1, 2), crashOne(2.001, 3)]);
+  test('a crash of a node that is already down waits until the node is up', () => {
+    const { world, run } = cluster([crashOne(1, 2), crashOne(2.001, 3)]);
     const seen = modes(world, [1.5, 2.9, 3.0005, 3.1, 6.1]);
     expect(run().map(({ affected }) => affected)).toEqual([1, 1]);
     expect(seen).toEqual(['down', 'down', 'up', 'down', 'up']);
   });
 
-  test('a pause does not end the pause of the next incarnation', () => {
-    const { world, run } = town([
+  test('the end of a pause does not resume a later incarnation of the node', () => {
+    const { world, run } = cluster([
       fault({ kind: 'pause', nodes: one }, S, 4 * S),
       crashOne(2, 1),
       fault({ kind: 'pause', nodes: one }, 4 * S, 4 * S),
@@ -237,11 +237,11 @@ describe('overlapping faults', () => {
     const slowDisk = (sync: number) =>
       ({ kind: 'disk', nodes: one, sync: constant(sync), full: false, corrupt: 0 }) as const;
     const drift = (by: number) => ({ kind: 'clock', nodes: one, jump: 0, drift: by }) as const;
-    const { world, run } = town([
+    const { world, run } = cluster([
       fault(slowDisk(5 * MS), S, 3 * S),
       fault(slowDisk(7 * MS), 2 * S, 4 * S),
       fault(drift(0.25), S, 3 * S),
-      fault(drift(3), 2 * S, 4 * S), // beyond the bound, which must not outlast it
+      fault(drift(3), 2 * S, 4 * S), // exceeds the maximum drift, so it is clamped
     ]);
     const seen: number[][] = [];
     for (const t of [1.5, 3, 5, 7]) {
@@ -260,7 +260,7 @@ describe('overlapping faults', () => {
   });
 });
 
-describe('draws', () => {
+describe('random choices', () => {
   const plan = (): Fault[] => [
     fault({ kind: 'pause', nodes: random('db', 1) }, S, S),
     fault({ kind: 'crash', nodes: random('db', 1), disk: 'tear' }, 3 * S, S),
@@ -269,12 +269,12 @@ describe('draws', () => {
   ];
   const hit = (faults: readonly Fault[], seed: string) =>
     new Map(
-      town(faults, { seed })
+      cluster(faults, { seed })
         .run()
         .map(({ text, nodes }) => [text, nodes]),
     );
 
-  test('of a fault do not depend on which others there are', () => {
+  test('of a fault do not depend on the other faults', () => {
     const seeds = ['1', '2', '3', '4', '5'];
     for (const seed of seeds) {
       const whole = hit(plan(), seed);
@@ -287,13 +287,13 @@ describe('draws', () => {
       }
     }
     const choices = seeds.map((seed) => JSON.stringify([...hit(plan(), seed)]));
-    expect(new Set(choices).size).toBeGreaterThan(1); // chance decides something
+    expect(new Set(choices).size).toBeGreaterThan(1); // control: the choices depend on the seed
   });
 
   test('of identical faults differ', () => {
     const alike = (i: number) =>
       fault({ kind: 'crash', nodes: random('db', 1), disk: undefined }, (1 + i) * S, S / 2);
-    const victims = town(Array.from({ length: 8 }, (_, i) => alike(i)))
+    const victims = cluster(Array.from({ length: 8 }, (_, i) => alike(i)))
       .run()
       .map(({ nodes }) => nodes[0]);
     expect(new Set(victims).size).toBeGreaterThan(1);
@@ -303,7 +303,7 @@ describe('draws', () => {
     const faults = [...plan(), ...EVERY_KIND.map(([action], i) => fault(action, i * S, S / 2))];
     const again = JSON.parse(JSON.stringify(faults)) as Fault[];
     const digest = (f: readonly Fault[]) => {
-      const { world, run } = town(f);
+      const { world, run } = cluster(f);
       return [run(), world.kernel.digest.hex()];
     };
     expect(digest(again)).toEqual(digest(faults));
@@ -311,33 +311,36 @@ describe('draws', () => {
   });
 });
 
-describe('the administrator', () => {
-  const ask = fault({ kind: 'request', node: one, f: 'change', value: null, nodes: ofGroup('db') }, S);
+describe('a request fault', () => {
+  const requestFault = fault(
+    { kind: 'request', node: one, f: 'change', value: null, nodes: ofGroup('db') },
+    S,
+  );
 
   test('sends the request with the selected nodes, only once if it succeeds', () => {
-    const { requests, run } = town([ask]);
+    const { requests, run } = cluster([requestFault]);
     expect(run()[0]!.affected).toBe(1);
     expect(requests).toMatchObject([{ f: 'change', value: [0, 1, 2] }]);
   });
 
   test('follows a redirect, and retries after a failure', () => {
-    const { requests, run, answerBy } = town([ask]);
-    const asked: number[] = [];
-    answerBy((request, ctx) => {
-      asked.push(ctx.self);
+    const { requests, run, respondWith } = cluster([requestFault]);
+    const receivers: number[] = [];
+    respondWith((request, ctx) => {
+      receivers.push(ctx.self);
       if (ctx.self !== 2) ctx.redirect(request, 2);
       else if (request.sequence < 3) ctx.fail(request, 'not now');
       else ctx.ok(request, null);
     });
     expect(run()[0]!.affected).toBe(1);
-    expect(asked.slice(0, 2)).toEqual([0, 2]);
+    expect(receivers.slice(0, 2)).toEqual([0, 2]);
     expect(new Set(requests.map(({ session }) => session)).size).toBe(1);
     expect(requests.at(-1)!.sequence).toBe(3);
   });
 
   test('eventually gives up, and reports that nothing was affected', () => {
-    const { requests, run, answerBy } = town([ask]);
-    answerBy((request, ctx) => ctx.redirect(request, ctx.self === 0 ? 1 : 0)); // round in a circle
+    const { requests, run, respondWith } = cluster([requestFault]);
+    respondWith((request, ctx) => ctx.redirect(request, ctx.self === 0 ? 1 : 0)); // a redirect loop
     const [record] = run();
     expect(record).toMatchObject({ affected: 0, unit: 'requests carried out' });
     expect(requests.length).toBeLessThanOrEqual(50);
@@ -345,7 +348,7 @@ describe('the administrator', () => {
   });
 
   test('two concurrent requests use two sessions', () => {
-    const { requests, run } = town([ask, { ...ask, text: 'again', at: S + 1 }]);
+    const { requests, run } = cluster([requestFault, { ...requestFault, text: 'again', at: S + 1 }]);
     expect(run().map(({ affected }) => affected)).toEqual([1, 1]);
     expect(new Set(requests.map(({ session }) => session)).size).toBe(2);
   });

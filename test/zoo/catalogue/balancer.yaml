@@ -1,4 +1,4 @@
-about: "The load balancer: each algorithm and rule of health has a test that fails without it."
+about: "The load balancer: each algorithm and health check rule has a test that fails if it is broken."
 mutants:
   - name: round robin ignores weights
     source: docs/how-to/load-balancers.md
@@ -84,7 +84,7 @@ mutants:
     find: "table = undefined;"
     replace: "table ??= undefined;"
     foundBy: ["when one of ten"]
-  - name: nginx's hash does not hash anew
+  - name: nginx's hash does not rehash when a server is down
     source: the manual of nginx, ip_hash
     file: models/traffic/load-balancer/pick/table.ts
     test: test/models/traffic/nginx.slow.test.ts

@@ -1,18 +1,18 @@
-about: "Elections: one vote per term, on disk, for candidates that are up to date, and no more of them than needed."
+about: "Elections: a node casts one durable vote per term, only for an up-to-date candidate, and needless elections are avoided."
 mutants:
   - name: the vote is not written to disk
     source: Raft §5.2 and figure 2
     seen: 'robustmq/robustmq pull request 2039 (written, but not synced)'
     file: models/kit/raft/election.ts
-    find: 'storeVote(state, ctx); // figure 2: before the response is sent'
+    find: 'storeVote(state, ctx); // figure 2: the vote must be durable before the reply is sent'
     replace: ''
     foundBy: [one-vote-per-term, election-safety]
-  - name: the vote leaves before it is on disk
+  - name: the vote is sent before it is on disk
     source: Raft figure 2
     seen: 'robustmq/robustmq pull request 2039'
     file: models/kit/raft/election.ts
-    find: sendDurably(state, ask.from, reply, ctx)
-    replace: ctx.send(ask.from, reply)
+    find: sendDurably(state, request.from, reply, ctx)
+    replace: ctx.send(request.from, reply)
     foundBy: [one-vote-per-term]
   - name: a restart forgets the vote
     source: Raft §5.2 and figure 2
@@ -38,7 +38,7 @@ mutants:
     source: Raft §5.2
     seen: vesoft-inc/nebula issue 2405
     file: models/kit/raft/election.ts
-    find: '(state.votedFor === undefined || state.votedFor === ask.from) &&'
+    find: '(state.votedFor === undefined || state.votedFor === request.from) &&'
     replace: ''
     foundBy: [one-vote-per-term, election-safety]
   - name: a node that steps down forgets its vote
@@ -78,13 +78,13 @@ mutants:
     find: candidateTerm === ownTerm && candidateIndex >= lastIndex(log)
     replace: candidateTerm === ownTerm && candidateIndex >= 0
     foundBy: [votes-up-to-date, leader-completeness]
-  - name: pre-votes although the leader is heard, so that a node that was cut off disturbs
+  - name: a pre-vote is granted despite a live leader, so a rejoining node disrupts it
     source: Ongaro, dissertation, §9.6
     file: models/kit/raft/election.ts
     find: '!hearsLeader(state, ctx) && // §9.6'
     replace: //
     foundBy: [pre-vote]
-  - name: campaigns before the pre-vote is won
+  - name: a node starts an election before it wins the pre-vote
     source: Ongaro, dissertation, §9.6
     seen: 'valkey-io/valkey issue 3860, tarantool/tarantool issue 6654 (without pre-votes)'
     file: models/kit/raft/election.ts
@@ -95,20 +95,20 @@ mutants:
         const result = voteResult(configOf(state), state.preVotes);
         if (result !== 'lost')
     foundBy: [pre-vote]
-  - name: votes although the leader is heard
+  - name: a vote is granted despite a live leader
     source: Ongaro, dissertation, §4.2.3
     file: models/kit/raft/election.ts
-    find: 'if (!ask.transfer && hearsLeader(state, ctx)) return;'
+    find: 'if (!request.transfer && hearsLeader(state, ctx)) return;'
     replace: ''
     foundBy: [undisturbed-leader]
-  - name: a restart forgets that a leader was heard
+  - name: a restart forgets the last contact with the leader
     source: Ongaro, dissertation, §4.2.3
     file: models/kit/raft/start.ts
     find: 'state.heardAt = ctx.monotonicClock();'
     replace: 'state.heardAt = -1e15;'
     foundBy: [pre-vote, undisturbed-leader]
     scenario: scenarios/consensus/raft-hunt-cut-off.yaml
-  - name: a leader goes on without a quorum
+  - name: a leader without a quorum does not step down
     source: Ongaro, dissertation, §6.2
     seen: 'Howard and Abraham, "Raft does not guarantee liveness in the face of network faults", 2020'
     file: models/kit/raft/rounds.ts
@@ -136,13 +136,13 @@ mutants:
     find: if (state.role !== 'candidate' || state.durableWrites !== state.writes) return;
     replace: if (state.role !== 'candidate') return;
     foundBy: [one-vote-per-term]
-  - name: nobody notes that it heard its leader
+  - name: followers do not record contact with their leader
     source: Ongaro, dissertation, §4.2.3
     file: models/kit/raft/replication.ts
     find: state.heardAt = ctx.monotonicClock();
     replace: ''
     foundBy: [undisturbed-leader, pre-vote]
-  - name: a request to take over counts in later terms too
+  - name: a leadership transfer request also counts in later terms
     source: Ongaro, dissertation, §3.10
     file: models/kit/raft/election.ts
     find: if (message.term !== state.term || state.role === 'leader') return;

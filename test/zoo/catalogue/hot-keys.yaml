@@ -1,28 +1,28 @@
-about: 'Hot keys that are split or copied, and merged again: nothing acknowledged is missed, nothing seen is unseen.'
+about: "Hot keys that are split or copied, and merged again: reads miss no acknowledged write and never go back in time."
 mutants:
-  - name: "a split key is merged while a write to one of its parts is under way"
+  - name: a split key is merged during a write to one of its parts
     source: 'Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6: a read has to ask all parts'
     file: models/partitioning/hot-keys/cool.ts
-    find: 'heat.merging || heat.writes > 0'
-    replace: heat.merging
+    find: 'hotKey.merging || hotKey.writes > 0'
+    replace: hotKey.merging
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     seeds: 8000
     foundBy: [linearizable(app), 'invariant(router): reads-see-what-was-acknowledged']
-  - name: "a split key is given back to its owner without what its parts have"
+  - name: a split key returns to its owner without the contents of its parts
     source: 'Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6: a read has to ask all parts'
     file: models/partitioning/hot-keys/cool.ts
     find: if (versionOf(newest) === versionOf(each[0]!)) return true;
     replace: if (each.length > 0) return true;
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     foundBy: [linearizable(app), 'invariant(router): reads-see-what-was-acknowledged']
-  - name: "a part is emptied while a read is under way that saw its owner before the merge"
+  - name: a part is emptied during a read that saw the owner before the merge
     source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: an old version stays until nobody may ask for it'
     file: models/partitioning/hot-keys/cool.ts
-    find: if (heat.reads > 0) return;
+    find: if (hotKey.reads > 0) return;
     replace: ''
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     foundBy: [linearizable(app), 'invariant(router): reads-see-what-was-acknowledged']
-  - name: "a copy is read while a write of its key is under way"
+  - name: a copy is read during a write of its key
     source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3'
     file: models/partitioning/hot-keys/read.ts
     find: if (ctx.params.cleanReads && !isClean(state, key))
@@ -40,7 +40,7 @@ mutants:
   - name: "copies count as clean after a write that may have reached some of them"
     source: 'Herlihy and Wing, "Linearizability", TOPLAS 12(3), 1990: what was not answered may have happened'
     file: models/partitioning/hot-keys/state.ts
-    find: "!writing.has(key) && !doubtful.has(key)"
+    find: "!writing.has(key) && !unknownWrite.has(key)"
     replace: "!writing.has(key)"
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     foundBy: [linearizable(app)]

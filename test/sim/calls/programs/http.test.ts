@@ -1,7 +1,8 @@
-/** HTTP clients against what got 16.3.2, axios-retry 4.5.0 and undici 8.14.1 did in December 2026. */
+/**
+ * Compares the HTTP policies with measurements of got 16.3.2, axios-retry 4.5.0 and undici 8.14.1 from December 2026.
+ */
 import { expect, test } from 'vitest';
 import {
-  type Answer,
   attempts,
   type Call,
   every,
@@ -9,6 +10,7 @@ import {
   expectWithin,
   once,
   replay,
+  type ScriptedResponse,
   times,
 } from './replay.js';
 
@@ -17,11 +19,11 @@ test.each([
   ['axios-retry', '444411', '114411'],
   ['undici', '666611', '111111'],
 ])('%s: attempts after 503, 429, a refusal, a reset, a timeout and 400', (like, idempotent, post) => {
-  const all: Answer[] = ['error', 'throttled', 'refused', 'reset', 'silence', 'permanent'];
+  const all: ScriptedResponse[] = ['error', 'throttled', 'refused', 'reset', 'silence', 'permanent'];
   const of = (f: string) =>
     attempts(
       `like: ${like}, timeout: 300ms`,
-      all.map((each) => ({ f, answers: [each] })),
+      all.map((each) => ({ f, responses: [each] })),
     ).join('');
   expect(['get', 'put', 'post'].map(of)).toEqual([idempotent, idempotent, post]);
 });
@@ -58,7 +60,7 @@ test('undici has no limit on connections', () => {
   expect(attempts('like: undici', every(0, times(50, 'silence')))).toEqual(Array(50).fill(1));
 });
 
-test('the BalancedPool of undici keeps a server that was down at a fraction of its share', () => {
+test('the BalancedPool of undici sends a recovered server only a fraction of its former share', () => {
   const calls = replay('like: undici, balance: penalties, attempts: 1', every(1, times(5400, 'ok'), 1), {
     servers: 3,
     faults: '{ at: 0.5ms, for: 600ms, crash: api/2 }',
@@ -68,7 +70,7 @@ test('the BalancedPool of undici keeps a server that was down at a fraction of i
     expectWithin(calls.slice(from, from + 600).filter(({ to }) => to[0] === 2).length, 33, 48);
 });
 
-test('with six requests at a time, it opens more connections and regains more', () => {
+test('with six concurrent requests, the BalancedPool gives the recovered server a larger share', () => {
   const lane: Call[] = times(600, { is: 'ok', after: 1 }).map((call, i) =>
     i === 0 ? { ...call, at: 700 } : call,
   );
@@ -77,6 +79,6 @@ test('with six requests at a time, it opens more connections and regains more', 
     [...every(1, times(600, 'ok'), 1), ...Array(6).fill(lane).flat()],
     { servers: 3, faults: '{ at: 0.5ms, for: 600ms, crash: api/2 }' },
   );
-  // Measured: 78 of 600 at first, then 126 to 148. With equal latencies the model stays near the first value.
+  // The measured share was 78 of 600 at first, then 126 to 148. With equal latencies the model stays near 78.
   expectWithin(calls.filter(({ to, endedAt }) => to[0] === 2 && endedAt > 800).length / 5, 78, 148);
 });

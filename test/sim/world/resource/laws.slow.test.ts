@@ -1,5 +1,5 @@
 /**
- * Laws of queues that the disciplines must obey, by long runs with fixed seeds.
+ * Checks the disciplines against results from queueing theory, using long runs with fixed seeds.
  *
  * Each mean comes from 24 runs with different seeds, excluding a warm-up, and must lie within its
  * Student-t interval at 99.9 % (23 degrees of freedom: 3.768). As a control, a wrong value must lie outside it.
@@ -81,9 +81,9 @@ test('with preemption, the highest class behaves as a separate M/M/1', () => {
   expect(covers(estimate('preemptive', classes, high), alone)).toBe(true);
   // Without preemption it waits for the job in service: E[T] = S + rho S / (1 - rho_1), Cobham (1954).
   const cobham = 80 * US + (0.8 * 80 * US) / (1 - 0.4);
-  const patient = estimate('priority', classes, high);
-  expect(covers(patient, cobham)).toBe(true);
-  expect(covers(patient, alone)).toBe(false);
+  const nonPreemptive = estimate('priority', classes, high);
+  expect(covers(nonPreemptive, cobham)).toBe(true);
+  expect(covers(nonPreemptive, alone)).toBe(false);
   // The low class in a preemptive queue: S / (1 - rho_1) + (rho_1 + rho_2) S / ((1 - rho_1) (1 - rho)).
   const slow = (80 * US) / 0.6 + (0.8 * 80 * US) / (0.6 * 0.2);
   expect(covers(estimate('preemptive', classes, low), slow)).toBe(true);

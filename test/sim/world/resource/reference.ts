@@ -1,4 +1,4 @@
-/** Slow and obviously right: resources simulated step by step, with plain lists and no events. */
+/** Slow reference implementations of resources. They use plain lists and no events, so they are easy to verify. */
 import type { Discipline, Resource } from '../../../../src/model/index.js';
 import type { Fate, Job } from './drive.js';
 
@@ -51,9 +51,9 @@ export function stepByStep(spec: Resource, jobs: readonly Job[], until: number):
       customer.begun = true;
     });
     for (const customer of [...waiting, ...serving]) {
-      const gives = !customer.begun && customer.queueTimeout === t - customer.at;
-      if (!gives && customer.cancel !== t - customer.at) continue;
-      fates[customer.n] = [gives ? 'reneged' : 'cancelled', t];
+      const timesOut = !customer.begun && customer.queueTimeout === t - customer.at;
+      if (!timesOut && customer.cancel !== t - customer.at) continue;
+      fates[customer.n] = [timesOut ? 'reneged' : 'cancelled', t];
       waiting = without(waiting, customer);
       serving = without(serving, customer);
     }

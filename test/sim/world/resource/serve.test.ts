@@ -1,14 +1,14 @@
 /** The resource API for models: tickets, rejections, queue timeouts, release, and processes that hold a server. */
 import { describe, expect, test } from 'vitest';
 import { type Ctx, MS } from '../../../support/world.js';
-import { done, driven, told } from './bench.js';
+import { done, driven, notifying } from './bench.js';
 
 describe('serve', () => {
   test('issues tickets, queues jobs, rejects them when the queue is full, and reports start and completion', () => {
     const station = driven({ servers: 2, queueLimit: 1 });
     const tickets: unknown[] = [];
     station.at(0, (ctx) => {
-      for (const n of [1, 2, 3, 4]) tickets.push(ctx.serve('cpu', 10 * MS, done(n), told(n)));
+      for (const n of [1, 2, 3, 4]) tickets.push(ctx.serve('cpu', 10 * MS, done(n), notifying(n)));
       tickets.push(ctx.occupancy('cpu'));
     });
     expect(station.run(100)).toEqual([
@@ -16,7 +16,7 @@ describe('serve', () => {
       '0 began 2',
       '10 done 1',
       '10 done 2',
-      '10 began 3', // after the events that were there before
+      '10 began 3', // after the events that were already scheduled
       '20 done 3',
     ]);
     expect(tickets).toEqual([1, 2, 3, undefined, { waiting: 1, inService: 2 }]);
@@ -28,12 +28,12 @@ describe('serve', () => {
   test('a waiting job leaves at its queue timeout and is notified; a job in service stays', () => {
     const station = driven({});
     station.at(0, (ctx) => {
-      ctx.serve('cpu', 10 * MS, done(1), told(1, 0));
-      ctx.serve('cpu', 10 * MS, done(2), told(2, 9));
-      ctx.serve('cpu', 10 * MS, done(3), told(3, 11));
-      ctx.serve('cpu', 10 * MS, done(4), { queueTimeout: MS }); // says nothing
+      ctx.serve('cpu', 10 * MS, done(1), notifying(1, 0));
+      ctx.serve('cpu', 10 * MS, done(2), notifying(2, 9));
+      ctx.serve('cpu', 10 * MS, done(3), notifying(3, 11));
+      ctx.serve('cpu', 10 * MS, done(4), { queueTimeout: MS }); // this job requests no notification
     });
-    expect(station.run(100)).toEqual(['0 began 1', '9 gaveUp 2', '10 done 1', '10 began 3', '20 done 3']);
+    expect(station.run(100)).toEqual(['0 began 1', '9 dropped 2', '10 done 1', '10 began 3', '20 done 3']);
   });
 
   test('rejects work that is not a valid duration as a model error', () => {
@@ -56,7 +56,7 @@ describe('release', () => {
     const station = driven({});
     const log: unknown[] = [];
     station.at(0, (ctx) => {
-      for (const n of [1, 2, 3, 4]) ctx.serve('cpu', 10 * MS, done(n), told(n));
+      for (const n of [1, 2, 3, 4]) ctx.serve('cpu', 10 * MS, done(n), notifying(n));
     });
     station.at(4, (ctx) => {
       log.push(ctx.release('cpu', 2, 'cancelled'), ctx.release('cpu', 1, 'cancelled'));
@@ -73,8 +73,8 @@ describe('release', () => {
   test('ends a job of infinite work, which holds a server until then', () => {
     const station = driven({});
     station.at(0, (ctx) => {
-      ctx.serve('cpu', Number.POSITIVE_INFINITY, done(1), told(1));
-      ctx.serve('cpu', 5 * MS, done(2), told(2));
+      ctx.serve('cpu', Number.POSITIVE_INFINITY, done(1), notifying(1));
+      ctx.serve('cpu', 5 * MS, done(2), notifying(2));
     });
     station.at(50, (ctx) => ctx.release('cpu', 1, 'finished'));
     expect(station.run(100)).toEqual(['0 began 1', '50 began 2', '55 done 2']);
@@ -132,7 +132,7 @@ test('data passed to a resource is frozen when messages are frozen', () => {
   expect(() => station.run(1)).toThrow('not extensible');
 });
 
-test('processes work with a priority and under a class', () => {
+test('a process can pass a priority and a class with its work', () => {
   const station = driven({ discipline: 'priority' });
   const work = (n: number, priority: number) =>
     function* (ctx: Ctx) {

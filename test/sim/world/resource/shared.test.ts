@@ -4,7 +4,7 @@ import type { Resource } from '../../../../src/model/index.js';
 import { MS } from '../../../support/world.js';
 import { done, driven, type Options } from './bench.js';
 
-/** Jobs as [at, work, options] in ms; returns when each was done, in ms. */
+/** Runs jobs given as [arrival, work, options], and returns their completion times. All times are in ms. */
 function doneAt(spec: Partial<Resource>, jobs: readonly (readonly [number, number, Options?])[]) {
   const station = driven(spec);
   jobs.forEach(([at, work, options], n) => {
