@@ -88,16 +88,20 @@ const OPENING = (count, campaigns) => `# The bug zoo
 
 The zoo is a mutation test of hunts, monitors and checkers. Each of its ${count} mutants injects one bug into a model or
 into the client protocol, and \`foretell hunt\` or a test must find it. If a real system had the same bug, the table names it.
+
 - \`npm run zoo\` hunts each mutant in 20 campaigns with different seeds, and writes this page. These tables used
   \`--campaigns ${campaigns}\`.
 - \`npm run zoo -- --quick\` hunts each mutant once, which takes a few minutes on two cores.
 - The zoo fails if a mutant is not found within its seed budget, or if an unexpected checker finds it.
 - \`npm run zoo -- --clean 10000\` checks for false positives. It runs the same hunts on the unmodified models.
+
 In the tables, **found by** lists the checkers that reported the bug, most frequent first. **seeds** is the median number
 of seeds needed to find it. **faults** and **operations** are the median sizes of the failing case after shrinking.`;
 
 const HOW_TO_ADD = `## How to add one
+
 Add an entry to a file in \`catalogue/\`, then run \`npm run zoo -- --only WORDS\` with some words of its name.
+
 - \`name\` describes the bug, \`source\` cites the rule that it violates, and \`seen\` names a real system that had it.
 - \`find\` is the text in \`file\` that \`replace\` replaces. It must occur exactly once.
 - \`foundBy\` lists the checkers that may find the bug: invariants of the model, or expectations such as \`linearizable(app)\`.

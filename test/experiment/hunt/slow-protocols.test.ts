@@ -55,7 +55,7 @@ const copy = {
   name: 'copy',
   params: {
     origin: nodes('The node that grants leases.'),
-    lease: duration('The lease duration, which must match that of the origin.', 'as the origin has it'),
+    lease: duration('10s', 'The lease duration, which must match that of the origin.'),
     wall: flag(false, 'BUG: leases are timed by the wall clock'),
   },
   init: (): Copy => ({ value: null, until: -1 }),

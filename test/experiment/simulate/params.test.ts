@@ -16,9 +16,9 @@ import { MS, nodeGroup } from '../../support/scenario.js';
 import { createWorld } from '../../support/world.js';
 
 const specs = {
-  queueLimit: count('The queue limit.', 'how many may wait', { unlimited: true }),
-  queueTimeout: delay('The queue timeout.', 'how long they wait', { unlimited: true }),
-  work: delays('The service time of each operation.', 'what they take'),
+  queueLimit: count('unlimited', 'The queue limit.', { unlimited: true }),
+  queueTimeout: delay('unlimited', 'The queue timeout.', { unlimited: true }),
+  work: delays('exponential(1ms)', 'The service time of each operation.'),
   next: routes('The next groups of a request.'),
   helpers: nodes('The helper nodes.'),
   priorities: names('The operations in order of priority.'),

@@ -8,14 +8,14 @@ mutants:
     replace: 'this.outgoingOf(node, edge, request, { ...request, session: 1e9 + request.id }, request)'
     foundBy: [linearizable(app)]
   - name: a service reports an unknown outcome as a failure
-    source: 'Herlihy and Wing 1990: what was not answered may have happened'
+    source: 'Herlihy and Wing 1990: an operation without a response may have taken effect'
     file: src/sim/world/callers.ts
     scenario: scenarios/services/raft-hunt.yaml
     find: this.respond(node, request, status, value, error, undefined, degraded,
     replace: "this.respond(node, request, status === 'unknown' ? 'fail' : status, value, error, undefined, degraded,"
     foundBy: [linearizable(app)]
   - name: a call reports the outcome of its last attempt, not the least certain one
-    source: 'Herlihy and Wing 1990: what was not answered may have happened'
+    source: 'Herlihy and Wing 1990: an operation without a response may have taken effect'
     file: src/sim/calls/fallback.ts
     test: test/sim/calls/outcomes.test.ts
     find: unknownOutcome === undefined
@@ -46,7 +46,7 @@ mutants:
     replace: 'tokens: seen'
     foundBy: [read-your-writes(app), monotonic-reads(app), monotonic-writes(app), writes-follow-reads(app)]
   - name: a write with an unknown outcome counts as safe to retry
-    source: 'RFC 9110, §9.2.2: what is not idempotent is not tried again'
+    source: 'RFC 9110, §9.2.2: a request that is not idempotent is not retried'
     file: src/sim/calls/retry-rule.ts
     scenario: scenarios/services/quorums-hunt.yaml
     find: (retry === 'safe' && READS.includes(f))
@@ -91,7 +91,7 @@ mutants:
     replace: 0.5 * grown(growth, before)
     foundBy: ['full-jitter(10ms, 2s)']
   - name: a late response completes an operation a second time
-    source: 'Dean and Barroso, "The Tail at Scale", CACM 56(2), 2013: the first answer counts'
+    source: 'Dean and Barroso, "The Tail at Scale", CACM 56(2), 2013: the first response counts'
     file: src/sim/calls/calls.ts
     test: test/sim/calls/together.test.ts
     find: |2-

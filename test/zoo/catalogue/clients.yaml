@@ -39,14 +39,14 @@ mutants:
           if (state.pending.length > 0) respondToPending
     foundBy: [snapshot-complete, state-machine-safety, linearizable(app)]
   - name: a client accepts the response to an earlier operation
-    source: 'Raft §8: an answer is to one request'
+    source: 'Raft §8: a response belongs to one request'
     seen: 'redis/redis-py issue 2624, behind an outage of ChatGPT in March 2023; apache/cassandra-python-driver pull request 1114'
     file: src/sim/calls/calls.ts
     find: const attempt = this.waiting.find(id);
     replace: const attempt = this.waiting.all().findLast((each) => each.operation.edge.caller === caller);
     foundBy: [linearizable(app)]
   - name: a timeout counts as a failure
-    source: 'Herlihy and Wing 1990: what was not answered may have happened'
+    source: 'Herlihy and Wing 1990: an operation without a response may have taken effect'
     seen: 'scylladb/scylladb issue 7258'
     file: src/sim/calls/calls.ts
     find: nothing('unknown', TIMEOUT, 'timeout')

@@ -1,7 +1,7 @@
 about: "Hot keys that are split or copied, and merged again: reads miss no acknowledged write and never go back in time."
 mutants:
   - name: a split key is merged during a write to one of its parts
-    source: 'Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6: a read has to ask all parts'
+    source: 'Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6: a read must query all parts'
     file: models/partitioning/hot-keys/cool.ts
     find: 'hotKey.merging || hotKey.writes > 0'
     replace: hotKey.merging
@@ -9,14 +9,14 @@ mutants:
     seeds: 8000
     foundBy: [linearizable(app), 'invariant(router): reads-see-what-was-acknowledged']
   - name: a split key returns to its owner without the contents of its parts
-    source: 'Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6: a read has to ask all parts'
+    source: 'Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6: a read must query all parts'
     file: models/partitioning/hot-keys/cool.ts
     find: if (versionOf(newest) === versionOf(each[0]!)) return true;
     replace: if (each.length > 0) return true;
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     foundBy: [linearizable(app), 'invariant(router): reads-see-what-was-acknowledged']
   - name: a part is emptied during a read that saw the owner before the merge
-    source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: an old version stays until nobody may ask for it'
+    source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: an old version is kept until no read can request it'
     file: models/partitioning/hot-keys/cool.ts
     find: if (hotKey.reads > 0) return;
     replace: ''
@@ -30,7 +30,7 @@ mutants:
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     foundBy: [linearizable(app)]
   - name: "copies are written together with their owner, not after it"
-    source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: who is asked about dirty copies has every version first'
+    source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: the node that resolves dirty reads receives every version first'
     file: models/partitioning/hot-keys/write.ts
     find: if (waitForCopies && !cleanReads)
     replace: if (waitForCopies)
@@ -38,7 +38,7 @@ mutants:
     seeds: 8000
     foundBy: [linearizable(app)]
   - name: "copies count as clean after a write that may have reached some of them"
-    source: 'Herlihy and Wing, "Linearizability", TOPLAS 12(3), 1990: what was not answered may have happened'
+    source: 'Herlihy and Wing, "Linearizability", TOPLAS 12(3), 1990: an operation without a response may have taken effect'
     file: models/partitioning/hot-keys/state.ts
     find: "!writing.has(key) && !unknownWrite.has(key)"
     replace: "!writing.has(key)"

@@ -137,7 +137,7 @@ mutants:
     seeds: 4000
     foundBy: [linearizable(app), one-owner, one-log, copies-whole, deleted-when-left]
   - name: the views of slots are announced before they are durable
-    source: 'Adya et al., "Slicer", OSDI 2016: assignments are written to a durable store before they are told'
+    source: 'Adya et al., "Slicer", OSDI 2016: assignments are written to a durable store before they are announced'
     file: models/partitioning/sharded-store/coordinator.ts
     find: "ctx.persist(lead.durable);"
     replace: "if (complete) ctx.persist(lead.durable);"
