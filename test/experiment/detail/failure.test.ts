@@ -188,8 +188,14 @@ describe('the circumstances of a failure', () => {
     expect(describeAt(crash)).toMatch(
       /^2 unsynced writes of db\/1 were lost in its crash at 0.05 s\. The last fault/,
     );
-    const request = fault(1, { kind: 'request', text: 'ask db/1 (remove)', from: 0, to: 0, doneAt: 70 * MS });
-    expect(describeAt(request)).toContain('"ask db/1 (remove)" had been carried out at 0.07 s.');
+    const request = fault(1, {
+      kind: 'request',
+      text: 'request db/1 (remove)',
+      from: 0,
+      to: 0,
+      doneAt: 70 * MS,
+    });
+    expect(describeAt(request)).toContain('"request db/1 (remove)" had been carried out at 0.07 s.');
     expect(describeAt({ ...request, doneAt: 700 * MS })).not.toContain('carried out');
   });
 

@@ -116,12 +116,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
     ],
     ['"missing":"failed"', 'at_least_ms'],
   ],
-  [
-    'a hunt that finds a failure',
-    'a hunt that finds something',
-    ['hunt', 'behind.yaml', '--runs', '3', ...run],
-    ['"minimal":{'],
-  ],
+  ['hunt', 'a hunt that finds a failure', ['hunt', 'behind.yaml', '--runs', '3', ...run], ['"minimal":{']],
   [
     'sizing',
     'a sizing with a growing backlog and lengthened runs',

@@ -65,7 +65,7 @@ function runWith(setting: Setting) {
   const nodes = [nodeGroup({ name: 'db', model: model.name, count: SERVERS })];
   const run = scenario({ duration: 1000 * MS, nodes, clients: [client] });
   const { record } = simulate(run, new Map([[model.name, model]]), { seed: '1', freeze: true });
-  return { asked: received, operations: record.clients[0]!.operations };
+  return { received, operations: record.clients[0]!.operations };
 }
 
 /** The number of requests that reached a server that did not own the key. */
@@ -74,20 +74,20 @@ const misrouted = (received: readonly ReceivedRequest[]): number =>
     .length;
 
 test('requests go to the owner of the key, and one redirect updates the whole layout', () => {
-  const { asked: received, operations } = runWith({ routing: true });
+  const { received, operations } = runWith({ routing: true });
   expect(operations.filter(({ outcome }) => outcome === 'ok').length).toBeGreaterThan(95);
   expect(new Set(received.map(({ server }) => server)).size).toBe(SERVERS);
   expect(misrouted(received)).toBe(1);
 });
 
 test('without layout updates, each request after the move goes to the wrong node first', () => {
-  const { asked: received } = runWith({ routing: false });
+  const { received } = runWith({ routing: false });
   expect(misrouted(received)).toBe(received.filter(({ at }) => at >= MOVES_AT).length / 2);
   expect(misrouted(received)).toBeGreaterThan(40);
 });
 
 test('a node that does not respond is skipped, and tried again for the next request', () => {
-  const { asked: received } = runWith({ routing: true, silentNode: 1 });
+  const { received } = runWith({ routing: true, silentNode: 1 });
   const ownedBySilent = received.filter(
     ({ at, key }) => at < MOVES_AT && router(0).nodeFor({ f: '', key }) === 1,
   );
