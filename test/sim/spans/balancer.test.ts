@@ -25,8 +25,8 @@ test('three requests for one slot wait 0, 102 and 204 ms', () => {
   expect(seen.nodes[0]!.resources).toMatchObject([{ name: 'queue', queueMax: 2 }]);
 });
 
-test.each(['the pause before a retry counts as backoff, not as work (connections: %s)', 'open'])(
-  'the pause before a retry is no work (connections: %s)',
+test.each(['close', 'open'])(
+  'the pause before a retry counts as backoff, not as work (connections: %s)',
   (connections) => {
     const nodes = balanced({ like: 'haproxy', connections });
     const down = { faults: [{ at: '0s', for: '1.5s', crash: 'b' }] };
