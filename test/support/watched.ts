@@ -4,12 +4,12 @@ import { type AnyMonitoredGroup, watchedBy } from '../../src/sim/world/watched.j
 
 export function watched(model: AnyModel): {
   readonly group: AnyMonitoredGroup;
-  readonly figures: (readonly [measure: string, value: number | boolean])[];
+  readonly metrics: (readonly [measure: string, value: number | boolean])[];
 } {
   const metrics: [string, number | boolean][] = [];
   const measure: AnyMonitoredGroup['measure'] = (name, value) => void metrics.push([name, value]);
   return {
     group: watchedBy(model, { members: [0], name: (node) => `node ${node}`, measure }),
-    figures: metrics,
+    metrics,
   };
 }

@@ -1,13 +1,9 @@
-/**
- * A campaign: one mutant is hunted seed by seed until it is found, and what found it is made smaller.
- *
- * On one core, in one thread. Knows nothing of the catalogue's files, nor of tables.
- */
+/** Runs a campaign: hunts one mutant seed by seed until a run fails, then shrinks that failure. It uses one thread. */
 import { signatureOf } from './catalogue.mjs';
 
 /**
- * Hunts from the seed `first` on; `triesMax`: runs that making a case smaller may take. `verdict` is `found`, `missed`, or `wrong` if a checker that is not expected
- * found it first.
+ * Hunts from the seed `first`. Shrinking may take at most `triesMax` runs. The verdict is `found`, `missed`, or
+ * `wrong` if the first failure came from a checker that the mutant does not list.
  */
 export function campaign(
   mutant,
@@ -15,14 +11,14 @@ export function campaign(
   cases,
   { first, triesMax },
 ) {
-  const begun = performance.now();
+  const startedAt = performance.now();
   const expected = mutant.foundBy.map(signatureOf);
   for (let done = 1; done <= mutant.seeds; done++) {
     const seed = String(first + done - 1);
     const [failure] = runCase(generateScenario(cases, models, seed), models).failures;
     if (failure === undefined) continue;
     const { signature, explanation } = failure;
-    const ms = performance.now() - begun;
+    const ms = performance.now() - startedAt;
     const found = { signature, seeds: [seed] };
     const { minimal } = minimise(cases, models, found, { goOn: (tried) => tried < triesMax });
     return {
@@ -32,12 +28,12 @@ export function campaign(
       seed,
       seeds: done,
       ms,
-      shrinkMs: performance.now() - begun - ms,
+      shrinkMs: performance.now() - startedAt - ms,
       tried: minimal.tried,
       faults: minimal.after.faults,
       operations: minimal.after.operations,
       plan: minimal.faults,
     };
   }
-  return { verdict: 'missed', seeds: mutant.seeds, ms: performance.now() - begun };
+  return { verdict: 'missed', seeds: mutant.seeds, ms: performance.now() - startedAt };
 }

@@ -1,15 +1,11 @@
-/**
- * A mutant that breaks no promise of a history, only what a policy is for: a test must fail that names the rule.
- *
- * Runs the file of tests once against the mutated sources; knows nothing of hunting.
- */
+/** Checks a mutant whose bug does not show in a history, by running a test file against the patched sources. */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-/** As a campaign says it: `found` if one of the tests that should fail does. */
+/** Returns a result in the format of a campaign. The verdict is `found` if a test listed in `foundBy` fails. */
 export function tested({ file, find, replace, test, foundBy }) {
-  const begun = performance.now();
+  const startedAt = performance.now();
   const names = foundBy.map((name) => name.replace(/[^\w ]/g, '\\$&')).join('|');
   const args = ['run', '--config', 'test/zoo/vitest.config.ts', '--reporter=json', test, '-t', names];
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('VITEST')));
@@ -30,6 +26,6 @@ export function tested({ file, find, replace, test, foundBy }) {
     signature: test,
     explanation: failed?.failureMessages[0],
     ...{ seed: '-', seeds: '-', faults: '-', operations: '-' },
-    ...{ ms: performance.now() - begun, shrinkMs: 0 },
+    ...{ ms: performance.now() - startedAt, shrinkMs: 0 },
   };
 }

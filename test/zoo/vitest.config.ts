@@ -1,4 +1,4 @@
-/** Runs tests against a mutant: one file of the sources has a text replaced, as `MUTANT` says, on its way into the test. */
+/** Runs tests against a mutant. The environment variable `MUTANT` gives the file to patch and the text to replace. */
 import { mergeConfig } from 'vitest/config';
 import base from '../vitest.config.js';
 

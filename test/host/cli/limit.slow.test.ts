@@ -1,4 +1,4 @@
-/** `foretell limit` and `--surviving` against closed forms, and with designs and loads of every shape. */
+/** Compares `foretell limit` and `--surviving` with closed forms, for several kinds of design and load. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { renderLimit } from '../../../reports/pages/index.js';
@@ -9,10 +9,10 @@ import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { designs } from '../../support/designs.js';
 import { effort } from '../../support/effort.js';
 
-const { write, ask } = designs();
+const { write, runCommand } = designs();
 
 function limit(text: string, ...args: string[]) {
-  const { json, ...done } = ask('limit', text, ...args);
+  const { json, ...done } = runCommand('limit', text, ...args);
   return { ...limitResult.parse(json), ...done };
 }
 
@@ -26,7 +26,7 @@ clients:
   users: { target: api, operations: { get: 100% }, ${clients} }
 `;
 
-/** Below the true limit by at most this share. Up to 1 % above it, one load in twenty may pass at 95 % confidence. */
+/** Expects a limit at most `share` below the true limit. It may be up to 1 % above, because confidence is only 95 %. */
 function expectJustBelow(found: number | undefined, truth: number, share: number): void {
   expect(found).toBeLessThanOrEqual(1.01 * truth);
   expect(found).toBeGreaterThanOrEqual((1 - share) * truth);
@@ -38,13 +38,13 @@ test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the
     '--slo',
     'p90(users) < 100ms',
   );
-  // 3 % for the precision of the search, and 3 % that 20 runs cannot decide.
+  // The tolerance is 3 % for the precision of the search, plus 3 % for loads that 20 runs cannot decide.
   expectJustBelow(found.answer?.number, 100 - Math.LN10 / 0.1, 0.06);
   expect(found.resources[0]!.fullAt! / 100).toBeCloseTo(1, 1);
   const { load, usual, from_s, to_s, after, within_s } = found.overloads[1]!;
   const drain = ((load - 100) * (to_s - from_s)) / (100 - usual);
   expect({ load, usual, after }).toEqual({ load: 2 * found.answer!.number, usual: 30, after: 'recovers' });
-  // Times that are checked lie a factor of two apart, with a margin of one time window.
+  // Recovery is checked at times that double, with a margin of one time window.
   expect(within_s).toBeGreaterThan(drain);
   expect(within_s).toBeLessThan(2 * (drain + (to_s - from_s) / 6));
   const { files } = await renderLimit(found);
@@ -52,7 +52,7 @@ test('M/M/1 sustains mu - ln(10) / t with p90 < t, and drains an overload as the
   expect(files.get('report.md')).toContain('## Bottleneck');
 });
 
-test('two servers without a queue refuse 20 % at one erlang (Erlang B), found from a load above it', () => {
+test('two servers without a queue reject 20 % at one erlang (Erlang B), even if the search starts above that load', () => {
   const text = station(
     'servers: 2, queueLimit: 0, service: 10ms',
     'arrivals: poisson(150/s), balance: random',
@@ -71,7 +71,7 @@ test('a closed loop sustains (R + Z) / S clients', () => {
     '--slo',
     'mean(users) < 55ms',
   );
-  expect(found.said).toContain('sustains 15 clients');
+  expect(found.output).toContain('sustains 15 clients');
   expect(found.overloads.map(({ load, p99, after }) => [load, Math.round(p99.value! / 10), after])).toEqual([
     [18, 8, 'recovers'],
     [30, 20, 'recovers'],
@@ -84,7 +84,7 @@ test('without an SLO the limit is below the capacity, and retries turn an overlo
     '--precision',
     '20%',
   );
-  expect(found.said).toContain('The file states no SLO');
+  expect(found.output).toContain('The file states no SLO');
   expectJustBelow(found.answer?.number, 100, 0.2);
   expect(found.overloads[1]).toMatchObject({
     after: 'collapses',
@@ -93,7 +93,7 @@ test('without an SLO the limit is below the capacity, and retries turn an overlo
 });
 
 test('resources are ranked by the utilisation law', () => {
-  const { resources, said } = limit(
+  const { resources, output } = limit(
     `
 duration: 5s
 warmUp: 1s
@@ -113,8 +113,8 @@ expect: [ p50(users) < 60ms, throughput(users) > 19/s ]
     ['connections to db', 170],
     ['threads', 400],
   ]);
-  expect(said).toMatch(/Bottleneck: db cores .* Next: api connections to db/);
-  expect(said).toContain('Not evaluated: throughput(users) > 19/s: it depends on the load');
+  expect(output).toMatch(/Bottleneck: db cores .* Next: api connections to db/);
+  expect(output).toContain('Not evaluated: throughput(users) > 19/s: it depends on the load');
 });
 
 const THREE = station('service: 10ms', 'arrivals: poisson(30/s), balance: random, attempts: 2', '20s', 3);
@@ -128,7 +128,7 @@ test('--surviving: two of three M/D/1 queues sustain 50/s each, and recover with
   expect(found.rerun).toMatch(/^foretell limit .* --surviving 'crash\(api\/2\)'/);
 });
 
-test('--surviving needs one node more in size than limit --vary finds without it', () => {
+test('with --surviving, size needs one node more than limit --vary finds without the fault', () => {
   const vary = [
     '--vary',
     'nodes.api.count',
@@ -139,7 +139,7 @@ test('--surviving needs one node more in size than limit --vary finds without it
     '--set',
     'clients.users.arrivals=poisson(70/s)',
   ];
-  expect(sizingResult.parse(ask('size', THREE, ...GONE, ...vary).json).answer?.number).toBe(3);
+  expect(sizingResult.parse(runCommand('size', THREE, ...GONE, ...vary).json).answer?.number).toBe(3);
   expect(limit(THREE, ...GONE.slice(0, 2), ...vary)).toMatchObject({
     answer: { number: 2 },
     overloads: [{ load: 84 }, { load: 140 }],
@@ -150,21 +150,21 @@ test('a design that sustains no load fails, also with two threads', () => {
   const args = [...GONE, '--set', 'clients.users.attempts=1'];
   const found = limit(THREE, ...args);
   expect(found).toMatchObject({ status: 1, answer: null, overloads: [] });
-  expect(found.said).toMatch(/No load from .* Callers may still send/);
+  expect(found.output).toMatch(/No load from .* Callers may still send/);
   expect(limit(THREE, ...args, '--jobs', '2')).toEqual(found);
 });
 
 test.runIf(effort(0, 1))(
-  'the search ends for a design that sustains any load, with more in flight than clients allow by default',
+  'the search terminates for a design that sustains any load, even beyond the default limit on requests in flight',
   () => {
     const text = station('servers: unlimited, service: 500ms', 'arrivals: poisson(7000/s)');
     const found = limit(text, '--slo', 'mean(users) < 1s', '--runs', '2', '--confidence', '70%');
     expect(found).toMatchObject({ status: 0, nextCheaper: null, resources: [], overloads: [] });
-    expect(found.said).toContain('sustains at least');
+    expect(found.output).toContain('sustains at least');
   },
 );
 
-test('the load is the highest sum over all open loops, and scaling keeps its shape', async () => {
+test('the stated load is the peak total rate of the open-loop clients, and scaling preserves its shape', async () => {
   const source = openScenario(
     write(`${station('', 'arrivals: profile(0s 10/s, 2s 50/s, 2s 20/s)')}
   jobs: { target: api, arrivals: renewal(exponential(100ms), batch=3) }
@@ -186,7 +186,10 @@ test.each([
   [['--goal', 'smallest'], 'needs --vary'],
   [['--set', 'clients.users.arrivals=trace([1s, 2s])'], 'has no load to scale'],
 ])('%j is a usage error', (args, message) => {
-  expect(ask('limit', THREE, ...args)).toMatchObject({ status: 64, said: expect.stringContaining(message) });
+  expect(runCommand('limit', THREE, ...args)).toMatchObject({
+    status: 64,
+    output: expect.stringContaining(message),
+  });
 });
 
 test.runIf(effort(0, 1))(
@@ -213,7 +216,7 @@ clients:
   users: { target: gate, arrivals: constant(30/s), operations: { get: 100% } }
 expect: [availability(users) > 99%]
 `;
-  // Runs of 20 s would admit 60/s.
+  // If the burst counted, runs of 20 s would admit 60/s.
   expectJustBelow(limit(text).answer?.number, 50 / 0.99, 0.05);
 });
 

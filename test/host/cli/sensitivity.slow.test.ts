@@ -1,4 +1,4 @@
-/** `--sensitivity` and minutes lost per year, with designs whose answers follow by arithmetic. */
+/** Tests `--sensitivity` and the downtime per year on designs whose results can be calculated by hand. */
 import { expect, test } from 'vitest';
 import { result } from '../../../src/analysis/results/result.js';
 import type { Sensitivity } from '../../../src/analysis/results/sensitivity.js';
@@ -8,9 +8,9 @@ import { openScenario } from '../../../src/host/files/scenario-file.js';
 import { printScenario } from '../../../src/scenario/print.js';
 import { designs } from '../../support/designs.js';
 
-const { write, ask } = designs();
+const { write, runCommand } = designs();
 
-/** Takes 10 + 100 + 30 ms, and holds 7 threads. */
+/** A service whose requests take 10 + 100 + 30 ms, and occupy 7 threads on average. */
 const SUM = `
 duration: 12s
 warmUp: 1s
@@ -27,7 +27,7 @@ const metrics = (of: Sensitivity | undefined) =>
   of!.guesses.map(({ label, ends }) => [label, ...ends.map(({ value }) => Math.round(value!))]);
 
 test('run names the three inputs that affect the metric most, and where the verdict changes', () => {
-  const { json, said, status } = ask('run', SUM, '--sensitivity');
+  const { json, output, status } = runCommand('run', SUM, '--sensitivity');
   expect(metrics(result.parse(json).sensitivity)).toEqual([
     ['api wait 100ms', 120, 160],
     ['api wait 30ms', 134, 146],
@@ -35,26 +35,26 @@ test('run names the three inputs that affect the metric most, and where the verd
     ['users arrivals 50/s', 140, 140],
     ['users timeout 1s', 140, 140],
   ]);
-  expect(said).toContain('(1) api wait 100ms: 80ms gives 120 ms; 120ms gives 160 ms, FAIL.');
-  expect(said).not.toContain('(4)');
+  expect(output).toContain('(1) api wait 100ms: 80ms gives 120 ms; 120ms gives 160 ms, FAIL.');
+  expect(output).not.toContain('(4)');
   expect(status).toBe(0);
 });
 
-test('compare changes a shared number in both designs, and another in its own', () => {
+test('compare varies a shared input in both designs, and any other input only in the design that has it', () => {
   const slow = ['--set', 'faults=[{ at: 0s, slow: api, by: 2 }]', '--sensitivity'];
-  const { json, said } = ask('compare', SUM.replace(/wait 10ms.*30ms/, 'compute 100ms'), ...slow);
+  const { json, output } = runCommand('compare', SUM.replace(/wait 10ms.*30ms/, 'compute 100ms'), ...slow);
   expect(metrics(comparisonResult.parse(json).sensitivity).slice(0, 3)).toEqual([
     ['B: fault 1 by 2', 60, 140],
     ['api compute 100ms', 80, 120],
     ['users arrivals 50/s', 100, 100],
   ]);
-  expect(said).toContain('+100 ms, B is higher');
+  expect(output).toContain('+100 ms, B is higher');
 });
 
-test('size searches again: threads follow Little’s law', () => {
+test('size repeats its search for each input, and the thread counts follow Little’s law', () => {
   const args = ['--vary', 'nodes.api.params.threads=5..40', '--slo', 'utilisation(api) < 48%', '--runs', '5'];
   const { answer, sensitivity } = sizingResult.parse(
-    ask('size', SUM, ...args, '--set', 'duration=3s', '--set', 'expect=[]', '--sensitivity').json,
+    runCommand('size', SUM, ...args, '--set', 'duration=3s', '--set', 'expect=[]', '--sensitivity').json,
   );
   const threads = (perS: number, s: number) => Math.ceil((perS * s) / 0.48);
   expect(answer?.number).toBe(threads(50, 0.14));
@@ -64,13 +64,21 @@ test('size searches again: threads follow Little’s law', () => {
   ]);
 });
 
-test('a value that fails names only the bounds that it misses', () => {
+test('a failing value lists only the bounds that it violates', () => {
   const slos = ['--slo', 'utilisation(api) < 48%', '--slo', 'mean(users) < 1s'];
-  const { json } = ask('size', SUM, '--vary', 'nodes.api.params.threads=14..15', '--runs', '5', ...slos);
+  const { json } = runCommand(
+    'size',
+    SUM,
+    '--vary',
+    'nodes.api.params.threads=14..15',
+    '--runs',
+    '5',
+    ...slos,
+  );
   expect(sizingResult.parse(json).nextCheaper!.observed).toMatch(/^utilisation[^;]*$/);
 });
 
-test('guesses use the ranges of the file, stay whole and valid, and scale a profile as one', async () => {
+test('inputs vary over the ranges in the file, stay valid integers, and a load profile scales as a whole', async () => {
   const source = openScenario(
     write(`
 nodes:
@@ -106,15 +114,16 @@ clients:
 faults: [ ${faults} ]
 expect: [ p50(users) < 15ms ]
 `;
-const yearlyOf = (text: string) => result.parse(ask('run', text).json).yearly;
+const yearlyOf = (text: string) => result.parse(runCommand('run', text).json).yearly;
 
-test('minutes per year are loss times frequency, fault by fault, even where faults overlap', () => {
+test('downtime per year is the loss times the frequency of each fault, even if faults overlap', () => {
   const { faults, total } = yearlyOf(
     withFaults(
       '{ at: 2s, for: 12s, every: 73d, crash: api/1 }, { at: 4s, for: 6s, every: 730d, slow: api, by: 2 }',
     ),
   )!;
-  // Half of the operations for 12 s, five times a year; all are late for 6 s, every other year.
+  // The crash fails half of the operations for 12 s, five times a year. The slowdown delays all operations for 6 s,
+  // every other year.
   expect(faults).toMatchObject([
     { perYear: 5, each_s: expect.closeTo(6, 1), failed_minutes: expect.closeTo(0.5, 2) },
     { perYear: 0.5, each_s: expect.closeTo(6, 1), failed_minutes: 0 },
@@ -122,19 +131,19 @@ test('minutes per year are loss times frequency, fault by fault, even where faul
   expect(total).toMatchObject({ minutes: expect.closeTo(0.55, 2), atLeast: false });
 });
 
-test('a closed loop loses the whole outage, though it sends little meanwhile', () => {
+test('an outage counts in full for closed-loop clients, although they send few requests during it', () => {
   const yearly = yearlyOf(withFaults('{ at: 2s, for: 6s, every: 1d, pause: api }', 'closed(think=10ms)'));
   expect(yearly!.faults[0]!.each_s).toBeCloseTo(6, 1);
 });
 
-test('a loss that outlasts the run is a lower bound, and a fault that repeats within the run has none', () => {
-  expect(ask('run', withFaults('{ at: 8s, every: 365d, crash: api }')).said).toContain(
+test('a loss that outlasts the run is a lower bound, and a fault that repeats within the run has no yearly estimate', () => {
+  expect(runCommand('run', withFaults('{ at: 8s, every: 365d, crash: api }')).output).toContain(
     'cost ≥ 0.200 minutes a year',
   );
   expect(yearlyOf(withFaults('{ at: 1s, for: 1s, every: 5s, crash: api }'))).toBeUndefined();
 });
 
-test('a printed scenario keeps the period', async () => {
+test('a printed scenario keeps the period of a fault', async () => {
   const { scenario, models } = await openScenario(
     write(withFaults('{ at: 8s, every: 365d, crash: api }')),
   ).load();

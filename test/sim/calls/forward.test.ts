@@ -4,7 +4,7 @@ import type { Message, Request } from '../../../src/model/index.js';
 import { addListeners, at, type Ctx, createWorld, MS, modelOf } from '../../support/world.js';
 
 /** A client calls a service, which calls one store and then forwards the request to another that takes 20 ms. */
-function passedOn() {
+function forwardingSystem() {
   const world = createWorld();
   const service = modelOf({
     *request(_state: unknown, request: Request, ctx: Ctx) {
@@ -30,19 +30,19 @@ function passedOn() {
     world.addGroup({ name, count: 1, model, params: () => ({}) });
   const send = (instant: number, message: object) =>
     at(world, instant, () => world.send(0, 1, message as Message));
-  const asked = { f: 'read', session: 1, sequence: 1, operationSeed: 1, revocable: 'on-answer' };
-  send(0, { kind: 'request', from: 0, id: 1000, ...asked });
+  const fields = { f: 'read', session: 1, sequence: 1, operationSeed: 1, revocable: 'on-answer' };
+  send(0, { kind: 'request', from: 0, id: 1000, ...fields });
   return { world, arrivals, send };
 }
 
 test('the response carries the tokens of earlier calls', () => {
-  const { world, arrivals } = passedOn();
+  const { world, arrivals } = forwardingSystem();
   world.run(100 * MS, 1000);
   expect(arrivals.map(({ message }) => message)).toMatchObject([{ value: 'slow', tokens: { quick: 7 } }]);
 });
 
 test('a forwarded request can still be cancelled', () => {
-  const { world, arrivals, send } = passedOn();
+  const { world, arrivals, send } = forwardingSystem();
   send(10 * MS, { kind: 'cancel', id: 1000 });
   world.run(100 * MS, 1000);
   expect(arrivals).toEqual([]);

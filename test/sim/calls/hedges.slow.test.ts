@@ -1,6 +1,7 @@
 /**
- * Latency of hedged requests against its closed form. Members respond independently and nothing queues, so a request
- * takes min(X, d + Y): longer than t with chance S(t) S(t - d), where S is the tail of the service times.
+ * Compares the latency of hedged requests with its closed form. Members respond independently and nothing queues, so
+ * a request takes min(X, d + Y). It exceeds t with probability S(t) S(t - d), where S is the survival function of the
+ * service time.
  */
 import { describe, expect, test } from 'vitest';
 import {
@@ -48,14 +49,14 @@ describe.each(Object.entries(laws))('%s', (service, law) => {
     return 1 - longer;
   };
 
-  test.each([1, 2])('%d hedges at most: the distribution of latencies', (most) => {
+  test.each([1, 2])('latencies with at most %d hedges have the predicted distribution', (most) => {
     const delay = 0.005;
     const { measured, hedges } = hedged(service, `after(5ms, ${most})`);
-    const chance = (of: number, after = delay) => kolmogorovSmirnov(measured, latency(after, of));
-    expect(chance(most)).toBeGreaterThan(LEVEL);
+    const pValue = (of: number, after = delay) => kolmogorovSmirnov(measured, latency(after, of));
+    expect(pValue(most)).toBeGreaterThan(LEVEL);
     // Control: the test rejects the distributions for one hedge fewer and for another delay.
-    expect(chance(most - 1)).toBeLessThan(LEVEL);
-    expect(chance(most, 0.8 * delay)).toBeLessThan(LEVEL);
+    expect(pValue(most - 1)).toBeLessThan(LEVEL);
+    expect(pValue(most, 0.8 * delay)).toBeLessThan(LEVEL);
     // The k-th hedge is sent if there is no response after k delays. With at most two, the variance is at most twice the mean.
     const share = tail(delay) + (most === 2 ? 1 - latency(delay, 1)(2 * delay) : 0);
     expect(Math.abs(hedges - share)).toBeLessThan(ERRORS * Math.sqrt((2 * share) / measured.length));
@@ -90,21 +91,21 @@ describe('a percentile of past latencies', () => {
     [0.99, 200, 200],
     [1, 300, 300],
   ])('quantile %d of the last %d latencies is available from response %d', (quantile, last, first) => {
-    const told = delays(quantile, last, upTo(first));
-    expect(told.findIndex((delay) => delay !== undefined)).toBe(first - 1);
-    expect(told.at(-1)).toBe(quantile * first);
+    const hedgeDelays = delays(quantile, last, upTo(first));
+    expect(hedgeDelays.findIndex((delay) => delay !== undefined)).toBe(first - 1);
+    expect(hedgeDelays.at(-1)).toBe(quantile * first);
   });
 
   test('uses all latencies until the window is full, then only the most recent', () => {
-    const told = delays(0.95, 1000, [...upTo(1000), ...upTo(1000).map((i) => i + 5000)]);
-    for (const [answers, delay] of [
+    const hedgeDelays = delays(0.95, 1000, [...upTo(1000), ...upTo(1000).map((i) => i + 5000)]);
+    for (const [responses, delay] of [
       [200, 190],
       [1000, 950],
       [2000, 5950],
     ] as const) {
       // The percentile is recomputed after each twentieth of the window.
-      expect(told[answers - 1]).toBeLessThanOrEqual(delay);
-      expect(told[answers - 1]).toBeGreaterThan(0.94 * delay);
+      expect(hedgeDelays[responses - 1]).toBeLessThanOrEqual(delay);
+      expect(hedgeDelays[responses - 1]).toBeGreaterThan(0.94 * delay);
     }
   });
 });

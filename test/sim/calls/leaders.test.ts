@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { run, server } from './running.js';
 
-/** Any member serves reads. The second member serves writes until `until` seconds, and the third from then on. */
-function asked(faults = '', until = Infinity) {
+/** Counts the requests that each member receives. The second member is leader until `until` seconds, then the third. */
+function requestCounts(faults = '', until = Infinity) {
   const db = server((request, ctx) => {
     const leader = ctx.members[ctx.monotonicClock() < until * 1e9 ? 1 : 2]!;
     if (request.f === 'write' && ctx.self !== leader) ctx.redirect(request, leader);
@@ -24,24 +24,24 @@ faults: [ ${faults} ]
 `,
     { db },
   );
-  // The service has number 0.
+  // The service is node 0, so the members are nodes 1 to 3.
   const by = (f: string) =>
     [1, 2, 3].map((id) => db.got.filter((each) => each.f === f && each.by === id).length);
   const retries = counters.find(({ name }) => name === 'retries')?.value ?? 0;
   return { reads: by('read'), writes: by('write'), retries };
 }
 
-test('writes go to the leader after the first redirect, reads to each in turn', () => {
-  const { reads, writes } = asked();
+test('writes go to the leader after the first redirect, and reads are spread evenly', () => {
+  const { reads, writes } = requestCounts();
   const [first, leader, third] = writes;
   expect(first! + third!).toBeLessThanOrEqual(1);
   expect(leader).toBeGreaterThan(250);
   expect(Math.max(...reads) - Math.min(...reads)).toBeLessThanOrEqual(2);
 });
 
-test('when the leader is down, writes do not go to it first any more', () => {
+test('writes stop going to a leader that has crashed', () => {
   // The third member takes over. It serves the retries itself, so it redirects none of them.
-  const { retries } = asked('{ at: 10s, for: 20s, crash: db/2 }', 10);
+  const { retries } = requestCounts('{ at: 10s, for: 20s, crash: db/2 }', 10);
   // Round robin sends a third of the 200 reads to the crashed node, but hardly any of the 200 writes go there.
   expect(retries).toBeGreaterThan(50);
   expect(retries).toBeLessThan(100);

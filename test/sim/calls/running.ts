@@ -9,15 +9,15 @@ import { type Ctx, modelOf } from '../../support/world.js';
 
 const S = 1e9;
 
-/** Responds as instructed and records every request. */
+/** A server model that calls `handle` for each request, and records the requests in `got`. */
 export function server(
-  answer: (request: Request, ctx: Ctx, nth: number) => unknown,
+  handle: (request: Request, ctx: Ctx, nth: number) => unknown,
 ): AnyModel & { readonly got: (Request & { readonly at: number; readonly by: number })[] } {
   const got: (Request & { at: number; by: number })[] = [];
   const model = modelOf({
     request(_: unknown, request: Request, ctx: Ctx) {
       got.push({ ...request, at: ctx.monotonicClock(), by: ctx.self });
-      return answer(request, ctx, got.length);
+      return handle(request, ctx, got.length);
     },
     answer: (_: unknown, { request }: { request: Request }, ctx: Ctx) => ctx.ok(request, 'late'),
   });
@@ -27,7 +27,7 @@ export function server(
 /** Forwards every request to the group `next`, using the scenario's policy for that group. */
 export const passing: AnyModel = modelOf(
   { request: (_: unknown, request: Request, ctx: Ctx) => ctx.forward(request, ctx.params.next) },
-  { params: { next: { kind: 'nodes', default: '', doc: 'whom' } } },
+  { params: { next: { kind: 'nodes', default: '', doc: 'The group that receives the requests.' } } },
 );
 
 /** Runs a scenario whose nodes have these models, by name. */

@@ -23,8 +23,8 @@ function holds(file: string, settings: Settings, policy: typeof anyPolicy) {
   fc.assert(property, { numRuns: CASES, seed: 1 });
 }
 
-/** The first failure of a store behind one group of services. */
-function broken(file: string, service: Pick<Service, 'model' | 'policy'>, settings: Settings = {}) {
+/** Returns the first failure found for a store behind one group of services. */
+function firstFailure(file: string, service: Pick<Service, 'model' | 'policy'>, settings: Settings = {}) {
   const scenario = behind(scenarioOf(file, settings), [{ count: 2, ...service }]);
   for (let seed = 1; seed <= 100; seed++) {
     const [failure] = caseOf(scenario, seed).failures;
@@ -52,7 +52,7 @@ describe('a violation is detected', () => {
   const retrying = { timeout: 30 * MS, attempts: 5 };
 
   test('when the store does not deduplicate, and the write that was applied twice is named', () => {
-    const failure = broken('replication/leaderless-hunt.yaml', { model: 'passing', policy: retrying });
+    const failure = firstFailure('replication/leaderless-hunt.yaml', { model: 'passing', policy: retrying });
     expect(failure?.signature).toBe('linearizable(app)');
     expect(failure?.context).toMatch(
       /^The write of \d+ to key \d by app#\d+ took effect twice: it was retried, and db did not deduplicate it\./,
@@ -61,7 +61,7 @@ describe('a violation is detected', () => {
 
   test('when each attempt is a separate operation', () => {
     const policy = { ...retrying, idempotencyKeys: false };
-    expect(broken('consensus/raft-hunt.yaml', { model: 'passing', policy })?.signature).toBe(
+    expect(firstFailure('consensus/raft-hunt.yaml', { model: 'passing', policy })?.signature).toBe(
       'linearizable(app)',
     );
   });
@@ -69,7 +69,7 @@ describe('a violation is detected', () => {
   test('when a timeout is reported as a failure', () => {
     const policy = { timeout: 10 * MS };
     const once = { 'clients.app.attempts': '1' };
-    const failure = broken('consensus/raft-hunt.yaml', { model: 'careless', policy }, once);
+    const failure = firstFailure('consensus/raft-hunt.yaml', { model: 'careless', policy }, once);
     expect(failure?.signature).toBe('linearizable(app)');
   });
 });

@@ -1,4 +1,4 @@
-/** The handshakes, queue and retries of a load balancer, with times that follow by arithmetic. */
+/** Spans of a load balancer attribute handshakes, queueing and retries correctly. The times are calculated by hand. */
 import { expect, test } from 'vitest';
 import { edgeTo, followed, hopsOf, service } from './followed.js';
 
@@ -6,7 +6,7 @@ const balanced = (params: object, count = 1) => ({
   a: { model: 'traffic/load-balancer', params: { upstream: 'b', ...params } },
   b: service(['wait 200ms'], { count }),
 });
-const PATIENT = { timeout: '10s' };
+const LONG_TIMEOUT = { timeout: '10s' };
 
 test('a handshake takes a round trip and is not counted as a call', () => {
   const seen = followed(balanced({ like: 'nginx' }));
@@ -25,16 +25,22 @@ test('three requests for one slot wait 0, 102 and 204 ms', () => {
   expect(seen.nodes[0]!.resources).toMatchObject([{ name: 'queue', queueMax: 2 }]);
 });
 
-test.each(['close', 'open'])('the pause before a retry is no work (connections: %s)', (connections) => {
-  const nodes = balanced({ like: 'haproxy', connections });
-  const down = { faults: [{ at: '0s', for: '1.5s', crash: 'b' }] };
-  expect(hopsOf(followed(nodes, { ...PATIENT, maxOperations: 1 }, down))['backoff a → b']).toBe(2000);
-  expect(followed(nodes, { timeout: '500ms' }, down).nodes[0]).toMatchObject({ working_ms: 0, abandoned: 0 });
-});
+test.each(['close', 'open'])(
+  'the pause before a retry counts as backoff, not as work (connections: %s)',
+  (connections) => {
+    const nodes = balanced({ like: 'haproxy', connections });
+    const down = { faults: [{ at: '0s', for: '1.5s', crash: 'b' }] };
+    expect(hopsOf(followed(nodes, { ...LONG_TIMEOUT, maxOperations: 1 }, down))['backoff a → b']).toBe(2000);
+    expect(followed(nodes, { timeout: '500ms' }, down).nodes[0]).toMatchObject({
+      working_ms: 0,
+      abandoned: 0,
+    });
+  },
+);
 
 test('handshakes do not lower the share of retries', () => {
   const nodes = balanced({ connections: 'close', balance: 'first', attempts: 2 }, 2);
-  const { timeline } = followed(nodes, PATIENT, { faults: [{ at: '0s', crash: 'b/1' }] });
+  const { timeline } = followed(nodes, LONG_TIMEOUT, { faults: [{ at: '0s', crash: 'b/1' }] });
   expect(timeline.find(({ kind }) => kind === 'retries')!.text).toBe(
     '50 % of the attempts on a → b are retries.',
   );

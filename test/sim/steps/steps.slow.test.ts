@@ -45,8 +45,8 @@ clients:
   };
 }
 
-/** The identity by which a store distinguishes operations. */
-const namesOf = (got: readonly { readonly session: number; readonly sequence: number }[]) =>
+/** Returns the distinct request ids, by which a store deduplicates operations. */
+const idsOf = (got: readonly { readonly session: number; readonly sequence: number }[]) =>
   new Set(got.map(({ session, sequence }) => `${session}/${sequence}`));
 
 const busy = 'constant(1/s, batch=4)';
@@ -82,7 +82,7 @@ describe('call', () => {
   });
 
   test('calling an operation that a service does not have is an error', () => {
-    const ask = (operation: string, f: string) => () =>
+    const runWith = (operation: string, f: string) => () =>
       run(
         `
 duration: 1s
@@ -92,9 +92,9 @@ nodes:
 clients: { app: { target: api, arrivals: constant(10/s), operations: { ${f}: 100% } } }`,
         {},
       );
-    expect(ask('charge', 'buy')).not.toThrow();
-    expect(ask('chrage', 'buy')).toThrow(/an operation of cards: charge/);
-    expect(ask('charge', 'bye')).toThrow(/an operation of api: buy/);
+    expect(runWith('charge', 'buy')).not.toThrow();
+    expect(runWith('chrage', 'buy')).toThrow(/an operation of cards: charge/);
+    expect(runWith('charge', 'bye')).toThrow(/an operation of api: buy/);
   });
 
   test('uses the policy for that callee', () => {
@@ -130,15 +130,15 @@ clients: { app: { target: db, attempts: 2, arrivals: "${arrivals}", operations: 
   });
 
   test('an operation ends with the outcome of its last call', () => {
-    const answers = {
+    const stores = {
       fail: server((request, ctx) => ctx.fail(request, 'broken')),
       no: server((request, ctx) => ctx.no(request, 'sold out')),
-      unknown: server((request, ctx) => ctx.unknown(request, 'who knows')),
+      unknown: server((request, ctx) => ctx.unknown(request, 'outcome unknown')),
     };
     const first = (db: AnyModel) => serve('[ call db, wait 1ms ]', { db }).operations[0];
-    expect(first(answers.fail)).toMatchObject({ outcome: 'fail', error: 'broken' });
-    expect(first(answers.no)).toMatchObject({ outcome: 'fail', error: 'sold out' });
-    expect(first(answers.unknown)).toMatchObject({ outcome: 'info', error: 'who knows' });
+    expect(first(stores.fail)).toMatchObject({ outcome: 'fail', error: 'broken' });
+    expect(first(stores.no)).toMatchObject({ outcome: 'fail', error: 'sold out' });
+    expect(first(stores.unknown)).toMatchObject({ outcome: 'info', error: 'outcome unknown' });
   });
 
   test('a failure after a write is not reported as a definite failure', () => {
@@ -242,7 +242,7 @@ describe('call every', () => {
     expect(first('first 60% of: [ call every db ]')).toBe(20);
     expect(first('first 70% of: [ call every db ]')).toBe(30);
     expect(first('together: [ call every db, wait 25ms ]')).toBe(30);
-    // A list of steps is one step.
+    // A nested list counts as a single step.
     expect(first('first 1 of: [ [ call every db ], wait 35ms ]')).toBe(30);
     expect(() => first('first 4 of: [ call every db ]')).toThrow(/at least 4 steps/);
   });
@@ -259,12 +259,15 @@ describe('call every', () => {
     const client = 'timeout: 20ms, attempts: 2, balance: round-robin, until: 1s';
     const steps = '[ repeat 2: [ call every db.write ], first 2 of: [ call every db.write ], call slow ]';
     const { operations } = serve(steps, { db, client, servers: 2 });
-    // Two attempts each; three members in three rounds.
+    // Each operation makes two attempts, and each attempt calls three members three times.
     expect(db.got.length).toBe(operations.length * 2 * 9);
-    expect(namesOf(db.got).size).toBe(operations.length * 9);
+    expect(idsOf(db.got).size).toBe(operations.length * 9);
     // Each id also goes to the same member each time.
-    const asked = db.got.map(({ session, sequence, by }) => ({ session, sequence: sequence + by / 100 }));
-    expect(namesOf(asked).size).toBe(operations.length * 9);
+    const idsByMember = db.got.map(({ session, sequence, by }) => ({
+      session,
+      sequence: sequence + by / 100,
+    }));
+    expect(idsOf(idsByMember).size).toBe(operations.length * 9);
   });
 });
 
@@ -272,7 +275,7 @@ test('repeat runs its steps again, each time as a separate operation', () => {
   const db = server((request, ctx) => ctx.ok(request, 1));
   const { operations } = serve('[ repeat 3: [ call db ] ]', { db });
   expect(db.got.length).toBe(3 * operations.length);
-  expect(namesOf(db.got).size).toBe(db.got.length);
+  expect(idsOf(db.got).size).toBe(db.got.length);
 });
 
 describe('chance', () => {
@@ -288,13 +291,13 @@ describe('chance', () => {
       return db.got;
     };
     const got = tossed('by chance: [ 50%: call db.heads, 50%: call db.tails ]');
-    expect(namesOf(got).size).toBe(got.length / 2);
+    expect(idsOf(got).size).toBe(got.length / 2);
     const heads = got.filter(({ f }) => f === 'heads').length / got.length;
     expect(heads).toBeGreaterThan(0.45);
     expect(heads).toBeLessThan(0.55);
   });
 
-  test('fail hits a share of attempts, and another attempt may succeed', () => {
+  test('`fail` fails a share of attempts, and a retry may succeed', () => {
     const share = (steps: string, client = '') => {
       const { operations } = serve(steps, { arrivals: many, client });
       return operations.filter(({ outcome }) => outcome === 'fail').length / operations.length;

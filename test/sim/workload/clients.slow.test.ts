@@ -17,15 +17,15 @@ interface Setting {
   readonly rest?: Partial<Scenario>;
 }
 
-type Answer = (request: Request, ctx: Ctx, nth: number) => void;
+type Handler = (request: Request, ctx: Ctx, nth: number) => void;
 
 /** Runs one client group against servers that respond as instructed. The latency is 1 ms each way. */
-function run(answer: Answer, { client = {}, faults = [], servers = 1, rest = {} }: Setting = {}) {
+function run(handle: Handler, { client = {}, faults = [], servers = 1, rest = {} }: Setting = {}) {
   const requests: (Request & { at: number; server: number })[] = [];
   const model = modelOf({
     request(_s: unknown, request: Request, ctx: Ctx) {
       requests.push({ ...request, at: ctx.monotonicClock(), server: ctx.self });
-      answer(request, ctx, requests.length);
+      handle(request, ctx, requests.length);
     },
     later: (_s: unknown, { request }: { request: Request }, ctx: Ctx) => ctx.ok(request, 'late'),
   });
@@ -40,22 +40,22 @@ function run(answer: Answer, { client = {}, faults = [], servers = 1, rest = {} 
   return { operations: record.clients[0]!.operations, requests, record };
 }
 
-const yes: Answer = (request, ctx) => ctx.ok(request, 1);
-const silence: Answer = () => {};
+const succeed: Handler = (request, ctx) => ctx.ok(request, 1);
+const silence: Handler = () => {};
 const latency = (o: Operation) => o.completedAt! - o.intendedAt!;
 const closed = (think: number) => ({ kind: 'closed', think: constant(think) }) as const;
 
 describe('an open loop', () => {
   test('keeps sending while there are no responses, which avoids coordinated omission', () => {
     const pause = fault({ kind: 'pause', nodes: all }, 2 * S, S);
-    const { operations } = run(yes, {
+    const { operations } = run(succeed, {
       client: { arrivals: { kind: 'constant', rate: 100 }, timeout: 5 * S },
       faults: [pause],
     });
     const during = operations.filter((o) => o.invokedAt >= 2 * S && o.invokedAt < 3 * S - 2 * MS);
     expect(during).toHaveLength(100);
     for (const o of operations) expect(o.intendedAt).toBe(o.invokedAt);
-    // Each waits from its own arrival to the end of the pause, and a millisecond more.
+    // Each operation waits until the pause ends, plus 1 ms for the response.
     for (const o of during) if (o.invokedAt + MS >= 2 * S) expect(latency(o)).toBe(3 * S + MS - o.invokedAt);
     const mean = during.reduce((sum, o) => sum + latency(o), 0) / during.length;
     expect(mean).toBeGreaterThan(0.4 * S);
@@ -63,21 +63,21 @@ describe('an open loop', () => {
 
   test('control: a closed loop would hide the wait', () => {
     const pause = fault({ kind: 'pause', nodes: all }, 2 * S, S);
-    const { operations } = run(yes, {
+    const { operations } = run(succeed, {
       client: { arrivals: closed(8 * MS), timeout: 5 * S },
       faults: [pause],
     });
     expect(operations.filter((o) => latency(o) > 10 * MS)).toHaveLength(1);
   });
 
-  test('has its rate, and stops at its limits', () => {
+  test('sends at its rate, and stops at until and at maxOperations', () => {
     const poisson = { arrivals: { kind: 'poisson', rate: 100 } } as const;
-    const { operations } = run(yes, { client: { ...poisson, from: 2 * S, until: 7 * S } });
-    // Level 1e-3: 500 expected, 3.29 * sqrt(500) = 73.6.
+    const { operations } = run(succeed, { client: { ...poisson, from: 2 * S, until: 7 * S } });
+    // The mean is 500, and the tolerance at a significance level of 1e-3 is 3.29 * sqrt(500) = 73.6.
     expect(Math.abs(operations.length - 500)).toBeLessThan(73.6);
     expect(operations[0]!.invokedAt).toBeGreaterThan(2 * S);
     expect(operations.at(-1)!.invokedAt).toBeLessThan(7 * S);
-    expect(run(yes, { client: { ...poisson, maxOperations: 17 } }).operations).toHaveLength(17);
+    expect(run(succeed, { client: { ...poisson, maxOperations: 17 } }).operations).toHaveLength(17);
   });
 
   test('sheds operations above the in-flight limit, as definite failures that were never sent', () => {
@@ -103,20 +103,20 @@ describe('an open loop', () => {
 
 describe('a closed loop', () => {
   test('waits for the response and the think time before it sends again', () => {
-    const { operations } = run(yes, { client: { arrivals: closed(8 * MS), count: 1 } });
+    const { operations } = run(succeed, { client: { arrivals: closed(8 * MS), count: 1 } });
     expect(operations.slice(0, 3).map((o) => o.invokedAt)).toEqual([8 * MS, 18 * MS, 28 * MS]);
     expect(new Set(operations.map((o) => o.process)).size).toBe(1);
   });
 
-  test('goes on after failures and timeouts, and without think time virtual time still passes', () => {
-    const answer: Answer = (request, ctx, nth) => {
+  test('continues after failures and timeouts, and terminates without think time', () => {
+    const handle: Handler = (request, ctx, nth) => {
       if (nth % 3 === 0) ctx.fail(request, 'no');
       if (nth % 3 === 1) ctx.ok(request, 1);
     };
-    const { operations } = run(answer, { client: { arrivals: closed(0), timeout: 10 * MS, until: S } });
+    const { operations } = run(handle, { client: { arrivals: closed(0), timeout: 10 * MS, until: S } });
     expect(new Set(operations.map((o) => o.outcome))).toEqual(new Set(['ok', 'fail', 'info']));
     expect(operations.length).toBeGreaterThan(150);
-    const instant = run(yes, {
+    const instant = run(succeed, {
       client: { arrivals: closed(0), maxOperations: 50 },
       rest: { network: { ...scenario({}).network, latency: constant(0) } },
     });
@@ -125,20 +125,20 @@ describe('a closed loop', () => {
 
   test('stops at until and at maxOperations', () => {
     const limits = { arrivals: closed(8 * MS), count: 3 };
-    expect(run(yes, { client: { ...limits, maxOperations: 10 } }).operations).toHaveLength(10);
-    const { operations } = run(yes, { client: { ...limits, until: S } });
+    expect(run(succeed, { client: { ...limits, maxOperations: 10 } }).operations).toHaveLength(10);
+    const { operations } = run(succeed, { client: { ...limits, until: S } });
     expect(operations.at(-1)!.invokedAt).toBeLessThan(S);
     expect(operations.length).toBeGreaterThan(250);
   });
 });
 
 describe('timeouts', () => {
-  const answer: Answer = (request, ctx, nth) => {
+  const handle: Handler = (request, ctx, nth) => {
     if (nth === 2) ctx.after(500 * MS, { kind: 'later', request });
     else if (nth === 4) ctx.unknown(request, 'crashed half way');
     else ctx.ok(request, nth);
   };
-  const { operations, requests } = run(answer, { client: { arrivals: closed(8 * MS), timeout: 100 * MS } });
+  const { operations, requests } = run(handle, { client: { arrivals: closed(8 * MS), timeout: 100 * MS } });
 
   test('are recorded as info when the client gives up, and stay open; a late response changes nothing', () => {
     expect(operations[1]).toMatchObject({ outcome: 'info', output: null, error: 'timeout', end: Infinity });
@@ -161,16 +161,16 @@ describe('timeouts', () => {
 
 describe('routes', () => {
   const redirectTo =
-    (target: number | undefined): Answer =>
+    (target: number | undefined): Handler =>
     (request, ctx) =>
       ctx.self === 2 ? ctx.ok(request, 1) : ctx.redirect(request, target);
   const client = { arrivals: closed(8 * MS), maxOperations: 5 } as const;
 
   test('sticky: a node that only received a forwarded request is not called next time', () => {
-    const asked: number[] = [];
+    const receivers: number[] = [];
     const front = modelOf({
       request(_s: unknown, request: Request, ctx: Ctx) {
-        asked.push(ctx.self);
+        receivers.push(ctx.self);
         // The second group responds on behalf of the first.
         if (ctx.self === 0) ctx.send(1, request);
         else ctx.ok(request, 'from behind');
@@ -182,7 +182,7 @@ describe('routes', () => {
       clients: [clientGroup({ name: 'app', target: 'front', arrivals: closed(8 * MS), maxOperations: 5 })],
     });
     simulate(s, new Map([['test/probe', front]]), { seed: '1' });
-    expect(asked).toEqual([0, 1, 0, 1, 0, 1, 0, 1, 0, 1]);
+    expect(receivers).toEqual([0, 1, 0, 1, 0, 1, 0, 1, 0, 1]);
   });
 
   test('sticky: a redirect is followed and remembered', () => {
@@ -198,26 +198,27 @@ describe('routes', () => {
   });
 
   test('pinned: each client stays with its server, even after a redirect', () => {
-    const answer: Answer = (request, ctx, nth) => (nth === 1 ? ctx.redirect(request, 2) : ctx.ok(request, 1));
-    const { requests } = run(answer, { client: { ...client, balance: { kind: 'pinned' } }, servers: 3 });
+    const handle: Handler = (request, ctx, nth) =>
+      nth === 1 ? ctx.redirect(request, 2) : ctx.ok(request, 1);
+    const { requests } = run(handle, { client: { ...client, balance: { kind: 'pinned' } }, servers: 3 });
     expect(requests.map(({ server }) => server)).toEqual([0, 2, 0, 0, 0, 0]);
   });
 
   test('round-robin calls each server in turn, and random reaches all servers', () => {
     const servers = (kind: 'round-robin' | 'random') =>
-      run(yes, { client: { ...client, balance: { kind }, maxOperations: 60 }, servers: 3 }).requests.map(
+      run(succeed, { client: { ...client, balance: { kind }, maxOperations: 60 }, servers: 3 }).requests.map(
         ({ server }) => server,
       );
     expect(servers('round-robin').slice(0, 6)).toEqual([0, 1, 2, 0, 1, 2]);
-    const drawn = servers('random');
-    expect(new Set(drawn)).toEqual(new Set([0, 1, 2]));
-    expect(drawn).not.toEqual(servers('round-robin'));
+    const chosen = servers('random');
+    expect(new Set(chosen)).toEqual(new Set([0, 1, 2]));
+    expect(chosen).not.toEqual(servers('round-robin'));
   });
 
   test('a redirect to no server, or a redirect loop, times out the operation without ending the run', () => {
     for (const to of [99, 1]) {
-      const answer: Answer = (request, ctx) => ctx.redirect(request, ctx.self === 1 && to === 1 ? 0 : to);
-      const { operations } = run(answer, { client: { ...client, timeout: 100 * MS }, servers: 2 });
+      const handle: Handler = (request, ctx) => ctx.redirect(request, ctx.self === 1 && to === 1 ? 0 : to);
+      const { operations } = run(handle, { client: { ...client, timeout: 100 * MS }, servers: 2 });
       expect(operations.map((o) => o.outcome)).toEqual(Array(5).fill('info'));
     }
   });
@@ -225,10 +226,10 @@ describe('routes', () => {
 
 describe('retries', () => {
   test('go to another server with the same session and sequence number, and complete once', () => {
-    const answer: Answer = (request, ctx) => {
+    const handle: Handler = (request, ctx) => {
       if (ctx.self === 1) ctx.ok(request, 1);
     };
-    const { operations, requests } = run(answer, {
+    const { operations, requests } = run(handle, {
       client: {
         arrivals: closed(8 * MS),
         ...retrying(50 * MS),
@@ -238,7 +239,7 @@ describe('retries', () => {
       servers: 2,
     });
     expect(operations.every((o) => o.outcome === 'ok')).toBe(true);
-    expect(requests.length).toBe(6); // two operations began with the silent one
+    expect(requests.length).toBe(6); // two operations first tried the silent server
     const byOperation = new Map<number, Request[]>();
     for (const r of requests) byOperation.set(r.sequence, [...(byOperation.get(r.sequence) ?? []), r]);
     expect(byOperation.size).toBe(4);
@@ -249,7 +250,7 @@ describe('retries', () => {
     }
   });
 
-  test('end with the timeout', () => {
+  test('stop at the deadline', () => {
     const { operations, requests } = run(silence, {
       client: { arrivals: closed(8 * MS), ...retrying(30 * MS, 100 * MS), maxOperations: 2 },
     });
@@ -311,7 +312,7 @@ describe('histories', () => {
           ? [fault({ kind: 'crash', nodes: ofGroup('db'), disk: undefined }, S / 4, S / 4)]
           : [];
         const network = { ...scenario({}).network, loss, duplicate };
-        const { operations } = run(yes, { client, faults, rest: { network, duration: S }, servers: 2 });
+        const { operations } = run(succeed, { client, faults, rest: { network, duration: S }, servers: 2 });
         expect(operations.length).toBeGreaterThan(20);
         check(operations);
       }),
@@ -320,7 +321,7 @@ describe('histories', () => {
   });
 
   test('negative control: two concurrent operations in a session, or a swapped position, are detected', () => {
-    const { operations } = run(yes, { client: { arrivals: closed(5 * MS), count: 3 } });
+    const { operations } = run(succeed, { client: { arrivals: closed(5 * MS), count: 3 } });
     check(operations);
     expect(() => check(operations.map((o) => ({ ...o, process: 0 })))).toThrow();
     expect(() =>
@@ -328,11 +329,11 @@ describe('histories', () => {
     ).toThrow();
   });
 
-  test('survive a network that corrupts whatever it carries', () => {
+  test('stay well-formed if the network corrupts messages', () => {
     const network = { ...scenario({}).network, corrupt: 0.5, checksum: false };
-    const answer: Answer = (request, ctx, nth) =>
+    const handle: Handler = (request, ctx, nth) =>
       nth % 4 === 0 ? ctx.redirect(request, 1) : ctx.ok(request, 1);
-    const { operations, record } = run(answer, {
+    const { operations, record } = run(handle, {
       client: { timeout: 50 * MS },
       rest: { network },
       servers: 2,

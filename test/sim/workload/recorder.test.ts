@@ -11,7 +11,7 @@ function recorders() {
 }
 
 describe('operations', () => {
-  test('are open until they complete, and info stays open', () => {
+  test('are open until they complete, and stay open if the outcome is info', () => {
     const { a, b } = recorders();
     const write = a.invoke(3, { f: 'write', key: 7, value: 1 }, 100, 90);
     const read = b.invoke(4, { f: 'read', key: 7 }, 110, 110);
@@ -63,20 +63,26 @@ describe('operations', () => {
 });
 
 test('every part of each request and response affects the digest', () => {
-  const told = (f: string, key: number, value: number, outcome: 'ok' | 'fail' | 'info', output: number) => {
+  const digestOf = (
+    f: string,
+    key: number,
+    value: number,
+    outcome: 'ok' | 'fail' | 'info',
+    output: number,
+  ) => {
     const { a, digest } = recorders();
     a.complete(a.invoke(0, { f, key, value }, 1, 1), outcome, output, 2, 'db/1', undefined);
     return digest.hex();
   };
   const all = [
-    told('write', 1, 1, 'ok', 1),
-    told('cas', 1, 1, 'ok', 1),
-    told('write', 2, 1, 'ok', 1),
-    told('write', 1, 2, 'ok', 1),
-    told('write', 1, 1, 'fail', 1),
-    told('write', 1, 1, 'info', 1),
-    told('write', 1, 1, 'ok', 2),
+    digestOf('write', 1, 1, 'ok', 1),
+    digestOf('cas', 1, 1, 'ok', 1),
+    digestOf('write', 2, 1, 'ok', 1),
+    digestOf('write', 1, 2, 'ok', 1),
+    digestOf('write', 1, 1, 'fail', 1),
+    digestOf('write', 1, 1, 'info', 1),
+    digestOf('write', 1, 1, 'ok', 2),
   ];
   expect(new Set(all).size).toBe(all.length);
-  expect(told('write', 1, 1, 'ok', 1)).toBe(all[0]);
+  expect(digestOf('write', 1, 1, 'ok', 1)).toBe(all[0]);
 });

@@ -8,14 +8,14 @@ import { all, constant, createWorld, fault, MS, modelOf } from '../../support/wo
 const S = 1000 * MS;
 
 describe('a clock', () => {
-  test('is ahead by its offset, and fast by its drift', () => {
+  test('applies its offset and its drift', () => {
     const clock = createClock(500, 0.25);
     expect([clock.wall(0), clock.monotonic(0)]).toEqual([500, 0]);
     expect([clock.wall(1000), clock.monotonic(1000)]).toEqual([1750, 1250]);
     expect(createClock(0, -0.25).monotonic(1000)).toBe(750);
   });
 
-  test('a wait takes less virtual time on a fast clock, more on a slow one, never too little', () => {
+  test('a wait takes less virtual time on a fast clock and more on a slow one, and never ends early', () => {
     expect(createClock(0, 0).inVirtualTime(1000)).toBe(1000);
     expect(createClock(0, 0.25).inVirtualTime(1000)).toBe(800);
     expect(createClock(0, -0.2).inVirtualTime(1000)).toBe(1250);
@@ -25,7 +25,7 @@ describe('a clock', () => {
       fc.property(fc.double({ min: -0.4, max: 0.9, noNaN: true }), fc.nat(1e9), (drift, wait) => {
         const clock = createClock(0, drift);
         const took: number = clock.inVirtualTime(wait);
-        expect(clock.monotonic(took)).toBeGreaterThanOrEqual(wait - 1); // a rounding error
+        expect(clock.monotonic(took)).toBeGreaterThanOrEqual(wait - 1); // allows for rounding
         expect(clock.monotonic(took)).toBeLessThanOrEqual(wait + 2);
       }),
       { seed: 1 },
@@ -55,16 +55,16 @@ describe('a clock', () => {
     expect(clock.monotonic(1600)).toBe(1700);
   });
 
-  type Act = readonly ['drift' | 'jump' | 'look', number];
+  type Act = readonly ['drift' | 'jump' | 'advance', number];
   const acts = fc.array(
     fc.oneof(
       fc.tuple(fc.constant('drift' as const), fc.double({ min: -0.9, max: 2, noNaN: true })),
       fc.tuple(fc.constant('jump' as const), fc.integer({ min: -1000, max: 1000 })),
-      fc.tuple(fc.constant('look' as const), fc.nat(1000)),
+      fc.tuple(fc.constant('advance' as const), fc.nat(1000)),
     ),
     { maxLength: 50 },
   );
-  /** Readings of a clock after each action. A `look` action advances time by the given amount. */
+  /** Returns the reading of a clock after each action. An `advance` action moves time forward by the given amount. */
   function readings(script: readonly Act[], read: 'monotonic' | 'wall'): number[] {
     const clock = createClock(0, 0.1);
     let now = 0;
@@ -123,7 +123,7 @@ describe("a node's timers", () => {
     expect(firings(0).map(([at]) => at)).toEqual([S, 2 * S, 3 * S]);
   });
 
-  test('keep their instant when the drift changes; the next one runs at the new rate', () => {
+  test('keep their expiry time when the drift changes, and later timers use the new rate', () => {
     const drift = { kind: 'clock', nodes: all, jump: 0, drift: 0.25 };
     expect(firings(0, drift).map(([at]) => at)).toEqual([S, 2 * S, 2.8 * S]);
   });

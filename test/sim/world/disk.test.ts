@@ -18,18 +18,18 @@ const write: fc.Arbitrary<Write> = fc.oneof(
 );
 const writes = fc.array(write, { maxLength: 20 });
 
-function carryOut(disk: NodeDisk, { kind, name: n, value }: Write): void {
+function apply(disk: NodeDisk, { kind, name: n, value }: Write): void {
   if (kind === 'write') disk.write(n, value);
   else if (kind === 'append') disk.append(n, value);
   else if (kind === 'truncate') disk.truncate(n, value);
   else disk.discard(n, value);
 }
 
-/** What a disk holds, or what these writes amount to on plain values and arrays. */
+/** Returns the value and the log that the disk holds under each name. */
 const contentOf = (disk: NodeDisk) =>
   ['a', 'b'].map((n) => ({ value: disk.read(n), log: [...disk.log(n)] as unknown[] }));
 
-function meaningOf(all: readonly Write[]) {
+function expectedContent(all: readonly Write[]) {
   return ['a', 'b'].map((n) => {
     let value: number | undefined;
     let log: number[] = [];
@@ -45,13 +45,13 @@ function meaningOf(all: readonly Write[]) {
 
 const instantDisk = () => createDisk(() => 0);
 
-/** Writes, syncs, writes again, crashes. */
+/** Applies and syncs `synced`, applies `pending`, and then crashes the disk. */
 function crashed(synced: readonly Write[], pending: readonly Write[], keep: number) {
   const disk = instantDisk();
-  for (const w of synced) carryOut(disk, w);
+  for (const w of synced) apply(disk, w);
   disk.completeSync(disk.writes());
-  for (const w of pending) carryOut(disk, w);
-  expect(contentOf(disk)).toEqual(meaningOf([...synced, ...pending])); // a node sees its own writes
+  for (const w of pending) apply(disk, w);
+  expect(contentOf(disk)).toEqual(expectedContent([...synced, ...pending])); // a node sees its own writes
   const { lost } = disk.crash(keep);
   return { content: contentOf(disk), lost, disk };
 }
@@ -61,7 +61,7 @@ describe('a crash', () => {
     fc.assert(
       fc.property(writes, writes, (synced, pending) => {
         const { content, lost } = crashed(synced, pending, 0);
-        expect(content).toEqual(meaningOf(synced));
+        expect(content).toEqual(expectedContent(synced));
         expect(lost).toBe(pending.length);
       }),
       { numRuns: 300, seed: 1 },
@@ -76,7 +76,7 @@ describe('a crash', () => {
         fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }),
         (synced, pending, keep) => {
           const { content, lost } = crashed(synced, pending, keep);
-          expect(content).toEqual(meaningOf([...synced, ...pending.slice(0, pending.length - lost)]));
+          expect(content).toEqual(expectedContent([...synced, ...pending.slice(0, pending.length - lost)]));
         },
       ),
       { numRuns: 300, seed: 1 },
@@ -88,27 +88,27 @@ describe('a crash', () => {
     const pending: Write[] = Array.from({ length: 3 }, (_, i) => ({ kind: 'append', name: 'a', value: i }));
     const counts = [0, 0, 0, 0];
     for (let i = 0; i < 400; i++) counts[crashed([], pending, draw()).lost]!++;
-    // Level 1e-3: each count is within 3.29 * sqrt(400 * 1/4 * 3/4) = 28.5 of 100.
+    // At a significance level of 1e-3, each count must be within 3.29 * sqrt(400 * 1/4 * 3/4) = 28.5 of 100.
     for (const count of counts) expect(Math.abs(count - 100)).toBeLessThan(28.5);
   });
 
   test('negative control: a disk that loses the oldest writes first is detected', () => {
     const reordered = fc.property(writes, (pending) => {
       const kept = pending.slice(1); // what a tear that drops the first write leaves
-      const prefixes = pending.map((_, i) => meaningOf(pending.slice(0, i)));
-      expect([...prefixes, meaningOf(pending)]).toContainEqual(meaningOf(kept));
+      const prefixes = pending.map((_, i) => expectedContent(pending.slice(0, i)));
+      expect([...prefixes, expectedContent(pending)]).toContainEqual(expectedContent(kept));
     });
     expect(fc.check(reordered, { seed: 1 }).failed).toBe(true);
   });
 
-  test('leaves a disk that works: later writes and crashes find the right contents', () => {
+  test('leaves the disk consistent for later writes and crashes', () => {
     fc.assert(
       fc.property(writes, writes, writes, (first, second, third) => {
         const { disk } = crashed(first, second, 0);
-        for (const w of third) carryOut(disk, w);
+        for (const w of third) apply(disk, w);
         disk.completeSync(disk.writes());
         disk.crash(0);
-        expect(contentOf(disk)).toEqual(meaningOf([...first, ...third]));
+        expect(contentOf(disk)).toEqual(expectedContent([...first, ...third]));
       }),
       { numRuns: 200, seed: 1 },
     );
@@ -116,7 +116,7 @@ describe('a crash', () => {
 });
 
 describe('syncs', () => {
-  test('are served one after the other; each covers what was written before it', () => {
+  test('complete in order, and each covers the writes before it', () => {
     const disk = createDisk(() => 10);
     disk.append('a', 1);
     const first = { at: disk.startSync(100), upTo: disk.writes() };
@@ -127,7 +127,7 @@ describe('syncs', () => {
     disk.completeSync(first.upTo);
     expect(disk.pendingWrites()).toBe(2);
     disk.completeSync(second.upTo);
-    disk.completeSync(first.upTo); // an older one changes nothing
+    disk.completeSync(first.upTo); // completing an older sync has no effect
     expect(disk.pendingWrites()).toBe(1);
     expect(disk.startSync(500)).toBe(510);
   });
@@ -147,7 +147,7 @@ describe('syncs', () => {
     expect(completed).toEqual(Array.from({ length: 30 }, (_, i) => i));
   });
 
-  test('a completion comes back as a message; what it covers survives, what came later does not', () => {
+  test('report completion with a message, and only the writes that they cover survive a crash', () => {
     const world = createWorld();
     const found: unknown[] = [];
     const model = modelOf(
@@ -196,7 +196,7 @@ describe('syncs', () => {
 
 describe('disk faults', () => {
   const draw = createStreams('1').named('trouble');
-  const trouble = (what: Partial<DiskCondition>): DiskCondition => ({
+  const diskFault = (what: Partial<DiskCondition>): DiskCondition => ({
     sync: undefined,
     full: false,
     corrupt: 0,
@@ -208,12 +208,12 @@ describe('disk faults', () => {
 
   test('a slow disk takes longer, the latest fault applies, and each fault counts its effects', () => {
     const disk = createDisk(() => 10);
-    const [slow, slower] = [trouble({ sync: () => 50 }), trouble({ sync: () => 70 })];
+    const [slow, slower] = [diskFault({ sync: () => 50 }), diskFault({ sync: () => 70 })];
     disk.faults.push(slow);
     expect(disk.startSync(0)).toBe(50);
     disk.faults.push(slower);
     expect(disk.startSync(1000)).toBe(1070);
-    disk.faults.shift(); // the first ends, the second goes on
+    disk.faults.shift(); // the first fault ends, the second continues
     expect(disk.startSync(2000)).toBe(2070);
     disk.faults.shift();
     expect(disk.startSync(3000)).toBe(3010);
@@ -222,7 +222,7 @@ describe('disk faults', () => {
 
   test('a full disk completes no sync; the next sync includes the pending writes', () => {
     const disk = createDisk(() => 10);
-    const full = trouble({ full: true });
+    const full = diskFault({ full: true });
     disk.faults.push(full);
     disk.append('a', 1);
     expect(disk.startSync(0)).toBe(Infinity);
@@ -234,7 +234,7 @@ describe('disk faults', () => {
     expect(disk.log('a')).toEqual([1]);
   });
 
-  test('corruption ends each log before its first lost record, at a restart only, and counts the loss', () => {
+  test('corruption truncates each log at its first lost record on restart, and counts the lost records', () => {
     const lengths: number[] = [];
     let lost = 0;
     for (let i = 0; i < 300; i++) {
@@ -242,7 +242,7 @@ describe('disk faults', () => {
       for (let n = 0; n < 10; n++) disk.append('a', n);
       disk.write('v', 1);
       disk.completeSync(disk.writes());
-      const corrupts = trouble({ corrupt: 0.1 });
+      const corrupts = diskFault({ corrupt: 0.1 });
       disk.faults.push(corrupts);
       disk.crash(0);
       expect(disk.log('a')).toHaveLength(10);
@@ -252,11 +252,12 @@ describe('disk faults', () => {
       expect(corrupts.records).toBe(10 - log.length);
       expect(disk.read('v')).toBe(1);
       disk.crash(0);
-      expect(disk.log('a')).toEqual(log); // lost for good
+      expect(disk.log('a')).toEqual(log); // the loss is permanent
       lengths.push(log.length);
       lost += corrupts.records;
     }
-    // P(nothing lost) = 0.9^10 = 0.349; level 1e-3: 300 * 0.349 = 104.6, 3.29 deviations are 27.1.
+    // Nothing is lost with probability 0.9^10, so the mean is 104.6 of 300. The tolerance is 3.29 standard
+    // deviations.
     expect(Math.abs(lengths.filter((length) => length === 10).length - 104.6)).toBeLessThan(27.1);
     expect(lost).toBeGreaterThan(0);
   });

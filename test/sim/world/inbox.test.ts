@@ -26,7 +26,7 @@ describe('a pause', () => {
       const kinds = log.map((line) => line.split(' ').slice(1).join(' '));
       const numbers = kinds.filter((kind) => kind.startsWith('numbered'));
       expect(numbers).toEqual(Array.from({ length: 30 }, (_, i) => `numbered ${i + 1}`));
-      // The timer is due at 4, message 2 comes at 4.001; what comes later is due at 6, message 4 comes at 6.001.
+      // The timer is due at 4 ms, just before message 2. The `later` message is due at 6 ms, just before message 4.
       expect(kinds.indexOf('timer')).toBe(kinds.indexOf('numbered 2') - 1);
       expect(kinds.indexOf('later')).toBe(kinds.indexOf('numbered 4') - 1);
       expect(log.every((line) => line.startsWith('32.001 '))).toBe(true);
@@ -68,7 +68,7 @@ describe('a pause', () => {
     expect(db.mode).toBe('up');
   });
 
-  test('freezes work in service, however often it happens', () => {
+  test('suspends work in service, for any number of pauses', () => {
     const pauses = fc.array(fc.tuple(fc.integer({ min: 1, max: 20 }), fc.integer({ min: 1, max: 20 })), {
       maxLength: 6,
     });
@@ -95,13 +95,12 @@ describe('a pause', () => {
         const doneAt = (need: number) => {
           let now = MS;
           for (const [from, to] of intervals) {
-            if (now + need < from) break; // done before it begins
+            if (now + need < from) break; // the work completes before this pause
             need -= from - now;
             now = to;
           }
           return now + need;
         };
-        // Work that is done in the very instant in which a pause begins may come before or after it.
         const instants = log.map((line) => Number(line.split(' ')[0]) * MS);
         expect(instants).toEqual([doneAt(service * MS), doneAt(2 * service * MS)]);
       }),
@@ -152,7 +151,7 @@ describe('a delay of each message', () => {
     }
   });
 
-  test('when it ends, waiting messages are handled immediately, before new ones', () => {
+  test('when it ends, waiting messages are handled immediately and before new ones', () => {
     const log: string[] = [];
     const { world, db, when } = pair(noting(log));
     when(MS / 2, () => delay(db, effect(10 * MS)));
@@ -162,7 +161,7 @@ describe('a delay of each message', () => {
     expect(log).toEqual(['11 numbered 1', '13 numbered 2', '13 numbered 3', '13 numbered 4']);
   });
 
-  test('is interrupted by a pause, and nothing overtakes', () => {
+  test('is suspended during a pause, and messages stay in order', () => {
     const log: string[] = [];
     const { world, db, when } = pair(noting(log));
     const late = effect(10 * MS);
@@ -175,7 +174,7 @@ describe('a delay of each message', () => {
     expect(late.affected).toBe(3);
   });
 
-  test('a crash during a delay drops it; the next incarnation is still delayed', () => {
+  test('a crash drops the delayed messages, and the delay still applies after the restart', () => {
     const log: string[] = [];
     const { world, db, when } = pair(noting(log));
     when(MS / 2, () => delay(db, effect(10 * MS)));
@@ -183,7 +182,7 @@ describe('a delay of each message', () => {
     when(5 * MS, () => crash(world, db, 0));
     when(10 * MS, () => start(world, db));
     world.run(100 * MS, 100);
-    expect(log).toEqual(['21 numbered 3']); // arrived at 21 of virtual time, and the node began at 10
+    expect(log).toEqual(['21 numbered 3']); // it is handled at 31 ms, and the clock restarted at 10 ms
   });
 
   test('any mixture of pauses and delays keeps the order and loses nothing', () => {
@@ -205,7 +204,7 @@ describe('a delay of each message', () => {
           } else if (what === 'pause')
             when(t, () => (db.mode === 'up' ? pause(world, db) : resume(world, db)));
           else when(t, () => (db.delay === undefined ? delay(db, effect(3 * MS)) : endDelay(world, db)));
-          t += 1; // so that sends of one instant are not shuffled before they are sent
+          t += 1; // distinct times keep shuffled ties from reordering the sends
         }
         when(t + MS, () => {
           if (db.mode === 'paused') resume(world, db);

@@ -1,4 +1,4 @@
-/** Partitions: which pairs each shape blocks, as drawings; chains of rules, holds and their release. */
+/** Tests which pairs of nodes each partition shape blocks, and how partitions and holds combine. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createStreams } from '../../../src/kernel/random.js';
@@ -23,8 +23,8 @@ import {
   ofGroup,
 } from '../../support/world.js';
 
-/** Five replicas, two nodes of another group, and a client. */
-function town(replicas = 5): World {
+/** Creates five replicas, two nodes of another group, and a client. */
+function cluster(replicas = 5): World {
   const world = createWorld();
   const model = modelOf({ numbered: () => {} });
   world.addGroup({ name: 'db', count: replicas, model });
@@ -61,22 +61,22 @@ function drawing(world: World, shape: Partition): string {
 }
 
 test('each shape blocks the pairs that the drawing shows', async () => {
-  const world = town();
+  const world = cluster();
   const drawings = Object.entries(SHAPES).map(([name, shape]) => `${name}\n${drawing(world, shape)}\n`);
   const legend = 'Rows send, columns receive, in the same order; x is blocked.\n';
   await expect([legend, ...drawings].join('\n')).toMatchFileSnapshot('../../golden/partitions.txt');
 });
 
-describe('for any number of nodes and any draw', () => {
+describe('for any number of nodes and any seed', () => {
   const setting = fc.record({ count: fc.integer({ min: 1, max: 9 }), seed: fc.string() });
-  /** How many of `db` each node of `db` reaches, itself not counted. */
+  /** Returns, in ascending order, how many other nodes of `db` each node of `db` can reach. */
   function reach({ count, seed }: { count: number; seed: string }, kind: 'halves' | 'bridge' | 'ring') {
-    const { blocks } = cut(town(count), { kind, of: ofGroup('db') }, createStreams(seed).named('cut'));
+    const { blocks } = cut(cluster(count), { kind, of: ofGroup('db') }, createStreams(seed).named('cut'));
     const members = Array.from({ length: count }, (_, i) => i);
     for (const a of members) {
       expect(blocks(a, a)).toBe(false);
       for (const b of members) expect(blocks(a, b)).toBe(blocks(b, a));
-      expect(blocks(a, count) || blocks(count, a)).toBe(false); // lb is not concerned
+      expect(blocks(a, count) || blocks(count, a)).toBe(false); // lb is not affected
     }
     return members.map((a) => members.filter((b) => b !== a && !blocks(a, b)).length).sort((a, b) => a - b);
   }
@@ -124,7 +124,7 @@ describe('for any number of nodes and any draw', () => {
   test('the nodes on each side are chosen at random', () => {
     const drawn = new Set<string>();
     for (let seed = 0; seed < 20; seed++) {
-      const { blocks } = cut(town(), SHAPES['halves(db)']!, createStreams(`${seed}`).named('cut'));
+      const { blocks } = cut(cluster(), SHAPES['halves(db)']!, createStreams(`${seed}`).named('cut'));
       drawn.add([1, 2, 3, 4].map((id) => blocks(0, id)).join());
     }
     expect(drawn.size).toBeGreaterThan(3);
@@ -132,24 +132,24 @@ describe('for any number of nodes and any draw', () => {
 });
 
 test('a shape with only one side affects no nodes', () => {
-  const world = town(1);
-  const nobody: Selector = others(ofGroup('db'));
+  const world = cluster(1);
+  const noNodes: Selector = others(ofGroup('db'));
   const draw = createStreams('1').named('cut');
-  const about = (shape: Partition) => cut(world, shape, draw).nodes;
-  expect(about({ kind: 'split', left: ofGroup('db'), right: nobody })).toEqual([]);
-  expect(about({ kind: 'split', left: nobody, right: ofGroup('db') })).toEqual([]);
-  expect(about({ kind: 'one-way', from: ofGroup('db'), to: nobody })).toEqual([]);
-  expect(about({ kind: 'halves', of: ofGroup('db') })).toEqual([]);
-  expect(about({ kind: 'isolate', of: nobody })).toEqual([]);
-  expect(about({ kind: 'isolate', of: all })).toEqual([]);
+  const affectedNodes = (shape: Partition) => cut(world, shape, draw).nodes;
+  expect(affectedNodes({ kind: 'split', left: ofGroup('db'), right: noNodes })).toEqual([]);
+  expect(affectedNodes({ kind: 'split', left: noNodes, right: ofGroup('db') })).toEqual([]);
+  expect(affectedNodes({ kind: 'one-way', from: ofGroup('db'), to: noNodes })).toEqual([]);
+  expect(affectedNodes({ kind: 'halves', of: ofGroup('db') })).toEqual([]);
+  expect(affectedNodes({ kind: 'isolate', of: noNodes })).toEqual([]);
+  expect(affectedNodes({ kind: 'isolate', of: all })).toEqual([]);
 });
 
-describe('rules form a chain', () => {
+describe('partitions and holds', () => {
   const shape: Partition = { kind: 'split', left: node('n', 1), right: node('n', 2) };
   const partition = (from: number, duration?: number) => fault({ kind: 'partition', shape }, from, duration);
   const hold = (from: number, duration?: number) => fault({ kind: 'hold', shape }, from, duration);
 
-  /** Node 1 sends a number to node 2 each millisecond from 0.5 ms on; latency 0.1 ms. */
+  /** Node 1 sends a numbered message to node 2 every millisecond, starting at 0.5 ms. The latency is 0.1 ms. */
   function timeline(faults: readonly Fault[], link = {}) {
     const world = createWorld({ link: { latency: constant(MS / 10), ...link } });
     const arrivals = addListeners(world, 3);
@@ -178,14 +178,14 @@ describe('rules form a chain', () => {
       expect(arrivals.filter(({ at: t }) => t >= 5 * MS && t < 10 * MS)).toEqual([]);
       for (const { at: t } of arrivals.slice(5, 10)) expect(t - 10 * MS - MS / 10).toBeLessThan(10);
       expect(records[0]).toMatchObject({ affected: 5, unit: 'messages held' });
-      expect(world.network.sent).toBe(20); // released ones are not counted again
+      expect(world.network.sent).toBe(20); // released messages are not counted again
     }
   });
 
-  test('lifting a rule lifts no other: overlapping partitions end one by one', () => {
+  test('overlapping partitions end independently', () => {
     const { arrivals, records, world } = timeline([partition(5 * MS, 6 * MS), partition(8 * MS, 7 * MS)]);
     expect(numbersOf(arrivals)).toEqual([...range(0, 5), ...range(15, 20)]);
-    expect(records.map(({ affected }) => affected)).toEqual([6, 4]); // the first that decides has it
+    expect(records.map(({ affected }) => affected)).toEqual([6, 4]); // the first matching rule counts the message
     expect(world.network.rules).toEqual([]);
   });
 
@@ -203,7 +203,7 @@ describe('rules form a chain', () => {
     expect(numbersOf(timeline([hold(5 * MS)]).arrivals)).toEqual(range(0, 5));
   });
 
-  test('a one-way cut leaves the way back open', () => {
+  test('a one-way partition does not block the reverse direction', () => {
     const world = createWorld();
     const arrivals = addListeners(world, 2);
     const oneWay = { kind: 'one-way', from: node('n', 1), to: node('n', 2) } as const;

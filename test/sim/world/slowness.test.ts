@@ -8,7 +8,7 @@ import { type Ctx, MS, modelOf, pair } from '../../support/world.js';
 const effect = (factor: number) => ({ factor, affected: 0 });
 
 /** Starts jobs of the given sizes in ms at 1 ms, and records the completion time of each in ns. */
-function workshop(discipline: Discipline, services: readonly number[]) {
+function startJobs(discipline: Discipline, services: readonly number[]) {
   const done: number[] = [];
   const model = {
     ...modelOf({
@@ -31,9 +31,9 @@ describe('a slow node', () => {
   test.each(['fifo', 'processor-sharing'] as const)(
     'runs %s jobs at its reduced speed, including jobs already in progress',
     (discipline) => {
-      const { world, db, when, done } = workshop(discipline, [10]);
+      const { world, db, when, done } = startJobs(discipline, [10]);
       const by = effect(4);
-      when(6 * MS, () => slowDown(world, db, by)); // 5 ms are left, of which two pass by 14
+      when(6 * MS, () => slowDown(world, db, by)); // 5 ms of work are left; 2 ms of it are done by 14 ms
       when(14 * MS, () => speedUp(world, db, by));
       world.run(100 * MS, 1000);
       expect(done).toEqual([17 * MS]);
@@ -41,18 +41,18 @@ describe('a slow node', () => {
     },
   );
 
-  test('two faults multiply, and each ends its own effect alone', () => {
-    const { world, db, when, done } = workshop('fifo', [10]);
+  test('multiplies the factors of two faults, which end independently', () => {
+    const { world, db, when, done } = startJobs('fifo', [10]);
     const [two, three] = [effect(2), effect(3)];
     when(MS + 1, () => slowDown(world, db, two));
     when(3 * MS + 1, () => slowDown(world, db, three)); // 1 ms is done
-    when(15 * MS + 1, () => speedUp(world, db, two)); // 3 ms
-    when(18 * MS + 1, () => speedUp(world, db, three)); // 4 ms
+    when(15 * MS + 1, () => speedUp(world, db, two)); // 3 ms are done
+    when(18 * MS + 1, () => speedUp(world, db, three)); // 4 ms are done
     world.run(100 * MS, 1000);
     expect(done).toEqual([24 * MS + 1 - 1]);
   });
 
-  test('syncs its disk as slowly, and its timers keep time', () => {
+  test('syncs its disk slower by the same factor, but its timers are not affected', () => {
     const log: string[] = [];
     const note = (what: string) => (_s: unknown, _m: unknown, ctx: Ctx) => {
       log.push(`${what} ${ctx.monotonicClock() / MS}`);
@@ -94,7 +94,7 @@ describe('a slow node', () => {
     (discipline) => {
       fc.assert(
         fc.property(phases, services, (script, jobs) => {
-          const { world, db, when, done } = workshop(discipline, jobs);
+          const { world, db, when, done } = startJobs(discipline, jobs);
           const speeds: { readonly from: number; readonly speed: number }[] = [{ from: MS, speed: 1 }];
           let t = MS + MS / 2;
           for (const [what, length, factor] of script) {
@@ -109,7 +109,7 @@ describe('a slow node', () => {
             t += 1;
           }
           world.run(10_000 * MS, 1e5);
-          // The server is never idle until all are done, so the last is done when all of the work is.
+          // The server is never idle, so the last job completes when the total work is done.
           let left = jobs.reduce((sum, job) => sum + job * MS, 0);
           let at = MS;
           for (const [i, { from, speed }] of speeds.entries()) {

@@ -1,4 +1,4 @@
-about: Mutants of the load balancer. Each breaks a balancing algorithm or a health-check rule, and must make a test fail.
+about: "The load balancer: each algorithm and health check rule has a test that fails if it is broken."
 mutants:
   - name: round robin ignores weights
     source: docs/how-to/load-balancers.md
@@ -41,7 +41,7 @@ mutants:
     test: test/models/traffic/haproxy.slow.test.ts
     find: "0 : (load + 1) / weight"
     replace: "0 : load + 1"
-    foundBy: ["leastconn heeds"]
+    foundBy: ["leastconn follows"]
   - name: nginx's least connections always gives a tie to the first server
     source: nginx 1.22.1, measured
     file: models/traffic/load-balancer/pick/nginx-least-connections.ts
@@ -84,7 +84,7 @@ mutants:
     find: "table = undefined;"
     replace: "table ??= undefined;"
     foundBy: ["when one of ten"]
-  - name: nginx's hash does not rehash when the chosen server is down
+  - name: nginx's hash does not rehash when a server is down
     source: the manual of nginx, ip_hash
     file: models/traffic/load-balancer/pick/table.ts
     test: test/models/traffic/nginx.slow.test.ts
@@ -111,7 +111,7 @@ mutants:
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "/ ctx.params.spillBelow"
     replace: "/ 0"
-    foundBy: ["a level spills"]
+    foundBy: ["a priority level spills"]
   - name: a successful health check does not reset the failure count
     source: docs/how-to/load-balancers.md
     file: models/traffic/load-balancer/checks.ts
@@ -132,4 +132,4 @@ mutants:
     test: test/models/traffic/load-balancer.slow.test.ts
     find: "result.ok || result.status === 'no' || !mayHaveHappened"
     replace: "true"
-    foundBy: ["stays unknown"]
+    foundBy: ["keeps an unknown outcome"]

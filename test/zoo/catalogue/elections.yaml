@@ -1,4 +1,4 @@
-about: Mutants of Raft's elections. A node must vote at most once per term, persist its vote, and vote only for an up-to-date candidate. It must not start unnecessary elections.
+about: "Elections: a node casts one durable vote per term, only for an up-to-date candidate, and needless elections are avoided."
 mutants:
   - name: the vote is not written to disk
     source: Raft §5.2 and figure 2
@@ -22,7 +22,7 @@ mutants:
     foundBy: [one-vote-per-term, election-safety]
   - name: the term is not written to disk
     source: Raft §5.1 and figure 2
-    seen: 'cockroachdb/cockroach issue 1131 (mentioned briefly)'
+    seen: 'cockroachdb/cockroach issue 1131 (in passing)'
     file: models/kit/raft/role.ts
     find: "    storeVote(state, ctx);\n"
     replace: ''
@@ -78,13 +78,13 @@ mutants:
     find: candidateTerm === ownTerm && candidateIndex >= lastIndex(log)
     replace: candidateTerm === ownTerm && candidateIndex >= 0
     foundBy: [votes-up-to-date, leader-completeness]
-  - name: a node grants a pre-vote although it is in contact with a leader
+  - name: a pre-vote is granted despite a live leader, so a rejoining node disrupts it
     source: Ongaro, dissertation, §9.6
     file: models/kit/raft/election.ts
     find: '!hearsLeader(state, ctx) && // §9.6'
     replace: //
     foundBy: [pre-vote]
-  - name: a node starts an election before it has won the pre-vote
+  - name: a node starts an election before it wins the pre-vote
     source: Ongaro, dissertation, §9.6
     seen: 'valkey-io/valkey issue 3860, tarantool/tarantool issue 6654 (without pre-votes)'
     file: models/kit/raft/election.ts
@@ -95,20 +95,20 @@ mutants:
         const result = voteResult(configOf(state), state.preVotes);
         if (result !== 'lost')
     foundBy: [pre-vote]
-  - name: a node grants a vote although it is in contact with a leader
+  - name: a vote is granted despite a live leader
     source: Ongaro, dissertation, §4.2.3
     file: models/kit/raft/election.ts
     find: 'if (!request.transfer && hearsLeader(state, ctx)) return;'
     replace: ''
     foundBy: [undisturbed-leader]
-  - name: a restarted node ignores its recent contact with a leader
+  - name: a restart forgets the last contact with the leader
     source: Ongaro, dissertation, §4.2.3
     file: models/kit/raft/start.ts
     find: 'state.heardAt = ctx.monotonicClock();'
     replace: 'state.heardAt = -1e15;'
     foundBy: [pre-vote, undisturbed-leader]
     scenario: scenarios/consensus/raft-hunt-cut-off.yaml
-  - name: a leader does not step down when it loses its quorum
+  - name: a leader without a quorum does not step down
     source: Ongaro, dissertation, §6.2
     seen: 'Howard and Abraham, "Raft does not guarantee liveness in the face of network faults", 2020'
     file: models/kit/raft/rounds.ts
@@ -136,13 +136,13 @@ mutants:
     find: if (state.role !== 'candidate' || state.durableWrites !== state.writes) return;
     replace: if (state.role !== 'candidate') return;
     foundBy: [one-vote-per-term]
-  - name: followers do not record their last contact with the leader
+  - name: followers do not record contact with their leader
     source: Ongaro, dissertation, §4.2.3
     file: models/kit/raft/replication.ts
     find: state.heardAt = ctx.monotonicClock();
     replace: ''
     foundBy: [undisturbed-leader, pre-vote]
-  - name: a leadership transfer request stays valid in later terms
+  - name: a leadership transfer request also counts in later terms
     source: Ongaro, dissertation, §3.10
     file: models/kit/raft/election.ts
     find: if (message.term !== state.term || state.role === 'leader') return;

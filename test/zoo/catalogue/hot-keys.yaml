@@ -1,6 +1,6 @@
-about: Mutants of hot keys that are split or copied and later merged. A read must see every acknowledged write, and must not return an older value than an earlier read.
+about: "Hot keys that are split or copied, and merged again: reads miss no acknowledged write and never go back in time."
 mutants:
-  - name: a split key is merged while a write to one of its parts is in progress
+  - name: a split key is merged during a write to one of its parts
     source: 'Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6: a read must query all parts'
     file: models/partitioning/hot-keys/cool.ts
     find: 'hotKey.merging || hotKey.writes > 0'
@@ -8,21 +8,21 @@ mutants:
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     seeds: 8000
     foundBy: [linearizable(app), 'invariant(router): reads-see-what-was-acknowledged']
-  - name: a split key is merged without the data in its parts
+  - name: a split key returns to its owner without the contents of its parts
     source: 'Kleppmann, "Designing Data-Intensive Applications", 2017, chapter 6: a read must query all parts'
     file: models/partitioning/hot-keys/cool.ts
     find: if (versionOf(newest) === versionOf(each[0]!)) return true;
     replace: if (each.length > 0) return true;
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     foundBy: [linearizable(app), 'invariant(router): reads-see-what-was-acknowledged']
-  - name: a part is cleared while a read that began before the merge still needs it
-    source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: an old version is kept while reads may need it'
+  - name: a part is emptied during a read that saw the owner before the merge
+    source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: an old version is kept until no read can request it'
     file: models/partitioning/hot-keys/cool.ts
     find: if (hotKey.reads > 0) return;
     replace: ''
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     foundBy: [linearizable(app), 'invariant(router): reads-see-what-was-acknowledged']
-  - name: a copy is read while a write to its key is in progress
+  - name: a copy is read during a write of its key
     source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3'
     file: models/partitioning/hot-keys/read.ts
     find: if (ctx.params.cleanReads && !isClean(state, key))
@@ -30,7 +30,7 @@ mutants:
     scenario: scenarios/partitioning/hot-keys-hunt.yaml
     foundBy: [linearizable(app)]
   - name: copies are written concurrently with the owner, not after it
-    source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: the node that resolves dirty reads must receive each version first'
+    source: 'Terrace and Freedman, "Object storage on CRAQ", USENIX ATC 2009, §2.3: the node that resolves dirty reads receives every version first'
     file: models/partitioning/hot-keys/write.ts
     find: if (waitForCopies && !cleanReads)
     replace: if (waitForCopies)

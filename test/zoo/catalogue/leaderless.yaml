@@ -1,4 +1,4 @@
-about: Mutants of leaderless replication. Read and write quorums must overlap, concurrent versions must be merged, and stale replicas must catch up.
+about: "Leaderless replication: quorums overlap, versions are merged, and replicas catch up."
 mutants:
   - name: a write is acknowledged one replica too early, so that R + W = N
     source: DeCandia et al., SOSP 2007, §4.5
@@ -7,14 +7,14 @@ mutants:
     replace: if (stored.length >= ctx.params.w - 1 && !operation.hasResponded)
     scenario: scenarios/replication/leaderless-hunt.yaml
     foundBy: [acknowledged-is-stored, linearizable(app)]
-  - name: a read returns before it has repaired stale replicas
+  - name: a read responds before it has repaired stale replicas
     source: Attiya, Bar-Noy and Dolev, JACM 1995
     file: models/replication/leaderless/repair.ts
     find: holders.length >= ctx.params.w
     replace: holders.length >= 1
     scenario: scenarios/replication/leaderless-hunt.yaml
     foundBy: [linearizable(app)]
-  - name: a write does not read the existing versions first
+  - name: a write does not read the current version first
     source: DeCandia et al., SOSP 2007, §4.3
     file: models/replication/leaderless/coordinator.ts
     find: if (readsFirst) queryReplicas(operation, 'context', ctx);
@@ -49,7 +49,7 @@ mutants:
     replace: "keep(state, { slot, owner: ctx.self }, versions.map((each) => ({ ...each, time: ++state.time, node: ctx.self })), from,"
     scenario: scenarios/replication/leaderless-hunt.yaml
     foundBy: [only-what-was-written, linearizable(app), converges(db) within 2.5s]
-  - name: Merkle trees hash the keys but not their versions
+  - name: Merkle trees hash keys without their versions
     source: DeCandia et al., SOSP 2007, §4.7
     file: models/replication/leaderless/merkle.ts
     find: "hashOf(`${slot} ${versions.map(idOf).join(' ')}`)"
@@ -64,7 +64,7 @@ mutants:
     replace: 'if (tombstoneTtl === Infinity) return versions.filter(({ deleted }) => !deleted);'
     scenario: scenarios/replication/leaderless-deletes.yaml
     foundBy: [deleted-stays-deleted]
-  - name: a coordinator counts duplicate responses from one replica towards the quorum
+  - name: a coordinator counts duplicate responses of one replica
     source: DeCandia et al., SOSP 2007, §4.5
     file: models/replication/leaderless/coordinator.ts
     find: 'operation.stored.push(from);'

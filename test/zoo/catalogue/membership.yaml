@@ -1,4 +1,4 @@
-about: Mutants of Raft's membership changes. During a change, decisions need majorities of both the old and the new members. Only one change may be in progress at a time.
+about: "Membership changes: a change needs a majority of both configurations, and only one change runs at a time."
 mutants:
   - name: members change without a joint configuration
     source: Raft §6 and figure 10
@@ -26,7 +26,7 @@ mutants:
     find: state.configs.pop();
     replace: break;
     foundBy: [membership-by-joint]
-  - name: a leader that was removed from the cluster does not step down
+  - name: a leader that is not in the new configuration does not step down
     source: Raft §6
     seen: 'etcd-io/etcd issue 11038, tikv/raft-rs pull request 584'
     file: models/kit/raft/membership.ts
@@ -39,7 +39,7 @@ mutants:
     find: 'if (state.change !== undefined || config.outgoing.length > 0) {'
     replace: 'if (config.outgoing.length < 0) {'
     foundBy: [membership-by-joint]
-  - name: the new configuration is appended before the joint configuration is committed
+  - name: the new configuration is logged before the joint one is committed
     source: Raft §6
     file: models/kit/raft/membership.ts
     find: |-
@@ -47,8 +47,8 @@ mutants:
         if (config.outgoing
     replace: if (config.outgoing
     foundBy: [membership-by-joint]
-  - name: a new leader makes a single-server change before it has committed an entry of its term
-    source: 'Ongaro, dissertation, §4.1 before its correction; "bug in single-server membership changes", raft-dev, 2015'
+  - name: a single-server change starts before an entry of the current term is committed
+    source: 'Ongaro, dissertation, §4.1 as it was; "bug in single-server membership changes", raft-dev, 2015'
     file: models/kit/raft/membership.ts
     find: |-
       if (state.commitIndex < state.noopIndex) return; // the leader must first commit an entry of its own term
@@ -64,7 +64,7 @@ mutants:
         const differing = ctx.members.filter((id) => voters.includes(id) !== change.voters.includes(id));
         appendConfig(state, { voters: change.voters, outgoing: differing.length === 1 ? [] : voters }, ctx);
     foundBy: [membership-by-joint]
-  - name: a restarted node ignores the configuration in its log
+  - name: a restart forgets the configuration in the log
     source: Raft §6
     seen: andy-yx-chen/jraft issue 1
     file: models/kit/raft/start.ts

@@ -1,4 +1,4 @@
-about: Mutants of multi-leader replication. They break the rules for merging, ordering and forwarding writes.
+about: "Multi-leader replication: concurrent writes are merged, applied in causal order, and sent to every member."
 mutants:
   - name: of two writes with the same timestamp, the last to arrive wins
     source: Shapiro et al., INRIA RR-7506, 2011, specification 8
@@ -11,7 +11,7 @@ mutants:
         return Math.floor(a.time / 1e9) >= Math.floor(b.time / 1e9);
     foundBy: [strong-eventual-consistency, converges(db) within 4s, read-your-writes(app), monotonic-reads(app), monotonic-writes(app)]
     scenario: scenarios/replication/multi-leader-hunt.yaml
-  - name: last-write-wins relies on skewed clocks
+  - name: last write wins with skewed clocks
     source: DeCandia et al., SOSP 2007, §4.4; Kleppmann, Designing Data-Intensive Applications, 2017, ch. 8
     seen: 'Jepsen: Cassandra, 2013'
     file: models/replication/multi-leader/client.ts
@@ -26,7 +26,7 @@ mutants:
     replace: '.filter((dot) => add !== null && !includes(seen, dot))'
     foundBy: ['invariant(set): strong-eventual-consistency', converges(set) within 8s]
     scenario: scenarios/replication/crdt-hunt.yaml
-  - name: a list insertion ignores concurrent insertions at the same position
+  - name: a list element is inserted directly after its predecessor, ignoring concurrent inserts
     source: Roh et al., JPDC 71(3), 2011, §5
     file: models/replication/crdt/rga.ts
     find: 'while (at < list.length && isLater(list[at]!.id, id)) at += 1;'
@@ -48,14 +48,14 @@ mutants:
     foundBy: [read-your-writes(app), monotonic-reads(app), monotonic-writes(app), writes-follow-reads(app)]
     scenario: scenarios/replication/multi-leader-hunt.yaml
     seeds: 10000
-  - name: a write is replicated before it is on disk, and its sequence number is reused after a crash
+  - name: an unsynced operation is replicated, and its number is reused after a crash
     source: Shapiro et al., INRIA RR-7687, 2011
     file: models/replication/multi-leader/exchange.ts
     find: 'seenOf(state.durableSeen, origin)))'
     replace: 'seenOf(state.seen, origin)))'
     foundBy: [strong-eventual-consistency, converges(db) within 4s, read-your-writes(app), monotonic-reads(app)]
     scenario: scenarios/replication/multi-leader-hunt.yaml
-  - name: a sent write is assumed to have arrived
+  - name: a sent operation counts as received
     source: Demers et al., PODC 1987, §1.3
     file: models/replication/multi-leader/exchange.ts
     find: 'peer.sent = join(from, state.durableSeen);'

@@ -1,13 +1,13 @@
 about: Mutants of rate limits and overload control. Each must make a test fail.
 mutants:
-  - name: a token bucket accumulates tokens without limit
+  - name: a token bucket has no capacity limit
     source: Turner 1986
     file: models/kit/limiters/buckets.ts
     test: test/models/kit/limiters.test.ts
     find: "Math.max(0, cells[at]! - Math.max"
     replace: "(cells[at]! - Math.max"
     foundBy: ["a token bucket"]
-  - name: a leaky bucket never delays a request
+  - name: a leaky bucket delays no request
     source: Turner 1986
     file: models/kit/limiters/buckets.ts
     test: test/models/kit/limiters.test.ts
@@ -42,7 +42,7 @@ mutants:
     find: "! <= now"
     replace: "! < now"
     foundBy: ["a sliding log"]
-  - name: a sliding counter weights the previous window by the elapsed time, not the remaining time
+  - name: a sliding counter weights the previous window by the elapsed time
     source: Cloudflare 2017
     file: models/kit/limiters/windows.ts
     test: test/models/kit/limiters.test.ts
@@ -69,7 +69,7 @@ mutants:
     test: test/models/traffic/gateway.test.ts
     find: "onStoreFailure === 'open'"
     replace: "true"
-    foundBy: ["a store that fails"]
+    foundBy: ["onStoreFailure:"]
   - name: CoDel increases its drop rate linearly
     source: RFC 8289 §5.6
     file: src/sim/world/resource/codel.ts
@@ -97,7 +97,7 @@ mutants:
     test: test/sim/world/resource/overload.test.ts
     find: "<= priority"
     replace: "< priority"
-    foundBy: ["a more urgent job"]
+    foundBy: ["a higher-priority job"]
   - name: AIMD raises the limit although the limit is not being used
     source: Netflix concurrency-limits
     file: src/sim/calls/limit/adaptive.ts

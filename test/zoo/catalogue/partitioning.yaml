@@ -1,4 +1,4 @@
-about: Mutants of the replicated, sharded store. A slot is a partition of the keys, and its view lists its replicas. An owner must confirm its view before it serves a read. Every replica must have all committed writes, and views must change one at a time.
+about: "A replicated, sharded store: an owner confirms its view before it serves reads, every holder has all writes, and views change in sequence."
 mutants:
   - name: a write is acknowledged before all replicas of the slot have it
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: the commit invariant'
@@ -21,35 +21,35 @@ mutants:
     replace: "view, length, round }, 0, ctx);"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: an owner serves a read without confirming that its view is current
+  - name: a slot is read without confirming the view
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: reads at the primary need its lease'
     file: models/partitioning/sharded-store/reads.ts
     find: "leastOf(peers, round, (peer) => peer.round);"
     replace: "(peers.size === 0 ? 0 : round);"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app)]
-  - name: a new owner serves a read before it has committed the inherited entries
-    source: 'Ongaro and Ousterhout, USENIX ATC 2014, §8: a leader must know which entries are committed'
+  - name: a new owner serves reads before its inherited entries are committed
+    source: 'Ongaro and Ousterhout, USENIX ATC 2014, §8: a leader has to know which entries are committed'
     file: models/partitioning/sharded-store/reads.ts
     find: "if (slot.applied < inherited) return;"
     replace: "void inherited;"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app)]
-  - name: a restarted owner continues in its old view
+  - name: a restarted owner of a slot continues in its old view
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: a recovered replica starts as a candidate'
     file: models/partitioning/sharded-store/views.ts
     find: "view.number <= slot.view) return;"
     replace: "(view.number < slot.view || (view.number === slot.view && (slot.tenure !== undefined || view.owner !== state.id)))) return;"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: commits do not wait for a replica that has been proposed for the view
+  - name: a slot's owner does not wait for a new holder that it has proposed
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: the new configuration has the committed list'
     file: models/partitioning/sharded-store/replication.ts
     find: "const { peers, requests, inherited } = tenure;"
     replace: "const { requests, inherited } = tenure; const peers = new Map([...tenure.peers].filter(([id]) => tenure.view.holders.includes(id)));"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: commits stop waiting for a failed new replica without a view change
+  - name: a slot's owner stops waiting for a failed new holder without a view change
     source: 'Lamport et al., "Vertical Paxos", PODC 2009: a ballot has one set of acceptors'
     file: models/partitioning/sharded-store/views.ts
     find: |2-
@@ -62,7 +62,7 @@ mutants:
     scenario: scenarios/partitioning/sharded-hunt.yaml
     seeds: 4000
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: a new replica joins the view before its copy is complete
+  - name: a node becomes a holder of a slot before its copy is complete
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: a candidate catches up before it is added'
     file: models/partitioning/sharded-store/copying.ts
     find: "round: 0, whole: false });"
@@ -70,14 +70,14 @@ mutants:
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
   - name: a slot is copied before its owner knows which entries are committed
-    source: 'a bug in this model that its monitor found'
+    source: 'found here, by the monitor of this store'
     file: models/partitioning/sharded-store/copying.ts
     find: "if (tenure === undefined || applied < tenure.inherited) continue;"
     replace: "if (tenure === undefined || applied < 0) continue;"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
   - name: writes that arrive while a slot is being copied are not copied
-    source: 'Clark et al., "Live Migration of Virtual Machines", NSDI 2005, §3: pages modified during the copy are sent again'
+    source: 'Clark et al., "Live Migration of Virtual Machines", NSDI 2005, §3: pages dirtied meanwhile go again'
     file: models/partitioning/sharded-store/copying.ts
     find: "copy.keys.add(keyInData(key));"
     replace: ""
@@ -106,21 +106,21 @@ mutants:
     scenario: scenarios/partitioning/sharded-hunt.yaml
     seeds: 10000
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: a replica responds to an owner that has been replaced
+  - name: a slot's holder responds to a replaced owner
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: messages of another configuration are ignored'
     file: models/partitioning/sharded-store/following.ts
     find: "if (view < slot.view) {"
     replace: "if (view < 0) {"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: a new owner discards the entries that it inherited
+  - name: a slot's new owner drops its inherited entries
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: a new primary commits its prepared list'
     file: models/partitioning/sharded-store/views.ts
     find: "const after = lengthOf(slot);"
     replace: "const after = Math.min(slot.applied, lengthOf(slot));"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: a replica keeps uncommitted entries after a view change
+  - name: a slot's log keeps uncommitted entries in a new view
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: replicas truncate their prepared lists'
     file: models/partitioning/sharded-store/records.ts
     find: |2
@@ -128,7 +128,7 @@ mutants:
     replace: ""
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: a node that is wrongly considered dead deletes its slots
+  - name: a node that is considered failed deletes its slot
     source: 'Redis Cluster specification: a node that is marked FAIL keeps its slots'
     file: models/partitioning/sharded-store/views.ts
     find: "const isHolder = view.holders.includes(state.id);"
@@ -136,14 +136,14 @@ mutants:
     scenario: scenarios/partitioning/sharded-hunt.yaml
     seeds: 4000
     foundBy: [linearizable(app), one-owner, one-log, copies-whole, deleted-when-left]
-  - name: the coordinator announces a view before it is durable
+  - name: the views of slots are announced before they are durable
     source: 'Adya et al., "Slicer", OSDI 2016: assignments are written to a durable store before they are announced'
     file: models/partitioning/sharded-store/coordinator.ts
     find: "ctx.persist(lead.durable);"
     replace: "if (complete) ctx.persist(lead.durable);"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole, one-view-per-number]
-  - name: the coordinator accepts an outdated proposal for a view
+  - name: a slot's view is decided by an outdated proposal
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: a reconfiguration request has the current version'
     file: models/partitioning/sharded-store/coordinator.ts
     find: "view.number === views[slot]!.number + 1);"
@@ -151,7 +151,7 @@ mutants:
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole, one-view-per-number, deleted-when-left]
   - name: a view keeps its number when its failed owner is replaced
-    source: 'Lamport et al., "Vertical Paxos", PODC 2009: each configuration has its own ballot'
+    source: 'Lamport et al., "Vertical Paxos", PODC 2009: each configuration has a ballot of its own'
     file: models/partitioning/sharded-store/coordinator.ts
     find: "return { number: view.number + 1, owner: isOwnerGone"
     replace: "return { number: view.number, owner: isOwnerGone"
@@ -165,14 +165,14 @@ mutants:
     replace: "const isReached = target.length > 0 && have.length > 0;"
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [linearizable(app), one-owner, one-log, copies-whole]
-  - name: a membership change is reported as complete when only the first slot has moved
-    source: 'Redis, redis-cli --cluster rebalance: slots are moved one at a time'
+  - name: a membership change completes when its first slot has moved
+    source: 'Redis, redis-cli --cluster rebalance: one slot at a time, each to its end'
     file: models/partitioning/sharded-store/coordinator.ts
     find: "const complete = views.every("
     replace: "const complete = views.some("
     scenario: scenarios/partitioning/sharded-hunt.yaml
     foundBy: [complete-means-held]
-  - name: a restarted owner does not request a new view
+  - name: a restarted owner of a slot does not request a new view
     source: 'Lin et al., "PacificA", MSR-TR-2008-25: a primary that recovers has to be reconfigured'
     file: models/partitioning/sharded-store/views.ts
     find: "if (tenure === undefined) return { number, owner, holders };"

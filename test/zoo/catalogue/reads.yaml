@@ -1,4 +1,4 @@
-about: Mutants of Raft reads that bypass the log. The leader must confirm that it is still the leader, and must have applied all committed entries.
+about: "Reads that bypass the log: the leader confirms its leadership, and reads a sufficiently recent state."
 mutants:
   - name: ReadIndex skips the round of heartbeats
     source: Ongaro, dissertation, §6.4
@@ -8,7 +8,7 @@ mutants:
     replace: ''
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: a read relies on a heartbeat round that began before the read arrived
+  - name: a read uses a heartbeat round that began before it arrived
     source: Ongaro, dissertation, §6.4
     file: models/kit/raft/reads.ts
     find: 'round: state.round + 1 });'
@@ -63,7 +63,7 @@ mutants:
     replace: lease + 0 * driftBound
     foundBy: [linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: a lease starts when the heartbeat is acknowledged, not when it is sent
+  - name: a lease starts at the response instead of the request
     source: Ongaro, dissertation, §6.4.1
     file: models/kit/raft/rounds.ts
     find: 'state.quorumAt = state.roundBegan[newer - 1]!;'
@@ -78,7 +78,7 @@ mutants:
     replace: ''
     foundBy: [undisturbed-leader, linearizable(app)]
     scenario: scenarios/consensus/raft-hunt-reads.yaml
-  - name: a rejection from an earlier term counts as a heartbeat acknowledgement
+  - name: a rejection from a past term counts for a heartbeat round
     source: Ongaro, dissertation, §6.4
     seen: 'willemt/raft pull request 97 (in its discussion, for appends)'
     file: models/kit/raft/replication.ts
@@ -86,7 +86,7 @@ mutants:
     replace: sendDurably(state, from, reply(state, false, 0, 0, 0, 1e9), ctx);
     foundBy: [check-quorum]
     scenario: scenarios/consensus/raft-hunt-late.yaml
-  - name: non-voting servers count towards a heartbeat quorum
+  - name: non-voters count for heartbeat rounds
     source: Ongaro, dissertation, §6.4
     file: models/kit/raft/state.ts
     find: quorumReached(configOf(state), state, roundOf);

@@ -1,4 +1,4 @@
-about: Mutants of Raft's snapshots. A snapshot must contain everything that a node needs to continue from it.
+about: "Snapshots: a snapshot contains all the state that is needed to continue from it."
 mutants:
   - name: a snapshot omits its last term
     source: Raft §7 and figure 12
@@ -19,7 +19,7 @@ mutants:
     find: sessions.set(client, session);
     replace: void client;
     foundBy: [snapshot-complete]
-  - name: a follower accepts a snapshot from the leader of an earlier term
+  - name: a snapshot from a deposed leader is accepted
     source: Raft figure 13
     file: models/kit/raft/follower.ts
     find: |-
@@ -37,7 +37,7 @@ mutants:
     find: if (termAt(state.log, snapshot.index) === snapshot.term) storeSnapshot
     replace: if (termAt(state.log, snapshot.index) >= 0) storeSnapshot
     foundBy: [log-matching, snapshot-complete]
-  - name: a follower installs a snapshot that is older than its committed entries
+  - name: a snapshot older than the commit index is installed
     source: Raft §7 and figure 13
     file: models/kit/raft/follower.ts
     find: 'if (snapshot.index > state.commitIndex) {'

@@ -1,4 +1,4 @@
-about: Mutants of the transactional store. Locks, snapshots and validation must enforce each isolation level, and all shards of a transaction must reach the same decision.
+about: "Transactions: locks, snapshots and validation provide each isolation level, and all shards reach the same decision."
 mutants:
   - name: a participant votes before its prepare is synced
     source: 'Mohan, Lindsay and Obermarck 1986'
@@ -77,7 +77,7 @@ mutants:
     find: "else remember(data, record.response);"
     replace: "else if (record.kind === 'abort') remember(data, record.response);"
     foundBy: [strict-serializable(app)]
-  - name: read uncommitted applies writes immediately and without locks
+  - name: read uncommitted writes immediately and without locks
     source: 'Berenson et al. 1995'
     file: models/transactions/store/statements.ts
     scenario: scenarios/transactions/hunt-read-uncommitted.yaml
@@ -119,7 +119,7 @@ mutants:
     find: "witness(leader, snapshot);"
     replace: ""
     foundBy: [strong-session-snapshot-isolation(app)]
-  - name: serializable snapshot isolation detects conflicts only within each shard
+  - name: pivots are detected only within each shard
     source: 'Ports and Grittner 2012, §3.3'
     file: models/transactions/store/coordinator.ts
     scenario: scenarios/transactions/hunt-serializable-snapshot.yaml

@@ -1,6 +1,15 @@
-/** Circuit breakers against what opossum 10.0.0 and cockatiel 4.0.0 did in December 2026. */
+/** Compares the circuit breakers with measurements of opossum 10.0.0 and cockatiel 4.0.0 from December 2026. */
 import { expect, test } from 'vitest';
-import { type Answer, attempts, type Call, every, expectWithin, once, replay, times } from './replay.js';
+import {
+  attempts,
+  type Call,
+  every,
+  expectWithin,
+  once,
+  replay,
+  type ScriptedResponse,
+  times,
+} from './replay.js';
 
 const OPOSSUM = 'like: opossum@10';
 const COCKATIEL = 'like: cockatiel@4';
@@ -8,9 +17,9 @@ const OPEN = 'the circuit to api is open';
 
 /** Number of calls before the first that is rejected; -1 if none is. */
 const opensAfter = (policy: string, calls: readonly Call[]) => attempts(policy, calls).indexOf(0);
-const at = (time: number, answer: Answer, count = 1) => every(0, times(count, answer), time);
+const at = (time: number, response: ScriptedResponse, count = 1) => every(0, times(count, response), time);
 
-// S succeeds, F fails, - is rejected; the keys are times.
+// Each script maps a time to a sequence of calls: S succeeds, F fails, and - is rejected by the breaker.
 test.each<[string, string, Record<number, string>]>([
   [OPOSSUM, 'share(min=5)', { 0: 'FFFFSSF-' }],
   [OPOSSUM, 'share(open=1s)', { 0: 'SSFFF', 1100: 'SF---' }],
@@ -24,10 +33,10 @@ test.each<[string, string, Record<number, string>]>([
   [COCKATIEL, 'share(50%, within=5s, min=5)', { 0: 'FFFF', 3600000: 'F-----' }],
   [COCKATIEL, 'failures(2, open=1s, probes=4, tolerate=25%)', { 0: 'FF-', 1100: 'FSSSFF-', 2200: 'FF--' }],
 ])('%s, %s: %j', (like, breaker, script) => {
-  const calls = Object.entries(script).flatMap(([time, letters]) =>
+  const calls = Object.entries(script).flatMap(([time, symbols]) =>
     every(
       0.01,
-      [...letters].flatMap((letter) => times(1, letter === 'S' ? 'ok' : 'error')),
+      [...symbols].flatMap((symbol) => times(1, symbol === 'S' ? 'ok' : 'error')),
       Number(time),
     ),
   );
@@ -37,7 +46,7 @@ test.each<[string, string, Record<number, string>]>([
   expect(seen.join('')).toBe(Object.values(script).join(''));
 });
 
-test('opossum opens above half, without a minimum; a timeout after 10 s counts', () => {
+test('opossum opens above 50 % failures with no minimum volume, and counts its 10 s timeout as a failure', () => {
   const failures = [0, 1, 2, 5, 9].map(
     (good) => opensAfter(OPOSSUM, [...times(good, 'ok'), ...times(20, 'error')]) - good,
   );
@@ -68,8 +77,8 @@ test('opossum needs 21 failures after 20 rejected calls', () => {
   expect(attempts(`${OPOSSUM}, breaker: share(open=1s)`, calls).slice(22).indexOf(0)).toBe(21);
 });
 
-test('an old success closes a half-open opossum, but no cockatiel; a hung probe blocks both', () => {
-  const last = (policy: string, first: Answer) =>
+test('a late success closes a half-open breaker in opossum but not in cockatiel, and a hung probe blocks both', () => {
+  const last = (policy: string, first: ScriptedResponse) =>
     attempts(policy, [
       ...at(0, first),
       ...at(1, 'error', 2),
@@ -81,7 +90,7 @@ test('an old success closes a half-open opossum, but no cockatiel; a hung probe 
   expect(last(`${COCKATIEL}, breaker: failures(2)`, { is: 'ok', after: 32_000 })).toBe(0);
 });
 
-test('an old failure opens a half-open cockatiel again', () => {
+test('a late failure reopens a half-open breaker in cockatiel', () => {
   const calls = [
     ...at(777, { is: 'error', after: 587 }),
     ...at(1153, { is: 'error', after: 1211 }),
@@ -130,7 +139,7 @@ test('cockatiel retries every error, by default without limit', () => {
   expect(once(`${COCKATIEL}, attempts: unlimited`, ...Array(500).fill('error'), 'ok').end).toBe('ok');
 });
 
-// Measured over 20,000 calls. The standard error of a mean of 1000 is below 1.6 %.
+// The expected values were measured over 20,000 calls. A mean of 1,000 calls has a standard error below 1.6 %.
 test.each([
   ['smooth-jitter', [112, 149, 265, 530, 1052, 2108], [176, 355, 551, 1094, 2182, 4377]],
   [
@@ -138,7 +147,7 @@ test.each([
     [1118, 2746, 7771, 16_760, 19_664, 19_959],
     [2066, 6236, 17_137, 20_000, 20_000, 20_000],
   ],
-])('the means and maxima of cockatiel’s %s', (backoff, means, maxima) => {
+])('the mean and maximum pauses of %s match cockatiel', (backoff, means, maxima) => {
   const calls = replay(`${COCKATIEL}, attempts: 7, backoff: ${backoff}`, every(1, times(1000, 'error')));
   for (const [i, mean] of means.entries()) {
     const pauses = calls.map(({ gaps }) => gaps[i]!);

@@ -1,4 +1,4 @@
-/** Each discipline against a slow reference simulator, for any list of jobs. */
+/** Compares each queueing discipline with a slow reference simulator on random lists of jobs. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Discipline, Resource } from '../../../../src/model/index.js';
@@ -30,11 +30,11 @@ const size = fc.record({
   queueLimit: fc.constantFrom(0, 1, 3, Infinity),
 });
 
-/** The property that each job has the same outcome as in the reference simulator with discipline `likely`. */
-const agrees = (discipline: Discipline, likely: Discipline = discipline) =>
+/** The property that each job has the same outcome as in the reference simulator with discipline `reference`. */
+const agrees = (discipline: Discipline, reference: Discipline = discipline) =>
   fc.property(size, jobsOf(stepped, 12), (numbers, jobs) => {
     const { fates } = drive({ ...numbers, discipline }, jobs, { until: UNTIL });
-    expect(fates).toEqual(stepByStep({ ...numbers, discipline: likely }, jobs, UNTIL));
+    expect(fates).toEqual(stepByStep({ ...numbers, discipline: reference }, jobs, UNTIL));
   });
 
 describe('every job has the same outcome as in the reference simulator', () => {
@@ -63,7 +63,7 @@ describe('every job has the same outcome as in the reference simulator', () => {
   });
 });
 
-/** Rounding moves each departure by half a ns at most, and each moves the later ones by no more than that. */
+/** Compares departure times. Each departure may add up to half a nanosecond of rounding error to the later ones. */
 const close = (fates: readonly (readonly [string, number])[], expected: readonly number[], scale: number) =>
   fates.forEach(([how, at], n) => {
     expect(how).toBe('done');
@@ -75,7 +75,7 @@ describe('departures match a fluid model to the nanosecond', () => {
   const paces = [undefined, (n: number) => 1 / (1 + 0.3 * (n - 1)), (n: number) => 2 - 1 / n] as const;
   for (const [name, scale] of [
     ['of microseconds', 10_000],
-    ['of hours, beyond where the attained work starts anew', 2_000_000_000],
+    ['long enough to reset the attained work counter', 2_000_000_000],
   ] as const)
     for (const discipline of ['processor-sharing', 'fifo'] as const)
       for (const [i, pace] of paces.entries())
@@ -100,7 +100,7 @@ describe('departures match a fluid model to the nanosecond', () => {
   });
 });
 
-describe('whatever the discipline', () => {
+describe('for every discipline', () => {
   const ALL = [...STEPPED, 'random', 'processor-sharing'] as const;
   const list = jobsOf(fc.record({ at: fours(20), work: fours(10), priority: fc.nat(2) }), 12);
 
